@@ -14,8 +14,5 @@
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-storage</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-polarctrl</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-pfs</artifactId></dependency>
-    <dependency><groupId>io.polarj</groupId><artifactId>polarj-engine</artifactId></dependency>
-    <dependency><groupId>io.polarj</groupId><artifactId>polarj-replication</artifactId></dependency>
-    <dependency><groupId>io.polarj</groupId><artifactId>polarj-sql</artifactId></dependency>
   </dependencies>
 </project>

@@ -44,8 +44,7 @@ class ArchitectureTest {
     MODULES.put("backup", List.of("engine", "pfs", "platform"));
     MODULES.put("sql", List.of("replication", "engine", "pfs", "polarctrl", "storage", "platform"));
     MODULES.put("proxy", List.of("sql", "polarctrl", "platform"));
-    MODULES.put(
-        "sim", List.of("sql", "replication", "engine", "pfs", "polarctrl", "storage", "platform"));
+    MODULES.put("sim", List.of("pfs", "polarctrl", "storage", "platform"));
     MODULES.put(
         "bench",
         List.of("sql", "replication", "engine", "pfs", "polarctrl", "storage", "platform"));

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Runs many seeds of all scenarios, each its share, on all cores. What is done is kept in a file,
- * one line per batch of seeds, so that a campaign that was stopped goes on where it was.
+ * Runs many seeds of all scenarios in fixed proportions on all cores. Each finished batch is
+ * appended to a state file, so an interrupted campaign can resume.
  */
 final class Campaign {
   private static final int BATCH = 100;
@@ -30,10 +30,9 @@ final class Campaign {
   private final AtomicInteger next = new AtomicInteger();
   private int stopAfter = Integer.MAX_VALUE;
 
-  /** Seeds of one scenario. */
+  /** Consecutive seeds of one scenario. */
   record Batch(NamedScenario scenario, long from, int count, double progress) {}
 
-  /** What came of a batch. */
   record BatchResult(long nanos, List<String> failures, TreeMap<String, Long> probes) {}
 
   Campaign(PrintStream out, Path state, long firstSeed, long seeds) {
@@ -44,13 +43,13 @@ final class Campaign {
         "campaign of %d seeds from %d, %d batches".formatted(seeds, firstSeed, batches.size());
   }
 
-  /** For tests: a campaign that is interrupted. */
+  /** Simulates an interrupted campaign in tests. */
   Campaign stoppingAfter(int newBatches) {
     stopAfter = newBatches;
     return this;
   }
 
-  /** In the order of their progress: every scenario is always as far as the others. */
+  /** Interleaves the batches so that all scenarios progress at the same rate. */
   private static List<Batch> batches(long firstSeed, long seeds) {
     List<Batch> all = new ArrayList<>();
     long shares = Arrays.stream(NamedScenario.values()).mapToInt(NamedScenario::share).sum();
@@ -82,7 +81,7 @@ final class Campaign {
     table((System.nanoTime() - began) / SECOND);
     return done.values().stream().allMatch(result -> result.failures.isEmpty())
         ? SimCommand.PASSED
-        : SimCommand.LAW_BROKEN;
+        : SimCommand.INVARIANT_VIOLATED;
   }
 
   private void resume() {
@@ -100,12 +99,12 @@ final class Campaign {
         read(line);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("the state of the campaign can not be read", e);
+      throw new UncheckedIOException("cannot read the campaign state", e);
     }
   }
 
   private void work(int worker) {
-    long told = System.nanoTime();
+    long lastStatusNanos = System.nanoTime();
     int made = 0;
     for (int at = next.getAndIncrement(); at < batches.size(); at = next.getAndIncrement()) {
       boolean known;
@@ -119,8 +118,8 @@ final class Campaign {
         return;
       }
       finished(at, run(batches.get(at)));
-      if (worker == 0 && System.nanoTime() - told > STATUS_NANOS) {
-        told = System.nanoTime();
+      if (worker == 0 && System.nanoTime() - lastStatusNanos > STATUS_NANOS) {
+        lastStatusNanos = System.nanoTime();
         status();
       }
     }
@@ -146,7 +145,7 @@ final class Campaign {
       try {
         Files.writeString(state, line(number, result) + "\n", StandardOpenOption.APPEND);
       } catch (IOException e) {
-        throw new UncheckedIOException("the state of the campaign can not be written", e);
+        throw new UncheckedIOException("cannot write the campaign state", e);
       }
       for (String failure : result.failures) {
         out.println("FAILED " + batches.get(number).scenario.title() + " seed " + failure);
@@ -164,7 +163,7 @@ final class Campaign {
     return text.append("\t.").toString();
   }
 
-  /** A line without its last mark was cut off when the campaign was stopped. */
+  /** Ignores a line without the end marker, which an interruption has truncated. */
   private void read(String line) {
     String[] parts = line.split("\t");
     if (parts.length < 4 || !parts[parts.length - 1].equals(".")) {

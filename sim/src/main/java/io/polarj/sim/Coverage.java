@@ -3,8 +3,8 @@ package io.polarj.sim;
 import io.polarj.platform.loop.Probe;
 import io.polarj.sim.cluster.ClusterScenario;
 import io.polarj.sim.cluster.MinorityScenario;
-import io.polarj.sim.fault.Ambush;
 import io.polarj.sim.fault.FaultKind;
+import io.polarj.sim.fault.TargetedFaults;
 import io.polarj.storage.chunkserver.ServerProbe;
 import io.polarj.storage.raft.RaftProbe;
 import io.polarj.storage.repair.RepairProbe;
@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** How often each probe was reached by many runs. */
+/** Counts how often each probe was reached across runs. */
 final class Coverage {
   private static final List<Probe[]> KNOWN =
       List.of(
           FaultKind.values(),
-          Ambush.kinds(),
+          TargetedFaults.kinds(),
           ClusterScenario.faults(),
           MinorityScenario.Impairment.values(),
           RaftProbe.values(),

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Cuts the power after every single request to a disk of a short run without other faults: of the
- * one host, of all hosts together, and again during the recovery from that.
+ * Injects a power failure after each disk request of a short, otherwise fault-free run. Each point
+ * is tested on one host, on all hosts, and with a second failure during recovery.
  */
 final class CrashSweep {
   private final NamedScenario scenario;
@@ -24,14 +24,14 @@ final class CrashSweep {
     return points;
   }
 
-  /** The commands that bring the failures back. */
+  /** Returns each failure followed by the command that replays it. */
   List<String> failures() {
     return failures;
   }
 
-  /** Every {@code step}th point; says how many requests there are. */
-  long sweep(Trial basis, long step) {
-    Trial quiet = basis.with(FaultPlan.only(List.of())).withChaos(scenario.sweepMillis());
+  /** Tests every {@code step}th crash point and returns the number of disk requests. */
+  long sweep(RunConfig basis, long step) {
+    RunConfig quiet = basis.with(FaultPlan.only(List.of())).withChaos(scenario.sweepMillis());
     long requests = scenario.run(seed, quiet).trace().requests();
     for (long k = 1; k <= requests; k += step) {
       point(quiet, new CrashPoint(k, false, 0));
@@ -41,15 +41,15 @@ final class CrashSweep {
     return requests;
   }
 
-  private void point(Trial quiet, CrashPoint point) {
+  private void point(RunConfig quiet, CrashPoint point) {
     points++;
-    Trial trial = quiet.with(point);
-    Run run = scenario.run(seed, trial);
+    RunConfig config = quiet.with(point);
+    Run run = scenario.run(seed, config);
     if (!run.passed()) {
       failures.add(run.line());
       failures.add(
           "replay: polarj sim replay --scenario %s --seed %d%s"
-              .formatted(scenario.title(), seed, trial.arguments(scenario)));
+              .formatted(scenario.title(), seed, config.arguments(scenario)));
     }
   }
 }

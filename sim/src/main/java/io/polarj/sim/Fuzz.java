@@ -5,7 +5,7 @@ import java.io.PrintStream;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Runs drawn scenarios on all cores until time is up or a run fails. */
+/** Runs random scenarios on all cores until the time budget is spent or a run fails. */
 final class Fuzz {
   private static final long SECOND = 1_000_000_000L;
   private static final long STATUS_NANOS = 10 * SECOND;
@@ -45,7 +45,7 @@ final class Fuzz {
   }
 
   private void work(int worker) {
-    long told = System.nanoTime();
+    long lastStatusNanos = System.nanoTime();
     while (failure.get() == null && System.nanoTime() < endNanos) {
       long seed = firstSeed + next.getAndIncrement();
       NamedScenario scenario = NamedScenario.draw(new RandomStream(seed).split("scenario"));
@@ -57,8 +57,8 @@ final class Fuzz {
       if (!run.passed()) {
         failure.compareAndSet(null, new Failure(scenario, seed, run));
       }
-      if (worker == 0 && System.nanoTime() - told > STATUS_NANOS) {
-        told = System.nanoTime();
+      if (worker == 0 && System.nanoTime() - lastStatusNanos > STATUS_NANOS) {
+        lastStatusNanos = System.nanoTime();
         out.printf("%d runs, now %s seed %d%n", finished.get(), scenario.title(), seed);
       }
     }

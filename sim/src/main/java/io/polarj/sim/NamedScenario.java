@@ -16,10 +16,10 @@ import io.polarj.sim.raft.Scenario;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** The scenarios that know seeds, and their shares of a campaign, in thousandths. */
+/** The seeded scenarios and their shares of a campaign, in thousandths. */
 enum NamedScenario {
   RAFT("raft", 309, Options.DEFAULT),
-  ELECTIONS("elections", 50, Options.DEFAULT.ambushing()),
+  ELECTIONS("elections", 50, Options.DEFAULT.targetingElections()),
   MEMBERS("members", 220, Options.DEFAULT.reconfiguring()),
   REPLACED_DISK("replaced-disk", 220, Options.DEFAULT.replacingDisks()),
   CLUSTER("cluster", 50, ClusterOptions.DEFAULT),
@@ -28,18 +28,18 @@ enum NamedScenario {
   TIGHT_LOG("tight-log", 15, ClusterOptions.DEFAULT.with(Trait.TIGHT_LOG)),
   LOST_NODE("lost-node", 10, ClusterOptions.DEFAULT.with(Trait.LOST_NODE)),
   LOST_WRITE("lost-write", 10, ClusterOptions.DEFAULT.with(Trait.LOST_WRITE)),
-  /** Hours of virtual time, which cost some seconds: hence the small share. */
+  /** Has a small share because hours of virtual time take several seconds. */
   CTRL_AWAY("ctrl-away", 1, ClusterOptions.DEFAULT.with(Trait.CTRL_AWAY)),
-  /** One writer at a time, as the volume would have. */
-  SNAPSHOTS("snapshots", 20, ClusterOptions.DEFAULT.with(Trait.SNAPSHOTS).writtenByOne()),
-  /** The same, and blocks are given back. */
+  /** Uses a single writer, as a real volume does. */
+  SNAPSHOTS("snapshots", 20, ClusterOptions.DEFAULT.with(Trait.SNAPSHOTS).singleWriter()),
+  /** {@link #SNAPSHOTS} with discards. */
   DISCARDS(
       "discards",
       20,
-      ClusterOptions.DEFAULT.with(Trait.SNAPSHOTS).with(Trait.DISCARDS).writtenByOne()),
+      ClusterOptions.DEFAULT.with(Trait.SNAPSHOTS).with(Trait.DISCARDS).singleWriter()),
   /** One impaired ChunkServer under sustained writes; its one fault cannot be left out. */
   MINORITY("minority", 10),
-  /** Hosts that fight for a volume; its faults are its own, and can only be left out together. */
+  /** Hosts compete for a volume. The faults can only be omitted all together. */
   PAXOS("paxos", 30);
 
   private final String title;
@@ -74,16 +74,16 @@ enum NamedScenario {
         return scenario;
       }
     }
-    throw new IllegalArgumentException("scenario '" + title + "' is none of " + titles());
+    throw new IllegalArgumentException("scenario '" + title + "' is not one of " + titles());
   }
 
   static String titles() {
     return Arrays.stream(values()).map(s -> s.title).collect(Collectors.joining(", "));
   }
 
-  /** Drawn according to the shares. */
-  static NamedScenario draw(RandomStream dice) {
-    int at = dice.nextInt(Arrays.stream(values()).mapToInt(s -> s.share).sum());
+  /** Picks a scenario, weighted by share. */
+  static NamedScenario draw(RandomStream rng) {
+    int at = rng.nextInt(Arrays.stream(values()).mapToInt(s -> s.share).sum());
     for (NamedScenario scenario : values()) {
       at -= scenario.share;
       if (at < 0) {
@@ -101,12 +101,12 @@ enum NamedScenario {
     return share;
   }
 
-  /** How many clients there are when nothing else is said. */
+  /** Returns the default number of clients. */
   int clients() {
     return raft != null ? raft.clients() : cluster != null ? cluster.mounts() : 0;
   }
 
-  /** How much virtual time faults have when nothing else is said. */
+  /** Returns the default duration of the fault phase, in virtual time. */
   int chaosMillis() {
     if (raft != null) {
       return raft.chaosMillis();
@@ -117,47 +117,47 @@ enum NamedScenario {
     return cluster != null ? cluster.chaosMillis() : PaxosOptions.DEFAULT.chaosMillis();
   }
 
-  /** Whether parts of a run can be left out. */
+  /** Returns whether a failing run can be minimized. */
   boolean shrinks() {
     return raft != null || cluster != null;
   }
 
-  /** How long the run of a sweep is: until owners have changed, where a lease has to end first. */
+  /** Returns the run length for a crash sweep. Paxos needs time for a lease to expire. */
   int sweepMillis() {
     return this == PAXOS ? 5_000 : 400;
   }
 
   Run run(long seed) {
-    return run(seed, Trial.ofAll(this));
+    return run(seed, RunConfig.ofAll(this));
   }
 
-  Run run(long seed, Trial trial) {
+  Run run(long seed, RunConfig config) {
     if (raft != null) {
       Options options =
-          raft.reduced(trial.faults(), trial.clients(), trial.chaosMillis())
-              .crashing(trial.crash())
-              .withInjectedBugs(trial.injectedBugs());
+          raft.reduced(config.faults(), config.clients(), config.chaosMillis())
+              .crashing(config.crash())
+              .withInjectedBugs(config.injectedBugs());
       Report report = Scenario.run(seed, options);
       return new Run(report.violation(), report.traceHash(), report.toString(), report.trace());
     }
     if (this == MINORITY) {
       MinorityScenario.Report report =
-          MinorityScenario.run(seed, trial.chaosMillis(), trial.injectedBugs());
+          MinorityScenario.run(seed, config.chaosMillis(), config.injectedBugs());
       return new Run(report.violation(), report.traceHash(), report.line(), report.trace());
     }
     if (cluster == null) {
-      boolean strikes = !trial.faults().isEmpty();
+      boolean injectsFaults = !config.faults().isEmpty();
       PaxosReport report =
           PaxosScenario.run(
-              seed, new PaxosOptions(trial.chaosMillis(), strikes, trial.crash(), false));
+              seed, new PaxosOptions(config.chaosMillis(), injectsFaults, config.crash(), false));
       RunTrace trace = RunTrace.of(report.requests());
       return new Run(report.violation(), report.traceHash(), report.toString(), trace);
     }
     ClusterOptions options =
         cluster
-            .reduced(trial.faults(), trial.clients(), trial.chaosMillis())
-            .crashing(trial.crash())
-            .withInjectedBugs(trial.injectedBugs());
+            .reduced(config.faults(), config.clients(), config.chaosMillis())
+            .crashing(config.crash())
+            .withInjectedBugs(config.injectedBugs());
     ClusterReport report = ClusterScenario.run(seed, options);
     return new Run(report.violation(), report.traceHash(), report.toString(), report.trace());
   }

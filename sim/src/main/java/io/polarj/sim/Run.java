@@ -2,7 +2,7 @@ package io.polarj.sim;
 
 import io.polarj.sim.fault.RunTrace;
 
-/** What is common to the reports of all scenarios. */
+/** The result of a run, common to all scenarios. */
 record Run(String violation, long traceHash, String line, RunTrace trace) {
   boolean passed() {
     return violation == null;
@@ -16,11 +16,11 @@ record Run(String violation, long traceHash, String line, RunTrace trace) {
     if (violation == null) {
       return SimCommand.PASSED;
     }
-    return livenessOnly() ? SimCommand.NOT_RECOVERED : SimCommand.LAW_BROKEN;
+    return livenessOnly() ? SimCommand.NOT_RECOVERED : SimCommand.INVARIANT_VIOLATED;
   }
 
-  /** The law without what exactly happened. */
-  String law() {
+  /** Returns the violated invariant without the details. */
+  String invariant() {
     if (violation == null) {
       return "";
     }

@@ -5,32 +5,32 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Looks for less that breaks the same law: fewer faults (delta debugging over their numbers), fewer
- * clients, less virtual time. Leaving something out changes everything behind it, so what is left
- * need not be the least, but it fails for sure.
+ * Minimizes a failing run: fewer faults (by delta debugging), fewer clients and less virtual time,
+ * while violating the same invariant. Omitting a fault changes everything after it, so the result
+ * always fails but need not be minimal.
  */
 final class Shrinker {
   private final NamedScenario scenario;
   private final long seed;
-  private final int mostRuns;
-  private String law;
-  private Trial best;
+  private final int maxRuns;
+  private String invariant;
+  private RunConfig best;
   private Run failing;
   private int runs;
 
-  Shrinker(NamedScenario scenario, long seed, int mostRuns) {
+  Shrinker(NamedScenario scenario, long seed, int maxRuns) {
     this.scenario = scenario;
     this.seed = seed;
-    this.mostRuns = mostRuns;
+    this.maxRuns = maxRuns;
   }
 
-  /** Null when the seed does not fail at all. */
-  Trial shrink(Trial whole) {
+  /** Returns null if the seed passes. */
+  RunConfig shrink(RunConfig whole) {
     failing = scenario.run(seed, whole);
     if (failing.passed()) {
       return null;
     }
-    law = failing.law();
+    invariant = failing.invariant();
     best = whole;
     try {
       shorten();
@@ -56,16 +56,16 @@ final class Shrinker {
     private static final long serialVersionUID = 1L;
   }
 
-  /** Whether it still fails; then it is the new best. */
-  private boolean fails(Trial trial) {
-    if (runs++ >= mostRuns) {
+  /** Returns whether the configuration still fails, and keeps it if so. */
+  private boolean fails(RunConfig config) {
+    if (runs++ >= maxRuns) {
       throw new OutOfRuns();
     }
-    Run run = scenario.run(seed, trial);
-    if (!run.law().equals(law)) {
+    Run run = scenario.run(seed, config);
+    if (!run.invariant().equals(invariant)) {
       return false;
     }
-    best = trial;
+    best = config;
     failing = run;
     return true;
   }

@@ -12,15 +12,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * {@code polarj sim}: runs scenarios by name over a range of seeds, or one seed again; fuzzes,
- * sweeps, shrinks, and runs whole campaigns.
+ * The {@code polarj sim} command: runs, replays, fuzzes and minimizes simulations.
  *
- * <p>Exit codes: 0 every run passed, 1 a law was broken, 2 a system did not recover (and nothing
- * worse), 3 the same seed gave two different runs, 4 the arguments make no sense.
+ * <p>Exit codes: 0 all runs passed, 1 an invariant was violated, 2 only liveness failures, 3 a seed
+ * was nondeterministic, 4 invalid arguments.
  */
 public final class SimCommand {
   public static final int PASSED = 0;
-  public static final int LAW_BROKEN = 1;
+  public static final int INVARIANT_VIOLATED = 1;
   public static final int NOT_RECOVERED = 2;
   public static final int NOT_DETERMINISTIC = 3;
   public static final int BAD_ARGUMENTS = 4;
@@ -35,17 +34,17 @@ public final class SimCommand {
       polarj sim shrink --scenario NAME --seed N [--runs N]
       polarj sim campaign --seeds N [--seed N] [--threads N] [--state FILE]
       polarj sim planted [--plant BUG] [--seeds N] [--threads N]
-        NAME          raft, elections, members, replaced-disk, cluster, bit-rot, power-cut, tight-log, lost-node, lost-write, ctrl-away, snapshots, discards, minority, paxos; run knows model too
+        NAME          raft, elections, members, replaced-disk, cluster, bit-rot, power-cut, tight-log, lost-node, lost-write, ctrl-away, snapshots, discards, minority, paxos; run also accepts model
         run           seeds N, N+1, ... (from 1), count of them (20), no new one after the budget
-        replay        one seed twice: both runs must be the same, event for event; with the parts that shrink left over
-        fuzz          drawn scenarios on all cores until the budget is spent (60) or a run fails; the first seed is drawn and printed
+        replay        one seed twice: both runs must be identical; takes the options that shrink prints
+        fuzz          random scenarios on all cores until the budget is spent (60) or a run fails; the first seed is drawn and printed
         determinism   every seed (20) of one or all scenarios twice: the hashes of all events must be the same
-        crash-points  power is cut after every single request (every Nth) to the disk of a short run, of one host, of all, and again in recovery
-        shrink        fewer faults, clients and time that break the same law (not of paxos), and how to replay them
-        campaign      N seeds, from 1, of all scenarios in fixed shares; goes on where it was stopped; ends with a table
-        planted       every planted bug (or one) from seed 1 on, N (200) at most, until a run notices it
-        model         the exhaustive check of the consensus rules; knows no seeds
-        --plant BUG   on run, replay, shrink: with a bug, to see that it is caught
+        crash-points  a power failure after every (Nth) disk request of a short run: on one host, on all, and again in recovery
+        shrink        minimizes the faults, clients and time of a failure (not for paxos or minority) and prints how to replay it
+        campaign      N seeds, from 1, of all scenarios in fixed shares; resumes after an interruption; ends with a table
+        planted       every injected bug (or one) from seed 1, up to N (200), until a run detects it
+        model         the exhaustive check of the consensus rules; takes no seeds
+        --plant BUG   on run, replay, shrink: injects a bug, to check that it is detected
       """;
 
   private final PrintStream out;
@@ -55,7 +54,7 @@ public final class SimCommand {
     this.out = out;
   }
 
-  /** Runs what the arguments behind {@code polarj sim} say, and returns the exit code. */
+  /** Runs the command with the arguments after {@code polarj sim} and returns the exit code. */
   public static int run(List<String> arguments, PrintStream out) {
     SimCommand command = new SimCommand(out);
     try {
@@ -121,9 +120,9 @@ public final class SimCommand {
         return number;
       }
     } catch (NumberFormatException notOne) {
-      // said below
+      // Reported below.
     }
-    throw new IllegalArgumentException(name + " needs a number from 0, not '" + value + "'");
+    throw new IllegalArgumentException(name + " needs a non-negative number, not '" + value + "'");
   }
 
   private int threads() {
@@ -140,10 +139,10 @@ public final class SimCommand {
         : List.of(NamedScenario.values());
   }
 
-  private Trial trial(NamedScenario scenario) {
-    Trial whole = Trial.ofAll(scenario);
+  private RunConfig config(NamedScenario scenario) {
+    RunConfig whole = RunConfig.ofAll(scenario);
     try {
-      return new Trial(
+      return new RunConfig(
           FaultPlan.parse(text("--faults", "all")),
           (int) number("--clients", whole.clients()),
           (int) number("--chaos", whole.chaosMillis()),
@@ -178,7 +177,7 @@ public final class SimCommand {
 
   private int runSeeds() {
     NamedScenario scenario = scenario();
-    Trial trial = trial(scenario);
+    RunConfig config = config(scenario);
     long seed = number("--seed", 1);
     long count = number("--count", 20);
     long budgetSeconds = number("--budget", Long.MAX_VALUE / 1_000_000_000L);
@@ -188,11 +187,11 @@ public final class SimCommand {
     int worst = PASSED;
     long runs = 0;
     while (runs < count && (System.nanoTime() - began) / 1_000_000_000L < budgetSeconds) {
-      Run run = scenario.run(seed + runs, trial);
+      Run run = scenario.run(seed + runs, config);
       out.println(run.line());
       if (!run.passed()) {
         failed.add(seed + runs);
-        worst = worst == LAW_BROKEN ? worst : run.code();
+        worst = worst == INVARIANT_VIOLATED ? worst : run.code();
       }
       runs++;
     }
@@ -201,18 +200,18 @@ public final class SimCommand {
     for (long number : failed) {
       out.printf(
           "replay: polarj sim replay --scenario %s --seed %d%s%n",
-          scenario.title(), number, trial.arguments(scenario));
+          scenario.title(), number, config.arguments(scenario));
     }
     return worst;
   }
 
   private int replay() {
     NamedScenario scenario = scenario();
-    Trial trial = trial(scenario);
+    RunConfig config = config(scenario);
     long seed = number("--seed", 1);
     header(scenario.title(), "seed " + seed + ", twice");
-    Run first = scenario.run(seed, trial);
-    Run second = scenario.run(seed, trial);
+    Run first = scenario.run(seed, config);
+    Run second = scenario.run(seed, config);
     if (!first.passed()) {
       first.trace().faults().forEach(out::println);
     }
@@ -258,26 +257,26 @@ public final class SimCommand {
     int failures = 0;
     for (NamedScenario scenario : scenarios()) {
       CrashSweep sweep = new CrashSweep(scenario, seed);
-      header(scenario.title(), "seed " + seed + ", a power cut after every request to a disk");
-      long requests = sweep.sweep(trial(scenario), step);
+      header(scenario.title(), "seed " + seed + ", a power failure after every disk request");
+      long requests = sweep.sweep(config(scenario), step);
       sweep.failures().forEach(out::println);
       out.printf(
           "%d requests, %d crash points, %d failed%n",
           requests, sweep.points(), sweep.failures().size() / 2);
       failures += sweep.failures().size();
     }
-    return failures == 0 ? PASSED : LAW_BROKEN;
+    return failures == 0 ? PASSED : INVARIANT_VIOLATED;
   }
 
   private int shrink() {
     NamedScenario scenario = scenario();
     if (!scenario.shrinks()) {
-      throw new IllegalArgumentException("faults of " + scenario.title() + " cannot be left out");
+      throw new IllegalArgumentException("faults of " + scenario.title() + " cannot be omitted");
     }
     long seed = number("--seed", 1);
     Shrinker shrinker = new Shrinker(scenario, seed, (int) number("--runs", 300));
-    header(scenario.title(), "seed " + seed + ", smaller and smaller");
-    Trial least = shrinker.shrink(trial(scenario));
+    header(scenario.title(), "seed " + seed + ", minimizing");
+    RunConfig least = shrinker.shrink(config(scenario));
     if (least == null) {
       out.println("the seed passes: " + shrinker.failing().line());
       return PASSED;
@@ -308,14 +307,15 @@ public final class SimCommand {
 
   private int planted() {
     String wanted = text("--plant", "");
-    List<PlantedRow> rows =
-        PlantedRow.all().stream().filter(row -> row.name().startsWith(wanted)).toList();
+    List<InjectedBugCase> rows =
+        InjectedBugCase.all().stream().filter(row -> row.name().startsWith(wanted)).toList();
     if (rows.isEmpty()) {
-      throw new IllegalArgumentException("no planted bug '" + wanted + "' is caught by seeds");
+      throw new IllegalArgumentException(
+          "no injected bug '" + wanted + "' is detected by simulation");
     }
-    int missed = new PlantedSearch(out, rows, number("--seeds", 200)).search(threads());
-    out.printf("%d of %d planted bugs were noticed%n", rows.size() - missed, rows.size());
-    return missed == 0 ? PASSED : LAW_BROKEN;
+    int missed = new InjectedBugSearch(out, rows, number("--seeds", 200)).search(threads());
+    out.printf("%d of %d injected bugs were detected%n", rows.size() - missed, rows.size());
+    return missed == 0 ? PASSED : INVARIANT_VIOLATED;
   }
 
   private int model() {
@@ -331,6 +331,6 @@ public final class SimCommand {
       published &= paper.violation() != null;
       built &= ours.violation() == null && ours.complete();
     }
-    return published && built ? PASSED : LAW_BROKEN;
+    return published && built ? PASSED : INVARIANT_VIOLATED;
   }
 }

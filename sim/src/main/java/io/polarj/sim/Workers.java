@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
 
-/** Threads that share a work list, each with whole simulations of its own. */
+/** Runs independent simulations on several threads. */
 final class Workers {
   private Workers() {}
 
-  /** Returns when all have ended; throws what one of them threw. */
+  /** Waits for all workers and rethrows the first failure. */
   static void run(int threads, IntConsumer work) {
     List<Thread> started = new ArrayList<>();
     List<Throwable> broken = new ArrayList<>();
@@ -31,7 +31,7 @@ final class Workers {
       Thread.currentThread().interrupt();
     }
     if (!broken.isEmpty()) {
-      throw new IllegalStateException("a run broke the simulator itself", broken.getFirst());
+      throw new IllegalStateException("the simulator itself failed", broken.getFirst());
     }
   }
 }

@@ -1,2 +1,2 @@
-/** The {@code sim} module of PolarJ; see the module's README for its place in the data path. */
+/** Deterministic simulation of the storage layer. See the module's README. */
 package io.polarj.sim;

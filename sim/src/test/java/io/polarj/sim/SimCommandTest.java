@@ -39,14 +39,14 @@ class SimCommandTest {
   }
 
   @Test
-  void shrinkFindsTheFewFaultsThatBreakTheLawAndHowToReplayThem() {
+  void shrinkPrintsAReplayableMinimalFailure() {
     List<String> injectedBugs =
         List.of("--scenario", "raft", "--seed", "1", "--plant", "COMMIT_WITHOUT_MAJORITY");
     int code = SimCommand.run(with("shrink", injectedBugs, "--runs", "60"), out);
-    assertThat(code).as(printed()).isEqualTo(SimCommand.LAW_BROKEN);
+    assertThat(code).as(printed()).isEqualTo(SimCommand.INVARIANT_VIOLATED);
     String replay = printed().lines().filter(l -> l.startsWith("replay: ")).findFirst().get();
     List<String> words = List.of(replay.substring("replay: polarj sim ".length()).split(" "));
-    assertThat(SimCommand.run(words, out)).as(printed()).isEqualTo(SimCommand.LAW_BROKEN);
+    assertThat(SimCommand.run(words, out)).as(printed()).isEqualTo(SimCommand.INVARIANT_VIOLATED);
   }
 
   private static List<String> with(String verb, List<String> middle, String... end) {
@@ -57,7 +57,7 @@ class SimCommandTest {
   }
 
   @Test
-  void everyScenarioIsTheSameTheSecondTime() {
+  void everyScenarioIsDeterministic() {
     int code = SimCommand.run(List.of("determinism", "--seed", "7", "--count", "1"), out);
     assertThat(code).as(printed()).isEqualTo(SimCommand.PASSED);
   }
@@ -75,10 +75,10 @@ class SimCommandTest {
   }
 
   @Test
-  void campaignThatWasStoppedGoesOnAndEndsWithATable(@TempDir Path directory) {
+  void interruptedCampaignResumes(@TempDir Path directory) {
     Path state = directory.resolve("state");
     new Campaign(out, state, 1, 40).stoppingAfter(3).run(1);
-    int all = NamedScenario.values().length; // so few seeds are a batch of each
+    int all = NamedScenario.values().length; // with so few seeds, each scenario has one batch
     assertThat(printed()).contains("3 of " + all + " batches");
     int code =
         SimCommand.run(
@@ -109,7 +109,7 @@ class SimCommandTest {
   }
 
   @Test
-  void argumentsThatMakeNoSenseAreRefusedWithTheUsage() {
+  void invalidArgumentsPrintTheUsage() {
     for (List<String> bad :
         List.of(
             List.<String>of(),

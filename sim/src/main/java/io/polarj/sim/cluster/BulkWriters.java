@@ -72,7 +72,7 @@ final class BulkWriters {
     return sequence;
   }
 
-  /** When the oldest request in flight began, or {@link Long#MAX_VALUE}. */
+  /** Returns the start time of the oldest request in flight, or {@link Long#MAX_VALUE}. */
   long oldestNanos() {
     return inFlight.isEmpty() ? Long.MAX_VALUE : inFlight.firstEntry().getValue();
   }

@@ -9,10 +9,10 @@ import io.polarj.storage.repair.ScrubSettings;
 import io.polarj.storage.store.DiskOptions;
 import java.util.List;
 
-/** Settings and disks of a run's ChunkServers, drawn from its seed. */
+/** The ChunkServer settings and disk geometry of a run, drawn from its seed. */
 final class ClusterKnobs {
-  /** Blocks of the volume that a full disk has no room for. */
-  static final int MOST_LACKING = 7;
+  /** The maximum number of the volume's blocks that do not fit on a full disk. */
+  static final int MAX_MISSING_BLOCKS = 7;
 
   private final RandomStream random;
   private final ChunkServerConfig common;
@@ -24,57 +24,59 @@ final class ClusterKnobs {
 
   ClusterKnobs(RandomStream random, ClusterOptions options) {
     this.random = random;
-    RandomStream dice = random.split("knobs");
+    RandomStream rng = random.split("knobs");
     boolean tight = tightLog(random, options);
-    // a full disk does not get its own replica back either, when that was odd
-    boolean roomy = options.has(Trait.SNAPSHOTS) || options.has(Trait.LOST_WRITE);
-    boolean full = !roomy && random.split("full disk").chance(0.2);
+    // A full disk could not rebuild a divergent replica.
+    boolean needsSpace = options.has(Trait.SNAPSHOTS) || options.has(Trait.LOST_WRITE);
+    boolean full = !needsSpace && random.split("full disk").chance(0.2);
     ChunkServerConfig drawn =
-        draw(dice, options, tight).with(builder -> fit(random.split("fit"), builder, full));
+        draw(rng, options, tight).with(builder -> fit(random.split("fit"), builder, full));
     this.common = options.has(Trait.CTRL_AWAY) ? drawn.with(ClusterKnobs::slow) : drawn;
     long walBytes = tight ? 1 << 20 : 8 << 20;
     long deviceBytes =
         walBytes
             + (1 << 20)
-            + (18 + dice.nextInt(14))
+            + (18 + rng.nextInt(14))
                 * (options.has(Trait.SNAPSHOTS) ? 8L : 1L)
                 * DiskGeometry.BLOCK_BYTES;
-    this.logBytes = dice.chance(0.3) ? walBytes + (64 << 10) : 0;
+    this.logBytes = rng.chance(0.3) ? walBytes + (64 << 10) : 0;
     this.ample = geometry(deviceBytes, walBytes, logBytes);
-    DiskGeometry room = ample;
+    DiskGeometry shrunk = ample;
     long needed = ClusterScenario.CHUNKS * ClusterScenario.CHUNK_BLOCKS;
-    // a node that is lost leaves its replicas to another one, which takes none when it is full
-    long most =
+    // The replicas of a lost node move to a spare, which must have space for them.
+    long maxBlocks =
         needed
-            - (options.has(Trait.LOST_NODE) ? 0 : random.split("scarce").nextInt(MOST_LACKING + 1));
-    while (full && room.blockCount() > most) {
+            - (options.has(Trait.LOST_NODE)
+                ? 0
+                : random.split("scarce").nextInt(MAX_MISSING_BLOCKS + 1));
+    while (full && shrunk.blockCount() > maxBlocks) {
       deviceBytes -= DiskGeometry.BLOCK_BYTES;
-      room = geometry(deviceBytes, walBytes, logBytes);
+      shrunk = geometry(deviceBytes, walBytes, logBytes);
     }
-    this.scarce = room;
-    // then its leader goes on without it, and it has to find out by itself
+    this.scarce = shrunk;
+    // If only one disk is full, the leader continues without it and it must recover on its own.
     RandomStream one = random.split("one full disk");
     boolean others = !options.has(Trait.LOST_NODE) && !options.has(Trait.CTRL_AWAY);
     this.onlyScarce = others && one.chance(0.5) ? 1 + one.nextInt(ClusterScenario.REPLICAS) : 0;
-    this.hotShare = 0.5 + 0.5 * dice.nextDouble();
+    this.hotShare = 0.5 + 0.5 * rng.nextDouble();
   }
 
-  /** All disks are alike, but that sometimes only one of them has too little room. */
+  /** All disks are identical, except that sometimes only one is too small. */
   DiskGeometry geometry(int id) {
     return onlyScarce == 0 || onlyScarce == id ? scarce : ample;
   }
 
-  /** The node whose disk alone has too little room, or 0. */
+  /** Returns the only node whose disk is too small, or 0. */
   int fullDisk() {
     return scarce.blockCount() < ample.blockCount() ? onlyScarce : 0;
   }
 
-  /** Of a second disk for the log; 0 when there is none. */
+  /** Returns the size of the separate WAL disk, or 0 if there is none. */
   long logBytes() {
     return logBytes;
   }
 
-  /** How many of the requests go to the same few sectors. */
+  /** Returns the fraction of requests that go to the hot sectors. */
   double hotShare() {
     return hotShare;
   }
@@ -89,64 +91,64 @@ final class ClusterKnobs {
     });
   }
 
-  /** Some of the runs with snapshots have a tight log, so that members get full copies of them. */
+  /** Some snapshot runs use a tight log, so that full copies include snapshots. */
   private static boolean tightLog(RandomStream random, ClusterOptions options) {
     return options.has(Trait.TIGHT_LOG)
         || options.has(Trait.SNAPSHOTS) && random.split("snapshot log").chance(0.5);
   }
 
-  private static ChunkServerConfig draw(RandomStream dice, ClusterOptions options, boolean tight) {
+  private static ChunkServerConfig draw(RandomStream rng, ClusterOptions options, boolean tight) {
     int[] lookBehinds = {0, 1, 2, 4, 16, 64};
-    int[] electionMaxima = {304, 600, 1_200}; // near the least, candidates meet often
-    int window = 1 << 2 + dice.nextInt(5);
-    int retained = (tight ? 2 : 64) << dice.nextInt(3);
+    int[] electionMaxima = {304, 600, 1_200}; // a narrow range causes split votes
+    int window = 1 << 2 + rng.nextInt(5);
+    int retained = (tight ? 2 : 64) << rng.nextInt(3);
     RaftSettings raft =
         RaftSettings.DEFAULT.with(builder -> {
           builder.heartbeatMillis = 50;
           builder.electionMinMillis = 300;
-          builder.electionMaxMillis = electionMaxima[dice.nextInt(electionMaxima.length)];
-          builder.leaseReads = dice.chance(0.7);
-          builder.lookBehind = lookBehinds[dice.nextInt(lookBehinds.length)];
+          builder.electionMaxMillis = electionMaxima[rng.nextInt(electionMaxima.length)];
+          builder.leaseReads = rng.chance(0.7);
+          builder.lookBehind = lookBehinds[rng.nextInt(lookBehinds.length)];
           builder.window = window;
           builder.acceptWindow = window * 2;
-          builder.inOrder = dice.chance(0.2);
+          builder.inOrder = rng.chance(0.2);
           builder.retainedEntries = retained;
-          builder.trimBatch = 1 + dice.nextInt(16);
-          builder.copyBytes = 4096 << dice.nextInt(5);
+          builder.trimBatch = 1 + rng.nextInt(16);
+          builder.copyBytes = 4096 << rng.nextInt(5);
           builder.queueLimit = 64;
           builder.injectedBugs = options.injectedBugs();
         });
     DiskOptions disk =
-        new DiskOptions(dice.nextInt(128 << 10), dice.nextInt(256 << 10))
+        new DiskOptions(rng.nextInt(128 << 10), rng.nextInt(256 << 10))
             .withInjectedBugs(options.injectedBugs());
     return ChunkServerConfig.of(
             ServerNode.CLUSTER, 1, ServerNode.address(1), "host", List.of(CtrlHost.ADDRESS))
         .with(builder -> {
           builder.heartbeatMillis = 100;
-          builder.bundleMicros = dice.nextInt(3_000);
-          builder.reserveBlocks = 2 + dice.nextInt(3);
+          builder.bundleMicros = rng.nextInt(3_000);
+          builder.reserveBlocks = 2 + rng.nextInt(3);
           builder.maxDirtyBytes = 1 << 20;
           builder.raft = raft;
           builder.disk = disk;
-          builder.scrub = new ScrubSettings(300 + dice.nextInt(2_000), 8 << 20);
+          builder.scrub = new ScrubSettings(300 + rng.nextInt(2_000), 8 << 20);
         });
   }
 
   /**
-   * Some disks have room for the volume's blocks alone, or not even for those, so that some can not
-   * be had; some are called slow as soon as they are. Free blocks give their space back soon.
+   * Varies the reserve of full disks, the slow-disk threshold, and how soon free blocks are
+   * released.
    */
-  private static void fit(RandomStream dice, ChunkServerConfig.Builder builder, boolean full) {
+  private static void fit(RandomStream rng, ChunkServerConfig.Builder builder, boolean full) {
     if (full) {
-      builder.reserveBlocks = 3 + dice.nextInt(6);
+      builder.reserveBlocks = 3 + rng.nextInt(6);
     }
-    if (dice.chance(0.5)) {
+    if (rng.chance(0.5)) {
       builder.disk = builder.disk.withSlowMillis(4);
     }
-    builder.disk = builder.disk.withIdleMillis(50 << dice.nextInt(8));
+    builder.disk = builder.disk.withIdleMillis(50 << rng.nextInt(8));
   }
 
-  /** What happens all the time happens seldom: else hours would be too many events. */
+  /** Slows down periodic work, so that hours of virtual time do not need too many events. */
   private static void slow(ChunkServerConfig.Builder builder) {
     builder.heartbeatMillis = 1_000;
     builder.raft =

@@ -7,15 +7,15 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * What a run is made of besides its seed.
+ * The parameters of a run besides its seed.
  *
- * @param chaosMillis virtual time with faults, before everything is healed
- * @param mounts how many PolarSwitches share the epoch
- * @param plan which faults of the seed happen
- * @param crash where else the power is cut, once
- * @param injectedBugs bugs to plant
- * @param flushLies plants disks that confirm a flush and keep nothing
- * @param traits what is special about the scenario
+ * @param chaosMillis the virtual duration of the fault phase
+ * @param mounts the number of PolarSwitches that share an epoch
+ * @param plan which of the seed's faults are injected
+ * @param crash an additional power failure
+ * @param injectedBugs the bugs to inject
+ * @param flushLies whether disks acknowledge flushes without persisting anything
+ * @param traits the features of the scenario
  */
 public record ClusterOptions(
     int chaosMillis,
@@ -28,23 +28,23 @@ public record ClusterOptions(
   public static final ClusterOptions DEFAULT =
       new ClusterOptions(3_000, 3, FaultPlan.ALL, CrashPoint.NONE, Set.of(), false, Set.of());
 
-  /** What makes one scenario different from another. */
+  /** A feature that distinguishes scenarios. */
   public enum Trait {
-    /** The disk's log and what groups keep in it are so small that members fall behind it. */
+    /** The WAL and the retained logs are so small that followers fall behind them. */
     TIGHT_LOG,
-    /** All nodes lose power together once the run is judged, to be judged again. */
+    /** After the checks, all nodes lose power together and the checks are repeated. */
     POWER_CUT,
-    /** Bits rot all the time, mostly where clients are busy, and not only now and then. */
+    /** Bits are corrupted continuously, mostly in the hot sectors. */
     BIT_ROT,
-    /** A fourth node takes over the replicas of one that is lost in the end. */
+    /** A node is lost at the end, and a fourth node takes over its replicas. */
     LOST_NODE,
-    /** In the end one replica has an old block that is intact, as if its disk had lost a write. */
+    /** At the end, one replica gets a stale block with a valid checksum, as after a lost write. */
     LOST_WRITE,
-    /** PolarCtrl is down for hours once the run is judged, while clients go on. */
+    /** After the checks, PolarCtrl is down for hours while clients continue. */
     CTRL_AWAY,
     /** An operator takes, reads, deletes, clones and restores snapshots. */
     SNAPSHOTS,
-    /** Clients also give blocks back, as a file system does whose files are removed. */
+    /** Clients also discard blocks, as a file system does when files are deleted. */
     DISCARDS
   }
 
@@ -52,13 +52,13 @@ public record ClusterOptions(
     return traits.contains(trait);
   }
 
-  /** Less of everything: to find the smallest run that still fails. */
+  /** Returns reduced options, for minimizing a failing run. */
   public ClusterOptions reduced(FaultPlan newPlan, int newMounts, int newChaosMillis) {
     return new ClusterOptions(
         newChaosMillis, newMounts, newPlan, crash, injectedBugs, flushLies, traits);
   }
 
-  /** With a power cut at a certain point. */
+  /** Adds a power failure at the given point. */
   public ClusterOptions crashing(CrashPoint point) {
     return new ClusterOptions(chaosMillis, mounts, plan, point, injectedBugs, flushLies, traits);
   }
@@ -75,8 +75,8 @@ public record ClusterOptions(
     return new ClusterOptions(chaosMillis, mounts, plan, crash, injectedBugs, true, traits);
   }
 
-  /** With one PolarSwitch for each epoch. */
-  public ClusterOptions writtenByOne() {
+  /** Uses one PolarSwitch per epoch. */
+  public ClusterOptions singleWriter() {
     return new ClusterOptions(chaosMillis, 1, plan, crash, injectedBugs, flushLies, traits);
   }
 

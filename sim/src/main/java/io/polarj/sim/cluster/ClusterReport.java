@@ -3,13 +3,14 @@ package io.polarj.sim.cluster;
 import io.polarj.sim.fault.RunTrace;
 
 /**
- * How a run ended.
+ * The result of a run.
  *
- * @param violation the broken law, or null
- * @param traceHash fingerprint of every event; the same for the same seed and options
- * @param trace which faults happened and which probes were reached
- * @param repaired damaged sectors replaced from another member, in the last lives of the nodes
- * @param snapshots taken, and {@code snapshotReads} of all that one of them shows
+ * @param violation the violated invariant, or null
+ * @param traceHash a fingerprint of all events, identical for the same seed and options
+ * @param trace the faults injected and the probes reached
+ * @param repaired the sectors repaired from a peer since each node's last restart
+ * @param snapshots the number of snapshots taken
+ * @param snapshotReads the number of complete reads of a snapshot
  */
 public record ClusterReport(
     long seed,

@@ -29,9 +29,9 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * One simulated run of a volume of two chunks on three ChunkServers: chaos, healing, judgement;
- * then, if asked for, a power cut of everything and judgement again. The same seed and options give
- * the same run.
+ * Simulates a volume of two chunks on three ChunkServers. A run injects faults, heals them and
+ * checks the invariants, followed by the extra phases of its {@link Trait}s. The same seed and
+ * options give the same run.
  */
 public final class ClusterScenario {
   private static final long MILLI = 1_000_000L;
@@ -42,7 +42,7 @@ public final class ClusterScenario {
   static final int CHUNK_SECTORS = CHUNK_BYTES / Mount.SECTOR;
   static final int HOT_FIRST = CHUNK_SECTORS - 4;
   static final int HOT_SECTORS = 8;
-  private static final int PATIENCE_MILLIS = 60_000;
+  private static final int TIMEOUT_MILLIS = 60_000;
   private static final long EVENT_LIMIT = 1_500_000;
   private static final long EVENT_LIMIT_OF_HOURS = 30_000_000;
 
@@ -56,7 +56,7 @@ public final class ClusterScenario {
   private final List<Mount> mounts = new ArrayList<>();
   private final List<Operation> history = new ArrayList<>();
   private final List<Violation> violations = new ArrayList<>();
-  private final DiskDecay decay;
+  private final DiskCorruption decay;
   private final Nemesis nemesis;
   private final CtrlHost polarCtrl;
   private final PolarCtrlClient admin;
@@ -64,7 +64,7 @@ public final class ClusterScenario {
   private final Mount.Hotspot hotspot;
   private VolumeInfo volume;
   private final SnapshotDriver snapshots;
-  private final ReplicaJudge replicas;
+  private final ReplicaChecker replicas;
   private final GroupWatch watch = new GroupWatch(nodes);
   private final VirtualTime time =
       new VirtualTime() {
@@ -80,7 +80,7 @@ public final class ClusterScenario {
       };
   private boolean clientsStopped;
   private boolean takingOver;
-  private long mostEvents = EVENT_LIMIT;
+  private long maxEvents = EVENT_LIMIT;
   private long newestEpoch;
   private long requests;
   private long fencedNanos = Long.MAX_VALUE;
@@ -111,15 +111,16 @@ public final class ClusterScenario {
     }
     this.hotspot =
         new Mount.Hotspot(HOT_FIRST, HOT_SECTORS, CHUNKS * CHUNK_SECTORS, knobs.hotShare());
-    SimLoop trouble = scheduler.newLoop("nemesis", 0);
+    SimLoop nemesisLoop = scheduler.newLoop("nemesis", 0);
     this.adminLoop = scheduler.newLoop("admin", 0);
     this.polarCtrl = new CtrlHost(scheduler, fabric, adminLoop, moves());
-    this.decay = new DiskDecay(trouble, random.split("decay"), nodes, options.has(Trait.BIT_ROT));
+    this.decay =
+        new DiskCorruption(nemesisLoop, random.split("decay"), nodes, options.has(Trait.BIT_ROT));
     List<Nemesis.Special> specials = new ArrayList<>(decay.specials());
-    specials.add(new Nemesis.Special(CtrlHost.Fault.POLAR_CTRL_DOWN, 2, polarCtrl::stumble));
+    specials.add(new Nemesis.Special(CtrlHost.Fault.POLAR_CTRL_DOWN, 2, polarCtrl::restartLater));
     this.nemesis =
         new Nemesis(
-            trouble,
+            nemesisLoop,
             random.split("nemesis"),
             fabric,
             nodes.stream().map(ServerNode::host).toList(),
@@ -129,24 +130,24 @@ public final class ClusterScenario {
     nodes.forEach(node -> node.onElection(nemesis::elected));
     SimNetwork network = fabric.network(adminLoop, new Address("admin", 1));
     this.admin = new PolarCtrlClient(adminLoop, network, CtrlHost.ADDRESS, 1L << 50);
-    this.replicas = new ReplicaJudge(nodes, adminLoop, () -> volume.id(), time, violations::add);
+    this.replicas = new ReplicaChecker(nodes, adminLoop, () -> volume.id(), time, violations::add);
     this.snapshots =
         new SnapshotDriver(
             scheduler, fabric, random.split("snapshots"), polarCtrl::server, violations::add);
   }
 
-  /** The faults that only this scenario has. */
+  /** Returns the faults specific to this scenario. */
   public static Probe[] faults() {
     return new Probe[] {
-      DiskDecay.Kind.BIT_ROT,
-      DiskDecay.Kind.STRAY_WRITES,
-      DiskDecay.Kind.LOG_ROT,
+      DiskCorruption.Kind.BIT_ROT,
+      DiskCorruption.Kind.STRAY_WRITES,
+      DiskCorruption.Kind.LOG_ROT,
       CtrlHost.Fault.POLAR_CTRL_DOWN,
       CtrlHost.Fault.POLAR_CTRL_AWAY_FOR_HOURS
     };
   }
 
-  /** Runs to the end; never throws for what the system under test does. */
+  /** Runs the scenario. Failures of the system under test are reported, never thrown. */
   public static ClusterReport run(long seed, ClusterOptions options) {
     ClusterScenario scenario = new ClusterScenario(seed, options);
     String violation = null;
@@ -164,14 +165,14 @@ public final class ClusterScenario {
   private void play() {
     polarCtrl.start();
     nodes.forEach(node -> node.host().start());
-    makeVolume();
+    createVolume();
     nemesis.start();
     long before = nodes.getFirst().host().logImage().requests();
     options
         .crash()
         .arm(nodes.stream().map(ServerNode::host).toList(), scheduler.newLoop("power", 0));
     if (options.has(Trait.BIT_ROT)) {
-      decay.gnaw();
+      decay.corruptContinuously();
     }
     if (options.has(Trait.SNAPSHOTS)) {
       snapshots.start(volume);
@@ -189,14 +190,14 @@ public final class ClusterScenario {
     mounts.forEach(Mount::stop);
     requests = nodes.getFirst().host().logImage().requests() - before;
     if (knobs.fullDisk() != 0) {
-      makeRoom();
+      freeSpace();
     }
     await("requests end and replicas converge", () -> settled() && replicas.converged());
     byte[] bytes = replicas.equal();
-    judgeHistory();
+    checkHistory();
     replicas.scrubbed();
     if (options.has(Trait.SNAPSHOTS)) {
-      judgeSnapshots();
+      checkSnapshots();
     }
     if (options.has(Trait.POWER_CUT)) {
       cutPower(bytes);
@@ -209,21 +210,21 @@ public final class ClusterScenario {
       replaceDisk();
     }
     if (options.has(Trait.CTRL_AWAY)) {
-      outlivePolarCtrl();
+      runPolarCtrlOutage();
     }
   }
 
-  /** Enough of it on any disk: the others went on without the one that has too little. */
-  private void makeRoom() {
-    await("requests end beside a full disk", () -> settled() && !takingOver);
-    int sectors = ClusterKnobs.MOST_LACKING * DiskGeometry.BLOCK_BYTES / Mount.SECTOR;
+  /** Discards enough for any disk, so that the replica on the full disk can catch up. */
+  private void freeSpace() {
+    await("requests complete despite a full disk", () -> settled() && !takingOver);
+    int sectors = ClusterKnobs.MAX_MISSING_BLOCKS * DiskGeometry.BLOCK_BYTES / Mount.SECTOR;
     Discarder discarder = new Discarder(scheduler, fabric, history, volume, sectors);
-    await("blocks are given back", discarder::done);
+    await("blocks are discarded", discarder::done);
     newestEpoch = discarder.epoch();
     fencedNanos = discarder.tookNanos();
   }
 
-  /** In some runs PolarCtrl levels nodes and leaders too, and relieves disks in trouble. */
+  /** Some runs let PolarCtrl balance replicas and leaders. It always evacuates degraded disks. */
   private MoveSettings moves() {
     int lossMillis = options.has(Trait.CTRL_AWAY) ? 60_000 : 0;
     if (options.has(Trait.LOST_NODE)) {
@@ -233,12 +234,12 @@ public final class ClusterScenario {
     return new MoveSettings(lossMillis, 2, levels, true, false, 0, 0, 200, 1_000);
   }
 
-  private void judgeSnapshots() {
-    leaveBehind();
+  private void checkSnapshots() {
+    runWithLaggingNode();
     snapshots.stop();
-    await("the operator ends what was begun", snapshots::idle);
-    SnapshotJudge judge = new SnapshotJudge(history);
-    snapshots.all().stream().filter(cut -> cut.values != null).forEach(judge::judge);
+    await("the snapshot operations complete", snapshots::idle);
+    SnapshotChecker checker = new SnapshotChecker(history);
+    snapshots.all().stream().filter(cut -> cut.values != null).forEach(checker::check);
     for (SnapshotDriver.Cut cut : snapshots.live()) {
       time.act(
           "snapshot " + cut.number + " is read again", next -> snapshots.read(volume, cut, next));
@@ -247,18 +248,18 @@ public final class ClusterScenario {
     if (snapshots.live().isEmpty()) {
       return;
     }
-    VolumeInfo clone = judgeClone(snapshots.live().getFirst());
+    VolumeInfo clone = checkClone(snapshots.live().getFirst());
     SnapshotDriver.Cut last = snapshots.live().getLast();
     ServerNode away = nodes.get((int) ((seed + 1) % REPLICAS));
-    RandomStream dice = random.split("restore");
-    boolean oneIsAway = dice.chance(0.5);
+    RandomStream rng = random.split("restore");
+    boolean oneIsAway = rng.chance(0.5);
     if (oneIsAway) {
       away.host().crash();
     } else {
-      adminLoop.schedule(dice.nextLong(60) * MILLI, this::restartAll);
+      adminLoop.schedule(rng.nextLong(60) * MILLI, this::restartAll);
     }
     time.act("the volume is restored", next -> snapshots.restore(volume, last, next));
-    advance(scheduler.nowNanos() + 60 * MILLI); // the power was cut by then
+    advance(scheduler.nowNanos() + 60 * MILLI); // the power failure has happened by then
     expect("a restored volume", 0, volume, last.values);
     if (oneIsAway) {
       away.host().start();
@@ -266,14 +267,14 @@ public final class ClusterScenario {
     await("replicas converge after the restore", replicas::converged);
     replicas.equal();
     snapshots.live().forEach(replicas::show);
-    outliveParent(clone);
+    checkDetachedClone(clone);
   }
 
   /**
-   * A clone is detached while a node comes back, and shows the same when its parent is gone; of
-   * that one nothing is left, and no block that nobody has.
+   * Detaches a clone while a node restarts, then deletes the parent. The clone must keep its data,
+   * and no chunk of the parent and no leaked block may remain.
    */
-  private void outliveParent(VolumeInfo clone) {
+  private void checkDetachedClone(VolumeInfo clone) {
     long[] values = read("a clone that is to be detached", 0, clone);
     ServerNode away = nodes.get((int) (seed % REPLICAS));
     away.host().crash();
@@ -285,7 +286,7 @@ public final class ClusterScenario {
         "nothing of the parent is left",
         () -> nodes.stream().allMatch(node -> node.server() != null && holdsOnly(node, clone)));
     expect("a clone without its parent", 0, clone, values);
-    await("every block is free or somebody's", () -> nodes.stream().noneMatch(ServerNode::leaks));
+    await("no block is leaked", () -> nodes.stream().noneMatch(ServerNode::leaks));
   }
 
   private static boolean holdsOnly(ServerNode node, VolumeInfo volume) {
@@ -294,38 +295,40 @@ public final class ClusterScenario {
   }
 
   /**
-   * A node is away while the volume is written and snapshots come and go: with a tight log it gets
-   * a full copy of those that are there. Some come back with an empty disk, and get theirs while
-   * all that goes on.
+   * Keeps a node down while writes and snapshots continue. With a tight log it then needs a full
+   * copy that includes the snapshots. In some runs it returns with an empty disk and is rebuilt
+   * under load.
    */
-  private void leaveBehind() {
+  private void runWithLaggingNode() {
     ServerNode away = nodes.get((int) (seed % REPLICAS));
-    boolean forGood = random.split("disk of who is away").chance(0.3);
+    boolean losesDisk = random.split("disk of who is away").chance(0.3);
     away.host().crash();
     addMounts(401, newestEpoch);
     advance(scheduler.nowNanos() + 1_500 * MILLI);
-    if (forGood) {
+    if (losesDisk) {
       away.replaceDisk();
       ChunkId first = new ChunkId(volume.id(), 0);
       await("a replaced disk gets replicas", () -> away.replica(first) != null);
       advance(scheduler.nowNanos() + 1_500 * MILLI);
     }
-    snapshots.stop(); // a copy begins anew with every snapshot that is deleted
-    if (forGood) {
+    snapshots.stop(); // deleting a snapshot restarts a copy
+    if (losesDisk) {
       await("a replaced disk has its replicas again", () -> replicas.votesEverywhere(away));
     }
     mounts.forEach(Mount::stop);
     await("requests end without a node", () -> settled() && snapshots.idle());
-    if (!forGood) {
+    if (!losesDisk) {
       away.host().start();
     }
     await("a node that was away catches up", replicas::converged);
     replicas.equal();
-    judgeHistory();
+    checkHistory();
   }
 
-  /** A clone begins as what the snapshot shows, and what is written to it changes nothing else. */
-  private VolumeInfo judgeClone(SnapshotDriver.Cut cut) {
+  /**
+   * Checks that a clone starts with the snapshot's data and that writes to it affect nothing else.
+   */
+  private VolumeInfo checkClone(SnapshotDriver.Cut cut) {
     VolumeInfo[] clone = new VolumeInfo[1];
     time.act(
         "the snapshot is cloned",
@@ -373,7 +376,7 @@ public final class ClusterScenario {
     long[] found = read(what, snapshot, of);
     if (!Arrays.equals(found, values)) {
       throw new Violation(
-          what + " shows what it should", "sector " + Arrays.mismatch(found, values) + " differs");
+          what + " has the expected data", "sector " + Arrays.mismatch(found, values) + " differs");
     }
   }
 
@@ -390,7 +393,7 @@ public final class ClusterScenario {
                   next.run();
                 }));
     if (found[0] == null) {
-      throw new Violation(what + " can be read", "it can not");
+      throw new Violation(what + " is readable", "the read failed");
     }
     return found[0];
   }
@@ -406,28 +409,27 @@ public final class ClusterScenario {
     restartAll();
     await("replicas converge after a power cut of all", replicas::converged);
     if (!Arrays.equals(replicas.equal(), before)) {
-      throw new Violation("S1 what was read survives a power cut of all", "it does not");
+      throw new Violation("S1 data survives a power failure of all nodes", "the data changed");
     }
   }
 
-  /** No checksum tells of it: only the others do, and the replica is made anew from them. */
+  /** Checksums cannot detect a lost write. Comparing replicas must, followed by a rebuild. */
   private void loseWrite(byte[] before) {
-    ServerNode odd = nodes.get((int) (seed % REPLICAS));
+    ServerNode divergent = nodes.get((int) (seed % REPLICAS));
     ChunkId chunk = new ChunkId(volume.id(), 0);
-    long made = odd.generation(chunk);
-    odd.loseWrite(chunk, HOT_FIRST * (long) Mount.SECTOR);
-    await("the odd replica is made anew", () -> odd.generation(chunk) > made);
+    long made = divergent.generation(chunk);
+    divergent.loseWrite(chunk, HOT_FIRST * (long) Mount.SECTOR);
+    await("the divergent replica is rebuilt", () -> divergent.generation(chunk) > made);
     await(
         "the new replica votes and has converged",
-        () -> replicas.votesEverywhere(odd) && replicas.converged());
+        () -> replicas.votesEverywhere(divergent) && replicas.converged());
     if (!Arrays.equals(replicas.equal(), before)) {
-      throw new Violation("S4 what the majority has stays", "an odd replica was its source");
+      throw new Violation(
+          "S4 the majority's data is kept", "the divergent replica was used as the source");
     }
   }
 
-  /**
-   * A node goes for good while clients work: its replicas are made anew on the one that is left.
-   */
+  /** Loses a node permanently under load. Its replicas must be rebuilt on the spare. */
   private void loseNode() {
     addMounts(201, newestEpoch);
     advance(scheduler.nowNanos() + 200 * MILLI);
@@ -438,12 +440,10 @@ public final class ClusterScenario {
     mounts.forEach(Mount::stop);
     await("requests end and the new replicas converge", () -> settled() && replicas.converged());
     replicas.equal();
-    judgeHistory();
+    checkHistory();
   }
 
-  /**
-   * There is no node to spare any more: the one with the new disk gets its replicas back itself.
-   */
+  /** With no spare left, the replicas must be rebuilt on the node whose disk was replaced. */
   private void replaceDisk() {
     addMounts(301, newestEpoch);
     advance(scheduler.nowNanos() + 200 * MILLI);
@@ -454,37 +454,37 @@ public final class ClusterScenario {
     await(
         "requests end and the replaced replicas converge", () -> settled() && replicas.converged());
     replicas.equal();
-    judgeHistory();
+    checkHistory();
   }
 
   /**
-   * PolarCtrl is away for hours. The writer keeps the volume and goes on writing; when PolarCtrl is
-   * back, everything is as if it had been there.
+   * Keeps PolarCtrl down for hours. The writer must keep the volume and continue writing, and
+   * PolarCtrl must return to an unchanged cluster.
    */
-  private void outlivePolarCtrl() {
+  private void runPolarCtrlOutage() {
     VolumeKeeper keeper = new VolumeKeeper(adminLoop, admin, volume.id(), time);
     newestEpoch = keeper.take();
     fencedNanos = scheduler.nowNanos();
     List<Mount> patient = addMounts(501, newestEpoch);
     adminLoop.reached(CtrlHost.Fault.POLAR_CTRL_AWAY_FOR_HOURS);
-    mostEvents = EVENT_LIMIT_OF_HOURS;
+    maxEvents = EVENT_LIMIT_OF_HOURS;
     CtrlOutage outage =
         new CtrlOutage(fabric, nodes, patient, polarCtrl, random.split("outage"), time);
-    outage.last();
+    outage.run();
     keeper.refuseRival();
-    outage.leftNoTrace(CHUNKS);
-    time.pass(15_000 * MILLI); // the lease of before would have ended
+    outage.checkNoRepairs(CHUNKS);
+    time.pass(15_000 * MILLI); // long enough for the previous lease to expire
     keeper.refuseRival();
     addMounts(601, newestEpoch);
     time.pass(500 * MILLI);
     mounts.forEach(Mount::stop);
     await("requests end after PolarCtrl is back", () -> settled() && replicas.converged());
     replicas.equal();
-    judgeHistory();
-    keeper.giveWay();
+    checkHistory();
+    keeper.checkTakeover();
   }
 
-  private void makeVolume() {
+  private void createVolume() {
     long bytes = (long) CHUNKS * CHUNK_BYTES;
     long[] epoch = new long[1];
     adminLoop.schedule(
@@ -498,12 +498,12 @@ public final class ClusterScenario {
                 })
                 .whenComplete((reply, error) -> {
                   if (error != null) {
-                    violations.add(new Violation("the volume is made", error.toString()));
+                    violations.add(new Violation("the volume is created", error.toString()));
                   } else {
                     epoch[0] = reply.epoch();
                   }
                 }));
-    await("the volume is made", () -> epoch[0] > 0);
+    await("the volume is created", () -> epoch[0] > 0);
     newestEpoch = epoch[0];
     addMounts(1, newestEpoch);
   }
@@ -561,17 +561,17 @@ public final class ClusterScenario {
       if (!violations.isEmpty()) {
         throw violations.getFirst();
       }
-      if (scheduler.delivered() > mostEvents) {
-        throw new Violation("liveness", "more than " + mostEvents + " events");
+      if (scheduler.delivered() > maxEvents) {
+        throw new Violation("liveness", "more than " + maxEvents + " events");
       }
     }
   }
 
   private void await(String what, BooleanSupplier condition) {
-    long deadline = scheduler.nowNanos() + PATIENCE_MILLIS * MILLI;
+    long deadline = scheduler.nowNanos() + TIMEOUT_MILLIS * MILLI;
     while (!condition.getAsBoolean()) {
       if (scheduler.nowNanos() > deadline) {
-        throw new Violation("liveness", what + ": not so: " + states());
+        throw new Violation("liveness", what + ": timed out: " + states());
       }
       advance(scheduler.nowNanos() + 20 * MILLI);
     }
@@ -581,14 +581,14 @@ public final class ClusterScenario {
     return mounts.stream().allMatch(Mount::idle);
   }
 
-  private void judgeHistory() {
-    watch.lookAtAll();
+  private void checkHistory() {
+    watch.checkAll();
     TreeMap<Integer, List<Operation>> bySector = new TreeMap<>();
     for (Operation operation : history) {
       bySector.computeIfAbsent(operation.block, s -> new ArrayList<>()).add(operation);
       boolean deposed = operation.write && operation.known() && operation.epoch < newestEpoch;
       if (deposed && operation.invokedNanos > fencedNanos) {
-        throw new Violation("S6 a deposed writer can not write", operation.toString());
+        throw new Violation("S6 a deposed writer cannot write", operation.toString());
       }
     }
     bySector.forEach((sector, operations) -> {

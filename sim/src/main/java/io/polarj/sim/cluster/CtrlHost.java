@@ -12,14 +12,14 @@ import io.polarj.polarctrl.config.MoveSettings;
 import io.polarj.polarctrl.server.PolarCtrlServer;
 import io.polarj.polarctrl.store.MemoryCtrlStore;
 
-/** PolarCtrl on a host of its own. What it had stored is there when it comes back. */
+/** PolarCtrl on its own host. Its store survives restarts. */
 final class CtrlHost {
   static final Address ADDRESS = new Address("polarctrl", 1);
   private static final long MILLI = 1_000_000L;
 
   private final SimScheduler scheduler;
   private final SimFabric fabric;
-  private final SimLoop keeper;
+  private final SimLoop supervisor;
   private final CtrlSettings settings;
   private final MemoryCtrlStore store = new MemoryCtrlStore();
   private SimLoop loop;
@@ -31,13 +31,11 @@ final class CtrlHost {
     POLAR_CTRL_AWAY_FOR_HOURS
   }
 
-  /**
-   * @param keeper who starts it again, on whatever host
-   */
-  CtrlHost(SimScheduler scheduler, SimFabric fabric, SimLoop keeper, MoveSettings moves) {
+  /** {@code supervisor} is the loop that restarts it. */
+  CtrlHost(SimScheduler scheduler, SimFabric fabric, SimLoop supervisor, MoveSettings moves) {
     this.scheduler = scheduler;
     this.fabric = fabric;
-    this.keeper = keeper;
+    this.supervisor = supervisor;
     this.settings = CtrlSettings.forCluster(ServerNode.CLUSTER).withMoves(moves);
   }
 
@@ -48,7 +46,7 @@ final class CtrlHost {
         .thenAccept(started -> server = started);
   }
 
-  /** Null while it is down or starting. */
+  /** Returns null while it is down or starting. */
   PolarCtrlServer server() {
     return server;
   }
@@ -59,12 +57,12 @@ final class CtrlHost {
     network.close();
   }
 
-  /** It is down for a moment; says for how long. */
-  String stumble(RandomStream dice) {
-    long nanos = MILLI * (1 + dice.nextLong(2_000));
+  /** Kills PolarCtrl, schedules its restart and describes the fault. */
+  String restartLater(RandomStream rng) {
+    long nanos = MILLI * (1 + rng.nextLong(2_000));
     if (!loop.dead()) {
       kill();
-      keeper.schedule(nanos, this::start);
+      supervisor.schedule(nanos, this::start);
     }
     return "for " + nanos / MILLI + " ms";
   }

@@ -8,22 +8,22 @@ import io.polarj.sim.history.Violation;
 import java.util.List;
 
 /**
- * Hours without PolarCtrl, in which every few minutes the node that leads gets into trouble. The
- * clients must go on each time, though nobody tells them who leads now. They ask for little, and so
- * hours cost no more than seconds of the usual chaos.
+ * Simulates hours without PolarCtrl, with a fault on a leader every few minutes. Clients must
+ * recover each time without route updates. They send few requests, so the hours cost no more than
+ * seconds of a normal run.
  */
 final class CtrlOutage {
   private static final long SECOND = 1_000_000_000L;
   private static final long MINUTE = 60 * SECOND;
 
-  /** How long a client thinks at most. */
+  /** The maximum think time of a client. */
   private static final long THINK_NANOS = 20 * SECOND;
 
   private final SimFabric fabric;
   private final List<ServerNode> nodes;
   private final List<Mount> mounts;
   private final CtrlHost polarCtrl;
-  private final RandomStream dice;
+  private final RandomStream rng;
   private final VirtualTime time;
   private ClusterView found;
 
@@ -32,33 +32,34 @@ final class CtrlOutage {
       List<ServerNode> nodes,
       List<Mount> mounts,
       CtrlHost polarCtrl,
-      RandomStream dice,
+      RandomStream rng,
       VirtualTime time) {
     this.fabric = fabric;
     this.nodes = nodes;
     this.mounts = mounts;
     this.polarCtrl = polarCtrl;
-    this.dice = dice;
+    this.rng = rng;
     this.time = time;
   }
 
-  /** Between one and two hours pass until PolarCtrl is started again. */
-  void last() {
-    mounts.forEach(mount -> mount.leisurely(THINK_NANOS));
+  /** Stops PolarCtrl for one to two hours and then restarts it. */
+  void run() {
+    mounts.forEach(mount -> mount.setThinkTime(THINK_NANOS));
     time.until("the volume is mounted", () -> mounts.stream().allMatch(Mount::opened));
     polarCtrl.kill();
     passHours();
     polarCtrl.start();
   }
 
-  /** Nobody was lost while PolarCtrl could not hear, and nothing is to be repaired. */
-  void leftNoTrace(int chunks) {
+  /** Checks that PolarCtrl declares no node lost and plans no repair after the outage. */
+  void checkNoRepairs(int chunks) {
     time.until(
-        "PolarCtrl finds all well",
+        "PolarCtrl reports a healthy cluster",
         () -> {
           ClusterView view = look();
           if (view != null && view.lost() > 0) {
-            throw new Violation("what PolarCtrl could not hear was no silence", view.toString());
+            throw new Violation(
+                "PolarCtrl's own downtime does not count against nodes", view.toString());
           }
           return view != null
               && view.up() == nodes.size()
@@ -67,7 +68,7 @@ final class CtrlOutage {
         });
   }
 
-  /** What PolarCtrl answered last; null before it did. */
+  /** Returns PolarCtrl's latest cluster view, or null if there is none yet. */
   private ClusterView look() {
     if (polarCtrl.server() != null) {
       polarCtrl.server().ask(Operator::cluster).thenAccept(answer -> found = answer);
@@ -76,32 +77,32 @@ final class CtrlOutage {
   }
 
   private void passHours() {
-    long left = 60 * MINUTE + dice.nextLong(60 * MINUTE);
+    long left = 60 * MINUTE + rng.nextLong(60 * MINUTE);
     while (left > 0) {
-      long calm = MINUTE + dice.nextLong(14 * MINUTE);
+      long calm = MINUTE + rng.nextLong(14 * MINUTE);
       time.pass(calm);
       ServerNode leader = nodes.stream().filter(ServerNode::leads).findFirst().orElseThrow();
-      String trouble = strike(leader);
-      goOn("after node " + leader.id() + " " + trouble);
-      long lasting = dice.nextLong(2 * MINUTE);
+      String fault = inject(leader);
+      awaitProgress("after node " + leader.id() + " " + fault);
+      long lasting = rng.nextLong(2 * MINUTE);
       time.pass(lasting);
       fabric.unblockAll();
       if (!leader.host().running()) {
         leader.host().start();
       }
-      goOn("after that was over");
+      awaitProgress("after the fault was healed");
       left -= calm + lasting;
     }
   }
 
-  private String strike(ServerNode leader) {
-    switch (dice.nextInt(4)) {
+  private String inject(ServerNode leader) {
+    switch (rng.nextInt(4)) {
       case 0 -> {
         leader.host().crash();
         return "lost power";
       }
       case 1 -> {
-        leader.host().pause(SECOND * (2 + dice.nextLong(30)));
+        leader.host().pause(SECOND * (2 + rng.nextLong(30)));
         return "was paused";
       }
       case 2 -> {
@@ -109,7 +110,7 @@ final class CtrlOutage {
           fabric.block(leader.host().address(), other.host().address());
           fabric.block(other.host().address(), leader.host().address());
         }
-        return "was cut off from the others";
+        return "was isolated";
       }
       default -> {
         for (ServerNode node : nodes) {
@@ -121,10 +122,10 @@ final class CtrlOutage {
     }
   }
 
-  private void goOn(String when) {
+  private void awaitProgress(String when) {
     int[] before = mounts.stream().mapToInt(Mount::served).toArray();
     time.until(
-        "clients go on without PolarCtrl " + when,
+        "clients continue without PolarCtrl " + when,
         () -> {
           for (int i = 0; i < before.length; i++) {
             if (mounts.get(i).served() == before[i]) {

@@ -14,10 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Gives the first sectors of a volume back, once, as somebody does who removes files because a disk
- * is full. The replica on that disk has to get on then, though nothing is written any more. What it
- * does is in the history as writes of zeros. It takes the volume by force, anew with each attempt:
- * an older request for it may have come late.
+ * Discards the first sectors of a volume once, like a user who deletes files on a full disk. The
+ * replica on that disk must then catch up without further writes.
+ *
+ * <p>The discard is recorded in the history as writes of zeros. Each attempt takes the volume over
+ * again, because a delayed earlier takeover may have fenced it.
  */
 final class Discarder {
   private static final SwitchSettings SETTINGS = new SwitchSettings(64, 150, 600, 5, 100, 12_000);
@@ -55,12 +56,12 @@ final class Discarder {
     return done;
   }
 
-  /** With which it is the writer. */
+  /** Returns its writer epoch. */
   long epoch() {
     return epoch;
   }
 
-  /** When it became that. */
+  /** Returns when it became the writer. */
   long tookNanos() {
     return tookNanos;
   }

@@ -1,54 +1,53 @@
 package io.polarj.sim.cluster;
 
 import io.polarj.platform.sim.SimLoop;
-import io.polarj.sim.raft.GroupLaws;
+import io.polarj.sim.raft.GroupInvariants;
 import io.polarj.storage.protocol.ChunkId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Holds every group to its laws after every event. A replica changes on its node's loop only, so
- * the replicas of the node that had the event are all that can have broken one; what they have is
- * compared with what any replica of the group ever had. Now and then, and in the end, everything
- * that all of them hold is compared anew.
+ * Checks each group's invariants after every event.
+ *
+ * <p>A replica changes only on its own node's loop, so only that node's replicas are checked,
+ * against everything that the group has ever reported. All replicas are rechecked in full
+ * periodically and at the end.
  */
 final class GroupWatch {
-  private static final int EVENTS_BETWEEN_WHOLE_LOOKS = 8192;
+  private static final int FULL_CHECK_INTERVAL = 8192;
 
   private final List<ServerNode> nodes;
-  private final Map<ChunkId, GroupLaws> groups = new HashMap<>();
+  private final Map<ChunkId, GroupInvariants> groups = new HashMap<>();
   private int events;
 
-  /**
-   * @param nodes those that there are, as they come and go
-   */
+  /** {@code nodes} is a live view of the current nodes. */
   GroupWatch(List<ServerNode> nodes) {
     this.nodes = nodes;
   }
 
-  /** That loop has just had an event. */
-  void after(SimLoop turned) {
-    if (++events % EVENTS_BETWEEN_WHOLE_LOOKS == 0) {
-      lookAtAll();
+  /** Checks the node whose loop has just processed an event. */
+  void after(SimLoop activeLoop) {
+    if (++events % FULL_CHECK_INTERVAL == 0) {
+      checkAll();
       return;
     }
-    for (int i = 0; i < nodes.size(); i++) { // for every event: no stream, no iterator
+    for (int i = 0; i < nodes.size(); i++) { // hot path: avoid streams and iterators
       ServerNode node = nodes.get(i);
-      if (node.host().loop() == turned) {
-        node.eachReplica((chunk, replica) -> laws(chunk).observe(node.id(), replica));
+      if (node.host().loop() == activeLoop) {
+        node.eachReplica((chunk, replica) -> invariants(chunk).observe(node.id(), replica));
         return;
       }
     }
   }
 
-  void lookAtAll() {
+  void checkAll() {
     for (ServerNode node : nodes) {
-      node.eachReplica((chunk, replica) -> laws(chunk).observeAll(node.id(), replica));
+      node.eachReplica((chunk, replica) -> invariants(chunk).observeAll(node.id(), replica));
     }
   }
 
-  private GroupLaws laws(ChunkId chunk) {
-    return groups.computeIfAbsent(chunk, id -> new GroupLaws(header -> {}));
+  private GroupInvariants invariants(ChunkId chunk) {
+    return groups.computeIfAbsent(chunk, id -> new GroupInvariants(header -> {}));
   }
 }

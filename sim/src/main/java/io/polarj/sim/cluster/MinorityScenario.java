@@ -46,7 +46,7 @@ public final class MinorityScenario {
   private static final long MILLI = 1_000_000L;
   private static final long MAX_WRITE_NANOS = 1_000 * MILLI;
   private static final long ELECTION_NANOS = 1_500 * MILLI;
-  private static final long PATIENCE_NANOS = 60_000 * MILLI;
+  private static final long TIMEOUT_NANOS = 60_000 * MILLI;
   private static final int NODES = 3;
   private static final int CHUNKS = 2;
   private static final int CHUNK_BYTES = 2 << 20;
@@ -54,7 +54,7 @@ public final class MinorityScenario {
   private static final int WAL_BYTES = 1 << 20;
   private static final long HEALTHY_DISK_NANOS = 200_000;
 
-  /** What is wrong with the one node. Consecutive seeds take them in turn. */
+  /** The fault of the impaired node. Consecutive seeds cycle through the values. */
   public enum Impairment implements Probe {
     MINORITY_RESTARTS,
     MINORITY_PAUSES,
@@ -66,9 +66,9 @@ public final class MinorityScenario {
   }
 
   /**
-   * How a run ended.
+   * The result of a run.
    *
-   * @param violation the broken invariant, or null
+   * @param violation the violated invariant, or null
    */
   public record Report(String violation, long traceHash, String line, RunTrace trace) {}
 
@@ -116,7 +116,7 @@ public final class MinorityScenario {
     victim = nodes.get(impaired - 1);
   }
 
-  /** Runs to the end; never throws for what the system under test does. */
+  /** Runs the scenario. Failures of the system under test are reported, never thrown. */
   public static Report run(long seed, int chaosMillis, Set<InjectedBug> injectedBugs) {
     MinorityScenario scenario = new MinorityScenario(seed, injectedBugs);
     String violation = null;
@@ -160,7 +160,7 @@ public final class MinorityScenario {
     await("the writes end", writers::idle);
     awaitCatchUp();
     nodes.forEach(this::checkContent);
-    watch.lookAtAll();
+    watch.checkAll();
   }
 
   private void mount() {
@@ -187,7 +187,7 @@ public final class MinorityScenario {
     await("the volume is mounted", () -> writers != null);
   }
 
-  /** Impairs the victim until then, and heals it. */
+  /** Impairs the victim until {@code untilNanos} and then heals it. */
   private void impair(long untilNanos) {
     SimHost host = victim.host();
     long nanos = untilNanos - scheduler.nowNanos();
@@ -235,7 +235,7 @@ public final class MinorityScenario {
     }
   }
 
-  /** Until every replica votes and has applied what any replica had committed a moment ago. */
+  /** Waits until every replica votes and has applied everything committed a moment ago. */
   private void awaitCatchUp() {
     await(
         "the impaired node catches up",
@@ -285,10 +285,10 @@ public final class MinorityScenario {
   }
 
   private void await(String what, BooleanSupplier condition) {
-    long deadline = scheduler.nowNanos() + PATIENCE_NANOS;
+    long deadline = scheduler.nowNanos() + TIMEOUT_NANOS;
     while (!condition.getAsBoolean()) {
       if (scheduler.nowNanos() > deadline) {
-        throw new Violation("liveness", what + ": not so" + states());
+        throw new Violation("liveness", what + ": timed out" + states());
       }
       pass(20 * MILLI);
     }

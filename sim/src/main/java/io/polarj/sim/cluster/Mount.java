@@ -25,14 +25,14 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Somebody who reads and writes the volume through a PolarSwitch of its own, several requests at a
- * time, and never writes over a write of its own that is under way.
+ * A client that issues concurrent reads and writes through its own PolarSwitch. Its writes in
+ * flight never overlap.
  */
 final class Mount {
   static final int SECTOR = 4096;
   private static final int BLOCK_SECTORS = DiskGeometry.SECTORS_PER_BLOCK;
 
-  /** Of what changes the volume. */
+  /** The fraction of writes that are discards. */
   private static final double DISCARDS = 0.15;
 
   private static final SwitchSettings SETTINGS = new SwitchSettings(64, 150, 600, 5, 100, 12_000);
@@ -58,7 +58,7 @@ final class Mount {
   private boolean stopped;
   private boolean fenced;
 
-  /** Where most of the requests go: some sectors around a chunk's edge. */
+  /** The sectors around a chunk boundary that receive most requests. */
   record Hotspot(int firstSector, int sectors, int volumeSectors, double share) {
     int draw(RandomStream random, int count) {
       return random.chance(share)
@@ -93,9 +93,7 @@ final class Mount {
     }
   }
 
-  /**
-   * @param discards whether it also gives blocks back
-   */
+  /** If {@code discards} is set, the client also discards blocks. */
   Mount(
       long id,
       long epoch,
@@ -133,7 +131,7 @@ final class Mount {
         });
   }
 
-  /** Begins nothing new; what is under way goes on. */
+  /** Stops issuing requests. Those in flight continue. */
   void stop() {
     stopped = true;
   }
@@ -142,13 +140,13 @@ final class Mount {
     return open.isEmpty();
   }
 
-  /** Requests that ended well. */
+  /** Returns the number of successful requests. */
   int served() {
     return served;
   }
 
-  /** From now on it asks for something only now and then. */
-  void leisurely(long longestPauseNanos) {
+  /** Sets the maximum pause between requests. */
+  void setThinkTime(long longestPauseNanos) {
     thinkNanos = longestPauseNanos;
   }
 
@@ -219,13 +217,13 @@ final class Mount {
       switch (refusal.errno()) {
         case ESTALE -> fenced = true;
         case ENOSPC, EIO -> refused++;
-        default -> violations.accept(new Violation("a request ends well", refusal.getMessage()));
+        default -> violations.accept(new Violation("requests succeed", refusal.getMessage()));
       }
       if (refusal.errno() == Errno.ESTALE && epoch >= 2) {
         violations.accept(new Violation("S6", "the newest epoch is refused: " + refusal));
       }
     } else {
-      violations.accept(new Violation("a request ends well", error.toString()));
+      violations.accept(new Violation("requests succeed", error.toString()));
     }
   }
 
@@ -238,7 +236,8 @@ final class Mount {
     operation.value = request.memory.get(ValueLayout.JAVA_LONG, (long) s * SECTOR);
     for (long at = (long) s * SECTOR; at < (s + 1L) * SECTOR; at += 8) {
       if (request.memory.get(ValueLayout.JAVA_LONG, at) != operation.value) {
-        violations.accept(new Violation("S3 S5", "a torn or rotten sector was read: " + operation));
+        violations.accept(
+            new Violation("S3 S5", "a torn or corrupt sector was read: " + operation));
         return;
       }
     }

@@ -34,7 +34,7 @@ final class ServerNode implements SimHost.Program {
   private boolean led;
   private boolean formatted;
   private long checkpoints;
-  private int rottenBits;
+  private int flippedBits;
   private ChunkServer server;
 
   ServerNode(
@@ -70,23 +70,23 @@ final class ServerNode implements SimHost.Program {
     return host;
   }
 
-  /** Bits that have rotten, and writes that went astray. */
+  /** Returns the number of flipped bits and stray writes. */
   long decayed() {
-    return rottenBits + host.image().strays();
+    return flippedBits + host.image().strays();
   }
 
-  /** Checkpoints of all its lives. */
+  /** Returns the number of checkpoints across all restarts. */
   long checkpoints() {
     return checkpoints
         + (server == null || server.disk() == null ? 0 : server.disk().checkpoints());
   }
 
-  /** Told when a replica here leads or stands for election. */
+  /** Sets the listener that is called when a replica on this node becomes leader. */
   void onElection(Consumer<SimHost> listener) {
     elected = listener;
   }
 
-  /** Tells when somebody leads here who did not before; looks now and then. */
+  /** Calls the election listener if the node has become a leader. Polled periodically. */
   void observe() {
     boolean now = leads();
     if (now && !led) {
@@ -95,7 +95,7 @@ final class ServerNode implements SimHost.Program {
     led = now;
   }
 
-  /** Its disk is swapped for an empty one, and it is started again. */
+  /** Replaces the disk with an empty one and restarts the node. */
   void replaceDisk() {
     host.wipe();
     formatted = false;
@@ -103,7 +103,7 @@ final class ServerNode implements SimHost.Program {
     host.start();
   }
 
-  /** Null while down or recovering. */
+  /** Returns null while the node is down or recovering. */
   ChunkServer server() {
     return server == null || server.disk() == null ? null : server;
   }
@@ -112,7 +112,7 @@ final class ServerNode implements SimHost.Program {
     return server() == null ? null : server.replica(chunk);
   }
 
-  /** All there are now; none while down or recovering. */
+  /** Visits the current replicas. There are none while the node is down or recovering. */
   void eachReplica(BiConsumer<ChunkId, RaftReplica> action) {
     if (server() == null) {
       return;
@@ -127,16 +127,16 @@ final class ServerNode implements SimHost.Program {
   }
 
   @Override
-  public void boot(SimHost.Life life) {
+  public void boot(SimHost.Incarnation incarnation) {
     if (formatted) {
-      life.disk().ignoresFlush(flushLies);
-      if (life.log() != null) {
-        life.log().ignoresFlush(flushLies);
+      incarnation.disk().ignoresFlush(flushLies);
+      if (incarnation.log() != null) {
+        incarnation.log().ignoresFlush(flushLies);
       }
-      serve(life);
+      serve(incarnation);
       return;
     }
-    new DiskFormatter(life.disk(), life.log())
+    new DiskFormatter(incarnation.disk(), incarnation.log())
         .format(
             diskId,
             CLUSTER,
@@ -148,20 +148,20 @@ final class ServerNode implements SimHost.Program {
                 violations.accept(new Violation("SIM", "node " + id + " is not formatted"));
               } else {
                 formatted = true;
-                serve(life);
+                serve(incarnation);
               }
             });
   }
 
-  private void serve(SimHost.Life life) {
+  private void serve(SimHost.Incarnation incarnation) {
     ChunkServer starting =
         new ChunkServer(
             config,
-            life.loop(),
-            life.network(),
-            life.disk(),
-            life.log(),
-            life.random().split("server"));
+            incarnation.loop(),
+            incarnation.network(),
+            incarnation.disk(),
+            incarnation.log(),
+            incarnation.random().split("server"));
     server = starting;
     starting.start((started, failure) -> {
       if (failure != null && !host.diskFailed()) {
@@ -186,7 +186,7 @@ final class ServerNode implements SimHost.Program {
     if (server() == null) {
       return false;
     }
-    for (DiskReplica replica : server.disk().replicas()) { // asked all the time: no stream
+    for (DiskReplica replica : server.disk().replicas()) { // hot path: avoid streams
       RaftReplica group = server.replica(replica.info().chunk());
       if (group != null && group.leads()) {
         return true;
@@ -195,14 +195,14 @@ final class ServerNode implements SimHost.Program {
     return false;
   }
 
-  /** Only data: what stands elsewhere exists once, or says itself that it is damaged. */
+  /** Only the data area. Other structures have no second copy or detect their own corruption. */
   @Override
   public long[] strayArea() {
     long bytes = geometry.blockCount() * DiskGeometry.BLOCK_BYTES;
     return new long[] {geometry.dataOffset(), geometry.dataOffset() + bytes};
   }
 
-  /** Flips a bit of what the disk has of a block, if it has something and the node is up. */
+  /** Flips a bit of a block if it is allocated and the node is up. */
   void rot(int chunk, int block, int at, int bit) {
     if (server() == null) {
       return;
@@ -211,14 +211,13 @@ final class ServerNode implements SimHost.Program {
       long place = replica.info().chunk().index() == chunk ? replica.blocks().placeOf(block) : -1;
       if (place >= 0) {
         host.image().flipBit(place + at, bit);
-        rottenBits++;
+        flippedBits++;
       }
     }
   }
 
   /**
-   * Flips a bit of a payload in the log, if there is one that does not stand at the log's end; says
-   * whether it did.
+   * Flips a bit of a logged payload that is not at the log's tail. Returns whether there was one.
    */
   boolean rotLog(int bit) {
     for (DiskReplica replica : server() == null ? List.<DiskReplica>of() : replicas()) {
@@ -235,13 +234,13 @@ final class ServerNode implements SimHost.Program {
     return List.copyOf(server.disk().replicas());
   }
 
-  /** With which the node's replica was made; -1 when it has none now. */
+  /** Returns the generation of the node's replica, or -1 if it has none. */
   long generation(ChunkId chunk) {
     DiskReplica replica = server() == null ? null : server.disk().replica(chunk);
     return replica == null ? -1 : replica.info().generation();
   }
 
-  /** The sector has other bytes than the group wrote last, with a checksum that fits them. */
+  /** Simulates a lost write: the sector gets different data with a valid checksum. */
   void loseWrite(ChunkId chunk, long offset) {
     byte[] old = new byte[Mount.SECTOR];
     Arrays.fill(old, (byte) 0x5a);
@@ -257,12 +256,12 @@ final class ServerNode implements SimHost.Program {
                     error -> {
                       if (error != null) {
                         violations.accept(
-                            new Violation("SIM", "nothing old was planted: " + error));
+                            new Violation("SIM", "could not inject the stale sector: " + error));
                       }
                     }));
   }
 
-  /** Reads as a client would, past the group. */
+  /** Reads directly from the replica, bypassing the group. */
   void read(ChunkId chunk, long offset, int length, Consumer<byte[]> done) {
     host.loop()
         .execute(() ->
@@ -273,7 +272,7 @@ final class ServerNode implements SimHost.Program {
                 .read(offset, length, (bytes, error) -> done.accept(bytes)));
   }
 
-  /** Whether blocks of its disk are in use that no replica has. */
+  /** Returns whether the disk has allocated blocks that belong to no replica. */
   boolean leaks() {
     Disk disk = server.disk();
     disk.reclaim();
@@ -282,7 +281,7 @@ final class ServerNode implements SimHost.Program {
     return disk.totalBlocks() - disk.freeBlocks() > owned;
   }
 
-  /** What the replica has of a snapshot, past the group. */
+  /** Reads a snapshot directly from the replica, bypassing the group. */
   void readSnapshot(ChunkId chunk, int snapshot, long offset, int length, Consumer<byte[]> done) {
     host.loop()
         .execute(() ->

@@ -27,11 +27,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * An operator who takes, reads and deletes snapshots of the volume all the time. What one shows is
- * read as soon as it is ready and again later, and must be the same every time.
+ * An operator that continuously creates, reads and deletes snapshots. Each snapshot is read when it
+ * is ready and again later, and must never change.
  */
 final class SnapshotDriver {
-  private static final int MOST = 3;
+  private static final int MAX_SNAPSHOTS = 3;
   private static final SwitchSettings SETTINGS = new SwitchSettings(64, 150, 600, 5, 100, 12_000);
 
   private final SimScheduler scheduler;
@@ -47,17 +47,17 @@ final class SnapshotDriver {
   private boolean stopped;
   private boolean busy;
 
-  /** A snapshot as it is known here. */
+  /** The driver's record of a snapshot. */
   static final class Cut {
     final int number;
 
-    /** When it was asked for. */
+    /** When it was requested. */
     final long askedNanos;
 
-    /** When it was seen to be ready. */
+    /** When it was first seen ready. */
     long readyNanos = Long.MAX_VALUE;
 
-    /** What it shows, a value for each sector; null until it was read. */
+    /** The value of each sector, or null until it has been read. */
     long[] values;
 
     boolean deleting;
@@ -86,7 +86,7 @@ final class SnapshotDriver {
     loop.schedule(100_000_000L, () -> act(volume));
   }
 
-  /** Begins nothing new. */
+  /** Stops starting new operations. */
   void stop() {
     stopped = true;
   }
@@ -95,14 +95,14 @@ final class SnapshotDriver {
     return !busy;
   }
 
-  /** Those that were seen to be ready, deleted or not. */
+  /** Returns all snapshots, including deleted ones. */
   List<Cut> all() {
     List<Cut> all = new ArrayList<>(deleted);
     all.addAll(cuts.values());
     return all;
   }
 
-  /** Those that are there. */
+  /** Returns the snapshots that have been read and are not being deleted. */
   List<Cut> live() {
     return cuts.values().stream().filter(cut -> cut.values != null && !cut.deleting).toList();
   }
@@ -123,7 +123,7 @@ final class SnapshotDriver {
           loop.schedule(20_000_000L + random.nextLong(300_000_000L), () -> act(volume));
         };
     List<Cut> live = live();
-    if (!live.isEmpty() && (live.size() >= MOST || random.chance(0.25))) {
+    if (!live.isEmpty() && (live.size() >= MAX_SNAPSHOTS || random.chance(0.25))) {
       delete(volume, live.get(random.nextInt(live.size())), next);
     } else if (!live.isEmpty() && random.chance(0.4)) {
       read(volume, live.get(random.nextInt(live.size())), next);
@@ -173,7 +173,7 @@ final class SnapshotDriver {
         operator -> {
           List<SnapshotView> views = operator.snapshots(volume.name());
           if (state(views, cut.number).equals("READY")) {
-            operator.deleteSnapshot(volume.name(), cut.number); // it was not heard
+            operator.deleteSnapshot(volume.name(), cut.number); // the first request was lost
           }
           return views;
         },
@@ -197,7 +197,7 @@ final class SnapshotDriver {
     return "";
   }
 
-  /** Asks PolarCtrl, which may be down or refuse: then the answer is null. */
+  /** Calls PolarCtrl. The result is null if it is down or refuses. */
   <T> void ask(Function<Operator, T> question, Consumer<T> answer) {
     PolarCtrlServer server = polarCtrl.get();
     if (server == null) {
@@ -212,14 +212,14 @@ final class SnapshotDriver {
             answer.accept(value);
           }
         };
-    loop.schedule(500_000_000L, () -> once.accept(null)); // PolarCtrl was killed meanwhile
+    loop.schedule(500_000_000L, () -> once.accept(null)); // in case PolarCtrl is killed
     server
         .ask(question)
         .whenComplete(
             (value, error) -> loop.execute(() -> once.accept(error == null ? value : null)));
   }
 
-  /** Reads all of a snapshot; what it showed before it must show again. */
+  /** Reads a whole snapshot and checks that it has not changed. */
   void read(VolumeInfo volume, Cut cut, Runnable next) {
     readAll(
         volume,
@@ -244,7 +244,7 @@ final class SnapshotDriver {
         });
   }
 
-  /** The value of each sector of a volume, or of its snapshot; null when it can not be read. */
+  /** Reads the value of each sector of a volume or snapshot. Passes null on failure. */
   void readAll(VolumeInfo volume, int snapshot, Consumer<long[]> done) {
     int id = 500 + readers++;
     SimNetwork network = fabric.network(loop, new Address("reader" + id, 1));
@@ -285,7 +285,7 @@ final class SnapshotDriver {
     done.accept(values);
   }
 
-  /** Makes a volume of a snapshot; null until it is whole. */
+  /** Clones a snapshot and waits until the clone is complete. */
   void cloneOf(VolumeInfo volume, Cut cut, String name, Consumer<VolumeInfo> done) {
     ask(
         operator -> operator.cloneSnapshot(volume.name(), cut.number, name),
@@ -298,13 +298,14 @@ final class SnapshotDriver {
         });
   }
 
-  /** Makes the volume what a snapshot shows. */
+  /** Restores the volume to a snapshot. */
   void restore(VolumeInfo volume, Cut cut, Runnable done) {
     ask(
         operator -> operator.restoreSnapshot(volume.name(), cut.number),
         view -> {
           if (view == null) {
-            loop.schedule(200_000_000L, () -> restore(volume, cut, done)); // a lease runs yet
+            loop.schedule(
+                200_000_000L, () -> restore(volume, cut, done)); // a lease has not expired yet
           } else {
             awaitRestored(volume, cut, done);
           }
@@ -323,7 +324,7 @@ final class SnapshotDriver {
         });
   }
 
-  /** Makes a clone independent of its parent. */
+  /** Detaches a clone from its parent. */
   void detach(VolumeInfo clone, Runnable done) {
     ask(
         operator -> operator.detach(clone.name()),

@@ -3,14 +3,14 @@ package io.polarj.sim.cluster;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Lets the run go on, and every law be checked meanwhile. */
+/** Advances the simulation while checking the invariants. */
 interface VirtualTime {
   void pass(long nanos);
 
-  /** Until something is so; a run in which that takes too long has failed. */
+  /** Advances until the condition holds. A timeout fails the run. */
   void until(String what, BooleanSupplier condition);
 
-  /** Until an action has run what it was given. */
+  /** Advances until {@code action} has invoked its callback. */
   default void act(String what, Consumer<Runnable> action) {
     boolean[] done = new boolean[1];
     action.accept(() -> done[0] = true);

@@ -7,9 +7,9 @@ import io.polarj.polarctrl.client.WriterLease;
 import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.sim.history.Violation;
 
-/** A writer that renews its lease. The volume is its own until somebody takes it by force. */
+/** A writer that renews its lease. It must keep the volume until a forced takeover. */
 final class VolumeKeeper {
-  private static final String LAW = "a writer keeps its volume while PolarCtrl is away";
+  private static final String INVARIANT = "a writer keeps its volume while PolarCtrl is away";
 
   private final SimLoop loop;
   private final PolarCtrlClient client;
@@ -25,19 +25,19 @@ final class VolumeKeeper {
     this.time = time;
   }
 
-  /** Becomes the writer, whoever was it before; returns its epoch. */
+  /** Takes the volume over and returns the new epoch. */
   long take() {
     WriterLease.acquire(loop, client, volume, "keeper", true, () -> deposed = true)
         .thenAccept(granted -> lease = granted);
-    time.until("somebody takes the volume for long", () -> lease != null);
+    time.until("the long-lived writer acquires the volume", () -> lease != null);
     return lease.epoch();
   }
 
-  /** Whoever asks without force must not get the volume: its writer is alive. */
+  /** Checks that a request without takeover is refused while the writer is alive. */
   void refuseRival() {
     boolean[] refused = new boolean[1];
     time.act(
-        "somebody else asks for the volume",
+        "a rival requests the volume",
         next ->
             client
                 .acquireWriter(volume, "rival", false)
@@ -48,18 +48,18 @@ final class VolumeKeeper {
                   next.run();
                 }));
     if (!refused[0]) {
-      throw new Violation(LAW, "another got it");
+      throw new Violation(INVARIANT, "a rival acquired it");
     }
   }
 
-  /** Was the writer until now, and hears of it when that ends. */
-  void giveWay() {
+  /** Checks that the writer kept the volume until now and is notified of a takeover. */
+  void checkTakeover() {
     if (deposed) {
-      throw new Violation(LAW, "it is deposed");
+      throw new Violation(INVARIANT, "it is deposed");
     }
     time.act(
-        "somebody takes the volume by force",
+        "a rival takes the volume over",
         next -> client.acquireWriter(volume, "rival", true).thenRun(next));
-    time.until("the writer hears that it is deposed", () -> deposed);
+    time.until("the writer learns that it is deposed", () -> deposed);
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The whole storage tier on simulated disks and wires: PolarCtrl, three ChunkServers on tiny disks
- * and clients behind PolarSwitch, all production classes, under crashes, pauses, partitions, torn
- * and lost writes and rotting bits. Way in: {@code ClusterScenario}.
+ * Simulates the whole storage tier with production classes: PolarCtrl, three ChunkServers on tiny
+ * disks, and PolarSwitch clients. Faults include crashes, pauses, partitions, torn and lost writes,
+ * and bit rot. Start at {@code ClusterScenario}.
  */
 package io.polarj.sim.cluster;

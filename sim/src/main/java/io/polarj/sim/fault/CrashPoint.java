@@ -4,19 +4,19 @@ import io.polarj.platform.sim.SimLoop;
 import java.util.List;
 
 /**
- * Power is cut at one exact moment: right after a certain request to the first host's disk, before
- * anybody hears of its end.
+ * A power failure right after a given request to the first host's disk, before its completion is
+ * delivered.
  *
- * @param request which one, counted from 1; 0 for no cut at all
- * @param all whether every host loses power then, or the first alone
- * @param again the power is cut once more after so many requests of the first host's recovery; 0
- *     for not
+ * @param request the request number, from 1, or 0 for no failure
+ * @param all whether all hosts lose power or only the first
+ * @param again the number of recovery requests after which the first host loses power again, or 0
+ *     for never
  */
 public record CrashPoint(long request, boolean all, long again) {
   public static final CrashPoint NONE = new CrashPoint(0, false, 0);
   private static final long DOWN_NANOS = 30_000_000L;
 
-  /** Counts from now on. */
+  /** Starts counting requests. */
   public void arm(List<SimHost> hosts, SimLoop loop) {
     if (request == 0) {
       return;

@@ -2,20 +2,20 @@ package io.polarj.sim.fault;
 
 import io.polarj.platform.loop.Probe;
 
-/** Faults that any host, its disk, its clock or the network may have. */
+/** The generic faults of hosts, disks, clocks and the network. */
 public enum FaultKind implements Probe {
   POWER_CUT(3),
   KILL(2),
-  /** Power is cut right after some request to the disk, before the program hears of its end. */
+  /** Power fails right after a disk request, before its completion is delivered. */
   POWER_CUT_AT_IO(4),
-  /** The same again and again while the program recovers. */
+  /** Power fails repeatedly during recovery. */
   POWER_CUT_IN_RECOVERY(2),
   POWER_CUT_OF_MANY(1),
   PAUSE(4),
   ISOLATION(5),
-  /** Messages are lost from one host to another, not the other way. */
+  /** Messages between two hosts are lost in one direction. */
   ONE_WAY(2),
-  /** Two sides that do not hear each other. */
+  /** The hosts are split into two sides that cannot communicate. */
   PARTITION(2),
   BAD_NETWORK(2),
   GOOD_NETWORK(3),
@@ -24,9 +24,7 @@ public enum FaultKind implements Probe {
   FAILING_FLUSH(1),
   CLOCK_DRIFT(1),
   CLOCK_STEP(1),
-  /**
-   * Something happens to whoever has just begun to lead, or to stand for election, or to another.
-   */
+  /** A fault right after a host becomes a leader or candidate, on that host or another. */
   AFTER_ELECTION(0);
 
   private final int weight;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Which of the faults that a seed draws are carried out: all, or only those of some numbers. */
+/** Selects which of a seed's faults are injected: all of them, or only the listed numbers. */
 public final class FaultPlan {
   public static final FaultPlan ALL = new FaultPlan(null);
 
@@ -18,7 +18,7 @@ public final class FaultPlan {
     return new FaultPlan(new TreeSet<>(numbers));
   }
 
-  /** Reads what {@link #toString} says. */
+  /** Parses the format of {@link #toString}. */
   public static FaultPlan parse(String text) {
     if (text.equals("all")) {
       return ALL;

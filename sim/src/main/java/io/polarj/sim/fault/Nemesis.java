@@ -10,19 +10,18 @@ import java.util.EnumSet;
 import java.util.List;
 
 /**
- * Makes trouble at random until told to stop, then heals everything.
+ * Injects random faults until it is told to heal everything.
  *
- * <p>Faults are numbered, and everything about one (when, what, whom, how long) is drawn from a
- * stream of its own number: one that is left out does not change the others. Which kinds a run
- * knows, and how fast they follow each other, is drawn from the seed.
+ * <p>Faults are numbered, and each draws its parameters from its own random stream, so omitting one
+ * does not change the others. The seed determines which kinds are enabled and how often they occur.
  */
 public final class Nemesis {
   private static final long MILLI = 1_000_000L;
 
-  /** Numbers of faults that answer to elections begin here. */
+  /** The base number of faults triggered by elections. */
   private static final int FIRST_ELECTION = 10_000;
 
-  /** And of those that answer to other moments here. */
+  /** The base number of faults triggered by other events. */
   private static final int FIRST_MOMENT = 20_000;
 
   private final SimLoop loop;
@@ -34,8 +33,8 @@ public final class Nemesis {
   private final EnumSet<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
   private final List<String> done = new ArrayList<>();
   private final List<Integer> numbers = new ArrayList<>();
-  private final long calmNanos;
-  private final double alertness;
+  private final long meanGapNanos;
+  private final double electionFaultChance;
   private int elections;
   private int moments;
   private final long longestNanos;
@@ -43,18 +42,16 @@ public final class Nemesis {
   private int count;
   private int crashes;
 
-  /** A fault that only some scenario has. */
-  public record Special(Probe kind, int weight, Stroke stroke) {}
+  /** A scenario-specific fault. */
+  public record Special(Probe kind, int weight, FaultAction action) {}
 
-  /** Draws all it needs from the dice, then acts; says what it did. */
+  /** Draws its parameters, injects a fault and returns a description. */
   @FunctionalInterface
-  public interface Stroke {
-    String strike(RandomStream dice);
+  public interface FaultAction {
+    String inject(RandomStream rng);
   }
 
-  /**
-   * @param longestNanos how long a host is down or paused at most
-   */
+  /** {@code longestNanos} limits how long a host is down or paused. */
   public Nemesis(
       SimLoop loop,
       RandomStream random,
@@ -70,8 +67,8 @@ public final class Nemesis {
     this.plan = plan;
     this.longestNanos = longestNanos;
     this.specials = specials;
-    this.calmNanos = MILLI * (30 + random.nextLong(350));
-    this.alertness = random.chance(0.5) ? random.nextDouble() * 0.7 : 0;
+    this.meanGapNanos = MILLI * (30 + random.nextLong(350));
+    this.electionFaultChance = random.chance(0.5) ? random.nextDouble() * 0.7 : 0;
     for (FaultKind kind : FaultKind.values()) {
       boolean always = kind == FaultKind.POWER_CUT || kind == FaultKind.GOOD_NETWORK;
       if (always || random.chance(0.6)) {
@@ -82,14 +79,14 @@ public final class Nemesis {
 
   public void start() {
     stopped = false;
-    loop.schedule(MILLI * (100 + random.nextLong(900)), this::strike);
+    loop.schedule(MILLI * (100 + random.nextLong(900)), this::inject);
   }
 
   public int crashes() {
     return crashes;
   }
 
-  /** What was done, in order, with numbers and times. */
+  /** Returns the injected faults in order, with numbers and times. */
   public List<String> done() {
     return done;
   }
@@ -98,7 +95,7 @@ public final class Nemesis {
     return numbers;
   }
 
-  /** Ends all faults but those that are on the disks. */
+  /** Heals all faults, except for damage already on the disks. */
   public void heal() {
     stopped = true;
     fabric.unblockAll();
@@ -114,120 +111,123 @@ public final class Nemesis {
     }
   }
 
-  /** Somebody leads or stands for election: a good moment for a fault. */
+  /** Called when a host becomes a leader or candidate. May trigger a fault. */
   public void elected(SimHost host) {
     int number = FIRST_ELECTION + ++elections;
-    RandomStream dice = random.split("election" + elections);
-    if (stopped || alertness == 0 || !dice.chance(alertness) || !plan.allows(number)) {
+    RandomStream rng = random.split("election" + elections);
+    if (stopped
+        || electionFaultChance == 0
+        || !rng.chance(electionFaultChance)
+        || !plan.allows(number)) {
       return;
     }
     loop.reached(FaultKind.AFTER_ELECTION);
     loop.schedule(
-        dice.nextLong(dice.chance(0.5) ? 3 * MILLI : 30 * MILLI),
+        rng.nextLong(rng.chance(0.5) ? 3 * MILLI : 30 * MILLI),
         () -> {
           if (!stopped) {
             numbers.add(number);
             done.add(
                 "%d at %d ms: AFTER_ELECTION %s"
                     .formatted(
-                        number, loop.scheduler().nowNanos() / MILLI, afterElection(host, dice)));
+                        number, loop.scheduler().nowNanos() / MILLI, afterElection(host, rng)));
           }
         });
   }
 
   /**
-   * A good moment for that fault, which may happen while a host is at work: the stroke must leave
-   * what it does to the loop it was given. Says whether it strikes.
+   * Injects the fault with the given probability and returns whether it did. This may be called
+   * within a host's task, so the action must defer its effects to its own loop.
    */
-  public boolean moment(Probe kind, double chance, Stroke stroke) {
+  public boolean moment(Probe kind, double chance, FaultAction action) {
     int number = FIRST_MOMENT + ++moments;
-    RandomStream dice = random.split("moment" + moments);
-    if (stopped || !dice.chance(chance) || !plan.allows(number)) {
+    RandomStream rng = random.split("moment" + moments);
+    if (stopped || !rng.chance(chance) || !plan.allows(number)) {
       return false;
     }
     loop.reached(kind);
-    String what = kind.name() + " " + stroke.strike(dice);
+    String what = kind.name() + " " + action.inject(rng);
     numbers.add(number);
     done.add("%d at %d ms: %s".formatted(number, loop.scheduler().nowNanos() / MILLI, what));
     return true;
   }
 
-  private String afterElection(SimHost host, RandomStream dice) {
-    SimHost other = hosts.get(dice.nextInt(hosts.size()));
-    long nanos = MILLI + dice.nextLong(longestNanos / 20);
-    return switch (dice.nextInt(7)) {
+  private String afterElection(SimHost host, RandomStream rng) {
+    SimHost other = hosts.get(rng.nextInt(hosts.size()));
+    long nanos = MILLI + rng.nextLong(longestNanos / 20);
+    return switch (rng.nextInt(7)) {
       case 0 -> "cuts the power of " + cut(host, nanos);
       case 1 -> "cuts the power of " + cut(other, nanos);
-      case 2 -> "cuts the power of " + cutAtIo(other, nanos, 1 + dice.nextLong(4));
-      case 3 -> "cuts the power of " + cutAtIo(host, nanos, 1 + dice.nextLong(6));
+      case 2 -> "cuts the power of " + cutAtIo(other, nanos, 1 + rng.nextLong(4));
+      case 3 -> "cuts the power of " + cutAtIo(host, nanos, 1 + rng.nextLong(6));
       case 4 -> "isolates " + part(List.of(host)) + ", cuts the power of " + cut(other, nanos);
-      case 5 -> "pauses " + pause(host, dice.nextLong(longestNanos / 5));
+      case 5 -> "pauses " + pause(host, rng.nextLong(longestNanos / 5));
       default -> "isolates " + part(List.of(host));
     };
   }
 
-  private void strike() {
+  private void inject() {
     if (stopped) {
       return;
     }
     int number = ++count;
-    RandomStream dice = random.split("fault" + number);
-    long pause = 10 * MILLI + dice.nextLong(2 * calmNanos);
+    RandomStream rng = random.split("fault" + number);
+    long pause = 10 * MILLI + rng.nextLong(2 * meanGapNanos);
     if (plan.allows(number)) {
-      String what = strike(dice);
+      String what = inject(rng);
       numbers.add(number);
       done.add("%d at %d ms: %s".formatted(number, loop.scheduler().nowNanos() / MILLI, what));
     }
-    loop.schedule(pause, this::strike);
+    loop.schedule(pause, this::inject);
   }
 
-  private String strike(RandomStream dice) {
+  private String inject(RandomStream rng) {
     int total = kinds.stream().mapToInt(FaultKind::weight).sum();
     int special = specials.stream().mapToInt(Special::weight).sum();
-    int at = dice.nextInt(total + special);
+    int at = rng.nextInt(total + special);
     for (FaultKind kind : kinds) {
       at -= kind.weight();
       if (at < 0) {
         loop.reached(kind);
-        return kind + " " + strike(kind, dice);
+        return kind + " " + inject(kind, rng);
       }
     }
     for (Special some : specials) {
       at -= some.weight;
       if (at < 0) {
         loop.reached(some.kind);
-        return some.kind.name() + " " + some.stroke.strike(dice);
+        return some.kind.name() + " " + some.action.inject(rng);
       }
     }
     throw new IllegalStateException("no fault drawn");
   }
 
-  private String strike(FaultKind kind, RandomStream dice) {
-    SimHost victim = hosts.get(dice.nextInt(hosts.size()));
-    if (dice.chance(0.6)) {
+  private String inject(FaultKind kind, RandomStream rng) {
+    SimHost victim = hosts.get(rng.nextInt(hosts.size()));
+    if (rng.chance(0.6)) {
       victim = hosts.stream().filter(SimHost::leads).findFirst().orElse(victim);
     }
-    return strike(kind, victim, dice);
+    return inject(kind, victim, rng);
   }
 
-  private String strike(FaultKind kind, SimHost victim, RandomStream dice) {
-    SimHost other = hosts.get(dice.nextInt(hosts.size()));
-    long nanos = 5 * MILLI + dice.nextLong(dice.chance(0.5) ? longestNanos / 8 : longestNanos);
+  private String inject(FaultKind kind, SimHost victim, RandomStream rng) {
+    SimHost other = hosts.get(rng.nextInt(hosts.size()));
+    long nanos = 5 * MILLI + rng.nextLong(rng.chance(0.5) ? longestNanos / 8 : longestNanos);
     return switch (kind) {
       case POWER_CUT -> cut(victim, nanos);
       case KILL -> kill(victim, nanos);
-      case POWER_CUT_AT_IO -> cutAtIo(victim, nanos, 1 + dice.nextLong(12));
-      case POWER_CUT_IN_RECOVERY -> cutInRecovery(victim, dice);
-      case POWER_CUT_OF_MANY -> cutMany(nanos, dice);
+      case POWER_CUT_AT_IO -> cutAtIo(victim, nanos, 1 + rng.nextLong(12));
+      case POWER_CUT_IN_RECOVERY -> cutInRecovery(victim, rng);
+      case POWER_CUT_OF_MANY -> cutMany(nanos, rng);
       case PAUSE -> pause(victim, nanos);
       case ISOLATION -> part(List.of(victim));
       case ONE_WAY -> {
         fabric.block(victim.address(), other.address());
         yield victim.id() + " to " + other.id();
       }
-      case PARTITION -> part(hosts.stream().filter(host -> dice.chance(0.4)).toList());
+      case PARTITION -> part(hosts.stream().filter(host -> rng.chance(0.4)).toList());
       case BAD_NETWORK -> {
-        fabric.faults(badNetwork(dice));
+        fabric.faults(badNetwork(rng));
         yield "";
       }
       case GOOD_NETWORK -> {
@@ -236,16 +236,16 @@ public final class Nemesis {
         yield "";
       }
       case AFTER_ELECTION -> "nothing";
-      case SLOW_DISK -> slow(victim, nanos, 2_000_000 + dice.nextLong(60_000_000));
+      case SLOW_DISK -> slow(victim, nanos, 2_000_000 + rng.nextLong(60_000_000));
       case FAILING_DISK -> fail(victim, nanos, false);
       case FAILING_FLUSH -> fail(victim, nanos, true);
       case CLOCK_DRIFT -> {
-        int permille = dice.nextInt(41) - 20;
+        int permille = rng.nextInt(41) - 20;
         victim.drift(permille);
         yield victim.id() + " runs " + permille + " permille fast";
       }
       case CLOCK_STEP -> {
-        long millis = dice.nextLong(7_200_000) - 3_600_000;
+        long millis = rng.nextLong(7_200_000) - 3_600_000;
         if (victim.running()) {
           victim.loop().stepWall(millis);
         }
@@ -286,12 +286,12 @@ public final class Nemesis {
     return host.id() + " in " + requests + " requests," + down(downNanos);
   }
 
-  private String cutInRecovery(SimHost host, RandomStream dice) {
-    int times = 1 + dice.nextInt(3);
-    boolean killed = dice.chance(0.5);
+  private String cutInRecovery(SimHost host, RandomStream rng) {
+    int times = 1 + rng.nextInt(3);
+    boolean killed = rng.chance(0.5);
     long[] requests = new long[times];
     for (int i = 0; i < times; i++) {
-      requests[i] = 1 + dice.nextLong(10);
+      requests[i] = 1 + rng.nextLong(10);
     }
     if (host.running()) {
       crashes++;
@@ -324,11 +324,11 @@ public final class Nemesis {
         });
   }
 
-  private String cutMany(long downNanos, RandomStream dice) {
+  private String cutMany(long downNanos, RandomStream rng) {
     List<Integer> victims = new ArrayList<>();
     for (SimHost host : hosts) {
-      boolean chosen = dice.chance(0.7);
-      long later = downNanos + dice.nextLong(100 * MILLI);
+      boolean chosen = rng.chance(0.7);
+      long later = downNanos + rng.nextLong(100 * MILLI);
       if (chosen && host.running()) {
         cut(host, later);
         victims.add(host.id());
@@ -402,13 +402,13 @@ public final class Nemesis {
     return side.stream().map(SimHost::id).toList().toString();
   }
 
-  private static SimNetworkFaults badNetwork(RandomStream dice) {
+  private static SimNetworkFaults badNetwork(RandomStream rng) {
     return new SimNetworkFaults(
         50_000,
-        100_000 + dice.nextLong(20 * MILLI),
-        dice.nextDouble() * 0.2,
-        dice.nextDouble() * 0.4,
-        dice.nextLong(3_000 * MILLI),
+        100_000 + rng.nextLong(20 * MILLI),
+        rng.nextDouble() * 0.2,
+        rng.nextDouble() * 0.4,
+        rng.nextLong(3_000 * MILLI),
         0.05);
   }
 }

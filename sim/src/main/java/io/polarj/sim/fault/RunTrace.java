@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * What happened in a run, besides its outcome.
+ * What happened during a run.
  *
- * @param faults in words, in order
- * @param numbers of those faults, as a {@link FaultPlan} takes them
+ * @param faults descriptions of the faults, in order
+ * @param numbers the fault numbers, as used by {@link FaultPlan}
  * @param probes how often each probe was reached, by name
- * @param requests to the first host's disk, until the clients were stopped
+ * @param requests the number of requests to the first host's disk until the clients stopped
  */
 public record RunTrace(
     List<String> faults, List<Integer> numbers, SortedMap<String, Long> probes, long requests) {
-  /** Of a scenario that has no numbers for its faults. */
+  /** Creates the trace of a scenario without numbered faults. */
   public static RunTrace of(long requests) {
     return new RunTrace(List.of(), List.of(), Collections.emptySortedMap(), requests);
   }

@@ -10,8 +10,8 @@ import io.polarj.platform.sim.SimNetwork;
 import io.polarj.platform.sim.SimScheduler;
 
 /**
- * A host with one program and one disk, or another one for a log. What the disk holds outlives the
- * program; everything else of a life ends with it.
+ * A simulated host with one program, a disk and optionally a separate log disk. Only the disk
+ * contents survive a crash.
  */
 public final class SimHost {
   private final int id;
@@ -25,31 +25,31 @@ public final class SimHost {
   private int drift;
   private SimDiskImage image;
   private SimDiskImage logImage;
-  private int lives;
+  private int incarnations;
   private boolean diskFailed;
-  private Life life;
+  private Incarnation incarnation;
 
-  /** What runs on a host. */
+  /** The software that runs on a host. */
   public interface Program {
-    /** A new life begins; called on its loop. */
-    void boot(Life life);
+    /** Starts a new incarnation. Called on its loop. */
+    void boot(Incarnation incarnation);
 
-    /** The life is over: nothing of it may do anything any more. */
+    /** Ends the incarnation. None of its code may run afterward. */
     void died();
 
-    /** Whether faults should hit this host more often. */
+    /** Returns whether the host is a leader, which faults target more often. */
     default boolean leads() {
       return false;
     }
 
-    /** The part of the disk where a write may go astray without anybody's fault. */
+    /** Returns the disk range in which the fault model allows stray writes. */
     default long[] strayArea() {
       return new long[] {0, 0};
     }
   }
 
-  /** From a start to the next crash. */
-  public record Life(
+  /** The resources of a host from one start to the next crash. */
+  public record Incarnation(
       int number,
       SimLoop loop,
       SimDisk disk,
@@ -58,8 +58,10 @@ public final class SimHost {
       RandomStream random) {}
 
   /**
-   * @param logBytes of the second disk; 0 where there is none
-   * @param slowestNanos what a request to the disk takes at most on average, in its slowest life
+   * Creates a host.
+   *
+   * @param logBytes the size of the log disk, or 0 for none
+   * @param slowestNanos the upper bound of the mean disk latency, which is drawn at each start
    */
   public SimHost(
       int id,
@@ -103,51 +105,52 @@ public final class SimHost {
     return image;
   }
 
-  /** Of the log, if it stands on a disk of its own; requests to it are what crashes count. */
+  /** Returns the log disk, or the only disk. Crash points count its requests. */
   public SimDiskImage logImage() {
     return logImage == null ? image : logImage;
   }
 
   boolean leads() {
-    return life != null && program.leads();
+    return incarnation != null && program.leads();
   }
 
-  /** Null while down. */
+  /** Returns null while the host is down. */
   public SimLoop loop() {
-    return life == null ? null : life.loop;
+    return incarnation == null ? null : incarnation.loop;
   }
 
-  /** Null while down. */
+  /** Returns null while the host is down. */
   public SimDisk disk() {
-    return life == null ? null : life.disk;
+    return incarnation == null ? null : incarnation.disk;
   }
 
   public boolean running() {
-    return life != null;
+    return incarnation != null;
   }
 
-  /** Whether the disk was made to fail in this life: the program may give up. */
+  /** Returns whether a disk failure was injected since the last start, so the program may stop. */
   public boolean diskFailed() {
     return diskFailed;
   }
 
   public void start() {
-    lives++;
+    incarnations++;
     diskFailed = false;
-    SimLoop loop = scheduler.newLoop("node" + id + "#" + lives, drift);
-    RandomStream own = random.split("life" + lives);
+    SimLoop loop = scheduler.newLoop("node" + id + "#" + incarnations, drift);
+    RandomStream own = random.split("life" + incarnations);
     SimDisk disk = new SimDisk(image, loop, own.split("disk"));
     disk.latency(50_000 + own.nextLong(slowestNanos));
     SimDisk log = logImage == null ? null : new SimDisk(logImage, loop, own.split("log"));
     if (log != null) {
       log.latency(50_000 + own.nextLong(slowestNanos));
     }
-    Life begun = new Life(lives, loop, disk, log, fabric.network(loop, address(id)), own);
-    life = begun;
+    Incarnation begun =
+        new Incarnation(incarnations, loop, disk, log, fabric.network(loop, address(id)), own);
+    incarnation = begun;
     loop.execute(() -> program.boot(begun));
   }
 
-  /** The power goes, and with it what was not flushed, or some of it. */
+  /** Simulates a power failure, which loses some or all unflushed writes. */
   public void crash() {
     end();
     image.crash();
@@ -156,7 +159,7 @@ public final class SimHost {
     }
   }
 
-  /** The process ends; the disk keeps what it was given. */
+  /** Kills the process. The disk keeps the writes that it received. */
   public void kill() {
     end();
     image.kill();
@@ -166,71 +169,71 @@ public final class SimHost {
   }
 
   private void end() {
-    life.loop.kill();
-    life.network.close();
+    incarnation.loop.kill();
+    incarnation.network.close();
     program.died();
-    life = null;
+    incarnation = null;
   }
 
   public void pause(long nanos) {
-    life.loop.pause(nanos);
+    incarnation.loop.pause(nanos);
   }
 
-  /** The clock goes on at another speed, in this life and the next ones. */
+  /** Changes the clock rate, also for later incarnations. */
   public void drift(int permille) {
     drift = permille;
-    if (life != null) {
-      life.loop.drift(permille);
+    if (incarnation != null) {
+      incarnation.loop.drift(permille);
     }
   }
 
-  /** Every request to the disk fails until the next start. */
+  /** Fails every disk request until the next start. */
   public void failDisk() {
     diskFailed = true;
-    life.disk.failing(true);
-    if (life.log != null) {
-      life.log.failing(true);
+    incarnation.disk.failing(true);
+    if (incarnation.log != null) {
+      incarnation.log.failing(true);
     }
   }
 
-  /** The next flush fails, the ones behind it do not. */
+  /** Fails the next flush only. */
   public void failFlush() {
     diskFailed = true;
-    (life.log == null ? life.disk : life.log).failFlushes(1);
+    (incarnation.log == null ? incarnation.disk : incarnation.log).failFlushes(1);
   }
 
-  /** Writes go astray with that probability until the next start. */
+  /** Loses or misdirects writes with the given probabilities until the next start. */
   public void strayWrites(double lost, double misdirected) {
     long[] area = program.strayArea();
-    life.disk.strayWrites(area[0], area[1], lost, misdirected);
+    incarnation.disk.strayWrites(area[0], area[1], lost, misdirected);
   }
 
-  /** Cuts the power when so many more requests to the disk have ended. */
+  /** Cuts the power after the given number of further disk requests. */
   public void crashAfter(long requests, Runnable then) {
-    int number = lives;
+    int number = incarnations;
     SimDiskImage counted = logImage == null ? image : logImage;
     counted.alarm(
         counted.requests() + requests,
         () -> {
-          if (life != null && lives == number) {
+          if (incarnation != null && incarnations == number) {
             crash();
             then.run();
           }
         });
   }
 
-  /** No fault of the disk lasts, or is still to come. */
+  /** Cancels all active and scheduled disk faults. */
   void calm() {
     (logImage == null ? image : logImage).alarm(-1, () -> {});
-    life.disk.strayWrites(0, 0, 0, 0);
-    life.disk.latency(200_000);
+    incarnation.disk.strayWrites(0, 0, 0, 0);
+    incarnation.disk.latency(200_000);
   }
 
-  /** The disk is replaced by an empty one. */
+  /** Replaces the disk with an empty one. */
   public void wipe() {
     if (running()) {
       crash();
     }
-    newDisks("image" + lives);
+    newDisks("image" + incarnations);
   }
 }

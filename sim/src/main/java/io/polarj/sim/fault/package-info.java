@@ -1,5 +1,5 @@
 /**
- * Hosts that crash, and what makes them: numbered faults, drawn from the seed, that can be left
- * out.
+ * Simulated hosts and fault injection. Faults are drawn from the seed and numbered, so that they
+ * can be omitted individually.
  */
 package io.polarj.sim.fault;

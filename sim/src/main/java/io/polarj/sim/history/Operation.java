@@ -1,6 +1,6 @@
 package io.polarj.sim.history;
 
-/** One client operation on one 4 KiB block, as the history remembers it. */
+/** One client operation on one 4 KiB block in a history. */
 public final class Operation {
   public static final long NEVER = Long.MAX_VALUE;
 
@@ -9,7 +9,7 @@ public final class Operation {
   public final long invokedNanos;
   public final int block;
 
-  /** Written or read value; 0 is what a fresh block holds. */
+  /** The value written or read. A new block holds 0. */
   public long value;
 
   /** {@link #NEVER} while the outcome is unknown. */

@@ -11,17 +11,18 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Decides whether the history of one block is that of an atomic register. Values are unique, but
- * for 0, which the block begins with and discards leave. A write whose outcome is unknown may take
- * effect once at any time after its call, or never; one of a fenced epoch only before anything that
- * was called after the fence, and not at all when it was itself called after it.
+ * Checks that the history of one block is linearizable as an atomic register.
  *
- * <p>Since values are unique, all reads of a value follow its write before anything else does
- * (after Gibbons and Korach): they are one step with it, and which step must come before which
- * other one is known from the beginning. So any step that may come next can be taken, and nothing
- * is searched. Zeros alone leave a choice: a read of 0 can follow any discard. That choice too has
- * a best answer nearly always, see {@link #explains}; what is left open is tried, and is as good as
- * nothing.
+ * <p>Values are unique, except for 0, which is the initial value and the result of a discard. A
+ * write with an unknown outcome may take effect once at any time after its call, or never. If its
+ * epoch was fenced, it can take effect only before everything called after the fence, and not at
+ * all if it was itself called after the fence.
+ *
+ * <p>Because values are unique, a write and the reads of its value form a single step, and the
+ * order constraints between steps are known in advance (Gibbons and Korach). Any eligible step can
+ * therefore be taken without backtracking. Only zeros leave a choice, since a read of 0 can follow
+ * any discard. {@link #explains} resolves nearly all of those greedily and searches the few that
+ * remain.
  */
 public final class RegisterChecker {
   private final long fencedNanos;
@@ -38,17 +39,17 @@ public final class RegisterChecker {
     /** One read of 0. */
     ZERO,
     DISCARD,
-    /** A discard that need not have happened, of a fenced epoch. */
+    /** A discard with an unknown outcome, from a fenced epoch. */
     PERHAPS_BEFORE_FENCE,
-    /** A discard that need not have happened. */
+    /** A discard with an unknown outcome. */
     PERHAPS
   }
 
   /**
-   * What takes effect at one moment.
+   * Operations that are linearized together.
    *
-   * @param called when the last of it was called: not before that
-   * @param returned when the first of it had returned: nothing called later comes before it
+   * @param called the latest call time, before which the step cannot take effect
+   * @param returned the earliest return time; nothing called later can precede the step
    */
   private record Step(Kind kind, long called, long returned, Operation shown) {
     boolean must() {
@@ -57,8 +58,10 @@ public final class RegisterChecker {
   }
 
   /**
+   * A search state.
+   *
    * @param zero whether the block reads as 0
-   * @param fenced whether something called after the fence may have come already
+   * @param fenced whether an operation called after the fence may already have been linearized
    */
   private record State(BitSet done, boolean zero, boolean fenced) {}
 
@@ -83,7 +86,7 @@ public final class RegisterChecker {
         read.add(op.value);
         Step write = writes.get(op.value);
         if (write == null || op.returnedNanos < write.shown.invokedNanos) {
-          impossible = op + " of what nobody can have written by then";
+          impossible = op + " of a value that was not written by then";
           continue;
         }
         writes.put(
@@ -95,7 +98,7 @@ public final class RegisterChecker {
                 write.shown));
       }
     }
-    // An unknown write that nobody read need not have happened.
+    // A write with an unknown outcome that was never read need not have happened.
     writes.values().stream()
         .filter(write -> write.shown.known() || read.contains(write.shown.value))
         .forEach(all::add);
@@ -122,7 +125,7 @@ public final class RegisterChecker {
     return fenced(op) ? Kind.PERHAPS_BEFORE_FENCE : Kind.PERHAPS;
   }
 
-  /** Null when linearizable, else what is wrong. */
+  /** Returns null if the history is linearizable, otherwise a description of the violation. */
   public String verdict() {
     if (impossible != null) {
       return "not linearizable; " + impossible;
@@ -149,17 +152,18 @@ public final class RegisterChecker {
   }
 
   /**
-   * Takes one step after the other. What may be taken next never loses by being taken, but for two
-   * things that are used up: that the block reads as 0, and discards. So:
+   * Linearizes steps greedily. Taking an eligible step is always safe, except that it may use up
+   * the zero state or a discard. The order is therefore:
    *
    * <ul>
-   *   <li>while there are zeros, everybody reads them who can;
-   *   <li>then all writes come that can: whoever reads zeros later must see one of these come
-   *       before anyway, or a discard, which is better placed behind the writes;
-   *   <li>a discard comes last, the one that can wait least first.
+   *   <li>While the block is zero, take all eligible reads of 0.
+   *   <li>Then take all eligible writes. A later read of 0 needs a discard anyway, and that is best
+   *       placed after the writes.
+   *   <li>Take a discard last, starting with the earliest deadline.
    * </ul>
    *
-   * Only when the unknown discards of a fenced epoch lapse is a real choice; it is left open.
+   * <p>The only real choice is when the unknown discards of a fenced epoch expire. The alternatives
+   * are pushed onto {@code open}.
    */
   private boolean explains(State from, BitSet done, ArrayDeque<State> open) {
     boolean zero = from.zero;
@@ -197,7 +201,9 @@ public final class RegisterChecker {
     return other >= 0 ? other : lapsing;
   }
 
-  /** Finds the two steps left that returned first; false when nothing is left that must come. */
+  /**
+   * Finds the two remaining steps that returned first. Returns false if no required step remains.
+   */
   private boolean remains(BitSet done) {
     first = -1;
     second = -1;
@@ -213,9 +219,12 @@ public final class RegisterChecker {
     return first >= 0;
   }
 
-  /** Of those of a kind that may come now the one that returned first, or -1. */
+  /** Returns the eligible step of this kind that returned first, or -1. */
   private int next(Kind kind, BitSet done, boolean fenced) {
-    long limit = second < 0 ? Operation.NEVER : steps[second].returned; // only the first may pass
+    long limit =
+        second < 0
+            ? Operation.NEVER
+            : steps[second].returned; // only the first step may be called later
     int best = -1;
     for (int i = done.nextClearBit(0); i < steps.length; i = done.nextClearBit(i + 1)) {
       Step step = steps[i];

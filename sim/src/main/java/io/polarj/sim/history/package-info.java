@@ -1,2 +1,2 @@
-/** Histories of client operations, and the checker that judges them. */
+/** Histories of client operations and their linearizability checker. */
 package io.polarj.sim.history;

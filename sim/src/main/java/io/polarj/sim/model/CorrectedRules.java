@@ -6,13 +6,15 @@ import static io.polarj.sim.model.ModelState.name;
 import java.util.Set;
 
 /**
- * The rules of {@code io.polarj.storage.raft}: entries of a term form a segment behind the term's
- * barrier; a new leader merges the last segment from those who take part in it, decides its end and
- * its holes under the new ballot, has a majority close it so, then a majority store the barrier,
- * and only then proposes.
+ * The rules implemented by {@code io.polarj.storage.raft}.
  *
- * <p>More is allowed than the implementation does (a leader may propose before it applied what is
- * below its barrier), never less.
+ * <p>The entries of a term form a segment after the term's barrier. A new leader merges the last
+ * segment from the replicas that belong to it and chooses its end and its holes under the new
+ * ballot. It proposes only after a majority has closed that segment and then stored the new
+ * barrier.
+ *
+ * <p>The model allows a superset of the implementation's behavior. For example, a leader may
+ * propose before applying the entries below its barrier.
  */
 final class CorrectedRules extends ModelRules {
   private final Set<Omission> omissions;
@@ -52,7 +54,7 @@ final class CorrectedRules extends ModelRules {
     long other = before().words[voter];
     int term = ReplicaWord.term(word);
     if (ReplicaWord.term(other) != term) {
-      return; // merging before the voter moved on gives the same
+      return; // equivalent to merging before the voter moved on
     }
     boolean counts = ReplicaWord.sync(other) == ReplicaWord.sync(word) || omits(Omission.SEGMENTS);
     int end = end(word, counts ? other : ReplicaWord.INITIAL);
@@ -70,8 +72,8 @@ final class CorrectedRules extends ModelRules {
   private long chosen(long own, long theirs, long word) {
     int term = ReplicaWord.term(word);
     boolean better =
-        !ReplicaWord.decided(own)
-            && (ReplicaWord.decided(theirs)
+        !ReplicaWord.committed(own)
+            && (ReplicaWord.committed(theirs)
                 || ReplicaWord.kind(own) == ReplicaWord.NONE
                 || ReplicaWord.ballot(theirs) > ReplicaWord.ballot(own));
     long choice = better ? ReplicaWord.entry(theirs) : own;
@@ -104,18 +106,18 @@ final class CorrectedRules extends ModelRules {
     }
     ModelState next = begin();
     int end = ReplicaWord.closeEnd(word);
-    decideUpTo(next, leader, end);
+    commitUpTo(next, leader, end);
     long raised = ReplicaWord.withSync(next.words[leader], ReplicaWord.term(word), end + 1);
     raised = ReplicaWord.withPhaseAcks(ReplicaWord.withClose(raised, 0, 0), 0);
     next.words[leader] = ReplicaWord.withRole(raised, ReplicaWord.BARRIER);
     emit(() -> name(leader) + " stores its barrier at " + (end + 1));
   }
 
-  private static void decideUpTo(ModelState state, int replica, int end) {
+  private static void commitUpTo(ModelState state, int replica, int end) {
     for (int index = 1; index <= end; index++) {
       long slot = state.slot(replica, index);
       if (ReplicaWord.kind(slot) != ReplicaWord.NONE) {
-        state.setSlot(replica, index, ReplicaWord.decide(slot));
+        state.setSlot(replica, index, ReplicaWord.commit(slot));
       }
     }
   }
@@ -147,7 +149,7 @@ final class CorrectedRules extends ModelRules {
     }
   }
 
-  /** A follower of an older segment takes what is below this one and drops what it has above. */
+  /** A follower in an older segment takes the entries below this one and drops the rest. */
   private void joinSegment(int leader, int follower) {
     long word = before().words[leader];
     ModelState next = begin();
@@ -159,7 +161,7 @@ final class CorrectedRules extends ModelRules {
     emit(() -> name(leader) + " brings " + name(follower) + " into the segment to close");
   }
 
-  /** One entry at a time, and when all are there the end. */
+  /** Syncs one entry per step, then records the end of the segment. */
   private void close(int leader, int follower) {
     long word = before().words[leader];
     int term = ReplicaWord.term(word);
@@ -172,8 +174,8 @@ final class CorrectedRules extends ModelRules {
         continue;
       }
       complete = false;
-      if (ReplicaWord.decided(held)) {
-        continue; // a decided entry is never replaced; the checks tell if that ever matters
+      if (ReplicaWord.committed(held)) {
+        continue; // a committed entry is never replaced; the checks detect if that matters
       }
       int at = index;
       ModelState next = begin();
@@ -188,7 +190,7 @@ final class CorrectedRules extends ModelRules {
     next.words[follower] = ReplicaWord.promised(next.words[follower], term);
     for (int index = ReplicaWord.start(word); index <= INDICES; index++) {
       long held = next.slot(follower, index);
-      boolean gone = index > end && !ReplicaWord.decided(held);
+      boolean gone = index > end && !ReplicaWord.committed(held);
       boolean stamps = ReplicaWord.kind(held) != ReplicaWord.NONE && !omits(Omission.RESTAMPING);
       next.setSlot(follower, index, gone ? 0 : stamps ? ReplicaWord.withBallot(held, term) : held);
     }
@@ -216,12 +218,12 @@ final class CorrectedRules extends ModelRules {
   private static void takeAllBelow(ModelState state, int leader, int follower, int start) {
     for (int index = 1; index <= INDICES; index++) {
       long held = state.slot(follower, index);
-      if (ReplicaWord.decided(held)) {
+      if (ReplicaWord.committed(held)) {
         continue;
       }
       long slot = index < start ? state.slot(leader, index) : 0;
       boolean empty = ReplicaWord.kind(slot) == ReplicaWord.NONE;
-      state.setSlot(follower, index, empty ? 0 : ReplicaWord.decide(ReplicaWord.entry(slot)));
+      state.setSlot(follower, index, empty ? 0 : ReplicaWord.commit(ReplicaWord.entry(slot)));
     }
   }
 
@@ -250,7 +252,7 @@ final class CorrectedRules extends ModelRules {
   }
 
   @Override
-  boolean mayTell(long leader, long follower, long slot) {
+  boolean mayNotifyCommit(long leader, long follower, long slot) {
     return takes(leader, follower) && ReplicaWord.origin(slot) == ReplicaWord.term(leader);
   }
 
@@ -263,8 +265,8 @@ final class CorrectedRules extends ModelRules {
       return true;
     }
     boolean believed =
-        ReplicaWord.decided(earlier)
-            || omits(Omission.DISTRUST_OF_UNDECIDED_ENTRIES)
+        ReplicaWord.committed(earlier)
+            || omits(Omission.DISTRUST_OF_UNCOMMITTED_ENTRIES)
                 && ReplicaWord.kind(earlier) != ReplicaWord.NONE;
     if (believed) {
       return false;

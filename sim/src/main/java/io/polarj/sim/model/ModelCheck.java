@@ -6,9 +6,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Breadth-first search through everything that rules allow, up to a violation or the end. States
- * that differ only in the names of replicas and addresses count once. The first violation found is
- * a shortest one.
+ * Searches all reachable states breadth first, so the first violation found is a shortest one.
+ * States that differ only in the names of replicas and addresses are counted once.
  */
 public final class ModelCheck {
   private final ModelRules rules;
@@ -25,12 +24,12 @@ public final class ModelCheck {
   }
 
   /**
-   * How far a search goes.
+   * The bounds of a search.
    *
-   * @param elections how many there may be, 1 to 3
-   * @param led whether it begins with a leader of a term 0 that all take part in: one term more,
+   * @param elections the maximum number of elections, 1 to 3
+   * @param led whether the search starts with an established leader in term 0, which adds a term
    *     without the steps of its election
-   * @param states after so many it is given up
+   * @param states the number of states after which the search gives up
    */
   public record Bounds(int elections, boolean led, int states) {
     public static final Bounds THREE_TERMS = new Bounds(3, false, 50_000_000);
@@ -38,11 +37,11 @@ public final class ModelCheck {
   }
 
   /**
-   * How a search ended.
+   * The result of a search.
    *
-   * @param complete whether every reachable state was seen
-   * @param depth steps of the longest shortest way, or of the violation's
-   * @param history the steps that lead to the violation
+   * @param complete whether every reachable state was visited
+   * @param depth the search depth, or the length of the counterexample
+   * @param history the steps of the counterexample
    */
   public record Result(
       long states, boolean complete, int depth, String violation, List<String> history) {
@@ -59,12 +58,12 @@ public final class ModelCheck {
     }
   }
 
-  /** The rules as published. */
+  /** Checks the rules as published. */
   public static Result published(Bounds bounds) {
     return new ModelCheck(new PublishedRules(bounds.elections()), bounds).search();
   }
 
-  /** The rules as built. */
+  /** Checks the rules as implemented. */
   public static Result corrected(Bounds bounds) {
     return corrected(bounds, Set.of());
   }
@@ -112,7 +111,7 @@ public final class ModelCheck {
     return depth;
   }
 
-  /** Walks from the beginning with the replicas' names as they are there. */
+  /** Replays the path from the initial state, so that replica names are consistent. */
   private List<String> history(int last) {
     List<Integer> path = new ArrayList<>();
     for (int at = last; at >= 0; at = states.parent(at)) {
@@ -154,7 +153,10 @@ public final class ModelCheck {
     return "%-52s %s".formatted(what.get(), after);
   }
 
-  /** Runs both rule sets and every omission, with three terms and, given {@code 4}, with four. */
+  /**
+   * Checks both rule sets and every omission with three terms, or with four if the argument is
+   * {@code 4}.
+   */
   public static void main(String[] arguments) {
     boolean four = arguments.length > 0 && arguments[0].equals("4");
     Bounds bounds = four ? Bounds.FOUR_TERMS : Bounds.THREE_TERMS;

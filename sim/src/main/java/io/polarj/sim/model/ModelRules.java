@@ -7,21 +7,19 @@ import static io.polarj.sim.model.ModelState.name;
 import java.util.function.Supplier;
 
 /**
- * The steps both rule sets have: proposing, acknowledging, committing, telling and applying. Terms
- * count the elections: any two majorities share a replica, so they are in one order.
+ * The steps common to both rule sets: propose, acknowledge, commit, notify and apply. Terms number
+ * the elections, which are totally ordered because any two majorities intersect.
  *
- * <p>A message is sent, received and answered in one step. What that leaves out is no more than
- * reordering, which the free order of the steps brings back, and messages of a former term, which a
- * replica that has promised a newer one does not take.
+ * <p>A message is sent, received and answered in one step. This omits only reordering, which the
+ * free interleaving of steps restores, and messages from older terms, which a replica rejects once
+ * it has promised a newer one.
  */
 abstract sealed class ModelRules permits PublishedRules, CorrectedRules {
   static final int INDICES = 2;
 
-  /** Told of every step that is possible in a state. */
+  /** Receives every step that is enabled in a state. */
   interface Sink {
-    /**
-     * @param violation null, or what the step breaks
-     */
+    /** {@code violation} is null unless the step violates an invariant. */
     void step(ModelState after, Supplier<String> what, String violation);
   }
 
@@ -32,7 +30,7 @@ abstract sealed class ModelRules permits PublishedRules, CorrectedRules {
 
   ModelRules(int terms) {
     if (terms < 1 || terms > 3) {
-      throw new IllegalArgumentException("the model knows 1 to 3 terms, not " + terms);
+      throw new IllegalArgumentException("the model supports 1 to 3 terms, not " + terms);
     }
     this.terms = terms;
   }
@@ -47,7 +45,7 @@ abstract sealed class ModelRules permits PublishedRules, CorrectedRules {
           between(r, other);
           for (int index = 1; index <= INDICES; index++) {
             replicate(r, other, index);
-            tell(r, other, index);
+            notifyCommit(r, other, index);
           }
         }
       }
@@ -60,28 +58,28 @@ abstract sealed class ModelRules permits PublishedRules, CorrectedRules {
     }
   }
 
-  // ---- what the rule sets add
+  // ---- hooks for the rule sets
 
   abstract boolean mayVote(long candidate, long voter);
 
-  /** Steps of an elected replica by itself: merging, taking the next phase, becoming leader. */
+  /** Emits the local steps of an elected replica: merging, advancing the phase, becoming leader. */
   abstract void alone(int leader);
 
-  /** Steps of a merging replica with another one. */
+  /** Emits the steps between a merging replica and a follower. */
   abstract void between(int leader, int follower);
 
   abstract boolean replicates(int leader, int index);
 
   abstract boolean takes(long leader, long follower);
 
-  /** Prepares a follower that hears a newer leader for the first time. */
+  /** Updates a follower on its first contact with a newer leader. */
   abstract void joins(ModelState state, int leader, int follower);
 
   abstract int nextIndex(long leader);
 
-  abstract boolean mayTell(long leader, long follower, long slot);
+  abstract boolean mayNotifyCommit(long leader, long follower, long slot);
 
-  /** Whether what precedes index 2 keeps it from being applied; index 1 is not applied. */
+  /** Returns whether the unapplied index 1 blocks applying index 2. */
   abstract boolean blocked(long word);
 
   // ---- access for the rule sets
@@ -90,7 +88,7 @@ abstract sealed class ModelRules permits PublishedRules, CorrectedRules {
     return before;
   }
 
-  /** A copy of the state to change. */
+  /** Returns a mutable copy of the current state. */
   final ModelState begin() {
     after.set(before);
     return after;
@@ -147,14 +145,14 @@ abstract sealed class ModelRules permits PublishedRules, CorrectedRules {
     joins(next, leader, follower);
     long held = next.slot(follower, index);
     if (!ReplicaWord.same(held, slot)) {
-      if (ReplicaWord.decided(held)) {
+      if (ReplicaWord.committed(held)) {
         return;
       }
       next.setSlot(follower, index, ReplicaWord.entry(slot));
-    } else if (ReplicaWord.decided(slot)) {
-      return; // nothing new to either
+    } else if (ReplicaWord.committed(slot)) {
+      return; // no change for either replica
     }
-    if (!ReplicaWord.decided(slot)) {
+    if (!ReplicaWord.committed(slot)) {
       next.setSlot(leader, index, ReplicaWord.acknowledged(slot, bit));
     }
     emit(() -> name(leader) + " stores index " + index + " on " + name(follower));
@@ -165,33 +163,33 @@ abstract sealed class ModelRules permits PublishedRules, CorrectedRules {
     if (ReplicaWord.acks(slot) == 0 || !replicates(leader, index)) {
       return;
     }
-    begin().setSlot(leader, index, ReplicaWord.decide(slot));
+    begin().setSlot(leader, index, ReplicaWord.commit(slot));
     emit(() -> name(leader) + " commits index " + index);
   }
 
-  private void tell(int leader, int follower, int index) {
+  private void notifyCommit(int leader, int follower, int index) {
     long word = before.words[leader];
     long other = before.words[follower];
     long slot = before.slot(leader, index);
     long held = before.slot(follower, index);
     if (!replicates(leader, index)
-        || !ReplicaWord.decided(slot)
-        || ReplicaWord.decided(held)
+        || !ReplicaWord.committed(slot)
+        || ReplicaWord.committed(held)
         || !ReplicaWord.same(slot, held)
         || ReplicaWord.term(other) > ReplicaWord.term(word)
-        || !mayTell(word, other, slot)) {
+        || !mayNotifyCommit(word, other, slot)) {
       return;
     }
     ModelState next = begin();
     joins(next, leader, follower);
-    next.setSlot(follower, index, ReplicaWord.decide(held));
+    next.setSlot(follower, index, ReplicaWord.commit(held));
     emit(() -> name(leader) + " tells " + name(follower) + " that " + index + " is committed");
   }
 
   private void applyStep(int replica, int index) {
     long word = before.words[replica];
     long slot = before.slot(replica, index);
-    if (!ReplicaWord.decided(slot) || ReplicaWord.applied(slot)) {
+    if (!ReplicaWord.committed(slot) || ReplicaWord.applied(slot)) {
       return;
     }
     boolean earlierWaits = index == 2 && !ReplicaWord.applied(before.slot(replica, 1));

@@ -3,7 +3,7 @@ package io.polarj.sim.model;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Three replica words at work, and names for what they say. Mutable; not shared. */
+/** A model state of three replica words. Mutable and not thread-safe. */
 final class ModelState {
   static final int REPLICAS = 3;
   private static final String[] ROLES = {"", "elected", "merged", "barrier", "LEADER"};
@@ -12,8 +12,8 @@ final class ModelState {
   final long[] words = new long[REPLICAS];
 
   /**
-   * @param led whether the first replica leads a term 0 that all take part in; else the replicas
-   *     know nothing
+   * If {@code led} is set, the first replica is the established leader of term 0. Otherwise all
+   * replicas are empty.
    */
   static ModelState initial(boolean led) {
     ModelState state = new ModelState();
@@ -32,7 +32,7 @@ final class ModelState {
     return java.util.Arrays.equals(words, other.words);
   }
 
-  /** The mask by which a replica names another. */
+  /** Returns the mask by which one replica refers to another. */
   static int mask(int from, int to) {
     return (to - from + REPLICAS) % REPLICAS;
   }
@@ -50,8 +50,8 @@ final class ModelState {
   }
 
   /**
-   * Replaces this by the least of the twelve states that differ from it only in the names of the
-   * replicas and of the addresses.
+   * Replaces this state with the smallest of the twelve that differ only in the names of replicas
+   * and addresses.
    */
   void canonicalize() {
     long a = words[0];
@@ -112,6 +112,8 @@ final class ModelState {
     return KINDS[ReplicaWord.kind(slot)]
         + "/t"
         + ReplicaWord.origin(slot)
-        + (ReplicaWord.applied(slot) ? " applied" : ReplicaWord.decided(slot) ? " decided" : "");
+        + (ReplicaWord.applied(slot)
+            ? " applied"
+            : ReplicaWord.committed(slot) ? " committed" : "");
   }
 }

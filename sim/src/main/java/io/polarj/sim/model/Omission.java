@@ -1,11 +1,11 @@
 package io.polarj.sim.model;
 
-/** A part of the corrections that a check may leave out, to see that it is needed. */
+/** A correction that a check can omit to show that it is necessary. */
 enum Omission {
-  /** Votes do not look at the barrier, and a merge takes entries of whatever segment. */
+  /** Votes ignore the barrier, and a merge takes entries from any segment. */
   SEGMENTS,
-  /** Merged entries keep the ballot they had. */
+  /** Merged entries keep their old ballot. */
   RESTAMPING,
-  /** An undecided entry that happens to lie in the slot before is believed. */
-  DISTRUST_OF_UNDECIDED_ENTRIES
+  /** An uncommitted entry in the preceding slot is trusted. */
+  DISTRUST_OF_UNCOMMITTED_ENTRIES
 }

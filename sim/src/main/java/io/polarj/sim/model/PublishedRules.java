@@ -4,9 +4,11 @@ import static io.polarj.sim.model.ModelState.mask;
 import static io.polarj.sim.model.ModelState.name;
 
 /**
- * ParallelRaft as published: votes as in Raft; a merge takes the committed version of an entry,
- * else the one of the highest term, skips what nobody has, and lets entries keep their term; a
- * later entry is applied before an earlier one when its look-behind buffer shows no overlap.
+ * ParallelRaft as published.
+ *
+ * <p>Voting works as in Raft. A merge takes the committed version of an entry, or else the one with
+ * the highest term, skips entries that no replica has, and keeps the entries' terms. An entry is
+ * applied out of order if its look-behind buffer shows no overlap.
  */
 final class PublishedRules extends ModelRules {
   PublishedRules(int terms) {
@@ -42,7 +44,7 @@ final class PublishedRules extends ModelRules {
   private void merge(int leader, long word) {
     int voter = ModelState.other(leader, ReplicaWord.voter(word));
     if (ReplicaWord.term(before().words[voter]) != ReplicaWord.term(word)) {
-      return; // merging before the voter moved on gives the same
+      return; // equivalent to merging before the voter moved on
     }
     ModelState next = begin();
     next.words[leader] = ReplicaWord.withRole(word, ReplicaWord.MERGED);
@@ -50,12 +52,12 @@ final class PublishedRules extends ModelRules {
       long own = before().slot(leader, index);
       long theirs = before().slot(voter, index);
       boolean better =
-          !ReplicaWord.decided(own)
-              && (ReplicaWord.decided(theirs)
+          !ReplicaWord.committed(own)
+              && (ReplicaWord.committed(theirs)
                   || ReplicaWord.origin(theirs) > ReplicaWord.origin(own));
       long chosen = better ? withoutEffects(theirs) : own;
       boolean held = ReplicaWord.kind(chosen) != ReplicaWord.NONE;
-      if (held && !ReplicaWord.decided(chosen) && ReplicaWord.same(chosen, theirs)) {
+      if (held && !ReplicaWord.committed(chosen) && ReplicaWord.same(chosen, theirs)) {
         chosen = ReplicaWord.acknowledged(chosen, mask(leader, voter));
       }
       next.setSlot(leader, index, chosen);
@@ -65,13 +67,13 @@ final class PublishedRules extends ModelRules {
 
   private static long withoutEffects(long slot) {
     long entry = ReplicaWord.entry(slot);
-    return ReplicaWord.decided(slot) ? ReplicaWord.decide(entry) : entry;
+    return ReplicaWord.committed(slot) ? ReplicaWord.commit(entry) : entry;
   }
 
   private static boolean allCommitted(long word) {
     for (int index = 1; index <= INDICES; index++) {
       long slot = ReplicaWord.slot(word, index);
-      if (ReplicaWord.kind(slot) != ReplicaWord.NONE && !ReplicaWord.decided(slot)) {
+      if (ReplicaWord.kind(slot) != ReplicaWord.NONE && !ReplicaWord.committed(slot)) {
         return false;
       }
     }
@@ -92,7 +94,7 @@ final class PublishedRules extends ModelRules {
     return true;
   }
 
-  /** Catch-up prunes what is uncommitted, of an older term, and not the leader's. */
+  /** Catch-up prunes uncommitted entries of older terms that the leader does not have. */
   @Override
   void joins(ModelState state, int leader, int follower) {
     int term = ReplicaWord.term(state.words[leader]);
@@ -102,7 +104,7 @@ final class PublishedRules extends ModelRules {
     state.words[follower] = ReplicaWord.promised(state.words[follower], term);
     for (int index = 1; index <= INDICES; index++) {
       long held = state.slot(follower, index);
-      if (!ReplicaWord.decided(held) && !ReplicaWord.same(held, state.slot(leader, index))) {
+      if (!ReplicaWord.committed(held) && !ReplicaWord.same(held, state.slot(leader, index))) {
         state.setSlot(follower, index, 0);
       }
     }
@@ -119,7 +121,7 @@ final class PublishedRules extends ModelRules {
   }
 
   @Override
-  boolean mayTell(long leader, long follower, long slot) {
+  boolean mayNotifyCommit(long leader, long follower, long slot) {
     return true;
   }
 

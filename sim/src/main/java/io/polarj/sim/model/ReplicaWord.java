@@ -1,13 +1,13 @@
 package io.polarj.sim.model;
 
 /**
- * One replica of the model packed into a long: pure functions from word to word.
+ * Pure functions on the state of one model replica, packed into a long.
  *
- * <p>Other replicas are named by their distance (1 the next one, 2 the one before), as bit masks,
- * so that rotating the replicas rotates words unchanged and mirroring them swaps two bits. A slot's
- * kind is NONE, NOOP, or a write to one of two addresses; {@code origin} is the term that proposed
- * it, {@code ballot} the term that last wrote it, {@code lookBehind} what its proposer had one
- * index before.
+ * <p>Other replicas are referenced by a mask of their distance (1 for the next, 2 for the
+ * previous), so rotating the replicas leaves words unchanged and mirroring swaps two bits. A slot's
+ * kind is NONE, NOOP or a write to one of two addresses. {@code origin} is the term that proposed
+ * it, {@code ballot} the term that last wrote it, and {@code lookBehind} the proposer's entry at
+ * the previous index.
  */
 final class ReplicaWord {
   static final int FOLLOWER = 0;
@@ -39,12 +39,12 @@ final class ReplicaWord {
     return (int) (word >>> 2) & 7;
   }
 
-  /** The replica whose vote was counted, as a mask. */
+  /** Returns the mask of the replica whose vote was counted. */
   static int voter(long word) {
     return (int) (word >>> 5) & 3;
   }
 
-  /** The term whose barrier is stored. */
+  /** Returns the term of the stored barrier. */
   static int sync(long word) {
     return (int) (word >>> 7) & 3;
   }
@@ -57,12 +57,12 @@ final class ReplicaWord {
     return (int) (word >>> 11) & 3;
   }
 
-  /** First index of the segment. */
+  /** Returns the first index of the segment. */
   static int start(long word) {
     return (int) (word >>> 13) & 3;
   }
 
-  /** Who has done what the leader's phase asks for, as a mask. */
+  /** Returns the mask of the replicas that acknowledged the leader's current phase. */
   static int phaseAcks(long word) {
     return (int) (word >>> 15) & 3;
   }
@@ -87,7 +87,7 @@ final class ReplicaWord {
     return withRole(promised(word, term), ELECTED) | (long) voter << 5;
   }
 
-  /** In a newer term all roles end, and what was only known to a leader is forgotten. */
+  /** A newer term resets the role and clears the leader's volatile state. */
   static long promised(long word, int term) {
     if (term(word) == term) {
       return word;
@@ -127,7 +127,7 @@ final class ReplicaWord {
     return (int) (slot >>> 6) & 3;
   }
 
-  static boolean decided(long slot) {
+  static boolean committed(long slot) {
     return (slot & 1 << 8) != 0;
   }
 
@@ -143,8 +143,8 @@ final class ReplicaWord {
     return slot & ~(3L << 4) | (long) ballot << 4;
   }
 
-  /** Once decided nobody counts acknowledgements any more. */
-  static long decide(long slot) {
+  /** Commits the slot and clears its acknowledgments, which no longer matter. */
+  static long commit(long slot) {
     return slot & ~(3L << 10) | 1 << 8;
   }
 
@@ -156,12 +156,12 @@ final class ReplicaWord {
     return slot | (long) mask << 10;
   }
 
-  /** The entry without what one replica knows or did of it. */
+  /** Returns the entry without the replica's local flags. */
   static long entry(long slot) {
     return slot & 255;
   }
 
-  /** Whether the two hold the same value, under whatever ballot. */
+  /** Returns whether both slots hold the same value, ignoring the ballot. */
   static boolean same(long slot, long other) {
     return (slot & 15) == (other & 15);
   }

@@ -3,8 +3,8 @@ package io.polarj.sim.model;
 import java.util.Arrays;
 
 /**
- * The states seen so far, in the order they were found, each with the number of the state it was
- * found from: a growing list of longs and an open-addressing table of positions in it.
+ * The visited states in discovery order, each with its parent. Stored as chunked arrays of longs
+ * with an open-addressing index.
  */
 final class StateSet {
   private static final int CHUNK_BITS = 16;
@@ -20,7 +20,7 @@ final class StateSet {
     return size;
   }
 
-  /** Whether it is new. */
+  /** Returns whether the state is new. */
   boolean add(ModelState state, int parent) {
     if (size * 3L > table.length * 2L) {
       grow();

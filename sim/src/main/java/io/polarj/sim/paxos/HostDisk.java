@@ -14,9 +14,11 @@ import java.lang.foreign.ValueLayout;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One life of a host's way to the shared volume. A request takes effect at one moment of its
- * latency; one of a host that dies meanwhile takes effect all the same, at its time, in part, or
- * not. The host's own thread may begin several and waits for their ends; others answer on its loop.
+ * One host incarnation's access to the shared volume.
+ *
+ * <p>A request takes effect at one instant within its latency. If the host dies before that, it is
+ * still applied fully, partially or not at all. The host's own thread may start several requests
+ * and block on them. Other requests complete on its loop.
  */
 final class HostDisk implements VolumeDevice, EpochFence {
   private static final long TIMEOUT_NANOS = 400_000_000L;
@@ -29,7 +31,7 @@ final class HostDisk implements VolumeDevice, EpochFence {
   private long epoch;
   private boolean partitioned;
   private boolean dead;
-  private Fate fate = Fate.DRAWN;
+  private WriteOutcome writeOutcome = WriteOutcome.DRAWN;
 
   HostDisk(SharedVolume volume, SimLoop loop, RandomStream random, RequestAlarm alarm) {
     this.volume = volume;
@@ -47,10 +49,10 @@ final class HostDisk implements VolumeDevice, EpochFence {
     partitioned = cut;
   }
 
-  /** Its host is dead, with this for what is under way. */
-  void died(Fate ofWrites) {
+  /** Marks the host as dead and sets the outcome of its writes in flight. */
+  void died(WriteOutcome ofWrites) {
     dead = true;
-    fate = ofWrites;
+    writeOutcome = ofWrites;
   }
 
   @Override
@@ -79,7 +81,7 @@ final class HostDisk implements VolumeDevice, EpochFence {
     if (partitioned) {
       loop.schedule(
           TIMEOUT_NANOS,
-          () -> raised.completeExceptionally(new PfsException(Errno.EIO, "nobody answers")));
+          () -> raised.completeExceptionally(new PfsException(Errno.EIO, "the request timed out")));
       return raised;
     }
     volume.later(
@@ -89,7 +91,7 @@ final class HostDisk implements VolumeDevice, EpochFence {
           loop.execute(() -> {
             if (granted == 0) {
               raised.completeExceptionally(
-                  new PfsException(Errno.EBUSY, "the epoch is not " + from + " any more"));
+                  new PfsException(Errno.EBUSY, "the epoch is no longer " + from));
             } else {
               epoch = granted;
               raised.complete(granted);
@@ -119,11 +121,11 @@ final class HostDisk implements VolumeDevice, EpochFence {
   }
 
   private IOException writeNow(long under, long offset, byte[] bytes) {
-    return switch (dead ? fateOfOne() : Fate.WHOLE) {
+    return switch (dead ? drawOutcome() : WriteOutcome.WHOLE) {
       case WHOLE, DRAWN ->
           volume.write(under, offset, bytes)
               ? null
-              : new PfsException(Errno.ESTALE, "epoch " + under + " is an old one");
+              : new PfsException(Errno.ESTALE, "epoch " + under + " is stale");
       case IN_PART -> {
         volume.writeInPart(under, offset, bytes);
         yield null;
@@ -132,14 +134,14 @@ final class HostDisk implements VolumeDevice, EpochFence {
     };
   }
 
-  private Fate fateOfOne() {
-    if (fate != Fate.DRAWN) {
-      return fate;
+  private WriteOutcome drawOutcome() {
+    if (writeOutcome != WriteOutcome.DRAWN) {
+      return writeOutcome;
     }
     if (!random.chance(0.6)) {
-      return Fate.WHOLE;
+      return WriteOutcome.WHOLE;
     }
-    return random.chance(0.5) ? Fate.IN_PART : Fate.LOST;
+    return random.chance(0.5) ? WriteOutcome.IN_PART : WriteOutcome.LOST;
   }
 
   private interface Effect {
@@ -153,7 +155,7 @@ final class HostDisk implements VolumeDevice, EpochFence {
     if (ownThread && done instanceof IoWait wait) {
       wait.parkIn(thread);
       begin(effect, wait);
-    } else if (ownThread) { // a part of something that can't be told where its thread waits
+    } else if (ownThread) { // This callback cannot park the thread, so block here instead.
       answer = new Answer();
       begin(effect, answer);
     } else {
@@ -167,7 +169,7 @@ final class HostDisk implements VolumeDevice, EpochFence {
     }
   }
 
-  /** What the host's thread waits for at once. */
+  /** A completion on which the host's thread blocks immediately. */
   private final class Answer implements IoCallback {
     private boolean here;
     private IOException error;
@@ -187,7 +189,7 @@ final class HostDisk implements VolumeDevice, EpochFence {
 
   private void begin(Effect effect, IoCallback done) {
     if (partitioned) {
-      PfsException error = new PfsException(Errno.EIO, "the volume does not answer");
+      PfsException error = new PfsException(Errno.EIO, "the volume does not respond");
       loop.schedule(TIMEOUT_NANOS, () -> done.completed(error));
       return;
     }
@@ -199,10 +201,10 @@ final class HostDisk implements VolumeDevice, EpochFence {
         });
   }
 
-  /** A host that is cut off now never hears what became of its request. */
+  /** A host that is partitioned at this point never learns the outcome. */
   private IOException happen(Effect effect) {
     IOException outcome = effect.happen();
-    return partitioned ? new PfsException(Errno.EIO, "the answer was lost") : outcome;
+    return partitioned ? new PfsException(Errno.EIO, "the reply was lost") : outcome;
   }
 
   private void answer(Runnable task) {

@@ -5,12 +5,12 @@ import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 
 /**
- * A host's blocking code as a part of the simulation: its thread and the scheduler's take turns, so
- * that only one of them ever runs and the same seed gives the same run. Both are virtual threads: a
- * turn costs microseconds, however busy the machine is.
+ * Runs a host's blocking code deterministically. Its thread and the scheduler's take turns, so only
+ * one of them runs at a time. Both are virtual threads, so a switch takes microseconds even on a
+ * busy machine.
  */
 final class HostThread implements IoWait.Parker {
-  /** Thrown out of blocking calls of a host that was killed. */
+  /** Thrown from the blocking calls of a killed host. */
   static final class Killed extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -37,7 +37,7 @@ final class HostThread implements IoWait.Parker {
                   body.run();
                 }
               } catch (Killed expected) {
-                // nothing of a killed host goes on
+                // A killed host just stops.
               } catch (RuntimeException | Error e) {
                 failure = e;
               }
@@ -47,7 +47,7 @@ final class HostThread implements IoWait.Parker {
     thread.start();
   }
 
-  /** Lets the host run until it blocks or ends; called by the scheduler's thread. */
+  /** Runs the host until it blocks or ends. Called by the scheduler's thread. */
   void resume() {
     if (ended) {
       return;
@@ -61,7 +61,7 @@ final class HostThread implements IoWait.Parker {
     }
   }
 
-  /** Gives the turn back until {@link #resume}; called by the host's thread. */
+  /** Yields to the scheduler until {@link #resume}. Called by the host's thread. */
   void block() {
     if (!killed) {
       schedulersTurn.release();
@@ -72,7 +72,7 @@ final class HostThread implements IoWait.Parker {
     }
   }
 
-  /** For one of several transfers that are under way: the end of any of them is a turn. */
+  /** Rechecks the condition each time any of the host's transfers completes. */
   @Override
   public void sleepUntil(BooleanSupplier over) {
     while (!over.getAsBoolean()) {
@@ -85,7 +85,7 @@ final class HostThread implements IoWait.Parker {
     resume();
   }
 
-  /** Ends the host's code where it stands; called by the scheduler's thread. */
+  /** Aborts the host's code. Called by the scheduler's thread. */
   void kill() {
     if (!ended) {
       killed = true;

@@ -26,8 +26,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A host that wants the volume: goes for the lock, mounts, works on files as long as it is let,
- * gives the volume back at times, and comes again; also after it was killed.
+ * A host that competes for the volume. It repeatedly acquires the lock, mounts, modifies files and
+ * releases the lock, and it restarts after being killed.
  */
 final class PaxosHost {
   static final LockSettings SETTINGS = new LockSettings(1_000, 200, 8_000);
@@ -38,7 +38,7 @@ final class PaxosHost {
   private final PaxosScenario scenario;
   private final SimScheduler scheduler;
   private final SharedVolume volume;
-  private final FileTruth truth;
+  private final ExpectedFiles truth;
   private final HostIdentity identity;
   private final int driftPermille;
   private final RandomStream random;
@@ -46,7 +46,7 @@ final class PaxosHost {
   private SimLoop loop;
   private HostDisk disk;
   private HostThread thread;
-  private int life;
+  private int incarnation;
   private boolean stopped;
   private boolean alive;
 
@@ -54,7 +54,7 @@ final class PaxosHost {
       PaxosScenario scenario,
       SimScheduler scheduler,
       SharedVolume volume,
-      FileTruth truth,
+      ExpectedFiles truth,
       HostIdentity identity,
       RandomStream random) {
     this.scenario = scenario;
@@ -67,14 +67,14 @@ final class PaxosHost {
   }
 
   void start() {
-    life++;
+    incarnation++;
     alive = true;
     alarm.off();
-    loop = scheduler.newLoop(identity.name() + "." + life, driftPermille);
-    loop.execute(this::goForIt);
+    loop = scheduler.newLoop(identity.name() + "." + incarnation, driftPermille);
+    loop.execute(this::compete);
   }
 
-  /** Goes for nothing any more, and gives back what it has. */
+  /** Stops competing and releases the lock. */
   void stop() {
     stopped = true;
   }
@@ -84,10 +84,10 @@ final class PaxosHost {
   }
 
   void kill() {
-    kill(Fate.DRAWN);
+    kill(WriteOutcome.DRAWN);
   }
 
-  void kill(Fate ofWrites) {
+  void kill(WriteOutcome ofWrites) {
     if (alive) {
       alive = false;
       loop.kill();
@@ -101,12 +101,12 @@ final class PaxosHost {
     }
   }
 
-  /** Dies like this with its n-th request to the volume from now under way, in this life. */
+  /** Runs {@code how} while the n-th further request of this incarnation is in flight. */
   void dieAtRequest(long n, Runnable how) {
     alarm.set(n, how);
   }
 
-  /** To the volume, in all lives. */
+  /** Returns the number of volume requests across all incarnations. */
   long requests() {
     return alarm.requests();
   }
@@ -121,12 +121,12 @@ final class PaxosHost {
     }
   }
 
-  private void goForIt() {
+  private void compete() {
     if (stopped) {
       return;
     }
-    RandomStream dice = random.split("disk" + life + "." + loop.clock().nanoTime());
-    disk = new HostDisk(volume, loop, dice, alarm);
+    RandomStream rng = random.split("disk" + incarnation + "." + loop.clock().nanoTime());
+    disk = new HostDisk(volume, loop, rng, alarm);
     LockRequest request =
         random.chance(0.4)
             ? LockRequest.takingOver(identity, SETTINGS)
@@ -145,21 +145,21 @@ final class PaxosHost {
   }
 
   private void again() {
-    loop.schedule(random.nextLong(2_500) * MILLI, this::goForIt);
+    loop.schedule(random.nextLong(2_500) * MILLI, this::compete);
   }
 
   private void work(VolumeLock lock) {
     HostThread[] mine = new HostThread[1];
     mine[0] =
         new HostThread(
-            identity.name() + "." + life,
+            identity.name() + "." + incarnation,
             () -> {
               try {
                 mountAndWork(lock, mine[0]);
               } catch (PfsException refusal) {
                 scenario.ended(refusal);
               } catch (IOException e) {
-                throw new Violation("an operation ends well", e.toString());
+                throw new Violation("operations succeed", e.toString());
               }
               loop.execute(() -> lock.release());
               loop.execute(this::again);
@@ -174,7 +174,7 @@ final class PaxosHost {
     TreeMap<String, long[]> found = list(fs);
     lock.check();
     if (lock.epoch() == volume.newestEpoch()) {
-      truth.found(found, me, identity.name() + "." + life + " term " + lock.term());
+      truth.found(found, me, identity.name() + "." + incarnation + " term " + lock.term());
     }
     int operations = 3 + random.nextInt(60);
     for (int i = 0; i < operations && !stopped; i++) {
@@ -201,12 +201,12 @@ final class PaxosHost {
     return files;
   }
 
-  /** The files as a read-only mount sees them, for the judge. */
+  /** Returns the files as seen by a read-only mount. */
   static TreeMap<String, long[]> seenBy(HostDisk disk, Clock clock) throws IOException {
     return list(PfsVolume.mountReadOnly(disk, clock));
   }
 
-  /** One operation on the files as this host knows them; returns them as they are afterwards. */
+  /** Runs one random operation on this host's view of the files and returns the new view. */
   private TreeMap<String, long[]> operate(PfsVolume fs, TreeMap<String, long[]> view, Object me)
       throws IOException {
     TreeMap<String, long[]> after = new TreeMap<>(view);
@@ -214,21 +214,21 @@ final class PaxosHost {
     List<String> there = new ArrayList<>(after.keySet());
     if (!after.containsKey(name)) {
       after.put(name, new long[0]);
-      FileTruth.Change change = truth.begin(me, after);
+      ExpectedFiles.Change change = truth.begin(me, after);
       fs.open("/" + name, Set.of(OpenMode.WRITE, OpenMode.CREATE)).close();
       truth.acknowledge(change);
     } else if (random.chance(0.2)) {
       after.remove(name);
-      FileTruth.Change change = truth.begin(me, after);
+      ExpectedFiles.Change change = truth.begin(me, after);
       fs.unlink("/" + name);
       truth.acknowledge(change);
     } else if (random.chance(0.2)) {
       String target = there.get(random.nextInt(there.size()));
       if (target.equals(name)) {
-        return view; // would change nothing: even a former owner may be told that it is done
+        return view; // a no-op, which may succeed even on a former owner
       }
       after.put(target, after.remove(name));
-      FileTruth.Change change = truth.begin(me, after);
+      ExpectedFiles.Change change = truth.begin(me, after);
       fs.rename("/" + name, "/" + target);
       truth.acknowledge(change);
     } else {
@@ -252,19 +252,19 @@ final class PaxosHost {
         memory.set(ValueLayout.JAVA_LONG, (long) s * SECTOR, value);
       }
       after.put(name, now);
-      FileTruth.Change change = truth.begin(me, after);
+      ExpectedFiles.Change change = truth.begin(me, after);
       file.write((long) first * SECTOR, memory);
       truth.acknowledge(change);
     }
   }
 
-  static boolean namesAnOwner(Throwable error) {
+  static boolean isOwnedError(Throwable error) {
     return error instanceof PfsException refusal
         && refusal.errno() == Errno.EBUSY
         && refusal.getMessage().contains("is mounted read-write by");
   }
 
-  static boolean namesATwin(Throwable error) {
+  static boolean isDuplicateIdError(Throwable error) {
     return error instanceof PfsException refusal
         && refusal.getMessage().contains("is in use by another host");
   }

@@ -3,19 +3,20 @@ package io.polarj.sim.paxos;
 import io.polarj.sim.fault.CrashPoint;
 
 /**
- * What a run is made of besides its seed.
+ * The parameters of a run besides its seed.
  *
- * @param chaosMillis virtual time in which the hosts fight, before all is healed
- * @param strikes whether faults are drawn; without them there are two hosts
- * @param crash where else the first host dies. If it alone does, what it had under way arrives
- *     whole, and it stays away: the other takes over. If both do, in part, and both come back
- * @param chunksAcceptOldEpochs breaks S6 beneath the lock, to see that it is noticed
+ * @param chaosMillis the virtual duration of the fault phase
+ * @param injectsFaults whether random faults are injected; without them there are two hosts
+ * @param crash an additional crash of the first host. If it dies alone, its writes in flight are
+ *     applied fully and it stays down. If both hosts die, their writes are applied partially and
+ *     both restart.
+ * @param chunksAcceptOldEpochs violates S6 below the lock, to test the checker
  */
 public record PaxosOptions(
-    int chaosMillis, boolean strikes, CrashPoint crash, boolean chunksAcceptOldEpochs) {
+    int chaosMillis, boolean injectsFaults, CrashPoint crash, boolean chunksAcceptOldEpochs) {
   public static final PaxosOptions DEFAULT = new PaxosOptions(40_000, true, CrashPoint.NONE, false);
 
   PaxosOptions acceptingOldEpochs() {
-    return new PaxosOptions(chaosMillis, strikes, crash, true);
+    return new PaxosOptions(chaosMillis, injectsFaults, crash, true);
   }
 }

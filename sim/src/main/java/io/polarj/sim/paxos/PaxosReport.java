@@ -1,16 +1,16 @@
 package io.polarj.sim.paxos;
 
 /**
- * How a run ended.
+ * The result of a run.
  *
- * @param violation the broken law, or null
- * @param traceHash fingerprint of every event; the same for the same seed
- * @param owners changes of the volume's owner
- * @param busy attempts that were refused with the owner's name, {@code twins}: because of a host
- *     with the same id
- * @param fencedWrites writes that came under an old epoch
- * @param looks of a reader after a crash, while nobody owned the volume
- * @param requests of the first host, until all was healed
+ * @param violation the violated invariant, or null
+ * @param traceHash a fingerprint of all events, identical for the same seed
+ * @param owners the number of ownership changes
+ * @param busy the attempts refused with the owner's name
+ * @param duplicateIds the attempts refused because another host had the same ID
+ * @param fencedWrites the writes rejected for a stale epoch
+ * @param readerChecks the checks by a reader after a crash, while the volume had no owner
+ * @param requests the requests of the first host until the end of the fault phase
  */
 public record PaxosReport(
     long seed,
@@ -19,16 +19,16 @@ public record PaxosReport(
     long virtualMillis,
     long events,
     int operations,
-    int cutShort,
+    int interruptedOperations,
     int owners,
     int busy,
-    int twins,
+    int duplicateIds,
     int fencedWrites,
     int kills,
     int pauses,
     int partitions,
     int torn,
-    int looks,
+    int readerChecks,
     long requests) {
   public boolean passed() {
     return violation == null;
@@ -44,11 +44,11 @@ public record PaxosReport(
                 virtualMillis,
                 events,
                 operations,
-                cutShort,
+                interruptedOperations,
                 owners,
                 busy,
-                twins)
+                duplicateIds)
         + " fenced=%d kills=%d pauses=%d partitions=%d torn=%d looks=%d"
-            .formatted(fencedWrites, kills, pauses, partitions, torn, looks);
+            .formatted(fencedWrites, kills, pauses, partitions, torn, readerChecks);
   }
 }

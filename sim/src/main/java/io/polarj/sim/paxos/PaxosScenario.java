@@ -18,19 +18,18 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One simulated run of some hosts that all want one volume read-write: chaos, healing, judgement.
- * Every host that gets the volume must find exactly what was acknowledged to those before it. The
- * same seed gives the same run.
+ * Simulates hosts that compete to mount one volume read-write. Every new owner must find exactly
+ * what was acknowledged to its predecessors. The same seed gives the same run.
  */
 public final class PaxosScenario {
   static final long VOLUME_ID = 77;
   private static final long MILLI = 1_000_000L;
-  private static final long PATIENCE_MILLIS = 60_000;
+  private static final long TIMEOUT_MILLIS = 60_000;
   private static final long DOWN_MILLIS = 30;
 
   /**
-   * So large that every owner finds blocks that were never used: it would wait for others by a
-   * monitor, of which the scheduler knows nothing.
+   * Large enough that every owner finds never-used blocks. Waiting for quarantined blocks uses a
+   * monitor that the scheduler does not control.
    */
   private static final long VOLUME_BYTES = 128L << 30;
 
@@ -39,7 +38,7 @@ public final class PaxosScenario {
   private final RandomStream random;
   private final SimScheduler scheduler;
   private final SharedVolume volume;
-  private final FileTruth truth = new FileTruth();
+  private final ExpectedFiles truth = new ExpectedFiles();
   private final List<PaxosHost> hosts = new ArrayList<>();
   private final SimLoop nemesis;
   private final TreeMap<Long, String> ownersByTerm = new TreeMap<>();
@@ -47,11 +46,11 @@ public final class PaxosScenario {
   private long values;
   private long requests;
   private int busy;
-  private int twins;
+  private int duplicateIds;
   private int kills;
   private int pauses;
   private int partitions;
-  private int looks;
+  private int readerChecks;
   private Violation violation;
 
   private PaxosScenario(long seed, PaxosOptions options) {
@@ -63,10 +62,10 @@ public final class PaxosScenario {
         new SharedVolume(
             VOLUME_BYTES, scheduler, random.split("volume"), options.chunksAcceptOldEpochs());
     this.nemesis = scheduler.newLoop("nemesis", 0);
-    int count = options.strikes() ? 2 + random.nextInt(3) : 2;
+    int count = options.injectsFaults() ? 2 + random.nextInt(3) : 2;
     for (int h = 0; h < count; h++) {
-      boolean twin = h > 1 && random.chance(0.3);
-      hosts.add(host(twin ? 1 : h + 1, "host" + h));
+      boolean duplicateId = h > 1 && random.chance(0.3);
+      hosts.add(host(duplicateId ? 1 : h + 1, "host" + h));
     }
   }
 
@@ -79,7 +78,7 @@ public final class PaxosScenario {
     return run(seed, PaxosOptions.DEFAULT);
   }
 
-  /** Runs to the end; never throws for what the system under test does. */
+  /** Runs the scenario. Failures of the system under test are reported, never thrown. */
   public static PaxosReport run(long seed, PaxosOptions options) {
     return CompletableFuture.supplyAsync(() -> simulate(seed, options), Thread::startVirtualThread)
         .join();
@@ -90,14 +89,14 @@ public final class PaxosScenario {
     String broken = null;
     try {
       scenario.play();
-    } catch (Violation law) {
-      broken = law.getMessage();
+    } catch (Violation invariant) {
+      broken = invariant.getMessage();
     } catch (RuntimeException crash) {
       Throwable cause = crash.getCause() == null ? crash : crash.getCause();
       StackTraceElement[] trace = cause.getStackTrace();
       broken =
-          cause instanceof Violation law
-              ? law.getMessage()
+          cause instanceof Violation invariant
+              ? invariant.getMessage()
               : "crash: " + cause + (trace.length > 0 ? " at " + trace[0] : "");
     } finally {
       scenario.hosts.forEach(PaxosHost::kill);
@@ -108,8 +107,8 @@ public final class PaxosScenario {
   private void play() {
     format();
     hosts.forEach(PaxosHost::start);
-    if (options.strikes()) {
-      nemesis.schedule(500 * MILLI, this::strike);
+    if (options.injectsFaults()) {
+      nemesis.schedule(500 * MILLI, this::inject);
     }
     if (options.crash().request() > 0) {
       hosts.getFirst().dieAtRequest(options.crash().request(), this::crash);
@@ -124,21 +123,21 @@ public final class PaxosScenario {
     hosts.add(last);
     int before = ownersByTerm.size();
     last.start();
-    long deadline = scheduler.nowNanos() + PATIENCE_MILLIS * MILLI;
+    long deadline = scheduler.nowNanos() + TIMEOUT_MILLIS * MILLI;
     while (ownersByTerm.size() == before) {
       if (scheduler.nowNanos() > deadline) {
-        throw new Violation("liveness", "nobody gets the volume after all is healed");
+        throw new Violation("liveness", "no host acquires the volume after healing");
       }
       advance(100);
     }
-    advance(2_000); // it has mounted and judged what it found
+    advance(2_000); // lets it mount and check the files
     last.stop();
     advance(3_000);
-    judgeReader();
+    checkReader();
   }
 
   private void format() {
-    besides(
+    runWithoutLock(
         "mkfs",
         disk -> Mkfs.run(disk, new MkfsOptions(16384, 128 << 10, 256, false), VOLUME_ID, 0));
     advance(5_000);
@@ -148,8 +147,8 @@ public final class PaxosScenario {
     void on(HostDisk disk) throws IOException;
   }
 
-  /** Somebody who needs no lock does this from now on. */
-  private void besides(String who, Work work) {
+  /** Starts a task that accesses the volume without the lock. */
+  private void runWithoutLock(String who, Work work) {
     HostDisk disk = new HostDisk(volume, nemesis, random.split(who), new RequestAlarm());
     HostThread thread =
         new HostThread(
@@ -158,7 +157,7 @@ public final class PaxosScenario {
               try {
                 work.on(disk);
               } catch (IOException e) {
-                throw new Violation("an operation ends well", who + ": " + e);
+                throw new Violation("operations succeed", who + ": " + e);
               }
             });
     disk.blockingFor(thread);
@@ -172,7 +171,7 @@ public final class PaxosScenario {
     }
   }
 
-  private void strike() {
+  private void inject() {
     PaxosHost host = hosts.get(random.nextInt(hosts.size()));
     switch (random.nextInt(5)) {
       case 0 -> died(host);
@@ -186,14 +185,14 @@ public final class PaxosScenario {
         host.partitioned(true);
         nemesis.schedule(random.nextLong(3_000) * MILLI, () -> host.partitioned(false));
       }
-      default -> {} // a while of peace
+      default -> {} // no fault this time
     }
     if (scheduler.nowNanos() < (options.chaosMillis() + 5_000) * MILLI) {
-      nemesis.schedule((100 + random.nextLong(1_500)) * MILLI, this::strike);
+      nemesis.schedule((100 + random.nextLong(1_500)) * MILLI, this::inject);
     }
   }
 
-  /** A host is dead from now on, and comes back after a while. */
+  /** Kills a host and restarts it later. */
   private void died(PaxosHost host) {
     if (host.alive()) {
       kills++;
@@ -202,39 +201,42 @@ public final class PaxosScenario {
     }
   }
 
-  /** The crash of the options. */
+  /** Injects the crash specified in the options. */
   private void crash() {
     PaxosHost first = hosts.getFirst();
     CrashPoint point = options.crash();
     if (!point.all()) {
-      kill(first, Fate.WHOLE);
+      kill(first, WriteOutcome.WHOLE);
     } else {
       for (PaxosHost host : hosts) {
-        kill(host, Fate.IN_PART);
+        kill(host, WriteOutcome.IN_PART);
       }
       nemesis.schedule(
           DOWN_MILLIS * MILLI,
           () -> {
             hosts.forEach(PaxosHost::start);
             if (point.again() > 0) {
-              first.dieAtRequest(point.again(), () -> kill(first, Fate.WHOLE));
+              first.dieAtRequest(point.again(), () -> kill(first, WriteOutcome.WHOLE));
             }
           });
     }
-    besides("reader after the crash", this::look);
+    runWithoutLock("reader after the crash", this::look);
   }
 
-  private void kill(PaxosHost host, Fate ofWrites) {
+  private void kill(PaxosHost host, WriteOutcome ofWrites) {
     kills++;
     host.kill(ofWrites);
   }
 
-  /** A read-only mount sees a state that nobody takes back later, as long as no owner goes on. */
+  /**
+   * Checks that a read-only mount sees a state that is never undone, unless an owner has
+   * intervened.
+   */
   private void look(HostDisk disk) throws IOException {
-    long moment = truth.moment();
+    long version = truth.version();
     TreeMap<String, long[]> seen = PaxosHost.seenBy(disk, nemesis.clock());
-    if (truth.moment() == moment) {
-      looks++;
+    if (truth.version() == version) {
+      readerChecks++;
       truth.seen(seen, "a reader after the crash");
     }
   }
@@ -251,17 +253,17 @@ public final class PaxosScenario {
   }
 
   void refused(Throwable error) {
-    if (PaxosHost.namesATwin(error)) {
-      twins++;
-    } else if (PaxosHost.namesAnOwner(error)) {
+    if (PaxosHost.isDuplicateIdError(error)) {
+      duplicateIds++;
+    } else if (PaxosHost.isOwnedError(error)) {
       busy++;
     }
   }
 
-  /** An owner's work ended with an error. */
+  /** Called when an owner's work has failed. */
   void ended(PfsException refusal) {
     if (refusal.errno() != Errno.ESTALE && refusal.errno() != Errno.EIO) {
-      broken("an operation ends well", refusal.getMessage());
+      broken("operations succeed", refusal.getMessage());
     }
   }
 
@@ -269,24 +271,24 @@ public final class PaxosScenario {
     return ++values;
   }
 
-  private void broken(String law, String detail) {
+  private void broken(String invariant, String detail) {
     if (violation == null) {
-      violation = new Violation(law, detail);
+      violation = new Violation(invariant, detail);
     }
   }
 
-  /** A read-only mount at rest sees what the last owner found and did (F2). */
-  private void judgeReader() {
-    boolean[] judged = new boolean[1];
-    besides(
+  /** Checks that a read-only mount of the idle volume sees the last owner's state (F2). */
+  private void checkReader() {
+    boolean[] checked = new boolean[1];
+    runWithoutLock(
         "reader",
         disk -> {
           truth.found(PaxosHost.seenBy(disk, nemesis.clock()), this, "the reader");
-          judged[0] = true;
+          checked[0] = true;
         });
     advance(10_000);
-    if (!judged[0]) {
-      broken("liveness", "a reader does not get to see the volume at rest");
+    if (!checked[0]) {
+      broken("liveness", "a reader cannot mount the idle volume");
     }
   }
 
@@ -298,16 +300,16 @@ public final class PaxosScenario {
         scheduler.nowNanos() / MILLI,
         scheduler.delivered(),
         truth.acknowledged(),
-        truth.cutShort(),
+        truth.interruptedOperations(),
         ownersByTerm.size(),
         busy,
-        twins,
+        duplicateIds,
         volume.refused(),
         kills,
         pauses,
         partitions,
         volume.torn(),
-        looks,
+        readerChecks,
         requests);
   }
 }

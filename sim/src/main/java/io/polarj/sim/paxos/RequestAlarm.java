@@ -1,6 +1,6 @@
 package io.polarj.sim.paxos;
 
-/** Counts a host's requests to the volume, and says which of them is its last. */
+/** Counts a host's volume requests and triggers its crash at a given one. */
 final class RequestAlarm {
   private long requests;
   private long last = Long.MAX_VALUE;
@@ -10,7 +10,7 @@ final class RequestAlarm {
     return requests;
   }
 
-  /** The host dies with its n-th request from now under way. */
+  /** Schedules the crash for the n-th further request. */
   void set(long n, Runnable how) {
     last = requests + n;
     death = how;
@@ -20,7 +20,7 @@ final class RequestAlarm {
     last = Long.MAX_VALUE;
   }
 
-  /** Counts one more; whether it is the last. */
+  /** Counts a request and returns whether the host must crash on it. */
   boolean counted() {
     return ++requests == last;
   }

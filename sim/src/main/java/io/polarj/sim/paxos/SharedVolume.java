@@ -9,9 +9,9 @@ import java.util.Arrays;
 import java.util.TreeMap;
 
 /**
- * What all hosts share: the volume's sectors and its newest epoch. Like the chunks of a volume it
- * refuses writes under an older epoch, at the moment they would take effect, and like PolarCtrl it
- * grants an epoch after the one that the asker names.
+ * The shared volume's sectors and current epoch. Like real chunks, it rejects a stale write at the
+ * moment it would be applied. Like PolarCtrl, it grants a new epoch only to a caller that names the
+ * current one.
  */
 final class SharedVolume {
   static final int SECTOR = 4096;
@@ -50,12 +50,12 @@ final class SharedVolume {
     return refused;
   }
 
-  /** Runs something at the volume, whatever becomes of the host that asked for it. */
+  /** Schedules an effect on the volume, even if the requesting host dies first. */
   void later(long nanos, Runnable effect) {
     loop.schedule(nanos, effect);
   }
 
-  /** The epoch after {@code from}, or 0 when that is not the newest. */
+  /** Returns the next epoch, or 0 if {@code from} is not the current one. */
   long grant(long from) {
     return from == newestEpoch ? ++newestEpoch : 0;
   }
@@ -67,7 +67,7 @@ final class SharedVolume {
     }
   }
 
-  /** False when the epoch is an old one. */
+  /** Returns false if the epoch is stale. */
   boolean write(long epoch, long offset, byte[] bytes) {
     if (epoch < newestEpoch && !acceptsOldEpochs) {
       refused++;
@@ -80,8 +80,8 @@ final class SharedVolume {
   }
 
   /**
-   * The write of a host that died while it was under way: some sectors of it. In front, where
-   * superblock, anchor and paxos file stand, a sector is torn too, although chunks never do that.
+   * Applies a prefix of a write whose host has died. In the area of the superblock, anchor and
+   * Paxos file, a sector is also torn, although real chunks never do that.
    */
   void writeInPart(long epoch, long offset, byte[] bytes) {
     int whole = random.nextInt(bytes.length / SECTOR + 1);

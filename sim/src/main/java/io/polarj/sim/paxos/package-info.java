@@ -1,6 +1,6 @@
 /**
- * Hosts that fight for one volume: the production lock and file system over a simulated shared
- * device, under kills at every I/O, pauses longer than the lease, partitions, late and torn writes
- * and hosts with the same id. Way in: {@code PaxosScenario}.
+ * Runs the production volume lock and file system on a simulated shared device. Faults include
+ * kills at every I/O, pauses longer than the lease, partitions, late and torn writes, and duplicate
+ * host IDs. Start at {@code PaxosScenario}.
  */
 package io.polarj.sim.paxos;

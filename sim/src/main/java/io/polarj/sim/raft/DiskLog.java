@@ -25,10 +25,10 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
- * A plain group-committed log over a block device: batches of records that start on a sector.
+ * A simple group-commit log on a block device, with sector-aligned batches of records.
  *
- * <p>A record is {@code magic, length, crc, crc of the record before, type, body}. The chain of
- * checksums ends recovery at the first record that is torn or left over from before a crash.
+ * <p>A record is {@code magic, length, crc, previous crc, type, body}. The checksum chain stops
+ * recovery at the first record that is torn or left over from before a crash.
  */
 final class DiskLog implements RaftLog {
   private static final int SECTOR = BlockDevice.ALIGNMENT;
@@ -46,7 +46,7 @@ final class DiskLog implements RaftLog {
 
   private final BlockDevice device;
   private final long region;
-  private final DurableTruth truth;
+  private final DurableLogState truth;
   private final BufferPool buffers;
   private final boolean skipsFlush;
   private final TreeMap<Long, long[]> places = new TreeMap<>();
@@ -58,7 +58,7 @@ final class DiskLog implements RaftLog {
   private int previousCrc;
   private boolean committing;
 
-  /** A record's body is its head and the payload behind it, which is not copied before the disk. */
+  /** A queued record. The payload is kept apart from the head to avoid a copy. */
   private record Pending(
       int type, byte[] head, byte[] payload, long index, Runnable onTruth, IoCallback done) {
     int bytes() {
@@ -67,7 +67,11 @@ final class DiskLog implements RaftLog {
   }
 
   private DiskLog(
-      BlockDevice device, long region, DurableTruth truth, BufferPool buffers, boolean skipsFlush) {
+      BlockDevice device,
+      long region,
+      DurableLogState truth,
+      BufferPool buffers,
+      boolean skipsFlush) {
     this.buffers = buffers;
     this.device = device;
     this.region = region;
@@ -75,11 +79,11 @@ final class DiskLog implements RaftLog {
     this.skipsFlush = skipsFlush;
   }
 
-  /** Reads the log and hands over what it holds. */
+  /** Recovers the log and passes it to {@code done}. */
   static void open(
       BlockDevice device,
       long region,
-      DurableTruth truth,
+      DurableLogState truth,
       BufferPool buffers,
       boolean skipsFlush,
       Consumer<DiskLog> done) {
@@ -98,7 +102,7 @@ final class DiskLog implements RaftLog {
         buffer,
         error -> {
           if (error != null) {
-            return; // the host is restarted with a sound disk in time
+            return; // the host will be restarted with a healthy disk
           }
           int end = at + SCAN;
           byte[] log = end <= bytes.length ? bytes : Arrays.copyOf(bytes, 2 * bytes.length);
@@ -107,7 +111,7 @@ final class DiskLog implements RaftLog {
           boolean blank = Arrays.equals(log, at, end, BLANK, 0, SCAN);
           if (blank || end >= region) {
             replay(log, end);
-            device.flush(flushError -> { // what was found may not be durable yet
+            device.flush(flushError -> { // the recovered records may not be durable yet
               if (flushError == null) {
                 done.accept(this);
               }
@@ -220,7 +224,7 @@ final class DiskLog implements RaftLog {
     add(SNAPSHOT, out, () -> truth.trim(newer.index()), durable);
   }
 
-  /** As a checkpoint would: the blocks hold these entries durably. */
+  /** Records that these entries are durable in the blocks, as a checkpoint does. */
   void saveApplied(AppliedEntries entries, IoCallback durable) {
     MessageWriter out = new MessageWriter().putLong(entries.through());
     out.putInt(entries.above().length);
@@ -234,7 +238,8 @@ final class DiskLog implements RaftLog {
   public void read(long index, EntryCallback done) {
     long[] place = places.get(index);
     if (queue.stream().anyMatch(pending -> pending.index == index)) {
-      truncateFrom(Long.MAX_VALUE, error -> read(index, done)); // behind the entry itself
+      truncateFrom(
+          Long.MAX_VALUE, error -> read(index, done)); // a no-op that queues behind the entry
       return;
     }
     if (place == null) {

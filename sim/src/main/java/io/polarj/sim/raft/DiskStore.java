@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** A chunk's blocks at a fixed place of the device; fails the run when requests overlap. */
+/**
+ * Stores a chunk's blocks at a fixed device offset. Fails the run if conflicting requests overlap.
+ */
 final class DiskStore implements ChunkStore {
   private final BlockDevice device;
   private final long base;

@@ -11,7 +11,7 @@ import io.polarj.storage.protocol.Status;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells the chunk a newer epoch, until it says yes. */
+/** Sends a newer epoch to the chunk until it is acknowledged. */
 final class Fencer {
   private final SimLoop loop;
   private final RandomStream random;
@@ -28,7 +28,7 @@ final class Fencer {
     }
   }
 
-  /** Virtual time of the yes, or the end of time. */
+  /** Returns the virtual time of the acknowledgment, or {@link Long#MAX_VALUE}. */
   long fencedNanos() {
     return fencedNanos;
   }

@@ -6,18 +6,18 @@ import io.polarj.storage.raft.InjectedBug;
 import java.util.Set;
 
 /**
- * What a run is made of besides its seed.
+ * The parameters of a run besides its seed.
  *
- * @param chaosMillis virtual time with faults, before everything is healed
- * @param clients how many write and read at once
- * @param blocks how many 4 KiB blocks they fight over at most
- * @param plan which faults of the seed happen
- * @param crash where else the power is cut, once
- * @param injectedBugs bugs in the replica to plant
- * @param skipFlush plants a log that confirms before it is durable
- * @param reconfigures whether members come and go, and leadership is handed over, meanwhile
- * @param replacesDisks whether disks are replaced by empty ones too, if it reconfigures
- * @param ambushes whether most faults are aimed at elections, and candidates meet all the time
+ * @param chaosMillis the virtual duration of the fault phase
+ * @param clients the number of concurrent clients
+ * @param blocks the maximum number of 4 KiB blocks that they access
+ * @param plan which of the seed's faults are injected
+ * @param crash an additional power failure
+ * @param injectedBugs the bugs to inject into the replicas
+ * @param skipFlush whether the log acknowledges writes before they are durable
+ * @param reconfigures whether membership changes and leadership transfers happen
+ * @param replacesDisks whether reconfiguration also replaces disks with empty ones
+ * @param targetsElections whether most faults target elections, with frequent split votes
  */
 public record Options(
     int chaosMillis,
@@ -29,12 +29,12 @@ public record Options(
     boolean skipFlush,
     boolean reconfigures,
     boolean replacesDisks,
-    boolean ambushes) {
+    boolean targetsElections) {
   public static final Options DEFAULT =
       new Options(
           4_000, 4, 6, FaultPlan.ALL, CrashPoint.NONE, Set.of(), false, false, false, false);
 
-  /** Less of everything: to find the smallest run that still fails. */
+  /** Returns reduced options, for minimizing a failing run. */
   public Options reduced(FaultPlan newPlan, int newClients, int newChaosMillis) {
     return new Options(
         newChaosMillis,
@@ -46,10 +46,10 @@ public record Options(
         skipFlush,
         reconfigures,
         replacesDisks,
-        ambushes);
+        targetsElections);
   }
 
-  /** With a power cut at a certain point. */
+  /** Adds a power failure at the given point. */
   public Options crashing(CrashPoint point) {
     return new Options(
         chaosMillis,
@@ -61,7 +61,7 @@ public record Options(
         skipFlush,
         reconfigures,
         replacesDisks,
-        ambushes);
+        targetsElections);
   }
 
   public Options withInjectedBugs(InjectedBug bug) {
@@ -79,7 +79,7 @@ public record Options(
         skipFlush,
         reconfigures,
         replacesDisks,
-        ambushes);
+        targetsElections);
   }
 
   public Options skippingFlush() {
@@ -93,7 +93,7 @@ public record Options(
         true,
         reconfigures,
         replacesDisks,
-        ambushes);
+        targetsElections);
   }
 
   public Options reconfiguring() {
@@ -107,16 +107,25 @@ public record Options(
         skipFlush,
         true,
         replacesDisks,
-        ambushes);
+        targetsElections);
   }
 
   public Options replacingDisks() {
     return new Options(
-        chaosMillis, clients, blocks, plan, crash, injectedBugs, skipFlush, true, true, ambushes);
+        chaosMillis,
+        clients,
+        blocks,
+        plan,
+        crash,
+        injectedBugs,
+        skipFlush,
+        true,
+        true,
+        targetsElections);
   }
 
-  /** Few blocks and many clients, so that a stale read is soon noticed. */
-  public Options ambushing() {
+  /** Uses few blocks and many clients, so that a stale read is detected quickly. */
+  public Options targetingElections() {
     return new Options(
         chaosMillis, 6, 3, plan, crash, injectedBugs, skipFlush, reconfigures, replacesDisks, true);
   }

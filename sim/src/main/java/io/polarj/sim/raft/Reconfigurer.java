@@ -15,30 +15,28 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Asks for other members and other leaders at random; if told so it replaces disks: of nodes that
- * do not belong to the group, and of one voter at a time, until the group has voted it out.
+ * Requests random membership changes and leadership transfers. It can also replace the disks of
+ * non-voters, and of one voter at a time until the group has removed that voter.
  */
 final class Reconfigurer {
   private static final long MILLI = 1_000_000L;
 
   private final SimLoop loop;
   private final RandomStream random;
-  private final Judge judge;
+  private final GroupChecker checker;
   private final List<SimNode> nodes;
   private final boolean replacesDisks;
-  private final LossOfDisk around;
+  private final DiskLoss around;
   private final TreeMap<Integer, Link> links = new TreeMap<>();
   private int lost;
   private long changedFrom = -1;
   private long requests;
   private boolean stopped;
 
-  /** Whoever sees to it that a disk is lost at a bad moment. */
+  /** Schedules a disk loss at a harmful moment. */
   @FunctionalInterface
-  interface LossOfDisk {
-    /**
-     * @param others the other voters, if the disk is a voter's
-     */
+  interface DiskLoss {
+    /** {@code others} are the other voters, or empty if the victim is not a voter. */
     void happens(SimHost victim, List<SimHost> others, Runnable replace);
   }
 
@@ -46,14 +44,14 @@ final class Reconfigurer {
       SimLoop loop,
       SimNetwork network,
       RandomStream random,
-      Judge judge,
+      GroupChecker checker,
       List<SimNode> nodes,
       boolean replacesDisks,
-      LossOfDisk around) {
+      DiskLoss around) {
     this.around = around;
     this.loop = loop;
     this.random = random;
-    this.judge = judge;
+    this.checker = checker;
     this.nodes = nodes;
     this.replacesDisks = replacesDisks;
     for (SimNode node : nodes) {
@@ -74,7 +72,7 @@ final class Reconfigurer {
     if (stopped) {
       return;
     }
-    Membership current = judge.newest();
+    Membership current = checker.newest();
     if (!current.unknown()) {
       if (!current.votes(lost)) {
         lost = 0;
@@ -104,7 +102,7 @@ final class Reconfigurer {
           victim.host(),
           current.votes(victim.id()) ? others : List.of(),
           () -> {
-            Membership now = judge.newest();
+            Membership now = checker.newest();
             if (!stopped && mayLose(victim, now)) {
               lost = now.votes(victim.id()) ? victim.id() : lost;
               victim.wipe();
@@ -114,7 +112,7 @@ final class Reconfigurer {
     }
   }
 
-  /** A second voter at a time may be one too many; so may one while the voters are changing. */
+  /** Losing a second voter, or any voter during a voter change, may exceed the fault model. */
   private boolean mayLose(SimNode victim, Membership current) {
     boolean alone = lost == 0 && current.voters().size() >= 3;
     return changedFrom != current.number() && (alone || !current.votes(victim.id()));

@@ -3,12 +3,12 @@ package io.polarj.sim.raft;
 import io.polarj.sim.fault.RunTrace;
 
 /**
- * How a run ended.
+ * The result of a run.
  *
- * @param violation the broken law, or null
+ * @param violation the violated invariant, or null
  * @param knobs the settings drawn from the seed
- * @param traceHash fingerprint of every event; the same for the same seed and options
- * @param trace which faults happened and which probes were reached
+ * @param traceHash a fingerprint of all events, identical for the same seed and options
+ * @param trace the faults injected and the probes reached
  */
 public record Report(
     long seed,

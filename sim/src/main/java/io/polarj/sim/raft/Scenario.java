@@ -6,10 +6,10 @@ import io.polarj.platform.random.RandomStream;
 import io.polarj.platform.sim.SimFabric;
 import io.polarj.platform.sim.SimLoop;
 import io.polarj.platform.sim.SimScheduler;
-import io.polarj.sim.fault.Ambush;
 import io.polarj.sim.fault.Nemesis;
 import io.polarj.sim.fault.RunTrace;
 import io.polarj.sim.fault.SimHost;
+import io.polarj.sim.fault.TargetedFaults;
 import io.polarj.sim.history.Operation;
 import io.polarj.sim.history.RegisterChecker;
 import io.polarj.sim.history.Violation;
@@ -25,8 +25,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One simulated run of a chunk with three replicas: chaos, then healing, then judgement. The same
- * seed and options give the same run, event for event.
+ * Simulates one chunk with three replicas. A run injects faults, heals them and checks the
+ * invariants. The same seed and options give the same sequence of events.
  */
 public final class Scenario {
   private static final long MILLI = 1_000_000L;
@@ -47,13 +47,13 @@ public final class Scenario {
   private final SimFabric fabric;
   private final RaftSettings settings;
   private final int blocks;
-  private final Judge judge;
+  private final GroupChecker checker;
   private final List<SimNode> nodes = new ArrayList<>();
   private final List<SimClient> clients = new ArrayList<>();
   private final List<Operation> history = new ArrayList<>();
   private final Fencer fencer;
   private final Nemesis nemesis;
-  private final Ambush ambush;
+  private final TargetedFaults targetedFaults;
   private final Reconfigurer reconfigurer;
   private long requests;
   private boolean ending;
@@ -68,12 +68,12 @@ public final class Scenario {
             scheduler, random.split("network"), List.of(new RaftCodec(), new StorageCodec()));
     this.settings = draw(random.split("knobs"), options);
     this.blocks = 2 + random.split("blocks").nextInt(options.blocks() - 1);
-    List<DurableTruth> truths = new ArrayList<>();
+    List<DurableLogState> truths = new ArrayList<>();
     int[] ids = options.reconfigures() ? WITH_NEWCOMERS : FIRST_VOTERS;
     for (int ignored : ids) {
-      truths.add(new DurableTruth());
+      truths.add(new DurableLogState());
     }
-    this.judge = new Judge(truths);
+    this.checker = new GroupChecker(truths);
     for (int id : ids) {
       RandomStream own = random.split("node" + id);
       nodes.add(
@@ -85,7 +85,7 @@ public final class Scenario {
               own,
               settings,
               options,
-              judge,
+              checker,
               truths.get(id - 1)));
     }
     SimLoop fencing = scheduler.newLoop("fencer", 0);
@@ -100,19 +100,19 @@ public final class Scenario {
       long at = options.chaosMillis() / 4 + random.split("fence").nextLong(options.chaosMillis());
       fencing.schedule(at * MILLI, fencer::ask);
     }
-    SimLoop trouble = scheduler.newLoop("nemesis", 0);
-    this.ambush = new Ambush(trouble, fabric, hosts());
+    SimLoop nemesisLoop = scheduler.newLoop("nemesis", 0);
+    this.targetedFaults = new TargetedFaults(nemesisLoop, fabric, hosts());
     this.nemesis =
         new Nemesis(
-            trouble,
+            nemesisLoop,
             random.split("nemesis"),
             fabric,
             hosts(),
             options.plan(),
             2_500 * MILLI,
-            options.ambushes() ? ambush.specials() : List.of());
+            options.targetsElections() ? targetedFaults.specials() : List.of());
     nodes.forEach(node -> node.onElection(nemesis::elected));
-    if (options.ambushes() || options.replacesDisks()) {
+    if (options.targetsElections() || options.replacesDisks()) {
       scheduler.watch(this::reached);
     }
     SimLoop changing = scheduler.newLoop("reconfigurer", 0);
@@ -121,25 +121,25 @@ public final class Scenario {
             changing,
             fabric.network(changing, new Address("reconfigurer", 1)),
             random.split("reconfigurer"),
-            judge,
+            checker,
             nodes,
             options.replacesDisks(),
-            (host, others, wipe) -> ambush.aroundLossOfDisk(nemesis, host, others, wipe));
+            (host, others, wipe) -> targetedFaults.scheduleDiskLoss(nemesis, host, others, wipe));
   }
 
   private void reached(SimLoop loop, Probe probe) {
     for (SimNode node : nodes) {
       if (node.runsOn(loop) && probe == RaftProbe.COPY_INSTALLED) {
-        ambush.copied(nemesis, node.host());
+        targetedFaults.copied(nemesis, node.host());
       } else if (node.runsOn(loop) && probe == RaftProbe.COPY_BEGUN) {
-        ambush.copying();
-      } else if (node.runsOn(loop) && probe == RaftProbe.VOTE_GIVEN && options.ambushes()) {
-        ambush.voted(nemesis, node.host());
+        targetedFaults.copying();
+      } else if (node.runsOn(loop) && probe == RaftProbe.VOTE_GIVEN && options.targetsElections()) {
+        targetedFaults.voted(nemesis, node.host());
       }
     }
   }
 
-  /** Runs to the end; never throws for what the system under test does. */
+  /** Runs the scenario. Failures of the system under test are reported, never thrown. */
   public static Report run(long seed, Options options) {
     Scenario scenario = new Scenario(seed, options);
     String violation = null;
@@ -156,16 +156,16 @@ public final class Scenario {
   private static RaftSettings draw(RandomStream knobs, Options options) {
     int[] lookBehinds = {0, 1, 2, 4, 16, 64};
     int heartbeat = knobs.chance(0.5) ? 20 : 70;
-    int[] electionMaxima = {152, 400, 1_000}; // near the least, candidates meet often
+    int[] electionMaxima = {152, 400, 1_000}; // a narrow range causes split votes
     int window = 1 << 2 + knobs.nextInt(5);
     int few = 1 << 1 + knobs.nextInt(6);
-    // Who was away must still be able to merge, or it is no candidate.
-    int retained = options.ambushes() && knobs.chance(0.6) ? 4096 : few;
+    // Retain enough entries for a lagging replica to merge, or it cannot be a candidate.
+    int retained = options.targetsElections() && knobs.chance(0.6) ? 4096 : few;
     int drawn = knobs.nextInt(electionMaxima.length);
     return RaftSettings.DEFAULT.with(builder -> {
       builder.heartbeatMillis = heartbeat;
       builder.electionMinMillis = 150;
-      builder.electionMaxMillis = electionMaxima[options.ambushes() ? 0 : drawn];
+      builder.electionMaxMillis = electionMaxima[options.targetsElections() ? 0 : drawn];
       builder.leaseReads = knobs.chance(0.7);
       builder.lookBehind = lookBehinds[knobs.nextInt(lookBehinds.length)];
       builder.window = window;
@@ -183,7 +183,7 @@ public final class Scenario {
     return nodes.stream().map(SimNode::host).toList();
   }
 
-  /** The writers of the new epoch begin, unless there is nothing more to be begun. */
+  /** Starts the clients of the new epoch, unless the run is ending. */
   private void takeOver() {
     if (!ending) {
       addClients(100, 2);
@@ -203,7 +203,7 @@ public final class Scenario {
               nodes.stream().mapToInt(SimNode::id).toArray(),
               random.split("client" + id),
               blocks,
-              options.ambushes(),
+              options.targetsElections(),
               history);
       clients.add(client);
       client.start();
@@ -220,7 +220,7 @@ public final class Scenario {
     }
     advance(options.chaosMillis() * MILLI);
     reconfigurer.stop();
-    ambush.stop();
+    targetedFaults.stop();
     nemesis.heal();
     advance(scheduler.nowNanos() + 1_200 * MILLI);
     ending = true;
@@ -233,7 +233,7 @@ public final class Scenario {
       }
       advance(scheduler.nowNanos() + 50 * MILLI);
     }
-    judgeEnd();
+    checkFinalState();
   }
 
   private void advance(long untilNanos) {
@@ -245,10 +245,10 @@ public final class Scenario {
     }
   }
 
-  /** A replica changes on its own loop only. */
-  private void observe(SimLoop turned) {
+  /** A replica changes only on its own loop. */
+  private void observe(SimLoop activeLoop) {
     for (int i = 0; i < nodes.size(); i++) {
-      if (nodes.get(i).runsOn(turned)) {
+      if (nodes.get(i).runsOn(activeLoop)) {
         nodes.get(i).observe();
         return;
       }
@@ -278,10 +278,12 @@ public final class Scenario {
     return led;
   }
 
-  /** Those of the newest membership, but for one that has lost its disk and is not voted out. */
+  /**
+   * Returns the newest membership's nodes, except one that lost its disk and is not removed yet.
+   */
   private List<SimNode> members() {
     return nodes.stream()
-        .filter(node -> judge.newest().votes(node.id()) || judge.newest().learns(node.id()))
+        .filter(node -> checker.newest().votes(node.id()) || checker.newest().learns(node.id()))
         .filter(node -> node.replica() == null || !node.replica().members().unknown())
         .toList();
   }
@@ -295,7 +297,7 @@ public final class Scenario {
     return text + "clients settled: " + settled();
   }
 
-  private void judgeEnd() {
+  private void checkFinalState() {
     byte[] reference = members().getFirst().chunkBytes();
     for (SimNode node : members()) {
       if (!java.util.Arrays.equals(reference, node.chunkBytes())) {
@@ -307,7 +309,7 @@ public final class Scenario {
           && operation.known()
           && operation.epoch < 2
           && operation.invokedNanos > fencer.fencedNanos()) {
-        throw new Violation("S6 a deposed writer can not write", operation.toString());
+        throw new Violation("S6 a deposed writer cannot write", operation.toString());
       }
     }
     for (int block = 0; block < options.blocks(); block++) {
@@ -333,10 +335,10 @@ public final class Scenario {
         finished,
         history.size() - finished,
         nemesis.crashes(),
-        judge.leaders(),
+        checker.leaders(),
         torn,
-        judge.copies(),
-        judge.memberships(),
+        checker.copies(),
+        checker.memberships(),
         new RunTrace(nemesis.done(), nemesis.numbers(), scheduler.probes(), requests));
   }
 }

@@ -22,8 +22,9 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * A mount that writes and reads at random and retries for ever, as PolarSwitch does: the same
- * sequence for the same write, and no write over a range while an older one of its own is in doubt.
+ * A client that reads and writes at random and retries forever. Like PolarSwitch, it retries a
+ * write under the same sequence number and never overwrites a range while its own earlier write is
+ * in doubt.
  */
 final class SimClient {
   private static final int BLOCK = 4096;
@@ -43,11 +44,11 @@ final class SimClient {
   private final long thinkNanos;
   private final long retryNanos;
 
-  /** Goes on although it was told that it is deposed. */
-  private final boolean stubborn;
+  /** Whether it keeps sending after being fenced. */
+  private final boolean ignoresFencing;
 
-  /** Sends every request to everybody at once and takes the first answer that decides. */
-  private final boolean asksAll;
+  /** Whether it sends every request to all replicas and takes the first definitive reply. */
+  private final boolean broadcasts;
 
   private long sequence;
   private long readIds;
@@ -81,7 +82,7 @@ final class SimClient {
       int[] members,
       RandomStream random,
       int blocks,
-      boolean mayAskAll,
+      boolean mayBroadcast,
       List<Operation> history) {
     this.id = id;
     this.epoch = epoch;
@@ -93,9 +94,9 @@ final class SimClient {
     this.virtualNanos = loop.scheduler()::nowNanos;
     this.thinkNanos = 4_000_000L + random.nextLong(50_000_000L);
     this.retryNanos = 20_000_000L + random.nextLong(150_000_000L);
-    this.stubborn = random.chance(0.3);
+    this.ignoresFencing = random.chance(0.3);
     this.depth = 1 + random.nextInt(8);
-    this.asksAll = mayAskAll && random.chance(0.7);
+    this.broadcasts = mayBroadcast && random.chance(0.7);
     for (int member : members) {
       nodes.add(network.connect(SimNode.address(member), this::onAnswer));
     }
@@ -105,7 +106,7 @@ final class SimClient {
     loop.execute(this::think);
   }
 
-  /** Begins nothing new; what is under way goes on. */
+  /** Stops issuing requests. Those in flight continue. */
   void stop() {
     stopped = true;
   }
@@ -154,7 +155,7 @@ final class SimClient {
       reads.put(request.number, request);
       int usual = target;
       if (random.chance(0.4)) {
-        target = random.nextInt(nodes.size()); // perhaps somebody else thinks that it leads
+        target = random.nextInt(nodes.size()); // may reach a stale leader
       }
       send(request);
       target = usual;
@@ -172,7 +173,7 @@ final class SimClient {
       return;
     }
     StorageMessage message = message(request);
-    if (asksAll) {
+    if (broadcasts) {
       nodes.forEach(node -> node.send(message));
     } else {
       nodes.get(target).send(message);
@@ -234,15 +235,16 @@ final class SimClient {
         again(request, 5_000_000L + random.nextLong(60_000_000L), hint == 0);
       }
       case STALE_EPOCH -> {
-        if (stubborn) {
-          request.timer.cancel(); // what came of it is unknown
+        if (ignoresFencing) {
+          request.timer.cancel(); // the outcome stays unknown
           (request.write ? writes : reads).remove(request.number);
         } else {
           fenced = true;
         }
       }
       case STALE_SEQUENCE ->
-          throw new Violation("S7", "request " + request.number + " is called settled but is not");
+          throw new Violation(
+              "S7", "request " + request.number + " was rejected as stale while still pending");
       default -> again(request, 20_000_000L + random.nextLong(60_000_000L), true);
     }
   }

@@ -34,7 +34,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** One replica on a host of its own. */
+/** One replica on its own host. */
 final class SimNode implements SimHost.Program {
   static final ChunkId CHUNK = new ChunkId(7, 0);
   private static final long LOG_BYTES = 1L << 30;
@@ -44,8 +44,8 @@ final class SimNode implements SimHost.Program {
   private final SimScheduler scheduler;
   private final RaftSettings settings;
   private final Options options;
-  private final Judge judge;
-  private final DurableTruth truth;
+  private final GroupChecker checker;
+  private final DurableLogState truth;
   private final long chunkBytes;
   private final BufferPool buffers = new BufferPool();
   private final SimHost host;
@@ -60,14 +60,14 @@ final class SimNode implements SimHost.Program {
       RandomStream random,
       RaftSettings settings,
       Options options,
-      Judge judge,
-      DurableTruth truth) {
+      GroupChecker checker,
+      DurableLogState truth) {
     this.id = id;
     this.members = members;
     this.scheduler = scheduler;
     this.settings = settings;
     this.options = options;
-    this.judge = judge;
+    this.checker = checker;
     this.truth = truth;
     this.chunkBytes = options.blocks() * 4096L;
     this.host = new SimHost(id, scheduler, fabric, random, chunkBytes, LOG_BYTES, 400_000, this);
@@ -85,7 +85,7 @@ final class SimNode implements SimHost.Program {
     return host;
   }
 
-  /** The chunk as it lies on the disk now. */
+  /** Returns the chunk's current bytes on disk. */
   byte[] chunkBytes() {
     return host.image().peek(0, (int) chunkBytes);
   }
@@ -94,7 +94,7 @@ final class SimNode implements SimHost.Program {
     return replica;
   }
 
-  /** Told when this replica leads or stands for election. */
+  /** Sets the listener that is called when this replica becomes a leader or candidate. */
   void onElection(Consumer<SimHost> listener) {
     elected = listener;
   }
@@ -105,10 +105,10 @@ final class SimNode implements SimHost.Program {
   }
 
   @Override
-  public void boot(SimHost.Life life) {
+  public void boot(SimHost.Incarnation incarnation) {
     Map<Integer, Link> links = new TreeMap<>();
     DiskLog.open(
-        life.log(),
+        incarnation.log(),
         LOG_BYTES,
         truth,
         buffers,
@@ -120,22 +120,27 @@ final class SimNode implements SimHost.Program {
                       CHUNK,
                       id,
                       members,
-                      life.loop(),
-                      life.random().split("raft"),
+                      incarnation.loop(),
+                      incarnation.random().split("raft"),
                       settings,
                       log,
                       log.recovered(),
                       new DiskStore(
-                          life.disk(), 0, chunkBytes, buffers, log, () -> replica.appliedEntries()),
+                          incarnation.disk(),
+                          0,
+                          chunkBytes,
+                          buffers,
+                          log,
+                          () -> replica.appliedEntries()),
                       (to, message) ->
                           links
                               .computeIfAbsent(
-                                  to, n -> life.network().connect(address(n), (l, m) -> {}))
+                                  to, n -> incarnation.network().connect(address(n), (l, m) -> {}))
                               .send(message)),
                   new Listener());
           replica = made;
           made.start();
-          life.network().listen(address(id), this::onMessage);
+          incarnation.network().listen(address(id), this::onMessage);
         });
   }
 
@@ -147,7 +152,7 @@ final class SimNode implements SimHost.Program {
     replica = null;
   }
 
-  /** The disk is replaced by an empty one; the node waits as a newcomer. */
+  /** Replaces the disk with an empty one. The node then waits to be added as a new member. */
   void wipe() {
     host.wipe();
     truth.destroy();
@@ -160,7 +165,7 @@ final class SimNode implements SimHost.Program {
 
   void observe() {
     if (replica != null) {
-      judge.observe(id, replica);
+      checker.observe(id, replica);
     }
   }
 
@@ -209,7 +214,7 @@ final class SimNode implements SimHost.Program {
             m.payload()),
         outcome -> {
           if (outcome == Outcome.OK) {
-            judge.acknowledged(m.clientId(), m.sequence(), replica.members());
+            checker.acknowledged(m.clientId(), m.sequence(), replica.members());
           }
           from.send(
               new WriteReply(
@@ -225,7 +230,7 @@ final class SimNode implements SimHost.Program {
         m.length(),
         outcome -> {
           if (outcome == Outcome.OK) {
-            judge.acknowledged(m.clientId(), m.sequence(), replica.members());
+            checker.acknowledged(m.clientId(), m.sequence(), replica.members());
           }
           from.send(
               new WriteReply(
@@ -264,7 +269,7 @@ final class SimNode implements SimHost.Program {
     @Override
     public void failed(IOException error) {
       if (host.diskFailed()) {
-        return; // as it should
+        return; // expected
       }
       Throwable cause = error.getCause() == null ? error : error.getCause();
       throw new Violation("replica " + id + " stopped itself", cause.getMessage());

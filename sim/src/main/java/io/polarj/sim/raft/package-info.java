@@ -1,5 +1,2 @@
-/**
- * Scenarios that run the production replica of a chunk on simulated disks and networks, and the
- * checkers that judge what came of it.
- */
+/** Runs the production chunk replica on simulated disks and networks, and checks the results. */
 package io.polarj.sim.raft;

@@ -8,15 +8,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** PolarCtrl, ChunkServers and PolarSwitches under seeded chaos; every failure names its seed. */
+/**
+ * Runs PolarCtrl, ChunkServers and PolarSwitches under seeded faults. Failures report their seed.
+ */
 class ClusterScenarioTest {
   private static final ClusterOptions SNAPSHOTS =
-      ClusterOptions.DEFAULT.with(Trait.SNAPSHOTS).writtenByOne();
+      ClusterOptions.DEFAULT.with(Trait.SNAPSHOTS).singleWriter();
   private static final int FIRST_SEED = 1;
   private static final int SEEDS = 30;
 
   @Test
-  void lawsHoldForASliceOfSeeds() {
+  void invariantsHoldForASampleOfSeeds() {
     long checkpoints = 0;
     long torn = 0;
     long repaired = 0;
@@ -34,7 +36,7 @@ class ClusterScenarioTest {
   }
 
   @Test
-  void nothingRottenIsReadAndEverythingIsRepairedHoweverFastItRots() {
+  void continuousBitRotIsNeverReadAndAlwaysRepaired() {
     long repaired = 0;
     for (long seed = 1; seed <= 10; seed++) {
       ClusterReport report = ClusterScenario.run(seed, ClusterOptions.DEFAULT.with(Trait.BIT_ROT));
@@ -45,47 +47,49 @@ class ClusterScenarioTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {2, 15, 18, 23, 449, 925}) // each did not recover once
+  @ValueSource(longs = {2, 15, 18, 23, 449, 925}) // regression seeds
   void clusterRecoversFromAPowerCutOfAll(long seed) {
     assertRecovers(seed, ClusterOptions.DEFAULT.with(Trait.POWER_CUT));
   }
 
   @ParameterizedTest
-  // In 83, 266 and 333 a copy stood still once, in 25 a merge waited for what a voter had trimmed.
-  // In 392 and 700003 a new leader could not read a rotten sector for the copies that both others
-  // needed, and these could not apply what would have repaired it. In 87 and
-  // 184 a damaged batch of the log was taken for its torn end, or hid the newest one.
+  // Regression seeds. 83, 266, 333: a copy stalled. 25: a merge waited for entries that a voter had
+  // trimmed. 392, 700003: a new leader could not read a corrupt sector for the copies that both
+  // followers needed, and they could not apply its repair. 87, 184: a corrupt log batch was
+  // mistaken for the torn tail or hid the newest batch.
   @ValueSource(longs = {1, 25, 83, 87, 184, 266, 333, 392, 700_003})
   void clusterRecoversOnATightLog(long seed) {
     assertRecovers(seed, ClusterOptions.DEFAULT.with(Trait.TIGHT_LOG));
   }
 
-  /** A late repetition of its own request deposed a writer, after a restart of PolarCtrl. */
+  /**
+   * Regression: a delayed duplicate of its own request deposed a writer after a PolarCtrl restart.
+   */
   @Test
   void writerIsNotDeposedByItself() {
     assertRecovers(210, ClusterOptions.DEFAULT);
   }
 
-  /** A log entry was damaged when it was applied, and trimmed everywhere else. */
+  /** Regression: an applied log entry was corrupt here and trimmed everywhere else. */
   @Test
-  void damagedEntryThatNobodyNeedsIsForgotten() {
+  void damagedAppliedEntryIsDropped() {
     assertRecovers(903, ClusterOptions.DEFAULT);
   }
 
-  /** A log entry was damaged before it was applied, and trimmed everywhere else. */
+  /** Regression: an unapplied log entry was corrupt here and trimmed everywhere else. */
   @Test
-  void replicaThatHasLostWhatItMustApplyGetsACopy() {
+  void replicaWithADamagedUnappliedEntryGetsACopy() {
     assertRecovers(676, ClusterOptions.DEFAULT);
     assertRecovers(249, SNAPSHOTS);
   }
 
   /**
-   * A full copy waited for blocks that its sender had given back since, in 33 and 578; in 71 an
-   * entry waited for blocks that only the copy would have given back. In 2062 many did, and in 2829
-   * the log had everything, but the discards stood behind what had no room.
+   * Regression seeds. 33, 578: a full copy waited for space for blocks that its sender had since
+   * discarded. 71, 2062: entries waited for blocks that only the copy would have freed. 2829: the
+   * discards were in the log behind writes that had no space.
    */
   @Test
-  void replicaOnAFullDiskGetsOnOnceRoomIsMade() {
+  void replicaOnAFullDiskCatchesUpOnceSpaceIsFreed() {
     ClusterOptions tight = ClusterOptions.DEFAULT.with(Trait.TIGHT_LOG);
     assertRecovers(33, tight);
     assertRecovers(578, tight);
@@ -94,33 +98,35 @@ class ClusterScenarioTest {
     assertRecovers(2829, ClusterOptions.DEFAULT);
   }
 
-  /** No writer could take the volume over: its leader had no room for what was decided. */
+  /**
+   * Regression: a takeover was impossible because the leader had no space to apply committed
+   * entries.
+   */
   @Test
-  void leaderOnAFullDiskGivesWay() {
+  void leaderOnAFullDiskStepsDown() {
     assertRecovers(2062, ClusterOptions.DEFAULT.with(Trait.BIT_ROT));
   }
 
   /**
-   * The only voter that had an entry which the new leader lacked could not read it any more, and
-   * the other one had trimmed it: the leader waited for ever. The entry pinned that voter's log,
-   * which wrote one checkpoint after the other for it.
+   * Regression: a new leader waited forever for an entry that was corrupt on one voter and trimmed
+   * on the other. The entry also pinned the first voter's log and caused endless checkpoints.
    */
   @Test
-  void leaderThatCanNotMergeGivesWay() {
+  void leaderThatCannotMergeStepsDown() {
     ClusterReport report = ClusterScenario.run(5113, ClusterOptions.DEFAULT.with(Trait.TIGHT_LOG));
     assertThat(report.passed()).as(report.toString()).isTrue();
     assertThat(report.checkpoints()).isLessThan(4000);
   }
 
   @Test
-  void replicasOfALostNodeAreMadeAnewUnderLoad() {
+  void replicasOfALostNodeAreRebuiltUnderLoad() {
     for (long seed = 1; seed <= 6; seed++) {
       assertRecovers(seed, ClusterOptions.DEFAULT.with(Trait.LOST_NODE));
     }
   }
 
   @Test
-  void replicaWithAnOldIntactBlockIsMadeAnewFromTheOthers() {
+  void replicaWithALostWriteIsRebuilt() {
     for (long seed = 1; seed <= 6; seed++) {
       assertRecovers(seed, ClusterOptions.DEFAULT.with(Trait.LOST_WRITE));
     }
@@ -142,7 +148,8 @@ class ClusterScenarioTest {
   }
 
   /**
-   * In 18 and 27 a full copy discarded what a snapshot showed that its receiver did not know yet.
+   * Regression in 18 and 27: a full copy discarded data of a snapshot that its receiver did not
+   * know yet.
    */
   @ParameterizedTest
   @ValueSource(longs = {1, 18, 27})
@@ -150,9 +157,9 @@ class ClusterScenarioTest {
     assertRecovers(seed, SNAPSHOTS.with(Trait.DISCARDS));
   }
 
-  /** Looked at less often, some of these runs would pass. */
+  /** Some of these runs would pass unless the invariants were checked after every event. */
   @Test
-  void lawBrokenForOneEventIsNoticed() {
+  void violationLastingOneEventIsDetected() {
     for (long seed = 1; seed <= 12; seed++) {
       ClusterReport report =
           ClusterScenario.run(

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The checker gives the verdict of trying every order, and does so for long histories too. */
+/** Compares the checker with a brute-force search, and checks that it scales to long histories. */
 class RegisterCheckerTest {
   private static final int HISTORIES = 100_000;
 
   @Test
-  void verdictIsThatOfTryingEveryOrder() {
+  void verdictMatchesBruteForce() {
     RandomStream random = new RandomStream(1);
     int accepted = 0;
     for (int i = 0; i < HISTORIES; i++) {
@@ -48,7 +48,7 @@ class RegisterCheckerTest {
     return history;
   }
 
-  /** The definition, by brute force. */
+  /** Checks linearizability by trying every order. */
   private record EveryOrder(List<Operation> history, long fence) {
     boolean find(int done, long value, long newestCalled) {
       boolean complete = true;
@@ -82,11 +82,9 @@ class RegisterCheckerTest {
     }
   }
 
-  /**
-   * Many clients whose writes have unknown outcomes: an order of all is found, or none, at once.
-   */
+  /** Histories with many unknown outcomes must be decided quickly. */
   @Test
-  void longHistoriesFullOfDoubtAreDecided() {
+  void longHistoriesWithUnknownOutcomesAreDecided() {
     List<Operation> history = new ArrayList<>();
     for (int i = 0; i < 2_000; i++) {
       long value = i % 3 == 0 ? 0 : i;

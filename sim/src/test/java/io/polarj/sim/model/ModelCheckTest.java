@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Exhaustive: no seeds. All searches together take some seconds and less than 1 GB. */
+/** Exhaustive, so there are no seeds. All searches together take seconds and less than 1 GB. */
 class ModelCheckTest {
   @Test
   void publishedRulesLetAGhostOverwriteANewerEntryInSeventeenSteps() {
@@ -72,7 +72,7 @@ class ModelCheckTest {
     long slot = ReplicaWord.newSlot(ReplicaWord.WRITE_X, 1, 1, ReplicaWord.WRITE_Y);
     state.words[2] =
         ReplicaWord.withSlot(ReplicaWord.INITIAL, 2, ReplicaWord.acknowledged(slot, 2));
-    ModelState renamed = new ModelState(); // 0 and 1 change places, x and y too
+    ModelState renamed = new ModelState(); // Swap replicas 0 and 1, and addresses x and y.
     renamed.words[1] = ReplicaWord.elected(ReplicaWord.INITIAL, 2, 2);
     renamed.words[0] = state.words[1];
     long swapped = ReplicaWord.newSlot(ReplicaWord.WRITE_Y, 1, 1, ReplicaWord.WRITE_X);

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.polarj.sim.fault.CrashPoint;
 import org.junit.jupiter.api.Test;
 
-/** Hosts that fight for a volume under seeded chaos; every failure names its seed. */
+/** Runs hosts that compete for a volume under seeded faults. Failures report their seed. */
 class PaxosScenarioTest {
   private static final int SEEDS = 30;
 
   @Test
-  void nothingIsLostHoweverHostsFightForTheVolume() {
+  void nothingIsLostWhileHostsCompete() {
     int owners = 0;
     int busy = 0;
-    int twins = 0;
+    int duplicateIds = 0;
     int fenced = 0;
     int torn = 0;
     for (long seed = 1; seed <= SEEDS; seed++) {
@@ -21,13 +21,13 @@ class PaxosScenarioTest {
       assertThat(report.passed()).as(report.toString()).isTrue();
       owners += report.owners();
       busy += report.busy();
-      twins += report.twins();
+      duplicateIds += report.duplicateIds();
       fenced += report.fencedWrites();
       torn += report.torn();
     }
     assertThat(owners).as("changes of the owner").isGreaterThan(10 * SEEDS);
     assertThat(busy).as("attempts refused with the owner's name").isPositive();
-    assertThat(twins).as("hosts refused because of their id").isPositive();
+    assertThat(duplicateIds).as("hosts refused because of their id").isPositive();
     assertThat(fenced).as("writes refused because of their epoch").isPositive();
     assertThat(torn).as("writes torn by a death").isPositive();
   }
@@ -36,19 +36,19 @@ class PaxosScenarioTest {
   void otherHostTakesOverFromOneThatDiedAtARequest() {
     PaxosOptions calm = new PaxosOptions(5_000, false, CrashPoint.NONE, false);
     long requests = PaxosScenario.run(1, calm).requests();
-    int cutShort = 0;
-    int looks = 0;
+    int interruptedOperations = 0;
+    int readerChecks = 0;
     for (long k = 1; k <= requests; k += 20) {
       PaxosOptions dying = new PaxosOptions(5_000, false, new CrashPoint(k, false, 0), false);
       PaxosReport report = PaxosScenario.run(1, dying);
       assertThat(report.passed()).as("request " + k + ": " + report).isTrue();
       assertThat(report.kills()).as("request " + k).isEqualTo(1);
       assertThat(report.owners()).as("request " + k).isGreaterThan(1);
-      cutShort += report.cutShort();
-      looks += report.looks();
+      interruptedOperations += report.interruptedOperations();
+      readerChecks += report.readerChecks();
     }
-    assertThat(cutShort).as("operations cut short").isPositive();
-    assertThat(looks).as("of readers between two owners").isPositive();
+    assertThat(interruptedOperations).as("operations cut short").isPositive();
+    assertThat(readerChecks).as("reader checks between two owners").isPositive();
   }
 
   @Test
@@ -57,7 +57,7 @@ class PaxosScenarioTest {
   }
 
   @Test
-  void chunksThatAcceptOldEpochsAreNoticed() {
+  void chunksThatAcceptOldEpochsAreDetected() {
     int noticed = 0;
     for (long seed = 1; seed <= 10; seed++) {
       noticed +=

@@ -11,9 +11,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * What votes and leases rely on, each rule where it alone decides, played step by step on the real
- * replicas: with its planted bug two lead in one term, or a read is stale. And what elections leave
- * alone.
+ * Scripted histories on real replicas, each isolating one rule of voting or leases. With the rule's
+ * injected bug, a term has two leaders or a read is stale. Also checks pre-vote and check-quorum.
  */
 class ElectionHistoryTest {
   private static final int A = 1;
@@ -21,7 +20,7 @@ class ElectionHistoryTest {
   private static final int C = 3;
   private static final int X = 0;
 
-  // ---- a vote is remembered
+  // ---- votes are durable
 
   @Test
   void restartedVoterKeepsToItsVote() {
@@ -38,7 +37,10 @@ class ElectionHistoryTest {
     assertThat(script.replica(C).status().term()).isEqualTo(script.replica(A).status().term());
   }
 
-  /** A and C stand in the same term; B votes for A, restarts, and is asked by C long after. */
+  /**
+   * A and C are candidates in the same term. B votes for A, restarts, and gets C's request much
+   * later.
+   */
   private static RaftScript votesAndRestarts(Set<InjectedBug> injectedBugs) {
     RaftScript script = new RaftScript(16, injectedBugs);
     List<RaftScript.Sent> late = new ArrayList<>();
@@ -56,15 +58,15 @@ class ElectionHistoryTest {
               || sent.message() instanceof RaftMessage.VoteReply;
       return election && (sent.from() == B || sent.to() == B);
     });
-    assertThat(late).as("C stands too").hasSize(1);
+    assertThat(late).as("C is a candidate too").hasSize(1);
     script.restart(B);
-    script.pass(400); // no leader can have been heard so long ago
+    script.pass(400); // long enough for any leader's lease to expire
     script.deliver(late.getFirst());
     script.exchange(sent -> sent.from() == B && sent.to() == C);
     return script;
   }
 
-  // ---- who restarts has forgotten what it promised the leader
+  // ---- a restarted voter has forgotten the lease that it granted
 
   @Test
   void restartedVoterDoesNotEndTheLease() {
@@ -74,14 +76,14 @@ class ElectionHistoryTest {
   }
 
   @Test
-  void voteRightAfterTheStartMakesTheLeaseWorthless() {
+  void voteRightAfterRestartBreaksTheLease() {
     RaftScript script = restartUnderLease(Set.of(InjectedBug.VOTE_RIGHT_AFTER_START));
     assertThat(script.replica(C).status().serving()).isTrue();
     writeByC(script);
     assertThat(script.read(A, X, A)).as("stale").isEqualTo(1);
   }
 
-  /** C has not heard A for long; B has just now, but restarts. */
+  /** C has not heard from A for a long time. B just has, but restarts. */
   private static RaftScript restartUnderLease(Set<InjectedBug> injectedBugs) {
     RaftScript script = ledByA(injectedBugs);
     for (int i = 0; i < 14; i++) {
@@ -96,7 +98,7 @@ class ElectionHistoryTest {
     return script;
   }
 
-  // ---- a lease counts from when the heartbeat was sent
+  // ---- a lease starts when the heartbeat is sent
 
   @Test
   void lateAnswerGivesNoLease() {
@@ -110,7 +112,7 @@ class ElectionHistoryTest {
     assertThat(script.read(A, X, A)).as("stale").isEqualTo(1);
   }
 
-  /** The answers to A's last heartbeat arrive when B and C may have another leader. */
+  /** The replies to A's last heartbeat arrive when B and C may already have another leader. */
   private static RaftScript answeredLate(Set<InjectedBug> injectedBugs) {
     RaftScript script = ledByA(injectedBugs);
     List<RaftScript.Sent> late = new ArrayList<>();
@@ -134,7 +136,7 @@ class ElectionHistoryTest {
     return script;
   }
 
-  // ---- who is cut off disturbs nobody, and does not believe to lead
+  // ---- an isolated replica neither disrupts the group nor remains leader
 
   @Test
   void replicaThatWasCutOffComesBackWithoutAnElection() {
@@ -142,7 +144,7 @@ class ElectionHistoryTest {
     long term = script.replica(A).status().term();
     for (int i = 0; i < 60; i++) {
       script.beat(A, A, B);
-      script.fire(C); // stands again and again, on trial
+      script.fire(C); // repeats its pre-vote
       script.exchange(C);
     }
     assertThat(script.replica(C).status().term()).isEqualTo(term);
@@ -155,7 +157,7 @@ class ElectionHistoryTest {
   }
 
   @Test
-  void leaderThatHearsNoMajorityGivesUp() {
+  void leaderWithoutAQuorumStepsDown() {
     RaftScript script = ledByA(Set.of());
     for (int i = 0; i < 10; i++) {
       script.beat(A, A);

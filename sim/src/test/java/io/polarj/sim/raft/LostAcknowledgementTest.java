@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of a write whose acknowledgement is lost on the way to the leader. */
+/** Tests a write whose acknowledgment to the leader is lost. */
 final class LostAcknowledgementTest {
   private static final int LEADER = 1;
   private static final int FOLLOWER = 2;
 
   @Test
-  void theNextAcknowledgementSaysItAgain() {
+  void nextAcknowledgementCoversTheLostOne() {
     RaftScript script = new RaftScript(16, Set.of());
     script.elect(LEADER, FOLLOWER);
     List<Outcome> first = new ArrayList<>();

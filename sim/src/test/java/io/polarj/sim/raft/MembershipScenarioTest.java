@@ -6,19 +6,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Members come and go while everything else goes wrong too. */
+/** Tests membership changes under faults. */
 class MembershipScenarioTest {
   private static final Options MEMBERS = Options.DEFAULT.reconfiguring();
 
   @ParameterizedTest
-  @ValueSource(longs = {2023, 2750, 3231}) // a learner waited for a copy whose sender had gone
-  void learnersGetTheirCopiesAnew(long seed) {
+  @ValueSource(
+      longs = {2023, 2750, 3231}) // regression: a learner waited for a copy from a departed sender
+  void learnersRestartInterruptedCopies(long seed) {
     Report report = Scenario.run(seed, MEMBERS);
     assertThat(report.passed()).as(report.toString()).isTrue();
   }
 
   @Test
-  void lawsHoldWhileMembersChange() {
+  void invariantsHoldWhileMembersChange() {
     int memberships = 0;
     for (long seed = 1; seed <= 30; seed++) {
       Report report = Scenario.run(seed, MEMBERS);
@@ -30,7 +31,7 @@ class MembershipScenarioTest {
 
   @ParameterizedTest
   @ValueSource(
-      longs = {112, 2034, 5005}) // once waited for ever for a copy, for a leader, for a copy
+      longs = {112, 2034, 5005}) // regression: waited forever for a copy, a leader, and a copy
   void replacedDisksAreFilledAgain(long seed) {
     Report report = Scenario.run(seed, MEMBERS.replacingDisks());
     assertThat(report.passed()).as(report.toString()).isTrue();

@@ -12,8 +12,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Histories that once broke the protocol or its implementation, played step by step on the real
- * replicas: each holds, and each breaks again once its correction is taken back.
+ * Scripted regression histories on real replicas. Each passes normally and fails with the
+ * corresponding injected bug.
  */
 class RaftHistoryTest {
   private static final int A = 1;
@@ -22,7 +22,7 @@ class RaftHistoryTest {
   private static final int X = 0;
   private static final int Y = 1;
 
-  // ---- the ghost: an entry that a reader was told does not exist
+  // ---- ghost entries: uncommitted entries that a read has already shown to be absent
 
   @Test
   void ghostOfAFormerTermNeverComesBack() {
@@ -39,7 +39,7 @@ class RaftHistoryTest {
     assertThat(script.stored(A, X)).as("A applied both in order").isEqualTo(2);
   }
 
-  /** Index 1 = x:=1 on A alone; then x:=2 acknowledged at index 2 by B and C; then A helps C. */
+  /** Only A logs x:=1 at index 1. B and C then commit x:=2 at index 2. Then A votes for C. */
   private static RaftScript ghostHistory(Set<InjectedBug> injectedBugs) {
     RaftScript script = new RaftScript(16, injectedBugs);
     List<Outcome> lost = new ArrayList<>();
@@ -69,7 +69,7 @@ class RaftHistoryTest {
     return script;
   }
 
-  /** C hears what is decided but what it asks for is lost. */
+  /** C learns what is committed, but its requests for missing entries are lost. */
   private static void beatWithoutSupply(RaftScript script) {
     script.pass(50);
     script.fire(B);
@@ -77,10 +77,10 @@ class RaftHistoryTest {
         sent.to() != A && sent.from() != A && !(sent.message() instanceof RaftMessage.Need));
   }
 
-  // ---- a merge that saw only part of a long undecided log
+  // ---- a merge that sees only part of a long uncommitted log
 
   @Test
-  void mergeKeepsEveryAcknowledgedEntryOfALongUndecidedLog() {
+  void mergeKeepsEveryAcknowledgedEntryOfALongUncommittedLog() {
     RaftScript script = longLogHistory(Set.of());
     for (int block = 0; block < 12; block++) {
       assertThat(script.read(C, block, B, C)).as("block %d", block).isEqualTo(block + 1);
@@ -94,7 +94,9 @@ class RaftHistoryTest {
     assertThat(script.read(C, 11, B, C)).isEqualTo(0);
   }
 
-  /** Twelve entries acknowledged by A and B; nobody but A knows; C leads after A. */
+  /**
+   * A and B acknowledge twelve entries that only A knows to be committed. Then C becomes leader.
+   */
   private static RaftScript longLogHistory(Set<InjectedBug> injectedBugs) {
     RaftScript script = new RaftScript(16, injectedBugs);
     List<Outcome> answers = new ArrayList<>();
@@ -110,10 +112,10 @@ class RaftHistoryTest {
     return script;
   }
 
-  // ---- a copy of a request that is not in the log yet
+  // ---- a retry of a request that is not logged yet
 
   @Test
-  void copyOfARequestThatWaitsIsNotAcknowledgedBeforeTheRequest() {
+  void retryOfAQueuedRequestIsNotAcknowledgedEarly() {
     List<Outcome> answers = new ArrayList<>();
     RaftScript script = copyHistory(Set.of(), answers);
     assertThat(answers).as("in doubt, both").containsOnly(Outcome.UNKNOWN).hasSize(2);
@@ -121,14 +123,14 @@ class RaftHistoryTest {
   }
 
   @Test
-  void copyTakenForDoneIsAnAcknowledgedWriteLost() {
+  void acknowledgingAnUnloggedRetryLosesTheWrite() {
     List<Outcome> answers = new ArrayList<>();
     RaftScript script = copyHistory(Set.of(InjectedBug.ACKNOWLEDGE_UNLOGGED_COPY), answers);
-    assertThat(answers).as("the copy's answer came at once").startsWith(Outcome.OK);
+    assertThat(answers).as("the retry was answered at once").startsWith(Outcome.OK);
     assertThat(script.read(B, X, B, C)).as("acknowledged, but nobody has it").isEqualTo(0);
   }
 
-  /** A write and its copy wait for the window; when it opens A is alone. */
+  /** A write and its retry wait for the window. When it opens, A is isolated. */
   private static RaftScript copyHistory(Set<InjectedBug> injectedBugs, List<Outcome> answers) {
     RaftScript script = new RaftScript(2, injectedBugs);
     List<Outcome> first = new ArrayList<>();
@@ -151,7 +153,7 @@ class RaftHistoryTest {
         : 0;
   }
 
-  // ---- entries proposed together that overlap
+  // ---- overlapping entries proposed together
 
   @Test
   void entriesProposedTogetherAreAppliedInTheirOrder() {
@@ -167,7 +169,7 @@ class RaftHistoryTest {
     assertThat(script.stored(A, X)).isEqualTo(2);
   }
 
-  /** The window opens for x:=1 and x:=2 at once; C gets the second first. */
+  /** The window opens for x:=1 and x:=2 together, and C receives the second one first. */
   private static RaftScript batchHistory(Set<InjectedBug> injectedBugs) {
     RaftScript script = new RaftScript(2, injectedBugs);
     List<Outcome> answers = new ArrayList<>();
@@ -176,7 +178,8 @@ class RaftHistoryTest {
     script.write(A, 1, 2, Y + 1, 9, answers);
     script.write(A, 2, 1, X, 1, answers);
     script.write(A, 3, 1, X, 2, answers);
-    script.exchange(sent -> indexOfFirst(sent.message()) < 3); // the batch is lost on both ways
+    script.exchange(
+        sent -> indexOfFirst(sent.message()) < 3); // the batch is lost to both followers
     assertThat(script.replica(A).status().last()).isEqualTo(4);
     long term = script.replica(A).status().term();
     script.deliver(
@@ -195,7 +198,7 @@ class RaftHistoryTest {
     return script;
   }
 
-  // ---- a copy that breaks off because its receiver restarts
+  // ---- a full copy interrupted by a restart of its receiver
 
   @Test
   void followerThatRestartsDuringACopyGetsItFromItsBeginning() {
@@ -217,21 +220,23 @@ class RaftHistoryTest {
   }
 
   @Test
-  void copyThatIsTakenOverOutlivesAPowerCut() {
+  void installedCopySurvivesAPowerFailure() {
     assertReplicasEqual(powerCutAfterCopy(Set.of()));
   }
 
   @Test
-  void copyTakenOverBeforeItIsDurableIsLost() {
+  void copyInstalledBeforeItIsDurableIsLost() {
     RaftScript script = powerCutAfterCopy(Set.of(InjectedBug.COPY_BEFORE_DURABLE));
     for (int i = 0; i < 12; i++) {
       script.beat(A, A, B, C);
     }
-    assertThat(script.replica(C).status().applied()).as("C believes to have all").isEqualTo(16);
+    assertThat(script.replica(C).status().applied())
+        .as("C believes it has everything")
+        .isEqualTo(16);
     assertThat(script.chunk(C)).isNotEqualTo(script.chunk(A));
   }
 
-  /** C restarts as soon as it says that it has a full copy. */
+  /** C restarts as soon as it reports the full copy as installed. */
   private static RaftScript powerCutAfterCopy(Set<InjectedBug> injectedBugs) {
     RaftScript script = trimmedWithoutC(injectedBugs);
     for (int i = 0; i < 40 && script.replica(C).status().trimmed() < 16; i++) {
@@ -244,7 +249,7 @@ class RaftHistoryTest {
     return script;
   }
 
-  /** Sixteen blocks that A and B have written and no longer have in their logs. */
+  /** A and B write sixteen blocks and trim them from their logs. */
   private static RaftScript trimmedWithoutC(Set<InjectedBug> injectedBugs) {
     RaftScript script = new RaftScript(16, injectedBugs);
     List<Outcome> answers = new ArrayList<>();
@@ -254,7 +259,7 @@ class RaftHistoryTest {
     }
     script.exchange(A, B);
     for (int i = 0; i < 100; i++) {
-      script.beat(A, A, B); // until A waits for C no longer
+      script.beat(A, A, B); // until A stops retaining entries for C
     }
     script.replica(A).trim(0);
     script.exchange(A, B);
@@ -262,7 +267,7 @@ class RaftHistoryTest {
     return script;
   }
 
-  /** Everybody meets again; whoever leads brings the others up to date. */
+  /** Reconnects all replicas, lets the leader catch them up, and compares their data. */
   private static void assertReplicasEqual(RaftScript script) {
     int leader = A;
     for (int id = A; id <= C; id++) {

@@ -6,12 +6,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the production replica through seeded chaos; every failure names its seed. */
+/** Runs the production replica under seeded faults. Failures report their seed. */
 class RaftScenarioTest {
   private static final int SEEDS = 30;
 
   @Test
-  void lawsHoldForASliceOfSeeds() {
+  void invariantsHoldForASampleOfSeeds() {
     for (long seed = 1000; seed < 1000 + SEEDS; seed++) {
       Report report = Scenario.run(seed, Options.DEFAULT);
       assertThat(report.passed()).as(report.toString()).isTrue();
@@ -20,21 +20,21 @@ class RaftScenarioTest {
   }
 
   /**
-   * 1, 15: a merge that saw only part of a long undecided log dropped a decided entry. 108: a copy
-   * of a request still waiting for its log entry was acknowledged. In 11430 a voter trimmed what it
-   * had to report while its vote became durable. Of 9911 the checker of histories could not decide
-   * whether it is linearizable. 8895: entries were applied again while a newer one was still being
-   * applied.
+   * Regression seeds. 1, 15: a merge saw only part of a long uncommitted log and dropped a
+   * committed entry. 108: a retry of a request that was not logged yet was acknowledged. 8895:
+   * entries were reapplied while a newer one was being applied. 9911: the history checker could not
+   * reach a verdict. 11430: a voter trimmed entries that it had to report while its vote was being
+   * persisted.
    */
   @ParameterizedTest
   @ValueSource(longs = {1, 15, 26, 37, 108, 8895, 9911, 11430})
-  void seedsThatOnceFailedPass(long seed) {
+  void regressionSeedsPass(long seed) {
     assertThat(Scenario.run(seed, Options.DEFAULT).violation()).isNull();
   }
 
-  /** A learner that had lost its disk, which its leader could not know yet, was made a voter. */
+  /** Regression: a learner was promoted although it had lost its disk, unknown to the leader. */
   @Test
-  void learnerIsMadeAVoterOnlyWhenItAnswers() {
+  void learnerIsPromotedOnlyIfItResponds() {
     assertThat(Scenario.run(17229, Options.DEFAULT.replacingDisks()).violation()).isNull();
   }
 

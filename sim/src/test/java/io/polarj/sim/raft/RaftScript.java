@@ -41,9 +41,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Three real replicas whose every message, timer and crash a test decides. Nothing happens by
- * chance: time passes for all, but only the replicas named have their timers fire, and messages
- * reach only those who are connected; the others are lost.
+ * Three real replicas whose messages, timers and crashes are all controlled by the test. Time
+ * passes for all, but timers fire only on the named replicas, and messages between unconnected
+ * replicas are lost.
  */
 final class RaftScript {
   static final int BLOCK = 4096;
@@ -86,7 +86,7 @@ final class RaftScript {
     return nodes.get(id).replica;
   }
 
-  /** Power fails there; what was durable is found again. */
+  /** Simulates a power failure and restarts the replica from its durable state. */
   void restart(int id) {
     Node node = nodes.get(id);
     node.replica.close();
@@ -96,7 +96,7 @@ final class RaftScript {
     node.start();
   }
 
-  /** Makes the replica leader with the help of the voters alone. */
+  /** Elects the replica using only the given voters. */
   void elect(int id, int... voters) {
     pass(1300);
     fire(id);
@@ -111,7 +111,7 @@ final class RaftScript {
     }
   }
 
-  /** One heartbeat of the leader to those. */
+  /** Sends one heartbeat from the leader within the group. */
   void beat(int leader, int... group) {
     pass(50);
     fire(leader);
@@ -129,7 +129,7 @@ final class RaftScript {
     }
   }
 
-  /** Everything runs, and messages among those flow, until nothing is left to do. */
+  /** Runs all tasks and delivers the messages within the group until the system is idle. */
   void exchange(int... group) {
     Set<Integer> connected = new java.util.TreeSet<>();
     for (int id : group) {
@@ -142,7 +142,7 @@ final class RaftScript {
     boolean busy = true;
     for (int turn = 0; busy; turn++) {
       if (turn > TURN_LIMIT) {
-        throw new AssertionError("endless exchange, at last of " + network.peek());
+        throw new AssertionError("endless exchange; next message: " + network.peek());
       }
       busy = false;
       for (Node node : nodes.values()) {
@@ -166,7 +166,7 @@ final class RaftScript {
     nodes.get(sent.to).replica.onMessage(copy);
   }
 
-  /** Fills a block with a value; the answers gather in the list. */
+  /** Fills a block with a value. The outcome is appended to {@code answers}. */
   void write(int id, long client, long sequence, int block, int value, List<Outcome> answers) {
     byte[] payload = new byte[BLOCK];
     Arrays.fill(payload, (byte) value);
@@ -176,7 +176,7 @@ final class RaftScript {
             answers::add);
   }
 
-  /** What the leader reads there, helped by those. */
+  /** Reads a block on the leader, delivering messages only within the group. */
   int read(int id, int block, int... group) {
     List<Integer> values = new ArrayList<>();
     replica(id)
@@ -191,7 +191,7 @@ final class RaftScript {
     return values.isEmpty() ? -2 : values.getFirst();
   }
 
-  /** The block as it lies on the replica's disk. */
+  /** Returns the block's value on the replica's disk. */
   int stored(int id, int block) {
     return nodes.get(id).store.bytes[block * BLOCK];
   }
@@ -287,7 +287,7 @@ final class RaftScript {
 
   private record Due(long atNanos, long number, Runnable task) {}
 
-  /** Durable one loop turn later, in order. */
+  /** Writes become durable in order, one loop iteration later. */
   private static final class MemoryLog implements RaftLog {
     private final EventLoop loop;
     private final TreeMap<Long, LogEntry> entries = new TreeMap<>();
@@ -341,7 +341,7 @@ final class RaftScript {
     }
   }
 
-  /** What was not synced is lost when power fails. */
+  /** Loses unsynced writes on a power failure. */
   private static final class MemoryStore implements ChunkStore {
     private final EventLoop loop;
     private final byte[] bytes = new byte[BLOCKS * BLOCK];

@@ -8,18 +8,19 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Whether what a snapshot shows is a cut through the history of writes that a power cut could have
- * left: if a write is in it, so is every write that was acknowledged before that one was issued by
- * the same writer or a later one. Besides, what was acknowledged before the snapshot was asked for
- * is in it, and nothing that was issued after it was ready.
+ * Checks that a snapshot is a crash-consistent cut of the write history.
  *
- * <p>That a write is not in it is known for certain only when the sector shows one that had ended
- * before the write began; writes of one sector at the same time may have taken effect in any order.
+ * <p>If it contains a write, it must contain every write that was acknowledged before the same or a
+ * later writer issued that one. It must also contain every write acknowledged before it was
+ * requested, and none issued after it was ready.
+ *
+ * <p>A write is known to be absent only if the sector shows a write that completed before it began,
+ * because concurrent writes to a sector may apply in any order.
  */
-final class SnapshotJudge {
+final class SnapshotChecker {
   private final TreeMap<Integer, List<Operation>> writes = new TreeMap<>();
 
-  SnapshotJudge(List<Operation> history) {
+  SnapshotChecker(List<Operation> history) {
     for (Operation operation : history) {
       if (operation.write) {
         writes.computeIfAbsent(operation.block, sector -> new ArrayList<>()).add(operation);
@@ -27,15 +28,15 @@ final class SnapshotJudge {
     }
   }
 
-  void judge(SnapshotDriver.Cut cut) {
+  void check(SnapshotDriver.Cut cut) {
     List<Operation> in = new ArrayList<>();
     for (int sector = 0; sector < cut.values.length; sector++) {
       if (cut.values[sector] == 0) {
-        continue; // never written, or some discard
+        continue; // never written, or discarded
       }
       Operation shown = find(sector, cut.values[sector]);
       if (shown == null) {
-        throw broken(cut, "sector " + sector + " shows what nobody wrote");
+        throw broken(cut, "sector " + sector + " has a value that was never written");
       }
       if (shown.invokedNanos > cut.readyNanos) {
         throw broken(cut, "it shows " + shown + ", issued after it was ready");
@@ -47,14 +48,14 @@ final class SnapshotJudge {
           cut.values[sector] == 0 ? lastDiscard(cut, sector) : find(sector, cut.values[sector]);
       for (Operation write : writes.getOrDefault(sector, List.of())) {
         if (write.known() && isLater(write, shown)) {
-          judgeAbsent(cut, write, in);
+          checkAbsent(cut, write, in);
         }
       }
     }
   }
 
-  /** A write that is certainly not in the snapshot. */
-  private static void judgeAbsent(SnapshotDriver.Cut cut, Operation absent, List<Operation> in) {
+  /** Checks a write that is known to be absent from the snapshot. */
+  private static void checkAbsent(SnapshotDriver.Cut cut, Operation absent, List<Operation> in) {
     if (absent.returnedNanos < cut.askedNanos) {
       throw broken(
           cut,
@@ -62,7 +63,7 @@ final class SnapshotJudge {
               + absent
               + " of sector "
               + absent.block
-              + ", acknowledged before it was asked for at "
+              + ", acknowledged before the snapshot was requested at "
               + cut.askedNanos / 1000);
     }
     for (Operation present : in) {
@@ -89,7 +90,7 @@ final class SnapshotJudge {
     return null;
   }
 
-  /** Of those that may be in the snapshot the one that ended last: the sector may show any. */
+  /** Returns the last discard to complete among those that the snapshot may contain. */
   private Operation lastDiscard(SnapshotDriver.Cut cut, int sector) {
     return writes.getOrDefault(sector, List.of()).stream()
         .filter(write -> write.value == 0 && write.invokedNanos <= cut.readyNanos)

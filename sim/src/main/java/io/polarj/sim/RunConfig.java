@@ -5,41 +5,41 @@ import io.polarj.sim.fault.FaultPlan;
 import io.polarj.storage.raft.InjectedBug;
 import java.util.Set;
 
-/** How much of a seed's run is carried out: all of it, or what was found to be enough. */
-record Trial(
+/** The faults, clients and duration of a run: the scenario's defaults or a minimized subset. */
+record RunConfig(
     FaultPlan faults,
     int clients,
     int chaosMillis,
     CrashPoint crash,
     Set<InjectedBug> injectedBugs) {
-  static Trial ofAll(NamedScenario scenario) {
-    return new Trial(
+  static RunConfig ofAll(NamedScenario scenario) {
+    return new RunConfig(
         FaultPlan.ALL, scenario.clients(), scenario.chaosMillis(), CrashPoint.NONE, Set.of());
   }
 
-  Trial with(FaultPlan some) {
-    return new Trial(some, clients, chaosMillis, crash, injectedBugs);
+  RunConfig with(FaultPlan some) {
+    return new RunConfig(some, clients, chaosMillis, crash, injectedBugs);
   }
 
-  Trial withClients(int count) {
-    return new Trial(faults, count, chaosMillis, crash, injectedBugs);
+  RunConfig withClients(int count) {
+    return new RunConfig(faults, count, chaosMillis, crash, injectedBugs);
   }
 
-  Trial withChaos(int millis) {
-    return new Trial(faults, clients, millis, crash, injectedBugs);
+  RunConfig withChaos(int millis) {
+    return new RunConfig(faults, clients, millis, crash, injectedBugs);
   }
 
-  Trial with(CrashPoint point) {
-    return new Trial(faults, clients, chaosMillis, point, injectedBugs);
+  RunConfig with(CrashPoint point) {
+    return new RunConfig(faults, clients, chaosMillis, point, injectedBugs);
   }
 
-  Trial withInjectedBugs(Set<InjectedBug> bugs) {
-    return new Trial(faults, clients, chaosMillis, crash, bugs);
+  RunConfig withInjectedBugs(Set<InjectedBug> bugs) {
+    return new RunConfig(faults, clients, chaosMillis, crash, bugs);
   }
 
-  /** What to add to {@code replay --scenario NAME --seed N}. */
+  /** Returns the arguments to append to {@code replay --scenario NAME --seed N}. */
   String arguments(NamedScenario scenario) {
-    Trial whole = ofAll(scenario);
+    RunConfig whole = ofAll(scenario);
     StringBuilder text = new StringBuilder();
     if (!faults.toString().equals("all")) {
       text.append(" --faults ").append(faults);

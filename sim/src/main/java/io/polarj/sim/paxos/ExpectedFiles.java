@@ -5,10 +5,10 @@ import java.util.Arrays;
 import java.util.TreeMap;
 
 /**
- * What the files have to be: after every acknowledged operation exactly that; after one that was
- * cut short, the state before or after it, until the next owner of the volume looks.
+ * The expected file contents. After an acknowledged operation they are exact. After an interrupted
+ * one, either the old or the new state is allowed until the next owner has read the volume.
  */
-final class FileTruth {
+final class ExpectedFiles {
   /** One operation of an owner. */
   static final class Change {
     private TreeMap<String, long[]> before;
@@ -26,28 +26,30 @@ final class FileTruth {
   private Change open;
   private Object owner;
   private int acknowledged;
-  private int cutShort;
-  private long moment;
+  private int interruptedOperations;
+  private long version;
 
   int acknowledged() {
     return acknowledged;
   }
 
-  int cutShort() {
-    return cutShort;
-  }
-
-  /** Another one as soon as anything was begun, acknowledged or found. */
-  long moment() {
-    return moment;
+  int interruptedOperations() {
+    return interruptedOperations;
   }
 
   /**
-   * A host begins an operation that has this effect. Only the last one that was found to be the
-   * owner may have it acknowledged.
+   * Returns a counter that changes whenever an operation starts, is acknowledged or is resolved.
+   */
+  long version() {
+    return version;
+  }
+
+  /**
+   * Records the start of an operation with the given result. Only the latest known owner may have
+   * it acknowledged.
    */
   Change begin(Object host, TreeMap<String, long[]> after) {
-    moment++;
+    version++;
     Change change = new Change(files, after);
     if (host == owner) {
       open = change;
@@ -57,12 +59,12 @@ final class FileTruth {
     return change;
   }
 
-  /** It was acknowledged, perhaps after somebody else has taken over. */
+  /** Records an acknowledgment, which may arrive after another host has taken over. */
   void acknowledge(Change change) {
-    moment++;
+    version++;
     if (change.resolved) {
       if (!change.happened) {
-        throw new Violation("F4 what was acknowledged is kept", "the next owner did not find it");
+        throw new Violation("F4 acknowledged changes are kept", "the next owner did not find it");
       }
       return;
     }
@@ -74,13 +76,13 @@ final class FileTruth {
     open = null;
   }
 
-  /** A new owner has mounted the volume and found this. */
+  /** Checks the state that a new owner found when it mounted the volume. */
   void found(TreeMap<String, long[]> state, Object host, String who) {
-    moment++;
+    version++;
     owner = host;
-    boolean happened = judge(state, who);
+    boolean happened = check(state, who);
     if (open != null) {
-      cutShort++;
+      interruptedOperations++;
       open.resolved = true;
       open.happened = happened;
       open = null;
@@ -89,17 +91,17 @@ final class FileTruth {
   }
 
   /**
-   * A reader has seen this, and in the meantime the moment stayed the same. What it saw of an
-   * operation that was cut short is there for good.
+   * Checks the state that a reader saw while {@link #version} did not change. An interrupted
+   * operation that the reader saw must never be undone.
    */
   void seen(TreeMap<String, long[]> state, String who) {
-    if (judge(state, who) && open != null) {
+    if (check(state, who) && open != null) {
       open.before = open.after;
     }
   }
 
-  /** Whether the operation that is open, if any, has happened. */
-  private boolean judge(TreeMap<String, long[]> state, String who) {
+  /** Checks the state and returns whether the pending operation, if any, took effect. */
+  private boolean check(TreeMap<String, long[]> state, String who) {
     TreeMap<String, long[]> before = open == null ? files : open.before;
     TreeMap<String, long[]> after = open == null ? files : open.after;
     boolean names = state.keySet().equals(before.keySet());

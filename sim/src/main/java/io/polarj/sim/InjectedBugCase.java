@@ -15,23 +15,28 @@ import java.util.Set;
 import java.util.function.LongFunction;
 
 /**
- * A planted bug, where it is looked for, and which try caught it first when that was measured last:
- * the rows of docs/PLANTED_BUGS.md.
+ * An injected bug and the scenario that detects it: a row of docs/PLANTED_BUGS.md.
  *
- * @param name of the {@link InjectedBug}, or what else is planted
+ * @param name the {@link InjectedBug} or a description of the fault
  * @param where the scenario
- * @param attempt run number n, from 1 on: a seed, or a crash point of one seed
- * @param first the first that caught it
+ * @param attempt runs attempt n (from 1), which is a seed or a crash point of a fixed seed
+ * @param first the first attempt known to detect the bug
  */
-record PlantedRow(String name, String where, LongFunction<Run> attempt, long first) {
-  /** All that are caught by seeds; some others are played step by step by tests. */
-  static List<PlantedRow> all() {
-    List<PlantedRow> rows = new ArrayList<>();
-    rows.add(new PlantedRow("a log that skips its flush", "raft", PlantedRow::skippingFlush, 1));
-    rows.add(new PlantedRow("disks that lie about flushes", "cluster", PlantedRow::lying, 1));
+record InjectedBugCase(String name, String where, LongFunction<Run> attempt, long first) {
+  /** Returns the bugs detected by simulation. Scripted tests cover the others. */
+  static List<InjectedBugCase> all() {
+    List<InjectedBugCase> rows = new ArrayList<>();
     rows.add(
-        new PlantedRow(
-            "CHECKPOINT_BEFORE_FLUSH", "tight-log 20, crash point", PlantedRow::checkpoint, 47));
+        new InjectedBugCase(
+            "a log that skips its flush", "raft", InjectedBugCase::skippingFlush, 1));
+    rows.add(
+        new InjectedBugCase("disks that lie about flushes", "cluster", InjectedBugCase::lying, 1));
+    rows.add(
+        new InjectedBugCase(
+            "CHECKPOINT_BEFORE_FLUSH",
+            "tight-log 20, crash point",
+            InjectedBugCase::checkpoint,
+            47));
     NamedScenario raft = NamedScenario.RAFT;
     rows.add(of(InjectedBug.COMMIT_WITHOUT_MAJORITY, raft, 1));
     rows.add(of(InjectedBug.ACKNOWLEDGE_BEFORE_DURABLE, raft, 1));
@@ -63,12 +68,13 @@ record PlantedRow(String name, String where, LongFunction<Run> attempt, long fir
     return rows;
   }
 
-  private static PlantedRow of(InjectedBug bug, NamedScenario scenario, long first) {
-    Trial trial = Trial.ofAll(scenario).withInjectedBugs(Set.of(bug));
-    return new PlantedRow(bug.name(), scenario.title(), seed -> scenario.run(seed, trial), first);
+  private static InjectedBugCase of(InjectedBug bug, NamedScenario scenario, long first) {
+    RunConfig config = RunConfig.ofAll(scenario).withInjectedBugs(Set.of(bug));
+    return new InjectedBugCase(
+        bug.name(), scenario.title(), seed -> scenario.run(seed, config), first);
   }
 
-  /** Whether a run has noticed the bug: that a system does not recover is not enough. */
+  /** Returns whether the run detected a safety violation. A liveness failure does not count. */
   static boolean catches(Run run) {
     return !run.passed() && !run.livenessOnly();
   }
@@ -83,14 +89,14 @@ record PlantedRow(String name, String where, LongFunction<Run> attempt, long fir
     return new Run(report.violation(), report.traceHash(), report.toString(), report.trace());
   }
 
-  /** The power must go between the image and the flush behind it: every request is tried. */
+  /** The power must fail between the checkpoint image and its flush, so every request is tried. */
   private static Run checkpoint(long request) {
-    Trial trial =
-        Trial.ofAll(NamedScenario.TIGHT_LOG)
+    RunConfig config =
+        RunConfig.ofAll(NamedScenario.TIGHT_LOG)
             .with(FaultPlan.only(List.of()))
             .withChaos(400)
             .with(new CrashPoint(request, true, 6))
             .withInjectedBugs(Set.of(InjectedBug.CHECKPOINT_BEFORE_FLUSH));
-    return NamedScenario.TIGHT_LOG.run(20, trial);
+    return NamedScenario.TIGHT_LOG.run(20, config);
   }
 }

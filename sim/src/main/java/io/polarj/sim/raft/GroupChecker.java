@@ -8,26 +8,26 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Checks the laws after every event, with the knowledge of all nodes and their disks at once. */
-final class Judge {
-  private final List<DurableTruth> truths;
-  private final GroupLaws laws = new GroupLaws(this::committed);
+/** Checks the invariants after every event, with a global view of all nodes and disks. */
+final class GroupChecker {
+  private final List<DurableLogState> truths;
+  private final GroupInvariants invariants = new GroupInvariants(this::committed);
   private final Map<Long, Map<Long, Long>> indexOf = new HashMap<>();
 
-  Judge(List<DurableTruth> truths) {
+  GroupChecker(List<DurableLogState> truths) {
     this.truths = truths;
   }
 
   int leaders() {
-    return laws.leaders();
+    return invariants.leaders();
   }
 
   int copies() {
-    return laws.copies();
+    return invariants.copies();
   }
 
   void observe(int node, RaftReplica replica) {
-    laws.observe(node, replica);
+    invariants.observe(node, replica);
   }
 
   private void committed(EntryHeader header) {
@@ -36,7 +36,7 @@ final class Judge {
         .putIfAbsent(header.request().sequence(), header.index());
   }
 
-  /** S1: called at the instant a node acknowledges a write. */
+  /** Checks S1 at the instant a node acknowledges a write. */
   void acknowledged(long client, long sequence, Membership members) {
     Long index = indexOf.getOrDefault(client, Map.of()).get(sequence);
     if (!members.majority(node -> holds(truths.get(node - 1), client, sequence, index))) {
@@ -54,16 +54,16 @@ final class Judge {
     }
   }
 
-  private static boolean holds(DurableTruth truth, long client, long sequence, Long index) {
+  private static boolean holds(DurableLogState truth, long client, long sequence, Long index) {
     return index != null ? truth.holds(client, sequence, index) : truth.holds(client, sequence);
   }
 
-  /** The newest membership that a replica knew to be final. */
+  /** Returns the newest membership that any replica reported as final. */
   Membership newest() {
-    return laws.newest();
+    return invariants.newest();
   }
 
   int memberships() {
-    return laws.memberships();
+    return invariants.memberships();
   }
 }

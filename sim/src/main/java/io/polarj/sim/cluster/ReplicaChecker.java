@@ -16,10 +16,10 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Looks past the groups into what every member of a volume's chunks has, once all is healed: the
- * same log, the same bytes, nothing damaged.
+ * Inspects the replicas directly after healing. They must have the same log, the same data and no
+ * corruption.
  */
-final class ReplicaJudge {
+final class ReplicaChecker {
   private static final long MILLI = 1_000_000L;
 
   private final List<ServerNode> nodes;
@@ -28,10 +28,8 @@ final class ReplicaJudge {
   private final VirtualTime time;
   private final Consumer<Violation> violations;
 
-  /**
-   * @param nodes those that there are, as they come and go
-   */
-  ReplicaJudge(
+  /** {@code nodes} is a live view of the current nodes. */
+  ReplicaChecker(
       List<ServerNode> nodes,
       SimLoop loop,
       LongSupplier volume,
@@ -44,7 +42,7 @@ final class ReplicaJudge {
     this.violations = violations;
   }
 
-  /** All replicas have applied the same log, and one of them leads. */
+  /** Returns whether each chunk has a leader and all its voters have applied the same log. */
   boolean converged() {
     for (int chunk = 0; chunk < ClusterScenario.CHUNKS; chunk++) {
       ChunkId id = new ChunkId(volume.getAsLong(), chunk);
@@ -96,7 +94,7 @@ final class ReplicaJudge {
     return true;
   }
 
-  /** As the serving leader has them; none when there is no such leader. */
+  /** Returns the serving leader's membership, or none if there is no such leader. */
   private Membership members(ChunkId chunk) {
     for (ServerNode node : nodes) {
       RaftReplica replica = node.replica(chunk);
@@ -108,7 +106,7 @@ final class ReplicaJudge {
   }
 
   /**
-   * The volume as all members of each chunk have it; what has rotten is repaired when it is read.
+   * Checks that all voters have the same data and returns it. Corrupt sectors are repaired on read.
    */
   byte[] equal() {
     byte[] volumeBytes = new byte[ClusterScenario.CHUNKS * ClusterScenario.CHUNK_BYTES];
@@ -116,7 +114,7 @@ final class ReplicaJudge {
       TreeMap<Integer, byte[]> copies = new TreeMap<>();
       int[] pending = new int[1];
       ChunkId id = new ChunkId(volume.getAsLong(), chunk);
-      // one that has just been handed over has none for a moment
+      // There is briefly no leader after a leadership transfer.
       time.until("chunk " + id + " has a leader", () -> !members(id).voters().isEmpty());
       Membership members = members(id);
       for (ServerNode node : nodes) {
@@ -163,12 +161,12 @@ final class ReplicaJudge {
             loop.schedule(100 * MILLI, () -> readSector(node, at, copy, pending));
           } else {
             violations.accept(
-                new Violation("S5 a sound disk reads", "node " + node.id() + " at " + at));
+                new Violation("S5 a healthy disk is readable", "node " + node.id() + " at " + at));
           }
         });
   }
 
-  /** Every member's blocks show the same. */
+  /** Checks that every member has the snapshot's data. */
   void show(SnapshotDriver.Cut cut) {
     int[] pending = new int[1];
     for (ServerNode node : nodes) {
@@ -202,7 +200,10 @@ final class ReplicaJudge {
     time.until("every member's snapshot is read", () -> pending[0] == 0);
   }
 
-  /** A whole pass of every node later nothing is damaged any more, and nothing ever diverged. */
+  /**
+   * Waits for a full scrub of every node, then checks that all damage is repaired and no replica
+   * diverged.
+   */
   void scrubbed() {
     Map<Integer, Long> until =
         nodes.stream()
@@ -215,7 +216,7 @@ final class ReplicaJudge {
       for (ChunkReport report : node.server().reports()) {
         if (report.health().divergent() > 0) {
           throw new Violation(
-              "equal replicas are not taken for divergent", "node " + node.id() + " " + report);
+              "equal replicas are not reported as divergent", "node " + node.id() + " " + report);
         }
       }
     }

@@ -8,13 +8,14 @@ import io.polarj.storage.disk.DiskGeometry;
 import java.util.List;
 
 /**
- * What happens to blocks on disks without a crash: bits rot, writes are lost or end up elsewhere.
- * Of every block on one node only: two good copies of everything stay elsewhere, or one and a late
- * one. Bits rot on all nodes, each has its blocks; or one node's disk has all the decay, and writes
- * go astray there too. In the log only payloads of one node rot: heads and the log's end exist
- * once.
+ * Injects silent disk faults: bit rot, lost writes and misdirected writes.
+ *
+ * <p>Each block is damaged on only one node, so two good copies remain, or one good and one
+ * lagging. Either every node has bit rot in its own share of the blocks, or a single node gets all
+ * the faults, including stray writes. In the log only payloads of one node are corrupted, because
+ * headers and the log's tail have no second copy.
  */
-final class DiskDecay {
+final class DiskCorruption {
   private static final long MILLI = 1_000_000L;
 
   private final SimLoop loop;
@@ -29,11 +30,11 @@ final class DiskDecay {
   enum Kind implements Probe {
     BIT_ROT,
     STRAY_WRITES,
-    /** A payload in the log rots, and the node restarts before it was trimmed. */
+    /** A log payload is corrupted and the node restarts before it is trimmed. */
     LOG_ROT
   }
 
-  DiskDecay(SimLoop loop, RandomStream random, List<ServerNode> nodes, boolean always) {
+  DiskCorruption(SimLoop loop, RandomStream random, List<ServerNode> nodes, boolean always) {
     this.loop = loop;
     this.random = random;
     this.nodes = nodes;
@@ -42,10 +43,10 @@ final class DiskDecay {
     this.oneBadDisk = random.chance(0.5);
   }
 
-  /** What the nemesis may do of it now and then. */
+  /** Returns the faults that the nemesis may inject. */
   List<Nemesis.Special> specials() {
     Nemesis.Special rot = new Nemesis.Special(Kind.BIT_ROT, 3, this::rotMany);
-    Nemesis.Special stray = new Nemesis.Special(Kind.STRAY_WRITES, 4, this::goAstray);
+    Nemesis.Special stray = new Nemesis.Special(Kind.STRAY_WRITES, 4, this::injectStrayWrites);
     Nemesis.Special log = new Nemesis.Special(Kind.LOG_ROT, 3, this::rotLog);
     if (!decays) {
       return List.of(log);
@@ -53,10 +54,10 @@ final class DiskDecay {
     return oneBadDisk ? List.of(rot, stray, log) : List.of(rot);
   }
 
-  /** Once: of two damaged batches in a row the first could not be told from a lost one. */
-  private String rotLog(RandomStream dice) {
+  /** Happens once per run, because two consecutive corrupt batches look like a lost one. */
+  private String rotLog(RandomStream rng) {
     ServerNode victim = nodes.get(salt);
-    int bit = dice.nextInt(8);
+    int bit = rng.nextInt(8);
     if (logRotted || !victim.rotLog(bit)) {
       return "nowhere";
     }
@@ -72,8 +73,8 @@ final class DiskDecay {
     return "of " + victim.id();
   }
 
-  /** Bits rot every few milliseconds, mostly where clients are busy. */
-  void gnaw() {
+  /** Flips a bit every few milliseconds, mostly in the hot sectors. */
+  void corruptContinuously() {
     if (!stopped) {
       loop.reached(Kind.BIT_ROT);
       if (random.chance(0.3)) {
@@ -81,7 +82,7 @@ final class DiskDecay {
       } else {
         rotHot(random);
       }
-      loop.schedule(MILLI * (3 + random.nextLong(30)), this::gnaw);
+      loop.schedule(MILLI * (3 + random.nextLong(30)), this::corruptContinuously);
     }
   }
 
@@ -89,44 +90,44 @@ final class DiskDecay {
     stopped = true;
   }
 
-  private String rotMany(RandomStream dice) {
+  private String rotMany(RandomStream rng) {
     for (int i = 0; i < 30; i++) {
-      if (dice.chance(0.5)) {
-        rot(dice);
+      if (rng.chance(0.5)) {
+        rot(rng);
       } else {
-        rotHot(dice);
+        rotHot(rng);
       }
     }
     return "";
   }
 
-  private String goAstray(RandomStream dice) {
+  private String injectStrayWrites(RandomStream rng) {
     ServerNode victim = nodes.get(salt);
-    double lost = dice.nextDouble() * 0.5;
-    double misdirected = dice.nextDouble() * 0.5;
+    double lost = rng.nextDouble() * 0.5;
+    double misdirected = rng.nextDouble() * 0.5;
     if (victim.host().running()) {
       victim.host().strayWrites(lost, misdirected);
     }
     return victim.id() + " loses %.2f, misdirects %.2f".formatted(lost, misdirected);
   }
 
-  /** Flips a bit of a block on the one node where that block may rot. */
-  private void rot(RandomStream dice) {
-    int chunk = dice.nextInt(ClusterScenario.CHUNKS);
-    int block = dice.nextInt(ClusterScenario.CHUNK_BLOCKS);
-    rot(chunk, block, dice.nextInt(DiskGeometry.BLOCK_BYTES), dice.nextInt(8));
+  /** Flips a bit of a random block, on the one node where that block may be damaged. */
+  private void rot(RandomStream rng) {
+    int chunk = rng.nextInt(ClusterScenario.CHUNKS);
+    int block = rng.nextInt(ClusterScenario.CHUNK_BLOCKS);
+    rot(chunk, block, rng.nextInt(DiskGeometry.BLOCK_BYTES), rng.nextInt(8));
   }
 
-  /** The same where most requests go. */
-  private void rotHot(RandomStream dice) {
-    int sector = ClusterScenario.HOT_FIRST + dice.nextInt(ClusterScenario.HOT_SECTORS);
-    long at = (long) sector * Mount.SECTOR + dice.nextInt(Mount.SECTOR);
+  /** Flips a bit in the hot sectors. */
+  private void rotHot(RandomStream rng) {
+    int sector = ClusterScenario.HOT_FIRST + rng.nextInt(ClusterScenario.HOT_SECTORS);
+    long at = (long) sector * Mount.SECTOR + rng.nextInt(Mount.SECTOR);
     int block = (int) (at / DiskGeometry.BLOCK_BYTES);
     rot(
         block / ClusterScenario.CHUNK_BLOCKS,
         block % ClusterScenario.CHUNK_BLOCKS,
         (int) (at % DiskGeometry.BLOCK_BYTES),
-        dice.nextInt(8));
+        rng.nextInt(8));
   }
 
   private void rot(int chunk, int block, int at, int bit) {

@@ -11,14 +11,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every planted bug is caught by a scenario within so many seeds; docs/PLANTED_BUGS.md has the
- * table. The run that caught it when it was last measured is tried first.
+ * Checks that simulation detects every injected bug in docs/PLANTED_BUGS.md. The attempt known to
+ * detect it is tried first.
  */
-class PlantedBugTest {
-  private static final int MOST_RUNS = 200;
+class InjectedBugTest {
+  private static final int MAX_RUNS = 200;
 
-  /** By {@code RaftHistoryTest} and {@code ElectionHistoryTest}. */
-  private static final List<InjectedBug> PLAYED_STEP_BY_STEP =
+  /** Covered by {@code RaftHistoryTest} and {@code ElectionHistoryTest}. */
+  private static final List<InjectedBug> SCRIPTED =
       List.of(
           InjectedBug.ACKNOWLEDGE_UNLOGGED_COPY,
           InjectedBug.BLIND_BATCHES,
@@ -27,25 +27,24 @@ class PlantedBugTest {
           InjectedBug.VOTE_RIGHT_AFTER_START,
           InjectedBug.LEASE_FROM_ANSWER);
 
-  static Stream<PlantedRow> rows() {
-    return PlantedRow.all().stream();
+  static Stream<InjectedBugCase> rows() {
+    return InjectedBugCase.all().stream();
   }
 
   @ParameterizedTest
   @MethodSource("rows")
-  void plantedBugIsCaught(PlantedRow row) {
-    boolean caught = PlantedRow.catches(row.attempt().apply(row.first()));
-    for (long seed = 1; seed <= MOST_RUNS && !caught; seed++) {
-      caught = PlantedRow.catches(row.attempt().apply(seed));
+  void injectedBugIsDetected(InjectedBugCase row) {
+    boolean caught = InjectedBugCase.catches(row.attempt().apply(row.first()));
+    for (long seed = 1; seed <= MAX_RUNS && !caught; seed++) {
+      caught = InjectedBugCase.catches(row.attempt().apply(seed));
     }
     assertThat(caught).as("%s is caught by %s", row.name(), row.where()).isTrue();
   }
 
   @Test
-  void everyPlantedBugIsInTheTableOrPlayedStepByStep() {
+  void everyInjectedBugIsCovered() {
     List<String> tried =
-        Stream.concat(
-                rows().map(PlantedRow::name), PLAYED_STEP_BY_STEP.stream().map(InjectedBug::name))
+        Stream.concat(rows().map(InjectedBugCase::name), SCRIPTED.stream().map(InjectedBug::name))
             .toList();
     assertThat(tried)
         .containsAll(Arrays.stream(InjectedBug.values()).map(InjectedBug::name).toList())

@@ -10,23 +10,28 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * What holds of one group at every moment, whatever happens to it: a term has one leader, a decided
- * entry never changes, a membership of one number is the same everywhere, and a replica applies
- * only what is decided. Remembers what any replica ever had, so one that was looked at is compared
- * with all that were, also with those of earlier lives.
+ * Checks the safety invariants of one group:
  *
- * <p>A replica changes in the events of its own node alone: it is enough to look at it after these.
+ * <ul>
+ *   <li>A term has at most one leader.
+ *   <li>A committed entry never changes.
+ *   <li>Memberships with the same number are identical.
+ *   <li>A replica applies only committed entries.
+ * </ul>
+ *
+ * <p>Each observation is compared with all earlier ones, across restarts. A replica changes only in
+ * its own node's events, so it is enough to observe it after those.
  */
-public final class GroupLaws {
+public final class GroupInvariants {
   private final Map<Long, Integer> leaders = new HashMap<>();
   private final Map<Long, EntryHeader> committed = new HashMap<>();
   private final Map<Long, Membership> memberships = new HashMap<>();
   private final Map<Integer, Seen> seen = new HashMap<>();
-  private final Consumer<EntryHeader> firstDecided;
+  private final Consumer<EntryHeader> firstCommitted;
   private Membership newest = Membership.NONE;
   private int copies;
 
-  /** What was found out about a replica in its present life, and need not be looked at again. */
+  /** What has already been checked in a replica's current incarnation. */
   private static final class Seen {
     private final RaftReplica replica;
     private Membership members = Membership.NONE;
@@ -39,13 +44,13 @@ public final class GroupLaws {
   }
 
   /**
-   * @param firstDecided told of every entry when the first replica knows that it is decided
+   * {@code firstCommitted} is called for each entry when a replica first reports it as committed.
    */
-  public GroupLaws(Consumer<EntryHeader> firstDecided) {
-    this.firstDecided = firstDecided;
+  public GroupInvariants(Consumer<EntryHeader> firstCommitted) {
+    this.firstCommitted = firstCommitted;
   }
 
-  /** Looks at what has changed since the last time; a {@link Violation} says what is broken. */
+  /** Checks the changes since the last call. Throws {@link Violation} on failure. */
   public void observe(int node, RaftReplica replica) {
     Seen before = seen.get(node);
     if (before == null || before.replica != replica) {
@@ -63,10 +68,10 @@ public final class GroupLaws {
       learn(members);
     }
     if (status.applied() > status.committed() || status.committed() > status.last()) {
-      throw new Violation("only decided entries are applied", "node " + node + " " + status);
+      throw new Violation("only committed entries are applied", "node " + node + " " + status);
     }
     if (status.trimmed() > before.checked && before.checked > 0) {
-      copies++; // jumped over entries it never held as decided
+      copies++; // skipped entries that it never saw committed
     }
     for (long i = Math.max(before.checked, status.trimmed()) + 1; i <= status.last(); i++) {
       EntryHeader header = replica.committedEntry(i);
@@ -77,7 +82,7 @@ public final class GroupLaws {
     before.checked = Math.max(before.checked, status.committed());
   }
 
-  /** Looks at all that the replica has, also at what was found in order before. */
+  /** Checks the replica's whole state, including what was checked before. */
   public void observeAll(int node, RaftReplica replica) {
     seen.remove(node);
     observe(node, replica);
@@ -93,18 +98,18 @@ public final class GroupLaws {
   private void learn(int node, EntryHeader header) {
     EntryHeader known = committed.putIfAbsent(header.index(), header);
     if (known == null) {
-      firstDecided.accept(header);
+      firstCommitted.accept(header);
     } else if (known != header
         && (known.kind() != header.kind()
             || known.crc() != header.crc()
             || !known.request().equals(header.request()))) {
       throw new Violation(
-          "a decided entry never changes",
-          "node " + node + " decided " + header + ", earlier " + known);
+          "a committed entry never changes",
+          "node " + node + " committed " + header + ", earlier " + known);
     }
   }
 
-  /** A membership that one replica knows to be final is the only one of its number. */
+  /** A final membership must be the only one with its number. */
   private void learn(Membership last) {
     if (last.unknown()) {
       return;
@@ -116,17 +121,17 @@ public final class GroupLaws {
     newest = known == null && last.number() >= newest.number() ? last : newest;
   }
 
-  /** Terms that had a leader. */
+  /** Returns the number of terms that had a leader. */
   int leaders() {
     return leaders.size();
   }
 
-  /** How often a replica got a full copy. */
+  /** Returns the number of full copies received. */
   int copies() {
     return copies;
   }
 
-  /** The newest membership that a replica knew to be final. */
+  /** Returns the newest membership that any replica reported as final. */
   Membership newest() {
     return newest;
   }

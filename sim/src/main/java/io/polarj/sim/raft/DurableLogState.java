@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** What one replica's log durably holds, as the simulated disk knows and no replica can fake. */
-final class DurableTruth {
+/** The ground truth of what one replica's log holds durably, as observed at the simulated disk. */
+final class DurableLogState {
   private final TreeMap<Long, EntryHeader> entries = new TreeMap<>();
   private final TreeMap<Long, EntryHeader> destroyed = new TreeMap<>();
   private long trimmed;
@@ -34,7 +34,7 @@ final class DurableTruth {
     return new ArrayList<>(entries.values());
   }
 
-  /** The same where the index is not known. */
+  /** Returns whether the request was durable here, when its index is unknown. */
   boolean holds(long client, long sequence) {
     return anyOf(entries, client, sequence) || anyOf(destroyed, client, sequence);
   }
@@ -48,14 +48,17 @@ final class DurableTruth {
     return entries.isEmpty() ? "nothing above " + trimmed : trimmed + ".." + entries.lastKey();
   }
 
-  /** The disk is gone, between the moment it was durable there, perhaps, and the answer. */
+  /**
+   * Records a disk loss. Its entries are remembered, because their acknowledgments may still be in
+   * flight.
+   */
   void destroy() {
     destroyed.putAll(entries);
     destroyedBelow = Math.max(destroyedBelow, trimmed);
     clear();
   }
 
-  /** Whether it was durable here, be it that the disk was destroyed since. */
+  /** Returns whether the request was durable here, even if the disk has since been destroyed. */
   boolean holds(long client, long sequence, long index) {
     if (index <= Math.max(trimmed, destroyedBelow)) {
       return true;

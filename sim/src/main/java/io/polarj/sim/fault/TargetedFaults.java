@@ -8,11 +8,11 @@ import io.polarj.platform.sim.SimNetworkFaults;
 import java.util.List;
 
 /**
- * Faults of several strokes, each aimed at one thing that elections, leases and copies rely on:
- * that a vote survives, that a vote is kept back, that a copy is on the disk. Single faults hardly
- * ever fall so that such a rule alone decides. All of them are within what a group must stand.
+ * Multi-step fault sequences, each targeting one rule of elections, leases or full copies: that a
+ * vote is durable, that a vote is withheld, or that a copy is on disk. Independent random faults
+ * rarely make such a rule matter on its own. All sequences are within the fault model.
  */
-public final class Ambush {
+public final class TargetedFaults {
   private static final long MILLI = 1_000_000L;
 
   private final SimLoop loop;
@@ -22,50 +22,50 @@ public final class Ambush {
   private boolean stopped;
 
   enum Kind implements Probe {
-    /** A follower no longer hears the leader; then nobody does, and another one restarts. */
+    /** One follower loses the leader, then all do, and another follower may restart. */
     FORSAKEN_LEADER,
-    /** Answers come late; then the leader is cut off, and everybody else hears at once. */
+    /** Replies are delayed. Then the leader is isolated and the network becomes fast again. */
     LATE_ANSWERS,
-    /** All start at the same moment, and their messages overtake each other. */
+    /** All nodes start at the same time, and their messages are reordered. */
     MEETING,
-    /** Power goes around a vote; whoever won by it is cut off. */
+    /** Power fails around a vote, and the winner is isolated. */
     LOST_VOTE,
-    /** Power goes when a full copy has just been taken over. */
+    /** Power fails right after a full copy is installed. */
     LOST_COPY,
-    /** A disk is lost whose node alone knew, besides the leader, what was acknowledged last. */
+    /** The only follower with the latest acknowledged writes loses its disk. */
     LOST_DISK
   }
 
-  /** The faults that are known only here. */
+  /** Returns the fault kinds of this class. */
   public static Probe[] kinds() {
     return Kind.values();
   }
 
-  public Ambush(SimLoop loop, SimFabric fabric, List<SimHost> hosts) {
+  public TargetedFaults(SimLoop loop, SimFabric fabric, List<SimHost> hosts) {
     this.loop = loop;
     this.fabric = fabric;
     this.hosts = hosts;
   }
 
-  /** Nothing more happens. */
+  /** Cancels all remaining steps. */
   public void stop() {
     stopped = true;
   }
 
-  /** What the nemesis may do without being asked. */
+  /** Returns the sequences that the nemesis may start at random. */
   public List<Nemesis.Special> specials() {
     return List.of(
-        new Nemesis.Special(Kind.FORSAKEN_LEADER, 20, this::forsake),
+        new Nemesis.Special(Kind.FORSAKEN_LEADER, 20, this::isolateLeaderGradually),
         new Nemesis.Special(Kind.LATE_ANSWERS, 15, this::answerLate),
         new Nemesis.Special(Kind.MEETING, 15, this::meet));
   }
 
-  private String forsake(RandomStream dice) {
+  private String isolateLeaderGradually(RandomStream rng) {
     SimHost leader = leader();
-    SimHost first = hosts.get(dice.nextInt(hosts.size()));
-    long apart = MILLI * (20 + dice.nextLong(300));
-    boolean restarts = dice.chance(0.5);
-    long alone = MILLI * (150 + dice.nextLong(350));
+    SimHost first = hosts.get(rng.nextInt(hosts.size()));
+    long apart = MILLI * (20 + rng.nextLong(300));
+    boolean restarts = rng.chance(0.5);
+    long alone = MILLI * (150 + rng.nextLong(350));
     if (leader == null || leader == first) {
       return "nobody";
     }
@@ -77,16 +77,16 @@ public final class Ambush {
           hosts.stream()
               .filter(host -> restarts && host != leader && host != first)
               .forEach(this::restart);
-          later(alone, this::mend);
+          later(alone, this::healNetwork);
         });
     return leader.id() + ", first by " + first.id() + (restarts ? ", the others restart" : "");
   }
 
-  /** What was sent while the network was slow is still on its way when it is fast again. */
-  private String answerLate(RandomStream dice) {
-    long latest = MILLI * (30 + dice.nextLong(100));
-    long nanos = MILLI * (100 + dice.nextLong(300));
-    long alone = MILLI * (150 + dice.nextLong(350));
+  /** Messages sent while the network was slow are still in flight when it is fast again. */
+  private String answerLate(RandomStream rng) {
+    long latest = MILLI * (30 + rng.nextLong(100));
+    long nanos = MILLI * (100 + rng.nextLong(300));
+    long alone = MILLI * (150 + rng.nextLong(350));
     fabric.faults(new SimNetworkFaults(50_000, latest, 0, 0, 0, 0));
     later(
         nanos,
@@ -98,40 +98,40 @@ public final class Ambush {
           }
           hosts.forEach(host -> fabric.block(leader.address(), host.address()));
           later(latest, () -> isolate(leader));
-          later(latest + alone, this::mend);
+          later(latest + alone, this::healNetwork);
         });
     return latest / MILLI + " ms for " + nanos / MILLI + " ms";
   }
 
-  private String meet(RandomStream dice) {
-    long latest = MILLI * (1 + dice.nextLong(40));
+  private String meet(RandomStream rng) {
+    long latest = MILLI * (1 + rng.nextLong(40));
     fabric.unblockAll();
     fabric.faults(new SimNetworkFaults(50_000, latest, 0, 0.3, 2 * latest, 0));
     hosts.forEach(this::restart);
-    later(MILLI * (200 + dice.nextLong(400)), this::mend);
+    later(MILLI * (200 + rng.nextLong(400)), this::healNetwork);
     return "";
   }
 
-  /** A host has given its vote, which is not on its disk yet; called while it is at work. */
+  /** Called within a host's task when it has granted a vote that is not durable yet. */
   public void voted(Nemesis nemesis, SimHost voter) {
-    nemesis.moment(Kind.LOST_VOTE, 0.4, dice -> lose(voter, dice.nextInt(4), dice));
+    nemesis.moment(Kind.LOST_VOTE, 0.4, rng -> lose(voter, rng.nextInt(4), rng));
   }
 
-  /** A host has taken over a full copy; called while it is at work. */
+  /** Called within a host's task when it has installed a full copy. */
   public void copied(Nemesis nemesis, SimHost receiver) {
-    nemesis.moment(Kind.LOST_COPY, 0.4, dice -> lose(receiver, 1, dice));
+    nemesis.moment(Kind.LOST_COPY, 0.4, rng -> lose(receiver, 1, rng));
   }
 
   /**
-   * @param how 0: nobody, 1 or 2: the victim, 3: all but one lose power before the leader is cut
-   *     off
+   * {@code how} selects who loses power before the leader is isolated: 0 for no host, 1 or 2 for
+   * the victim, 3 for all but one.
    */
-  private String lose(SimHost victim, int how, RandomStream dice) {
+  private String lose(SimHost victim, int how, RandomStream rng) {
     SimHost former = leader();
-    SimHost spared = hosts.get(dice.nextInt(hosts.size()));
-    long soon = dice.nextLong(dice.chance(0.5) ? MILLI / 3 : 4 * MILLI);
-    long won = dice.nextLong(2 * MILLI);
-    long alone = MILLI * (150 + dice.nextLong(350));
+    SimHost spared = hosts.get(rng.nextInt(hosts.size()));
+    long soon = rng.nextLong(rng.chance(0.5) ? MILLI / 3 : 4 * MILLI);
+    long won = rng.nextLong(2 * MILLI);
+    long alone = MILLI * (150 + rng.nextLong(350));
     later(
         soon,
         () ->
@@ -145,7 +145,7 @@ public final class Ambush {
           if (leader != null) {
             isolate(leader);
           }
-          later(alone, this::mend);
+          later(alone, this::healNetwork);
         });
     return switch (how) {
       case 0 -> "of nobody";
@@ -155,20 +155,20 @@ public final class Ambush {
   }
 
   /**
-   * A voter's disk is about to be replaced: now or, so that it matters, when another voter has not
-   * heard the leader for a while; then the leader is cut off as well.
+   * Replaces a disk, either now or at a harmful moment: after another voter has been partitioned
+   * from the leader for a while. In that case the leader is then isolated too.
    */
-  public void aroundLossOfDisk(
+  public void scheduleDiskLoss(
       Nemesis nemesis, SimHost victim, List<SimHost> others, Runnable replace) {
-    boolean struck =
+    boolean injected =
         !others.isEmpty()
             && nemesis.moment(
                 Kind.LOST_DISK,
                 0.6,
-                dice -> {
+                rng -> {
                   SimHost leader = leader();
-                  SimHost behind = others.get(dice.nextInt(others.size()));
-                  long apart = MILLI * (20 + dice.nextLong(120));
+                  SimHost behind = others.get(rng.nextInt(others.size()));
+                  long apart = MILLI * (20 + rng.nextLong(120));
                   if (leader != null && behind != leader) {
                     part(leader, behind);
                   }
@@ -178,35 +178,35 @@ public final class Ambush {
                         replace.run();
                         disksLost++;
                       });
-                  later(apart + 100 * MILLI, this::forsakeAfterLoss);
+                  later(apart + 100 * MILLI, this::isolateLeaderAfterLoss);
                   return "of " + victim.id() + ", behind is " + behind.id();
                 });
-    if (!struck) {
+    if (!injected) {
       replace.run();
     }
   }
 
-  /** Somebody asks for a full copy, perhaps who should not take part; called at work. */
+  /** Called within a host's task when it starts a full copy, possibly after losing its disk. */
   public void copying() {
     if (disksLost > 0) {
-      loop.schedule(0, this::forsakeAfterLoss);
+      loop.schedule(0, this::isolateLeaderAfterLoss);
     }
   }
 
-  private void forsakeAfterLoss() {
+  private void isolateLeaderAfterLoss() {
     if (disksLost > 0 && !stopped) {
       disksLost = 0;
       isolateLeader();
-      later(600 * MILLI, this::mend);
+      later(600 * MILLI, this::healNetwork);
     }
   }
 
-  private void later(long nanos, Runnable stroke) {
+  private void later(long nanos, Runnable action) {
     loop.schedule(
         nanos,
         () -> {
           if (!stopped) {
-            stroke.run();
+            action.run();
           }
         });
   }
@@ -231,7 +231,7 @@ public final class Ambush {
     fabric.block(other.address(), one.address());
   }
 
-  private void mend() {
+  private void healNetwork() {
     fabric.unblockAll();
     fabric.faults(SimNetworkFaults.NONE);
   }
