@@ -14,9 +14,11 @@
       <outputDirectory/>
       <includes>
         <include>README.md</include>
+        <include>CONTRIBUTING.md</include>
         <include>*/*.md</include>
         <include>docs/**</include>
       </includes>
+      <excludes><exclude>docs/regenerate</exclude></excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
