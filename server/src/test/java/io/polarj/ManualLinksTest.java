@@ -28,7 +28,7 @@ class ManualLinksTest {
 
   /** The listed extensions, and scripts, which have none. */
   private static final Pattern TEXT_FILE =
-      Pattern.compile(".*\\.(md|java|sh|js|html|xml|service|sql|conf|properties)|[^.]+");
+      Pattern.compile(".*\\.(md|java|sh|js|html|xml|yml|service|sql|conf|properties)|[^.]+");
 
   private static final Path ROOT = Repository.root();
   private static final List<Path> files = new ArrayList<>();
