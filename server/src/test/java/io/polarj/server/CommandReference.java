@@ -62,13 +62,15 @@ final class CommandReference {
   private void section(String level, CommandSpec command, List<OptionSpec> shared) {
     List<OptionSpec> own = options(command).stream().filter(o -> !contains(shared, o)).toList();
     Help help = help(command);
+    // picocli also marks the parameters that have a default as required.
+    String parameters = help.parameterList().replaceAll("(?m)^\\*", " ");
     page.append("\n%s %s\n".formatted(level, command.qualifiedName()));
     block(
         help.abbreviatedSynopsis()
             + "\n"
             + help.description()
             + "\n"
-            + help.parameterList()
+            + parameters
             + help.optionListExcludingGroups(own)
             + help.optionListGroupSections()
             + help.footer());
