@@ -98,6 +98,9 @@ final class RaftMember implements AutoCloseable {
     RatisRpc rpc =
         new RatisRpc((member, method, request, timeout) -> {
           requireConnected();
+          if (method == RatisRpc.Method.REQUEST_VOTE) {
+            syncDirectory(); // The candidate has voted for itself.
+          }
           return network.call(member, method, request, timeout);
         });
     // A later member starts without a configuration, and stays passive until it receives one.
@@ -139,8 +142,15 @@ final class RaftMember implements AutoCloseable {
 
   byte[] serve(RatisRpc.Method method, byte[] request) throws IOException {
     requireConnected();
+    long term = term();
+    long nextIndex = division.getRaftLog().getNextIndex();
     byte[] reply = RatisRpc.serve(server, method, request);
-    syncDirectory();
+    // A plain heartbeat must not wait for a busy disk.
+    if (method != RatisRpc.Method.APPEND_ENTRIES
+        || term != term()
+        || nextIndex != division.getRaftLog().getNextIndex()) {
+      syncDirectory();
+    }
     return reply;
   }
 
@@ -192,7 +202,7 @@ final class RaftMember implements AutoCloseable {
   boolean reconfiguring() {
     RaftConfiguration configuration = division.getRaftConf();
     return !configuration.getPreviousPeers().isEmpty()
-        || (division.getInfo().isLeader()
+        || (division.getInfo().isLeaderReady()
             && division.getRaftLog().getLastCommittedIndex() < configuration.getLogEntryIndex());
   }
 

@@ -44,7 +44,11 @@ public final class ReplicatedStore implements AutoCloseable {
   private static final long TICK_MILLIS = 100;
   private static final long LEASE_POLL_MILLIS = 20;
   private static final long RESTART_MILLIS = 1_000;
-  private static final Duration IMPORT_PREPARATION_TIMEOUT = Duration.ofSeconds(8);
+  private static final Duration ABSENT_INSTANCE_TIMEOUT = Duration.ofSeconds(8);
+
+  /** The first start of Ratis loads many classes, which is slow on a busy host. */
+  private static final Duration CREATION_TIMEOUT = Duration.ofSeconds(45);
+
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
 
   private final StoreSettings settings;
@@ -190,11 +194,13 @@ public final class ReplicatedStore implements AutoCloseable {
    * all instances replicate it. May be repeated.
    */
   public void prepareImport() throws InterruptedException {
-    long deadline = loop.clock().nanoTime() + IMPORT_PREPARATION_TIMEOUT.toNanos();
+    long startNanos = loop.clock().nanoTime();
     importRequested = true;
     try {
       for (List<StoreView.Instance> all = instances(); !readyForImport(all); all = instances()) {
-        if (loop.clock().nanoTime() - deadline > 0) {
+        boolean allRespond = membership().statuses().size() == settings.instances().size();
+        Duration timeout = allRespond ? CREATION_TIMEOUT : ABSENT_INSTANCE_TIMEOUT;
+        if (loop.clock().nanoTime() - startNanos > timeout.toNanos()) {
           throw new RefusedException(
               CtrlStatus.NOT_ENOUGH_NODES,
               "the migration needs every PolarCtrl host, running this release: "

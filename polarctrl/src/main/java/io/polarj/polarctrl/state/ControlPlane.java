@@ -66,7 +66,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.SortedMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -333,9 +333,9 @@ public final class ControlPlane {
   }
 
   private List<NodeStatus> nodeStatus(long nowNanos) {
-    TreeMap<Integer, Integer> replicas = volumes.replicasOfNodes();
-    TreeMap<Integer, Integer> led = reports.ledBy();
-    TreeMap<Integer, Integer> behind = reports.behindByNode();
+    SortedMap<Integer, Integer> replicas = volumes.replicasOfNodes();
+    SortedMap<Integer, Integer> led = reports.ledBy();
+    SortedMap<Integer, Integer> behind = reports.behindByNode();
     List<NodeStatus> status = new ArrayList<>();
     for (NodeTable.Node node : nodes.all()) {
       NodeHeartbeat beat = node.beat();

@@ -31,7 +31,7 @@ import io.polarj.storage.protocol.NodeMetrics;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.SortedMap;
 
 /** Builds the views that operators see. Changes nothing. */
 final class Views {
@@ -68,7 +68,7 @@ final class Views {
       nodes.merge(state, 1, Integer::sum);
       if (state != NodeState.LOST && node.beat() != null) {
         diskBytes += node.beat().totalBlocks() << 16;
-        usedBytes += node.beat().totalBlocks() - node.beat().freeBlocks() << 16;
+        usedBytes += (node.beat().totalBlocks() - node.beat().freeBlocks()) << 16;
       }
     }
     EnumMap<ChunkState, Integer> chunks = new EnumMap<>(ChunkState.class);
@@ -110,11 +110,11 @@ final class Views {
   }
 
   List<NodeView> nodes(long nowNanos) {
-    TreeMap<Integer, Integer> replicas = parts.volumes().replicasOfNodes();
-    TreeMap<Integer, Long> provisioned = parts.volumes().provisionedBytes();
-    TreeMap<Integer, Integer> led = parts.reports().ledBy();
-    TreeMap<Integer, Integer> deleting = orders.toDelete();
-    TreeMap<Integer, Integer> behind = parts.reports().behindByNode();
+    SortedMap<Integer, Integer> replicas = parts.volumes().replicasOfNodes();
+    SortedMap<Integer, Long> provisioned = parts.volumes().provisionedBytes();
+    SortedMap<Integer, Integer> led = parts.reports().ledBy();
+    SortedMap<Integer, Integer> deleting = orders.toDelete();
+    SortedMap<Integer, Integer> behind = parts.reports().behindByNode();
     List<NodeView> views = new ArrayList<>();
     for (NodeTable.Node node : parts.nodes().all()) {
       int number = node.number();

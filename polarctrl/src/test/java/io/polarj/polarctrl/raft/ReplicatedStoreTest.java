@@ -11,6 +11,7 @@ import io.polarj.polarctrl.store.CtrlStore;
 import io.polarj.polarctrl.store.StoreException;
 import io.polarj.polarctrl.view.StoreView.State;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -82,14 +83,18 @@ final class ReplicatedStoreTest {
   }
 
   @Test
-  void theLogIsBoundedAndALaggingMemberReceivesASnapshot() throws IOException {
+  void theLogIsBoundedAndALaggingMemberReceivesASnapshot() {
     owners.crash("c");
     int last = 20 * SNAPSHOT_INTERVAL;
     for (int epoch = 2; epoch <= last; epoch++) {
       saveEpoch(epoch);
     }
-    assertThat(files("a", "log_")).hasSizeLessThanOrEqualTo(3);
-    assertThat(files("a", "snapshot.")).hasSizeLessThanOrEqualTo(4);
+    eventually()
+        .ignoreException(UncheckedIOException.class) // A purge may overlap the listing.
+        .untilAsserted(() -> {
+          assertThat(files("a", "log_")).hasSizeLessThanOrEqualTo(3);
+          assertThat(files("a", "snapshot.")).hasSizeLessThanOrEqualTo(4);
+        });
 
     owners.start("c");
     moveOwnershipTo("c");

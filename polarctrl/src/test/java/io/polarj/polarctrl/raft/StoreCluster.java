@@ -16,6 +16,7 @@ import io.polarj.platform.net.Network;
 import io.polarj.polarctrl.view.StoreView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -25,7 +26,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
-import org.apache.ratis.util.FileUtils;
 import org.awaitility.core.ConditionFactory;
 
 /** Instances of the built-in store on an in-process network that encodes and can be cut. */
@@ -83,9 +83,10 @@ public final class StoreCluster implements AutoCloseable {
     stopped.network().close();
   }
 
+  /** Removes the directory atomically, because its instance may be running. */
   public void wipe(String host) {
     try {
-      FileUtils.deleteFully(directory(host));
+      Files.move(directory(host), Files.createTempDirectory(root, "lost").resolve(host));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

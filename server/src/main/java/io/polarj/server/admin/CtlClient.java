@@ -109,28 +109,34 @@ public final class CtlClient implements AutoCloseable {
   }
 
   public JsonNode get(String path) {
-    return json(send(path, HttpRequest.newBuilder().GET()));
+    return json(send(path, HttpRequest.newBuilder().timeout(PATIENCE).GET()));
   }
 
   /** Empty if the server has no such route. */
   public Optional<JsonNode> find(String path) {
-    HttpResponse<String> response = exchange(path, HttpRequest.newBuilder().GET());
+    HttpResponse<String> response =
+        exchange(path, HttpRequest.newBuilder().timeout(PATIENCE).GET());
     return response.statusCode() == NOT_FOUND
         ? Optional.empty()
         : Optional.of(json(requireSuccess(response)));
   }
 
   public String text(String path) {
-    return send(path, HttpRequest.newBuilder().GET()).body();
+    return send(path, HttpRequest.newBuilder().timeout(PATIENCE).GET()).body();
   }
 
   public JsonNode post(String path, Object body) {
+    return post(path, body, PATIENCE);
+  }
+
+  public JsonNode post(String path, Object body, Duration timeout) {
     try {
       String text = JSON.writeValueAsString(body);
       return json(
           send(
               path,
               HttpRequest.newBuilder()
+                  .timeout(timeout)
                   .header("Content-Type", "application/json")
                   .POST(HttpRequest.BodyPublishers.ofString(text))));
     } catch (IOException e) {
@@ -163,7 +169,7 @@ public final class CtlClient implements AutoCloseable {
       request.header("Authorization", "Bearer " + token);
     }
     try {
-      return sendToActive(path, request.timeout(PATIENCE));
+      return sendToActive(path, request);
     } catch (SSLException e) {
       throw new StartException(
           "no TLS connection to %s (%s); see docs/SECURITY.md".formatted(base, e.getMessage()), e);

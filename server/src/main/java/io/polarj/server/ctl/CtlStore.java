@@ -17,6 +17,7 @@ import picocli.CommandLine.Parameters;
     subcommands = {CtlStore.Add.class, CtlStore.Remove.class, CtlStore.Migrate.class})
 final class CtlStore extends CtlCommand.Base {
   static final String PATH = "/v1/store";
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @Override
   int run(CtlClient ctrl, CtlScreen screen) {
@@ -104,7 +105,7 @@ final class CtlStore extends CtlCommand.Base {
   static final class Migrate extends CtlCommand.Base {
     @Override
     int run(CtlClient ctrl, CtlScreen screen) {
-      ctrl.post(PATH + "/migrate", Map.of());
+      ctrl.post(PATH + "/migrate", Map.of(), TIMEOUT);
       screen.show(
           awaitBuiltIn(ctrl),
           answer -> text(answer) + "remove ctrl.database from the topology, if it is set\n");
@@ -114,8 +115,7 @@ final class CtlStore extends CtlCommand.Base {
 
   /** A change may be followed by a takeover. */
   private static JsonNode awaitBuiltIn(CtlClient ctrl) {
-    Duration limit = Duration.ofSeconds(60);
-    long deadline = System.nanoTime() + limit.toNanos();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     return Repeat.until(
         () -> ctrl.get(PATH),
         answer -> {
@@ -124,7 +124,7 @@ final class CtlStore extends CtlCommand.Base {
           if (!serving && System.nanoTime() - deadline > 0) {
             throw new StartException(
                 "the change was made, but no instance is active after %d s; see `polarj ctl store`"
-                    .formatted(limit.toSeconds()));
+                    .formatted(TIMEOUT.toSeconds()));
           }
           return serving;
         });

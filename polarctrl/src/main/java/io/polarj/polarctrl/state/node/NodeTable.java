@@ -11,6 +11,7 @@ import io.polarj.storage.protocol.GroupMember;
 import io.polarj.storage.protocol.NodeHeartbeat;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.Predicate;
@@ -215,7 +216,7 @@ public final class NodeTable {
    *
    * @param provisioned by node, the total size of the chunks that it holds
    */
-  public List<Placement.Candidate> candidates(TreeMap<Integer, Long> provisioned, long nowNanos) {
+  public List<Placement.Candidate> candidates(SortedMap<Integer, Long> provisioned, long nowNanos) {
     return nodes(provisioned, nowNanos, node -> node.beat.disk() == DiskState.HEALTHY);
   }
 
@@ -226,22 +227,22 @@ public final class NodeTable {
   }
 
   /** The nodes from which replicas can be moved: all live ones, however full or slow. */
-  public List<Placement.Candidate> sources(TreeMap<Integer, Long> provisioned, long nowNanos) {
+  public List<Placement.Candidate> sources(SortedMap<Integer, Long> provisioned, long nowNanos) {
     return nodes(provisioned, nowNanos, node -> true);
   }
 
   /** The nodes in service, whether or not they are reachable now. */
-  public List<Placement.Candidate> inService(TreeMap<Integer, Long> provisioned) {
+  public List<Placement.Candidate> inService(SortedMap<Integer, Long> provisioned) {
     return nodes(provisioned, node -> node.beat != null);
   }
 
   private List<Placement.Candidate> nodes(
-      TreeMap<Integer, Long> provisioned, long nowNanos, Predicate<Node> filter) {
+      SortedMap<Integer, Long> provisioned, long nowNanos, Predicate<Node> filter) {
     return nodes(provisioned, node -> live(node, nowNanos) && filter.test(node));
   }
 
   private List<Placement.Candidate> nodes(
-      TreeMap<Integer, Long> provisioned, Predicate<Node> filter) {
+      SortedMap<Integer, Long> provisioned, Predicate<Node> filter) {
     List<Placement.Candidate> found = new ArrayList<>();
     for (Node node : nodes.values()) {
       if (node.stored.admin() == NodeAdmin.IN_SERVICE && filter.test(node)) {

@@ -131,7 +131,7 @@ public final class ReportTable {
   }
 
   /** Each report carries only a few names. */
-  private static void learnNames(TreeMap<Integer, SnapshotName> names, ChunkReport report) {
+  private static void learnNames(SortedMap<Integer, SnapshotName> names, ChunkReport report) {
     report.snapshots().names().forEach(one -> names.putIfAbsent(one.number(), one));
     if (report.role() == ChunkRole.LEADER && names.size() > report.snapshots().live().size()) {
       names.keySet().retainAll(report.snapshots().live());
@@ -269,7 +269,7 @@ public final class ReportTable {
   }
 
   /** How many member replicas of each node are {@link #behind}. */
-  public TreeMap<Integer, Integer> behindByNode() {
+  public SortedMap<Integer, Integer> behindByNode() {
     TreeMap<Integer, Integer> counts = new TreeMap<>();
     chunks.forEach((id, chunk) -> {
       if (chunk.leader != null) {
@@ -288,7 +288,7 @@ public final class ReportTable {
   }
 
   /** How many chunks each node leads. */
-  public TreeMap<Integer, Integer> ledBy() {
+  public SortedMap<Integer, Integer> ledBy() {
     TreeMap<Integer, Integer> led = new TreeMap<>();
     for (Chunk chunk : chunks.values()) {
       if (chunk.leader != null) {

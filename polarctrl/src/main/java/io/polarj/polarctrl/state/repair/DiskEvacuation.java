@@ -9,6 +9,7 @@ import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.DiskState;
 import io.polarj.storage.protocol.NodeHeartbeat;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -65,7 +66,7 @@ final class DiskEvacuation {
 
   /** Must be called with all chunks before any query. */
   void update(List<ChunkHealth.Assessment> chunks, long nowNanos) {
-    TreeMap<Integer, Long> leaving = leaving(chunks);
+    SortedMap<Integer, Long> leaving = leaving(chunks);
     for (NodeTable.Node node : parts.nodes().all()) {
       if (parts.nodes().live(node, nowNanos)) {
         NodeHeartbeat beat = node.beat();
@@ -88,7 +89,7 @@ final class DiskEvacuation {
   }
 
   /** By node, the bytes of replicas that are no longer members or that a plan is removing. */
-  private TreeMap<Integer, Long> leaving(List<ChunkHealth.Assessment> chunks) {
+  private SortedMap<Integer, Long> leaving(List<ChunkHealth.Assessment> chunks) {
     TreeMap<Integer, Long> bytes = new TreeMap<>();
     for (ChunkHealth.Assessment chunk : chunks) {
       PlanTable.Plan plan = plans.of(chunk.chunk());

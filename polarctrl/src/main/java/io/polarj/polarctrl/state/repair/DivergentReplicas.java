@@ -8,6 +8,7 @@ import io.polarj.polarctrl.view.ChunkState;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.ChunkReport;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +33,7 @@ public final class DivergentReplicas {
   private final ControlParts parts;
   private final PlanTable plans;
   private final ReplicaRebuild rebuild;
-  private TreeMap<ChunkId, Suspect> suspects = new TreeMap<>();
+  private SortedMap<ChunkId, Suspect> suspects = new TreeMap<>();
   private boolean checked;
   private long checkedNanos;
 
@@ -71,7 +72,7 @@ public final class DivergentReplicas {
     }
   }
 
-  private TreeMap<ChunkId, Suspect> suspects(long nowNanos) {
+  private SortedMap<ChunkId, Suspect> suspects(long nowNanos) {
     TreeMap<ChunkId, Suspect> found = new TreeMap<>();
     for (ChunkId chunk : parts.volumes().createdChunks()) {
       int divergent = health(chunk).odd();

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -128,7 +129,7 @@ public final class LeaderBalancer {
       ChunkHealth.Assessment chunk,
       Set<Integer> eligible,
       boolean evacuates,
-      TreeMap<Integer, Integer> leads) {
+      SortedMap<Integer, Integer> leads) {
     ChunkId id = chunk.chunk();
     int from = chunk.leader().node();
     int led = leads.get(from);

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import org.slf4j.Logger;
@@ -262,7 +262,7 @@ public final class MovePlanner {
   }
 
   private int fullest(List<Integer> voters) {
-    TreeMap<Integer, Long> provisioned = parts.volumes().provisionedBytes();
+    SortedMap<Integer, Long> provisioned = parts.volumes().provisionedBytes();
     return voters.stream()
         .max(Comparator.comparingLong(node -> provisioned.getOrDefault(node, 0L)))
         .orElseThrow();

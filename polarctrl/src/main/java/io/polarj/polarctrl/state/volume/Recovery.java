@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -108,7 +109,7 @@ public final class Recovery {
     return new RecoveryView(applied, views, problems);
   }
 
-  private void analyze(long id, TreeSet<Integer> indexes, TreeSet<String> taken) {
+  private void analyze(long id, SortedSet<Integer> indexes, SortedSet<String> taken) {
     List<String> doubts = new ArrayList<>();
     List<List<Integer>> placed = new ArrayList<>();
     boolean anyCertain = false;
@@ -267,7 +268,7 @@ public final class Recovery {
     return reports.replicas(chunk).isEmpty() ? null : newest(chunk);
   }
 
-  private String name(long id, ChunkReport sample, TreeSet<String> taken) {
+  private String name(long id, ChunkReport sample, SortedSet<String> taken) {
     String given = names.get(id);
     String name = given != null ? given : sample == null ? "" : sample.volume().name();
     if (name.isBlank()) {

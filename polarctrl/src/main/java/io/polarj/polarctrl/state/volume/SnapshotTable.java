@@ -22,6 +22,7 @@ import io.polarj.storage.protocol.StorageLimits;
 import io.polarj.storage.protocol.StorageMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -337,7 +338,7 @@ public final class SnapshotTable {
         snapshot.state());
   }
 
-  private TreeMap<Integer, StoredSnapshot> of(long volume) {
+  private SortedMap<Integer, StoredSnapshot> of(long volume) {
     return snapshots.computeIfAbsent(volume, id -> new TreeMap<>());
   }
 

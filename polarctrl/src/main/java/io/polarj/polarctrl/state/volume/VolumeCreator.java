@@ -26,7 +26,8 @@ import io.polarj.storage.protocol.VolumeLabel;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -88,7 +89,7 @@ public final class VolumeCreator {
   }
 
   /** The chunks whose replicas must not move, because a clone is being created from them. */
-  public TreeSet<ChunkId> chunksBeingCloned() {
+  public SortedSet<ChunkId> chunksBeingCloned() {
     TreeSet<ChunkId> cloned = new TreeSet<>();
     for (Volume volume : volumes.all()) {
       for (ControlCalls.Call call : volume.creations) {
@@ -253,7 +254,7 @@ public final class VolumeCreator {
    * @throws IllegalArgumentException if a node would exceed its limit
    */
   private void checkCount(List<List<Integer>> placed) {
-    TreeMap<Integer, Integer> replicas = volumes.replicasOfNodes();
+    SortedMap<Integer, Integer> replicas = volumes.replicasOfNodes();
     TreeSet<Integer> targets = new TreeSet<>();
     for (List<Integer> chunk : placed) {
       targets.addAll(chunk);

@@ -13,6 +13,7 @@ import io.polarj.storage.protocol.DeleteChunk;
 import io.polarj.storage.protocol.DetachChunk;
 import io.polarj.storage.protocol.StorageMessage;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -72,7 +73,7 @@ public final class VolumeOrders {
   }
 
   /** Replicas of deleted volumes that are still reported, by node. */
-  public TreeMap<Integer, Integer> toDelete() {
+  public SortedMap<Integer, Integer> toDelete() {
     TreeMap<Integer, Integer> left = new TreeMap<>();
     for (ChunkId chunk : reports.reported()) {
       if (volumes.deleted(chunk.volume())) {

@@ -21,6 +21,7 @@ import io.polarj.polarctrl.store.VolumeOrder;
 import io.polarj.storage.protocol.ChunkId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -145,7 +146,7 @@ public final class VolumeTable {
   }
 
   /** By node, the total size of its chunks, however little of them is written. */
-  public TreeMap<Integer, Long> provisionedBytes() {
+  public SortedMap<Integer, Long> provisionedBytes() {
     TreeMap<Integer, Long> bytes = new TreeMap<>();
     for (Volume volume : byId.values()) {
       for (List<Integer> chunk : volume.chunks) {
@@ -192,7 +193,7 @@ public final class VolumeTable {
     return newest + 1;
   }
 
-  public TreeMap<Integer, Integer> replicasOfNodes() {
+  public SortedMap<Integer, Integer> replicasOfNodes() {
     TreeMap<Integer, Integer> counts = new TreeMap<>();
     for (Volume volume : byId.values()) {
       for (List<Integer> chunk : volume.chunks) {
