@@ -74,7 +74,9 @@ public final class NodeTable {
     nodes.put(node.node(), new Node(node, nowNanos));
   }
 
-  /** Returns the record to save before {@link #onHeartbeat}, or null if nothing has changed. */
+  /**
+   * Returns the record to save before the heartbeat is recorded, or null if nothing has changed.
+   */
   public StoredNode toSave(NodeHeartbeat beat) {
     Node known = nodes.get(beat.node());
     if (known == null) {
