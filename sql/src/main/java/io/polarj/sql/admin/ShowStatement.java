@@ -153,7 +153,7 @@ public final class ShowStatement {
 
   private ShowTable databases() {
     TreeSet<String> names = new TreeSet<>(catalog.schemas());
-    // mysql and sys are accepted as names, but there is nothing in them that a dump could take
+    // mysql and sys are accepted as names, but they contain nothing for a dump to export.
     names.addAll(List.of("information_schema", "performance_schema"));
     ShowTable table = new ShowTable().text("Database").namesPattern();
     names.stream().filter(session.privileges()::seesDatabaseName).forEach(table::row);
@@ -207,7 +207,10 @@ public final class ShowStatement {
     return table;
   }
 
-  /** 1 without such a column; a replica tells what was reserved when it opened the table. */
+  /**
+   * Returns 1 if the table has no AUTO_INCREMENT column. A replica reports the value that was
+   * reserved when it opened the table.
+   */
   private long nextAutoIncrement(TableDef definition) {
     if (definition.columns().stream().noneMatch(ColumnDef::autoIncrement)) {
       return 1;

@@ -9,7 +9,7 @@ import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The rows that a SHOW statement answers with: named columns of text or whole numbers. */
+/** The result of a SHOW statement: named columns of text or integers. */
 final class ShowTable {
   private final List<ResultColumn> columns = new ArrayList<>();
   private final List<Object[]> rows = new ArrayList<>();
@@ -66,7 +66,7 @@ final class ShowTable {
     return this;
   }
 
-  /** The first column's name ends with the pattern of LIKE when it is to. */
+  /** Appends the LIKE pattern, if any, to the name of the first column. */
   ShowTable namesPattern() {
     namesPattern = true;
     return this;

@@ -27,7 +27,7 @@ import java.util.Locale;
 
 /**
  * ANALYZE, CHECK and OPTIMIZE TABLE. ANALYZE stores new statistics; CHECK reads every index to its
- * end and compares their row counts; OPTIMIZE rebuilds the table. One use.
+ * end and compares their row counts; OPTIMIZE rebuilds the table. Single-use.
  */
 final class TableMaintenance {
   private static final int WAIT_SECONDS = 60;
@@ -124,7 +124,7 @@ final class TableMaintenance {
         });
   }
 
-  /** What is wrong, or null. Pages are verified when they are read. */
+  /** Returns a description of the problem, or null. Pages are verified when they are read. */
   private String check(TableDef definition) {
     Transaction transaction = session.transaction();
     Table table = NamedTables.open(definition, session);

@@ -1,5 +1,5 @@
 /**
- * Session and administration statements: transaction control, SET, SHOW, USE, KILL. Parsed by hand;
- * the planner never sees them.
+ * Session and administration statements: transaction control, SET, SHOW, USE and KILL. They have a
+ * recursive-descent parser and never reach the planner.
  */
 package io.polarj.sql.admin;

@@ -36,7 +36,7 @@ public final class CastType extends SqlTypeNameSpec {
     return MySqlTypes.of(longest(), true);
   }
 
-  /** Without a length a string may have any. */
+  /** A string type without a length is treated as having the maximum length. */
   private ColumnType longest() {
     if (type.length() >= 0 || !MySqlTypes.isString(type)) {
       return type;

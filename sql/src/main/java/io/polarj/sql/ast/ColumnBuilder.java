@@ -18,7 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** A column's definition while its attributes are read; the last word on each counts. One use. */
+/**
+ * Collects a column's attributes during parsing. If an attribute is repeated, the last value wins.
+ * Single-use.
+ */
 public final class ColumnBuilder {
   private static final Set<TypeKind> AUTO_INCREMENT_TYPES =
       Set.of(
@@ -128,7 +131,7 @@ public final class ColumnBuilder {
     updatedNow = true;
   }
 
-  /** PRIMARY KEY or UNIQUE behind the column. */
+  /** Records an inline PRIMARY KEY or UNIQUE attribute. */
   public void key(boolean primary) {
     nullable &= !primary;
     List<IndexPart> parts = List.of(new IndexPart(name, 0));

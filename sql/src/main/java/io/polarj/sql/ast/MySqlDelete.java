@@ -7,7 +7,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
-/** DELETE; the target is what was written after FROM, a join too. */
+/** A DELETE statement. The target is the FROM clause, which may be a join. */
 public final class MySqlDelete extends SqlDelete {
   private final boolean ignore;
   private final SqlNodeList targets;
@@ -34,7 +34,7 @@ public final class MySqlDelete extends SqlDelete {
     return ignore;
   }
 
-  /** The names of the tables that it deletes from; null in DELETE FROM one table. */
+  /** The names of the tables to delete from, or null for a single-table DELETE. */
   public SqlNodeList targets() {
     return targets;
   }

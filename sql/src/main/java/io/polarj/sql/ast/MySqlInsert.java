@@ -7,8 +7,8 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
- * INSERT and REPLACE. The source is a query, or VALUES of rows in which a call of DEFAULT stands
- * for the column's default. Without a list of columns all of the table are meant.
+ * An INSERT or REPLACE statement. The source is a query or a VALUES list, in which a DEFAULT call
+ * denotes the column's default. An omitted column list means all columns.
  */
 public final class MySqlInsert extends SqlInsert {
   private final Statement.InsertMode mode;
@@ -41,12 +41,12 @@ public final class MySqlInsert extends SqlInsert {
     return rowAlias;
   }
 
-  /** The columns that ON DUPLICATE KEY UPDATE sets; empty without one. */
+  /** The columns that ON DUPLICATE KEY UPDATE assigns; empty if the clause is absent. */
   public SqlNodeList duplicateTargets() {
     return duplicateTargets;
   }
 
-  /** What it sets them to, in the same order. */
+  /** The values assigned to {@link #duplicateTargets}, in the same order. */
   public SqlNodeList duplicateValues() {
     return duplicateValues;
   }

@@ -11,9 +11,9 @@ import org.apache.calcite.sql.SqlPrefixOperator;
 import org.apache.calcite.sql.SqlSpecialOperator;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
-/** The operators of parsed trees that Calcite does not have. The binder knows them by name. */
+/** Parse-tree operators that Calcite lacks. The binder identifies them by name. */
 public final class MySqlOperators {
-  /** Of no meaning: the grammar says what binds tighter. */
+  /** An arbitrary value: the grammar determines precedence. */
   private static final int PRECEDENCE = 40;
 
   public static final SqlBinaryOperator XOR = binary("XOR");
@@ -38,7 +38,7 @@ public final class MySqlOperators {
   /** The operand of a simple CASE and the value of one WHEN. Unlike {@code =}, it knows no JSON. */
   public static final SqlBinaryOperator CASE_MATCH = binary("WHEN");
 
-  /** Value and unit. */
+  /** Operands: the value and the unit. */
   public static final SqlOperator INTERVAL = special("INTERVAL");
 
   /** VALUES(column) in ON DUPLICATE KEY UPDATE. */
@@ -47,13 +47,13 @@ public final class MySqlOperators {
   /** DEFAULT(column). */
   public static final SqlOperator DEFAULT_OF = special("DEFAULT");
 
-  /** The name. */
+  /** Operand: the variable name. */
   public static final SqlOperator USER_VARIABLE = special("@");
 
-  /** The name and the value that it gets. */
+  /** Operands: the variable name and the assigned value. */
   public static final SqlOperator ASSIGN_VARIABLE = special("@:=");
 
-  /** The name, perhaps with its scope and a point before it. */
+  /** Operand: the variable name, optionally prefixed with its scope and a dot. */
   public static final SqlOperator SYSTEM_VARIABLE = special("@@");
 
   public static final String BUFFER_RESULT = "SQL_BUFFER_RESULT";
@@ -74,7 +74,7 @@ public final class MySqlOperators {
     return new SqlSpecialOperator(name, SqlKind.OTHER);
   }
 
-  /** The hint of a SELECT that FOUND_ROWS() is to count without LIMIT. */
+  /** The SQL_CALC_FOUND_ROWS hint, which makes FOUND_ROWS() ignore the LIMIT. */
   public static SqlHint calcFoundRows(SqlParserPos pos) {
     return hint(CALC_FOUND_ROWS, pos);
   }

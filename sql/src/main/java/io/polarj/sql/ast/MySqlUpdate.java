@@ -7,7 +7,7 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlUpdate;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
-/** UPDATE; the target is what was written in the place of the table, a join too. */
+/** An UPDATE statement. The target is a table or a join. */
 public final class MySqlUpdate extends SqlUpdate {
   private final boolean ignore;
   private final SqlNodeList orderBy;

@@ -31,7 +31,7 @@ public sealed interface Statement {
           NamedCommand,
           Show {}
 
-  /** A statement that changes definitions. */
+  /** A DDL statement. */
   sealed interface Ddl extends Statement {
     /** Whether it has the TEMPORARY keyword, and therefore causes no implicit commit. */
     default boolean temporary() {
@@ -57,7 +57,7 @@ public sealed interface Statement {
     }
   }
 
-  /** How a duplicate key is met. */
+  /** How a duplicate key is handled. */
   enum InsertMode {
     INSERT,
     IGNORE,
@@ -75,7 +75,7 @@ public sealed interface Statement {
 
   record DropDatabase(String name, boolean ifExists) implements Ddl {}
 
-  /** An index as written; the primary one is named PRIMARY. {@code name} null: to be chosen. */
+  /** An index as written. The primary key is named PRIMARY. A null {@code name} is generated. */
   record IndexSpec(
       String name, boolean primary, boolean unique, List<IndexPart> parts, IndexOptions options) {
     public IndexSpec(String name, boolean primary, boolean unique, List<IndexPart> parts) {
@@ -97,7 +97,7 @@ public sealed interface Statement {
     }
   }
 
-  /** Where the rows of CREATE TABLE ... SELECT come from. */
+  /** The row source of CREATE TABLE ... SELECT. */
   record Rows(SqlNode query, InsertMode mode, StatementHints hints) {
     public Rows(SqlNode query, InsertMode mode) {
       this(query, mode, StatementHints.NONE);
@@ -105,9 +105,9 @@ public sealed interface Statement {
   }
 
   /**
-   * CREATE TABLE. {@code columns} have their primary-key columns still as written (nullable may be
-   * true); {@code rows} is null without SELECT. {@code collated}: the columns whose collation was
-   * written; the others have the table's.
+   * CREATE TABLE. Primary-key columns in {@code columns} are as written, so they may still be
+   * nullable. {@code rows} is null without SELECT. {@code collated} lists the columns with an
+   * explicit collation; the others inherit the table's.
    */
   record CreateTable(
       TableName name,
@@ -125,7 +125,7 @@ public sealed interface Statement {
           name, ifNotExists, temporary, columns, indexes, constraints, options, collated, newRows);
     }
 
-    /** {@code elements}: what is between the parentheses, as ALTER TABLE would add it. */
+    /** {@code elements} are the parenthesized definitions, expressed as ALTER TABLE actions. */
     public static CreateTable of(
         TableName name,
         boolean ifNotExists,
@@ -192,13 +192,14 @@ public sealed interface Statement {
 
     record RenameTo(TableName name) implements AlterAction {}
 
-    /** FIRST, or AFTER a column; {@code after} null: first. */
+    /** A column position: AFTER a column, or FIRST if {@code after} is null. */
     record Place(String after) {}
 
     /**
-     * ADD COLUMN ({@code replaced} null), MODIFY and CHANGE. {@code place} null: at the end, or
-     * where it was. {@code collationGiven}: else a character column has the table's. {@code
-     * explicitNull}: the definition says NULL or DEFAULT NULL.
+     * ADD COLUMN (if {@code replaced} is null), MODIFY or CHANGE. A null {@code place} appends a
+     * new column and leaves an existing one in position. Unless {@code collationGiven} is set, a
+     * character column inherits the table's collation. {@code explicitNull} is set if the
+     * definition contains NULL or DEFAULT NULL.
      */
     record PutColumn(
         String replaced,
@@ -220,7 +221,7 @@ public sealed interface Statement {
 
     record RenameIndex(String from, String to) implements AlterAction {}
 
-    /** ALTER COLUMN; {@code defaultSql} null: DROP DEFAULT. */
+    /** ALTER COLUMN. A null {@code defaultSql} means DROP DEFAULT. */
     record SetDefault(String column, String defaultSql) implements AlterAction {}
 
     /** CONVERT TO CHARACTER SET. */

@@ -1,2 +1,2 @@
-/** Parsed statements as plain records: what was written, nothing resolved. */
+/** Parsed statements as plain records, before name resolution. */
 package io.polarj.sql.ast;

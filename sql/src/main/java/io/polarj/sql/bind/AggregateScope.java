@@ -33,9 +33,8 @@ import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /**
- * The grouping of one query: collects the aggregates that its select list, HAVING and ORDER BY
- * name, and turns those clauses into expressions over the grouped row {groups, aggregates}. One
- * thread.
+ * The grouping of one query. Collects the aggregates in its select list, HAVING and ORDER BY, and
+ * rewrites those clauses as expressions over the grouped row {groups, aggregates}. Not thread-safe.
  */
 final class AggregateScope implements ExpressionBinder.Hook {
   private final BindSession bind;
@@ -229,7 +228,7 @@ final class AggregateScope implements ExpressionBinder.Hook {
     }
     List<RelFieldCollation> order = new ArrayList<>();
     for (Ordering.Key item : orderBy) {
-      // A number in it means an argument, as in a query's ORDER BY.
+      // An integer refers to an argument by position, as in a query's ORDER BY.
       int argument = item.ordinal();
       int field =
           argument >= 0 && argument < indexes.size()
@@ -249,7 +248,7 @@ final class AggregateScope implements ExpressionBinder.Hook {
     return bind.rex.makeInputRef(type, groups.size() + index);
   }
 
-  /** The grouped row's type as far as groups and aggregates are known by now. */
+  /** The type of the grouped row, with the groups and aggregates collected so far. */
   RelDataType groupedType() {
     var builder = bind.types.builder();
     for (int i = 0; i < groups.size(); i++) {
@@ -261,7 +260,7 @@ final class AggregateScope implements ExpressionBinder.Hook {
     return builder.build();
   }
 
-  /** The rel of the grouping; called when all clauses have been bound. */
+  /** Builds the aggregation. Call it after all clauses have been bound. */
   RelNode rel(RelNode source) {
     RelNode input = source;
     List<String> names = new ArrayList<>();

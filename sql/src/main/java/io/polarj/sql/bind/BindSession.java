@@ -23,7 +23,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWithItem;
 
-/** What all parts of one binding share. One thread. */
+/** State shared by the binders of one statement. Not thread-safe. */
 final class BindSession {
   final MySqlTypeFactory types = new MySqlTypeFactory();
   final MySqlRexBuilder rex = new MySqlRexBuilder(types);
@@ -51,7 +51,7 @@ final class BindSession {
     this.validator = new MySqlValidator(lookup, session, types, parameterTypes);
     this.session = session;
     this.parameterTypes = parameterTypes;
-    // Only to satisfy the cluster: planning is done elsewhere with a planner of its own.
+    // RelOptCluster requires a planner, but this one is unused: planning creates its own.
     RelOptPlanner planner = new HepPlanner(HepProgram.builder().build());
     this.cluster = RelOptCluster.create(planner, rex);
   }
@@ -61,7 +61,6 @@ final class BindSession {
     return rex.makeDynamicParam(validator.parameterType(index), index);
   }
 
-  /** The type of a validated expression. */
   ColumnType typeOf(SqlNode expression) {
     return MySqlTypes.columnType(validator.typeOf(expression));
   }

@@ -28,8 +28,8 @@ import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlWith;
 
 /**
- * Has a statement validated, makes relational algebra of it and types its expressions. Any thread;
- * each binding makes a Calcite cluster of its own.
+ * Validates a statement, translates it to relational algebra and types its expressions.
+ * Thread-safe: each call creates its own Calcite cluster.
  */
 public final class Binder {
   private final TableLookup tables;
@@ -39,8 +39,8 @@ public final class Binder {
   }
 
   /**
-   * Binds a query, INSERT, UPDATE or DELETE. {@code parameterTypes}: the type of each parameter's
-   * value ; an empty list when they are not known.
+   * Binds a query, INSERT, UPDATE or DELETE. {@code parameterTypes} holds the type of each
+   * parameter value, or is empty if the types are unknown.
    */
   public BoundStatement bind(
       Statement statement, SessionContext session, List<ParameterType> parameterTypes) {
@@ -164,7 +164,7 @@ public final class Binder {
   private static int typeFlags(ColumnType type) {
     int flags = type.unsigned() ? ResultColumn.UNSIGNED : 0;
     if (MySqlTypes.isNumeric(type)) {
-      // Not BINARY too: to Connector/J a BOOLEAN would be bytes.
+      // The BINARY flag is omitted, because Connector/J would then read a BOOLEAN as bytes.
       flags |= ResultColumn.NUMERIC;
     } else if (!MySqlTypes.isString(type) || MySqlTypes.isBinary(type)) {
       flags |= ResultColumn.BINARY;

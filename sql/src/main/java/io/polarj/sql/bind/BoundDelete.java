@@ -4,7 +4,7 @@ import io.polarj.sql.validate.PolarTable;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
 
-/** DELETE from one table; {@code source} gives the rows as in {@link BoundUpdate}. */
+/** A single-table DELETE. {@code source} produces the rows as in {@link BoundUpdate}. */
 public record BoundDelete(
     boolean ignore,
     PolarTable table,

@@ -5,10 +5,7 @@ import java.util.List;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexNode;
 
-/**
- * UPDATE of, or DELETE from, tables of a join. {@code source} gives the joined rows with all
- * columns.
- */
+/** A multi-table UPDATE or DELETE. {@code source} produces the joined rows with all columns. */
 public record BoundJoinChange(
     boolean ignore,
     RelNode source,
@@ -18,9 +15,9 @@ public record BoundJoinChange(
     boolean cacheable)
     implements BoundStatement {
   /**
-   * A table whose columns stand at {@code offset} of the joined row. Its rows are deleted when
-   * {@code assignments} is null; else these are over the joined row, their columns the table's, and
-   * {@code defaults} as in {@link BoundUpdate}.
+   * A target table whose columns start at {@code offset} in the joined row. If {@code assignments}
+   * is null, its rows are deleted. Otherwise the assignments read the joined row and use the
+   * table's column numbers, and {@code defaults} is as in {@link BoundUpdate}.
    */
   public record Target(
       PolarTable table, int offset, List<BoundAssignment> assignments, List<RexNode> defaults) {}

@@ -6,9 +6,9 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexNode;
 
 /**
- * UPDATE of one table. {@code source} gives the rows to change: all columns of the table in their
- * order (scan, filter, sort with limit). Assignments are over those columns; {@code defaults} has
- * an expression for each column that is set to DEFAULT and has one.
+ * A single-table UPDATE. {@code source} (scan, filter, sort with limit) produces the rows to
+ * change, with all columns in table order. The assignments read those columns. {@code defaults} has
+ * an expression for each column that is set to DEFAULT and has a default.
  */
 public record BoundUpdate(
     boolean ignore,

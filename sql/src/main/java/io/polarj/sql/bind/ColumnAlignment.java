@@ -5,7 +5,7 @@ import io.polarj.engine.schema.SetValues;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.type.MySqlTypes;
 
-/** Whether values of one type can stand for those of another as they are. */
+/** Whether values of one type can be used as values of another without conversion. */
 final class ColumnAlignment {
   private ColumnAlignment() {}
 

@@ -42,7 +42,7 @@ import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
-/** Binds INSERT, UPDATE and DELETE. One use. */
+/** Binds INSERT, UPDATE and DELETE. Single-use. */
 final class DmlBinder {
   private final BindSession bind;
   private final QueryBinder queries;
@@ -171,7 +171,7 @@ final class DmlBinder {
     return rows;
   }
 
-  /** The rows; values that are no literals or parameters are validated all at once. */
+  /** Returns the rows. All values other than literals and parameters are validated in one pass. */
   private List<List<SqlNode>> validated(SqlCall values, SqlNode from) {
     List<List<SqlNode>> rows = new ArrayList<>(values.operandCount());
     List<SqlNode> computed = new ArrayList<>();
@@ -225,7 +225,7 @@ final class DmlBinder {
     return def.columns().stream().map(column -> defaultOf(def, column)).toList();
   }
 
-  /** Of the columns that are set to DEFAULT. */
+  /** The default expressions of the columns that are set to DEFAULT. */
   List<RexNode> usedDefaults(TableDef def, List<BoundAssignment> assignments) {
     List<RexNode> defaults = new ArrayList<>(Collections.nCopies(def.columns().size(), null));
     for (BoundAssignment assignment : assignments) {
@@ -324,7 +324,7 @@ final class DmlBinder {
     return builder.build();
   }
 
-  /** {@code validated}: the assigned columns and then the values, as many. */
+  /** {@code validated} holds the assigned columns, followed by the same number of values. */
   private List<BoundAssignment> assignments(
       List<SqlNode> validated, RowScope scope, ExpressionBinder binder) {
     List<BoundAssignment> bound = new ArrayList<>();

@@ -34,9 +34,9 @@ import org.apache.calcite.sql.fun.SqlLikeOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.type.SqlTypeName;
 
-/** Binds expressions at one place of a query. One thread. */
+/** Binds the expressions of one clause of a query. Not thread-safe. */
 final class ExpressionBinder {
-  /** Takes over expressions that mean something else at a place: aggregates, inserted values. */
+  /** Intercepts expressions whose meaning depends on the clause: aggregates and inserted values. */
   interface Hook {
     /** The bound expression, or null to leave it to the binder. */
     RexNode bind(SqlNode expression);
@@ -71,7 +71,9 @@ final class ExpressionBinder {
     return bound;
   }
 
-  /** As a condition: of Calcite's type BOOLEAN. A JSON value holds unless it is the number 0. */
+  /**
+   * Binds a condition, with Calcite's BOOLEAN type. A JSON value is true unless it is the number 0.
+   */
   RexNode condition(SqlNode expression) {
     RexNode value = bind(expression);
     return MySqlTypes.columnType(value.getType()).kind() == TypeKind.JSON
@@ -150,7 +152,7 @@ final class ExpressionBinder {
     };
   }
 
-  /** Operators that are MySQL's and not Calcite's. */
+  /** Binds the MySQL operators that Calcite lacks. */
   private RexNode own(SqlCall e) {
     String name = e.getOperator().getName();
     if (e.getOperator() == MySqlOperators.DEFAULT_OF) {
@@ -211,7 +213,7 @@ final class ExpressionBinder {
     return bind.rex.truth(SqlStdOperatorTable.NOT, condition);
   }
 
-  /** A call of the library's function of that name. */
+  /** Binds a call to the named library function. */
   RexNode function(String name, SqlCall e) {
     if (UserLocks.FUNCTIONS.contains(name)) {
       bind.session.requirePrimary();

@@ -5,8 +5,8 @@ import io.polarj.sql.type.MySqlTypes;
 import org.apache.calcite.rel.type.RelDataType;
 
 /**
- * A column that a source offers. {@code origin} says what table and column it is of (with empty
- * names when computed).
+ * A column of a row source. {@code origin} identifies its table and column; the names are empty for
+ * a computed column.
  */
 record Field(String name, RelDataType type, ResultColumn origin) {
   static Field computed(String name, RelDataType type) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.rel.RelNode;
 
-/** What FROM makes: a row of all columns of all sources. */
+/** A bound FROM clause. Its row contains all columns of all sources. */
 record FromResult(RelNode rel, List<Source> sources) {
   static FromResult of(RelNode rel, Source source) {
     return new FromResult(rel, List.of(source));
@@ -19,7 +19,7 @@ record FromResult(RelNode rel, List<Source> sources) {
     return new FromResult(joined, all);
   }
 
-  /** The field of a column's full name, or -1. */
+  /** Returns the field index of a fully qualified column, or -1. */
   int find(ColumnName column) {
     for (Source source : sources) {
       if (source.alias().equals(column.table())

@@ -31,7 +31,7 @@ final class FunctionBinder {
     return variable(e, function, Expressions.text(e.operand(0)));
   }
 
-  /** The name may have a scope and a point before it. */
+  /** The name may be prefixed with a scope and a dot. */
   RexNode systemVariable(SqlCall e) {
     String name = Expressions.text(e.operand(0)).toLowerCase(Locale.ROOT);
     return variable(e, "@@", name.replaceFirst("^local\\.", "session."));
@@ -59,7 +59,7 @@ final class FunctionBinder {
     };
   }
 
-  /** A number alone counts days, in ADDDATE and SUBDATE. */
+  /** In ADDDATE and SUBDATE, a number without a unit means days. */
   private RexNode dateArithmetic(String name, SqlCall e) {
     String plain = name.endsWith("ADD") || name.startsWith("ADD") ? "DATE_ADD" : "DATE_SUB";
     if (e.operand(1) instanceof SqlCall interval && Expressions.isInterval(interval)) {
@@ -103,7 +103,7 @@ final class FunctionBinder {
     List<RexNode> conditions = new ArrayList<>();
     List<RexNode> results = new ArrayList<>();
     for (int i = 0; i < whens.size(); i++) {
-      // Not condition(): CASE and IF take the number that a JSON value is.
+      // Unlike condition(), CASE and IF convert a JSON value to a number.
       conditions.add(expressions.truth(expressions.bind(whens.get(i))));
       results.add(expressions.bind(thens.get(i)));
     }
@@ -124,7 +124,7 @@ final class FunctionBinder {
     return values.stream().map(value -> aligned(value, type)).toList();
   }
 
-  /** Cast only when values of the two types are of different classes. */
+  /** Adds a cast only if the two types are represented by different Java classes. */
   private RexNode aligned(RexNode value, ColumnType type) {
     if (MySqlTypes.isNull(value.getType())) {
       return value;

@@ -19,7 +19,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
 
-/** Binds UPDATE and DELETE of several tables. One use. */
+/** Binds UPDATE and DELETE of several tables. Single-use. */
 final class JoinChangeBinder {
   private final BindSession bind;
   private final QueryBinder queries;

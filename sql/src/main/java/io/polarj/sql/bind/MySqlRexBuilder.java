@@ -23,7 +23,7 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.util.NlsString;
 
-/** Makes literals and calls with MySQL types. */
+/** Builds literals and calls with MySQL types. */
 final class MySqlRexBuilder extends RexBuilder {
   private final List<RexNode> narrowedConstants = new ArrayList<>();
 
@@ -53,7 +53,7 @@ final class MySqlRexBuilder extends RexBuilder {
     return makeCall(MySqlTypes.of(type, true), operator, List.of(operands));
   }
 
-  /** A condition; it is never unknown when no operand can be NULL. */
+  /** Builds a boolean call, which is nullable only if an operand is. */
   RexNode truth(SqlOperator operator, List<RexNode> operands) {
     boolean nullable = operands.stream().anyMatch(o -> o.getType().isNullable());
     // Calcite requires that an AND has no AND operand, and an OR no OR.

@@ -11,7 +11,7 @@ import org.apache.calcite.sql.SqlSelect;
 /** ORDER BY and LIMIT of a validated SELECT; {@code limit} and {@code offset} null when absent. */
 record Ordering(List<Ordering.Key> keys, SqlNode limit, SqlNode offset) {
   record Key(SqlNode expression, boolean descending) {
-    /** The column of the select list that it is, or -1 for an expression. */
+    /** The position of this key in the select list, or -1 for an expression. */
     int ordinal() {
       return expression instanceof SqlLiteral literal
               && Expressions.constant(literal) instanceof Long number

@@ -28,7 +28,7 @@ import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlSetOperator;
 import org.apache.calcite.sql.SqlWith;
 
-/** Binds query expressions; SELECT itself is {@link SelectBinder}'s. */
+/** Binds query expressions, and delegates each SELECT to {@link SelectBinder}. */
 final class QueryBinder {
   private final BindSession bind;
   private int boundQueries;
@@ -46,7 +46,10 @@ final class QueryBinder {
             field, RelFieldCollation.Direction.ASCENDING, RelFieldCollation.NullDirection.FIRST);
   }
 
-  /** {@code top}: its order is that of the result, and fields only ORDER BY needs may remain. */
+  /**
+   * If {@code top} is set, the query's order is the order of the result, and fields that only ORDER
+   * BY needs may remain.
+   */
   QueryResult bind(SqlNode query, RowScope outer, boolean top) {
     // A common table expression is bound once for each use, which can grow exponentially.
     if (++boundQueries > StatementLimits.MAX_QUERY_BLOCKS) {
@@ -60,7 +63,7 @@ final class QueryBinder {
     };
   }
 
-  /** With exactly its columns as fields. */
+  /** Binds a query and removes any fields beyond its result columns. */
   QueryResult bindTrimmed(SqlNode query, RowScope outer) {
     return bindTrimmed(query, outer, false);
   }

@@ -105,7 +105,7 @@ final class RowScope {
         });
   }
 
-  /** The field of FROM, or -1. */
+  /** Returns the column's field index in the FROM row, or -1. */
   int find(ColumnName column) {
     return from == null ? -1 : from.find(column);
   }

@@ -31,7 +31,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.util.ImmutableBitSet;
 
-/** Binds one validated SELECT. One use. */
+/** Binds one validated SELECT. Single-use. */
 final class SelectBinder {
   private final BindSession bind;
   private final QueryBinder queries;
@@ -173,7 +173,7 @@ final class SelectBinder {
   }
 
   static RelNode filter(RelNode rel, RexNode condition, RowScope scope) {
-    // Calcite wants no AND within an AND
+    // Calcite does not accept nested ANDs.
     RexNode flat = RexUtil.flatten(rel.getCluster().getRexBuilder(), condition);
     return LogicalFilter.create(rel, flat, ImmutableSet.copyOf(scope.correlations()));
   }
@@ -207,7 +207,7 @@ final class SelectBinder {
             : new Field(name, node.getType(), from.field(field).origin()));
   }
 
-  /** The field of the projection to sort by, added when it is not there; -1 for a constant. */
+  /** Returns the projected field to sort by, adding it if necessary, or -1 for a constant. */
   private int orderField(Ordering.Key key, ExpressionBinder binder) {
     if (key.ordinal() >= 0) {
       return key.ordinal();
@@ -251,7 +251,7 @@ final class SelectBinder {
     if (firstUnselectedKey > 0 && bind.session.sqlMode(SqlMode.ONLY_FULL_GROUP_BY)) {
       throw SqlError.FIELD_IN_ORDER_NOT_SELECT.with(firstUnselectedKey);
     }
-    // Of the keys that are not selected any value of a distinct row will do.
+    // A sort key outside the select list may take any value from its group of duplicates.
     List<AggregateCall> keys = new ArrayList<>();
     for (int i = fields.size(); i < projected.size(); i++) {
       keys.add(AggregateScope.anyValue(i, projected.get(i).getType()));

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * The tables, views and routines that a catalog query names in its conditions. Tables are found
- * through a {@link NameIndex}, so the cost is independent of the number of other tables. One use.
+ * through a {@link NameIndex}, so the cost is independent of the number of other tables. Single-use.
  */
 public final class CatalogSelection {
   /** Past this many combinations of two IN lists, only the more selective list is looked up. */

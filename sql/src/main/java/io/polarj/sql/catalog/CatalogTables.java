@@ -12,7 +12,7 @@ import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.validate.TableLookup;
 import io.polarj.sql.view.ViewDefinition;
 
-/** Tables by name: those of information_schema first, then the engine's. Any thread. */
+/** Looks tables up by name, first in information_schema and then in the engine. Thread-safe. */
 public final class CatalogTables implements TableLookup {
   /** The name of the target in {@link #filling}. */
   public static final String NEW_TABLE = "#new table";

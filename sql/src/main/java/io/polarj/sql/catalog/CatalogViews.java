@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/** Tables of information_schema that tell of schemas, tables, columns and keys. */
+/** The information_schema tables that describe schemas, tables, columns and keys. */
 final class CatalogViews {
   private static final String CATALOG = "def";
   private static final int TABLES_COLUMNS = 21;

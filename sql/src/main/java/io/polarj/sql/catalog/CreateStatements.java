@@ -60,7 +60,7 @@ public final class CreateStatements {
         && collation != Collation.DEFAULT;
   }
 
-  /** The statement that would make the table; {@code nextAutoIncrement} 0 or 1 is left out. */
+  /** Returns the CREATE TABLE statement. A {@code nextAutoIncrement} of 0 or 1 is omitted. */
   public String createTable(TableDef table, long nextAutoIncrement) {
     Collation collation = TableOptions.collation(table, catalog);
     List<String> lines = new ArrayList<>();

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** The tables of information_schema and the other system schemas. Any thread. */
+/** The tables of information_schema and the other system schemas. Thread-safe. */
 public final class InformationSchema {
   private final Map<String, VirtualTable> tables = new TreeMap<>();
   private final StoredViews views;
@@ -50,7 +50,7 @@ public final class InformationSchema {
     return tables.values().stream().map(VirtualTable::def).toList();
   }
 
-  /** The table, its name in any case of letters; or null. */
+  /** Returns the table, or null. The name is case-insensitive. */
   public TableDef table(String schema, String name) {
     VirtualTable table = tables.get(key(schema, name));
     return table == null ? null : table.def();

@@ -4,9 +4,7 @@ import io.polarj.sql.lex.Keywords;
 import java.util.List;
 import java.util.function.Supplier;
 
-/**
- * Tables of information_schema that tell of the server: what it is able to do, what it is doing.
- */
+/** The information_schema tables that describe the server's capabilities and activity. */
 final class ServerViews {
   private ServerViews() {}
 

@@ -15,7 +15,7 @@ public final class SystemSchemas {
     return NAMES;
   }
 
-  /** Whether that is a system schema; information_schema is one in any case of letters. */
+  /** Whether the name is a system schema. Only information_schema is matched case-insensitively. */
   public static boolean is(String schema) {
     return NAMES.contains(schema) || NAMES.contains(schema.toLowerCase(Locale.ROOT));
   }

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** A table described as MySQL describes it: SHOW COLUMNS and SHOW INDEX. */
+/** The results of SHOW COLUMNS and SHOW INDEX for a table. */
 public final class TableDescription {
   private TableDescription() {}
 
@@ -114,8 +114,8 @@ public final class TableDescription {
   }
 
   /**
-   * The default as information_schema shows it: a string without quotes, an expression as it
-   * stands, or null.
+   * The default as information_schema shows it: an unquoted string, the text of an expression, or
+   * null.
    */
   static String defaultValue(ColumnDef column) {
     String sql = column.defaultSql();

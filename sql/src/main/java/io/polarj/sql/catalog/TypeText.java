@@ -7,7 +7,7 @@ import io.polarj.sql.type.MySqlTypes;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Column types as MySQL 8 writes them: no display width for integers, but tinyint(1). */
+/** Formats column types as MySQL 8 does. Integers have no display width, except tinyint(1). */
 public final class TypeText {
   private TypeText() {}
 
@@ -41,7 +41,7 @@ public final class TypeText {
     return text + (type.unsigned() ? " unsigned" : "") + (type.zerofill() ? " zerofill" : "");
   }
 
-  /** A string literal. */
+  /** Quotes the text as a string literal. */
   public static String quote(String text) {
     return "'"
         + text.replace("\\", "\\\\")

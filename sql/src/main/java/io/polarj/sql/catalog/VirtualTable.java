@@ -27,7 +27,6 @@ record VirtualTable(
     return new Builder(name);
   }
 
-  /** Collects the columns. */
   static final class Builder {
     private final String name;
     private final List<ColumnDef> columns = new ArrayList<>();
@@ -46,7 +45,7 @@ record VirtualTable(
       return this;
     }
 
-    /** Character columns. */
+    /** Adds character columns. */
     Builder text(String... columnNames) {
       for (String column : columnNames) {
         columns.add(ColumnDef.of(column, text(), true));
@@ -54,7 +53,7 @@ record VirtualTable(
       return this;
     }
 
-    /** A character column too long for VARCHAR. */
+    /** Adds a character column that is too long for VARCHAR. */
     Builder longText(String column) {
       ColumnType type = text();
       columns.add(
@@ -65,7 +64,7 @@ record VirtualTable(
       return this;
     }
 
-    /** BIGINT columns. */
+    /** Adds BIGINT columns. */
     Builder number(String... columnNames) {
       for (String column : columnNames) {
         columns.add(

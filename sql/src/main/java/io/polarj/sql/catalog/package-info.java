@@ -1,2 +1,2 @@
-/** What tables look like when they are described: SHOW, and the tables of information_schema. */
+/** Schema metadata for clients: SHOW output and the information_schema tables. */
 package io.polarj.sql.catalog;

@@ -5,7 +5,7 @@ import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.platform.spill.SpillException;
 
-/** The engine's errors as MySQL clients know them. */
+/** Translates engine exceptions to MySQL errors. */
 public final class EngineErrors {
   private EngineErrors() {}
 
@@ -14,7 +14,7 @@ public final class EngineErrors {
         SqlError.TEMP_FILE_WRITE_FAILURE, "Temporary file write failure: " + e.getMessage(), e);
   }
 
-  /** {@code table}: the table that was written, for a duplicate key; may be empty. */
+  /** {@code table} names the modified table in a duplicate-key error, and may be empty. */
   public static SqlException translated(EngineException e, String table, String primaryAddress) {
     return switch (e) {
       case EngineException.DuplicateKey duplicate ->
@@ -89,7 +89,7 @@ public final class EngineErrors {
       case EngineException.StorageFailure failure ->
           new SqlException(SqlError.INTERNAL, "Storage failure: " + failure.getMessage(), e);
       case EngineException.NotServing silent ->
-          // a state of class 08 makes drivers with several hosts go to the next
+          // SQLSTATE class 08 makes multi-host drivers fail over to the next host.
           new SqlException(
               SqlError.SERVER_SHUTDOWN,
               "08S01",
@@ -105,7 +105,7 @@ public final class EngineErrors {
     };
   }
 
-  /** A write on a node that is not the primary. */
+  /** The error for a write on a node that is not the primary. */
   public static SqlException readOnly(Throwable cause, String primaryAddress) {
     String message = SqlError.OPTION_PREVENTS_STATEMENT.with("--read-only").getMessage();
     return new SqlException(

@@ -731,12 +731,12 @@ public enum SqlError {
     return pattern;
   }
 
-  /** The error with its message filled in. */
+  /** Creates the exception, formatting the message with the arguments. */
   public SqlException with(Object... arguments) {
     return new SqlException(this, String.format(java.util.Locale.ROOT, pattern, arguments));
   }
 
-  /** PARSE for a statement that goes wrong at an offset. */
+  /** Creates a syntax error at the given offset of the statement. */
   public static SqlException syntax(String statement, int offset) {
     String near = statement.substring(offset, Math.min(statement.length(), offset + NEAR_LENGTH));
     long line = 1 + statement.substring(0, offset).chars().filter(c -> c == '\n').count();

@@ -2,7 +2,7 @@ package io.polarj.sql.error;
 
 import java.util.Map;
 
-/** An error that the client is told, as MySQL would tell it. */
+/** An error that is reported to the client in MySQL's format. */
 public final class SqlException extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private final SqlError error;
@@ -18,7 +18,7 @@ public final class SqlException extends RuntimeException {
     this(error, error.sqlState(), message, cause);
   }
 
-  /** With a SQLSTATE of its own, where drivers act on the state. */
+  /** Overrides the SQLSTATE, for errors whose state drivers act on. */
   public SqlException(SqlError error, String sqlState, String message, Throwable cause) {
     super(message, cause);
     this.error = error;

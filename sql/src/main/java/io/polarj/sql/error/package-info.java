@@ -1,2 +1,2 @@
-/** Errors as MySQL clients know them. */
+/** MySQL error codes, and the translation of engine exceptions to them. */
 package io.polarj.sql.error;

@@ -65,7 +65,7 @@ final class ColumnDefaults implements Defaults {
         : TimestampDefaults.withOffset(column.withDefault(literal(value, column.type())));
   }
 
-  /** Numbers are shown as strings too. */
+  /** Numbers are also shown as quoted strings. */
   private static String literal(Object value, ColumnType type) {
     if (value instanceof byte[] bytes) {
       // Hexadecimal means the same bytes in the character set of every later connection.

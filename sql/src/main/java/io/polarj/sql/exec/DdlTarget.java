@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/** The tables that a DDL statement is about. */
+/** The tables that a DDL statement affects. */
 final class DdlTarget {
   private DdlTarget() {}
 
-  /** Under LOCK TABLES, tables that are locked WRITE may be changed, and nothing else. */
+  /** Under LOCK TABLES, DDL may change only the tables that are locked WRITE. */
   private static void requireLocks(Statement.Ddl ddl, SessionContext session) {
     switch (ddl) {
       case Statement.CreateIndex create -> requireLock(create.table(), session);
@@ -127,7 +127,7 @@ final class DdlTarget {
         : Stream.empty();
   }
 
-  /** For the statement's errors. */
+  /** The table name to use in error messages. */
   static String name(Statement.Ddl ddl) {
     return switch (ddl) {
       case Statement.CreateIndex create -> create.table().name();

@@ -33,7 +33,7 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The rows of tabular EXPLAIN, with the columns of {@link Explanation#COLUMNS}. One use. */
+/** The rows of tabular EXPLAIN, with the columns of {@link Explanation#COLUMNS}. Single-use. */
 final class ExplainRows {
   private static final int SELECT_TYPE = 1;
   private static final int POSSIBLE_KEYS = 5;

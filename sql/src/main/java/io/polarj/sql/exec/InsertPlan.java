@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * INSERT and REPLACE. Either {@code rows} (an expression per target column, null for DEFAULT) or
- * {@code source} (with the types of its fields) is given; with {@code collect} all rows are
- * computed before the first is stored, as they must be if they come from the table that is filled.
- * With {@code readsNewRow}, the expressions refer to columns of their own row.
+ * INSERT and REPLACE. Either {@code rows} (one expression per target column, null for DEFAULT) or
+ * {@code source} (with its field types) is set. With {@code collect}, all rows are computed before
+ * the first is stored, which is required if they come from the target table. With {@code
+ * readsNewRow}, the expressions refer to columns of their own row.
  */
 record InsertPlan(
     Basis basis,
@@ -86,7 +86,7 @@ record InsertPlan(
     }
   }
 
-  /** A row of the source as {@link StoreConversion} takes values. */
+  /** Converts a source row to the representation that {@link StoreConversion} expects. */
   private Object[] values(Object[] row) {
     Object[] values = row;
     for (int i = 0; i < targetColumns.length; i++) {

@@ -7,7 +7,7 @@ import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import java.util.List;
 
-/** SELECT ... INTO @a, @b: the one row of a query goes into variables. */
+/** SELECT ... INTO @a, @b, which stores the single row of a query in variables. */
 record IntoVariablesPlan(QueryPlan query, List<VariableTarget> variables) implements StatementPlan {
   IntoVariablesPlan {
     if (variables.size() != query.columns().size()) {
@@ -25,7 +25,7 @@ record IntoVariablesPlan(QueryPlan query, List<VariableTarget> variables) implem
     return query.writes();
   }
 
-  /** None: the client gets no rows. */
+  /** Empty, because the client receives no rows. */
   @Override
   public List<ResultColumn> columns() {
     return List.of();

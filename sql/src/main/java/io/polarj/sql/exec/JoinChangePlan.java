@@ -17,11 +17,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * UPDATE of, or DELETE from, tables of a join. The joined rows are all read first, under exclusive
- * locks, and the new values computed from them; then each row of a table that is among them is
- * changed once, found again by its primary key or row id. A table that is joined with itself is
- * changed once for each alias, and keeps what the alias before has set. {@link Timing} has the
- * exceptions for statements that call stored functions.
+ * A multi-table UPDATE or DELETE. All joined rows are read first, under exclusive locks, and the
+ * new values are computed from them. Each matching table row is then looked up by primary key or
+ * row id and changed once. In a self-join, a row is changed once per alias and keeps the changes
+ * made through earlier aliases. {@link Timing} describes the exceptions for statements that call
+ * stored functions.
  */
 record JoinChangePlan(
     Basis basis, PlanNode source, List<Target> targets, boolean ignore, boolean unkeyed)
@@ -37,8 +37,8 @@ record JoinChangePlan(
   }
 
   /**
-   * A table to change: {@code key} are the places of its row key in the joined row, {@code change}
-   * is null when its rows are deleted. {@code viewChecks} apply to the updated joined row.
+   * A target table. {@code key} holds the positions of its row key in the joined row. {@code
+   * change} is null if its rows are deleted. {@code viewChecks} apply to the updated joined row.
    */
   record Target(
       WriteTarget rows, int[] key, RowChange change, RowChecks viewChecks, Timing timing) {}

@@ -10,7 +10,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 
-/** Shows TIMESTAMPs, which are kept in UTC, in the session's time zone. */
+/** Converts TIMESTAMP values, which are stored in UTC, to the session's time zone. */
 final class LocalTimes implements ResultSink {
   private final ResultSink sink;
   private final ZoneId zone;
@@ -22,7 +22,7 @@ final class LocalTimes implements ResultSink {
     this.columns = columns;
   }
 
-  /** The sink itself when there is nothing to convert. */
+  /** Returns the sink unchanged if no column needs conversion. */
   static ResultSink of(List<ResultColumn> columns, SessionContext session, ResultSink sink) {
     int count = 0;
     for (ResultColumn column : columns) {

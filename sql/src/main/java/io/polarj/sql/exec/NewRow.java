@@ -26,7 +26,7 @@ import java.util.List;
  * <p>Used by one thread.
  */
 final class NewRow {
-  /** Stands for the keyword DEFAULT. */
+  /** A marker for the keyword DEFAULT. */
   static final Object DEFAULT = new Object();
 
   /** Stands for the implicit default of the column's type, such as 0. */

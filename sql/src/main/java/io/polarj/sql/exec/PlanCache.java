@@ -4,7 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Plans of all sessions. An outdated plan stays until it is replaced or evicted. Any thread. */
+/** Plans of all sessions. An outdated plan stays until it is replaced or evicted. Thread-safe. */
 final class PlanCache {
   /** A longer statement counts as several entries, because its plan is proportionally larger. */
   private static final int ENTRY_CHARACTERS = 256;

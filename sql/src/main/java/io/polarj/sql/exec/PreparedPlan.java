@@ -5,18 +5,18 @@ import io.polarj.sql.result.ResultColumn;
 import java.util.List;
 
 /**
- * A prepared statement, of one session. It runs in the database that was the current one when it
- * was prepared. It holds its plan and plans anew by itself when the catalog or the session's
- * sql_mode has changed. One thread at a time.
+ * A prepared statement of one session. It runs in the database that was current when it was
+ * prepared. It caches its plan, and replans when the catalog or the session's sql_mode changes. Not
+ * thread-safe.
  */
 public interface PreparedPlan {
-  /** The statement's text as it was given. */
+  /** The original text of the statement. */
   String sql();
 
-  /** How many {@code ?} it has. */
+  /** The number of {@code ?} placeholders. */
   int parameterCount();
 
-  /** The result's columns; empty for a statement that answers with OK. */
+  /** The result columns; empty for a statement without a result set. */
   List<ResultColumn> columns();
 
   Statement statement();

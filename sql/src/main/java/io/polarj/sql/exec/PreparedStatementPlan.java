@@ -6,9 +6,8 @@ import io.polarj.sql.type.ParameterType;
 import java.util.List;
 
 /**
- * A prepared statement with the plan it ran with last. {@code schema}: the current database of when
- * it was prepared, in which it runs whatever the session's is by then. One session's, one thread at
- * a time.
+ * A prepared statement and its most recent plan. It always runs in {@code schema}, the database
+ * that was current when it was prepared. Belongs to one session, and is not thread-safe.
  */
 final class PreparedStatementPlan implements PreparedPlan {
   private final String schema;
@@ -63,7 +62,7 @@ final class PreparedStatementPlan implements PreparedPlan {
     return statement instanceof Statement.Query || statement instanceof Statement.Dml;
   }
 
-  /** The last plan if it still holds for these values, else null. */
+  /** Returns the most recent plan if it is still valid for these values, or null. */
   StatementPlan current(String sessionKey, Object[] parameters) {
     return plan != null
             && plan.basis().cacheable()

@@ -13,9 +13,9 @@ import io.polarj.sql.variable.Variables;
 import java.util.List;
 
 /**
- * A query. {@code limited}: it has a LIMIT, and so none from sql_select_limit. {@code counted} (may
- * be null): the limits to apply here, because the node also returns rows that only FOUND_ROWS()
- * counts.
+ * A query. {@code limited} is set if it has a LIMIT, which overrides sql_select_limit. {@code
+ * counted}, if not null, holds the limits to apply here, because the node also returns rows that
+ * only FOUND_ROWS() counts.
  */
 record QueryPlan(
     Basis basis,
@@ -40,8 +40,8 @@ record QueryPlan(
     }
     ResultSink sink = LocalTimes.of(columns, execution.session(), client);
     try (RowSource rows = node.open(execution)) {
-      // The first row comes before the columns: most errors then reach the client in place of a
-      // result, not in the middle of one.
+      // Fetch the first row before sending the columns, so that most errors reach the client
+      // instead of a result set and not in the middle of one.
       Object[] row = rows.next();
       sink.columns(columns);
       long most = limited ? Long.MAX_VALUE : execution.session().selectLimit();

@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The SET list of UPDATE or of ON DUPLICATE KEY UPDATE: assignments from left to right, each seeing
- * those before it, then ON UPDATE CURRENT_TIMESTAMP if something changed. The table's columns stand
- * at {@code offset} of the row that the expressions see. Immutable.
+ * The SET list of UPDATE or ON DUPLICATE KEY UPDATE. Assignments run from left to right, and each
+ * sees the earlier ones. ON UPDATE CURRENT_TIMESTAMP is then applied if a value changed. The
+ * table's columns start at {@code offset} in the row that the expressions read. Immutable.
  */
 record RowChange(TableDef table, int offset, List<Assignment> assignments) {
   /** {@code column = value}. */
@@ -32,7 +32,7 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
     }
   }
 
-  /** Whether a column of that index, or of the primary key, is assigned. */
+  /** Whether any of the given key columns is assigned. */
   boolean touches(List<Integer> columns) {
     return assignments.stream().anyMatch(a -> columns.contains(a.column()));
   }
@@ -54,7 +54,7 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
   }
 
   /**
-   * Computes the assigned values over {@code row}, which takes each of them, and sets them in
+   * Evaluates the assignments over {@code row}, and writes each value to both {@code row} and
    * {@code stored}, the table's own columns. Returns whether {@link #write} must be called. With
    * {@code ignore}, invalid values are adjusted with a warning.
    */

@@ -4,9 +4,9 @@ import io.polarj.sql.session.ProcessInfo;
 import java.util.List;
 import java.util.Optional;
 
-/** What statements are told of the server around them. Any thread. */
+/** Information about the server that statements can read. Thread-safe. */
 public interface ServerInfo {
-  /** Alone in the process: for tests and embedded use. */
+  /** A standalone engine without a server, for tests and embedded use. */
   ServerInfo NONE =
       new ServerInfo() {
         @Override
@@ -23,7 +23,7 @@ public interface ServerInfo {
   /** The sessions of this node, for PROCESSLIST. */
   List<ProcessInfo> processes();
 
-  /** {@code host:port} of the primary as far as this node knows, or empty. Named in error 1290. */
+  /** The last known {@code host:port} of the primary, or empty. Reported in error 1290. */
   String primaryAddress();
 
   /** Waits until this node is known not to have been replaced. Throws {@code NotServing}. */

@@ -196,7 +196,7 @@ public final class SqlEngine {
         sink);
   }
 
-  /** Runs one statement of text. */
+  /** Runs one statement given as text. */
   public void execute(SessionContext session, String sql, ResultSink sink) {
     ParserOptions options = ParserOptions.of(session);
     DigestedStatement digest = Digest.of(sql, options.lexer());
@@ -252,7 +252,7 @@ public final class SqlEngine {
     }
   }
 
-  /** A plan from the cache, or a new one. */
+  /** Returns a cached plan, or plans the statement. */
   private StatementPlan plan(
       SessionContext session,
       String text,
@@ -479,7 +479,7 @@ public final class SqlEngine {
     return new DdlExecutor(engine, session, new ColumnDefaults(binder));
   }
 
-  /** The table is there before its rows are; when they can not be written it goes again. */
+  /** Creates the table, then inserts its rows. If the insert fails, the table is dropped. */
   private void createFromQuery(
       SessionContext session, Statement.CreateTable create, ResultSink sink) {
     String named = create.name().schema();
@@ -553,7 +553,7 @@ public final class SqlEngine {
     }
   }
 
-  /** Plans found in the cache since the start, and those made. */
+  /** The number of plan cache hits since startup. */
   public long planCacheHits() {
     return cache.hits();
   }

@@ -14,7 +14,7 @@ import java.util.Set;
 
 /** A statement ready to run. Immutable and shared by sessions through the plan cache. */
 interface StatementPlan extends Explainable {
-  /** What every plan knows. {@code tables} are opened in this order for an execution. */
+  /** The properties common to all plans. An execution opens {@code tables} in this order. */
   record Basis(
       CatalogUsed catalog,
       StatisticsUsed statistics,
@@ -52,17 +52,17 @@ interface StatementPlan extends Explainable {
     return changes(def) || (writes() && basis().tablesForUpdate().contains(def.id()));
   }
 
-  /** Whether it reads a whole table to change rows of it, which sql_safe_updates refuses. */
+  /** Whether it modifies rows through a full table scan, which sql_safe_updates rejects. */
   default boolean unkeyed() {
     return false;
   }
 
-  /** Whether strict mode makes an error of what is lost of a value while it runs. */
+  /** Whether strict mode turns a lossy conversion during its execution into an error. */
   default boolean stores() {
     return false;
   }
 
-  /** Columns of its result; empty for a statement that answers with OK. */
+  /** The result columns; empty for a statement without a result set. */
   List<ResultColumn> columns();
 
   @Override

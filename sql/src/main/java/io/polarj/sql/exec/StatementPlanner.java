@@ -58,7 +58,7 @@ import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 
-/** Makes plans of bound statements. Any thread. */
+/** Builds plans for bound statements. Thread-safe. */
 final class StatementPlanner {
 
   /**
@@ -80,7 +80,7 @@ final class StatementPlanner {
     this.informationSchema = informationSchema;
   }
 
-  /** {@code parameters} null: their values are not known yet. */
+  /** {@code parameters} is null if their values are not known yet. */
   StatementPlan plan(
       BoundStatement bound, SessionContext session, Object[] parameters, Origin origin) {
     boolean stored = bound.tables().stream().anyMatch(t -> !t.virtual());
@@ -284,7 +284,7 @@ final class StatementPlanner {
     return found;
   }
 
-  /** Whether one of these tables is read from end to end, and no LIMIT ends that. */
+  /** Whether one of these tables is read by a full scan without a LIMIT. */
   private static boolean unkeyed(PlanNode source, int... ordinals) {
     Set<Integer> changed = Arrays.stream(ordinals).boxed().collect(Collectors.toSet());
     return !limited(source)
@@ -392,7 +392,7 @@ final class StatementPlanner {
         unkeyed(source, target.ordinal()));
   }
 
-  /** Whether a changed row may be met again by the scan that found it. */
+  /** Whether the scan may encounter an updated row again (the Halloween problem). */
   private static boolean moves(PlanNode source, RowChange change, TableDef def) {
     if (source instanceof SortNode || source instanceof ScanNode scan && scan.access().point()) {
       return false;

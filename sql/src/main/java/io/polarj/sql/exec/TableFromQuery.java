@@ -15,7 +15,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
-/** CREATE TABLE ... SELECT as the two statements that it is short for. One use. */
+/** Expands CREATE TABLE ... SELECT to a CREATE TABLE and an INSERT. Single-use. */
 final class TableFromQuery {
 
   private final CreateTable written;
@@ -31,7 +31,10 @@ final class TableFromQuery {
     this.tables = tables;
   }
 
-  /** Columns that the query does not have come first; those that it has are as they are defined. */
+  /**
+   * Columns that are absent from the query come first. A column that is both selected and declared
+   * keeps its declared definition.
+   */
   CreateTable definition() {
     List<ColumnDef> all = new ArrayList<>(written.columns());
     all.removeIf(column -> columns.stream().anyMatch(c -> same(c, column)));

@@ -9,7 +9,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 
-/** Counts how often a statement reads one table, in subqueries too. One thread, one use. */
+/** Counts the scans of one table in a statement, including its subqueries. Single-use. */
 final class TableScans extends RexShuttle {
   private final PolarTable table;
   private int found;

@@ -15,11 +15,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * UPDATE of one table. {@code source} gives the rows under exclusive locks, with the stored row in
- * the last place. The first {@code readAhead} rows are read before any is stored. The new values of
- * a row are computed just before it is stored, so that functions see the earlier changes. The
- * {@code hoisted} subqueries run while the rows are read. If another subquery in SET reads the
- * table itself, {@code computesAhead} computes all new values then.
+ * A single-table UPDATE. {@code source} produces the rows under exclusive locks, with the stored
+ * row as the last field. The first {@code readAhead} rows are read before any is stored. The new
+ * values of a row are computed just before it is stored, so that functions see the earlier changes.
+ * The {@code hoisted} subqueries run while the rows are read. If another subquery in SET reads the
+ * target table, {@code computesAhead} is set and all new values are also computed then.
  */
 record UpdatePlan(
     Basis basis,

@@ -1,5 +1,5 @@
 /**
- * Execution: the entry point {@link io.polarj.sql.exec.SqlEngine}, the plan cache, and the
- * executors of queries, DML and DDL.
+ * Plans and runs queries, DML and DDL. Contains {@link io.polarj.sql.exec.SqlEngine}, the plan
+ * cache and the statement plans.
  */
 package io.polarj.sql.exec;

@@ -249,7 +249,7 @@ public final class StatementExecutor {
     }
   }
 
-  /** The statement's own transaction ends; a commit that fails is the statement's error. */
+  /** Ends the statement's autocommit transaction. A failed commit fails the statement. */
   private void end(String sql, boolean failed) {
     try {
       session.endStatement(failed);

@@ -5,7 +5,7 @@ public interface Accumulator {
   /** Takes the argument values of a row. The caller may reuse the array. */
   void add(Object[] arguments, EvalContext context);
 
-  /** The value over what was added, of the class of the aggregate's type. */
+  /** The aggregate of the values added so far, as the Java class of the aggregate's type. */
   Object result(EvalContext context);
 
   /** Announces how many keys of GROUP BY define the group; ROLLUP omits the others. */

@@ -22,8 +22,8 @@ public final class Aggregates {
   private Aggregates() {}
 
   /**
-   * A maker of accumulators for the call. {@code add} is given the values of the call's {@code
-   * argList} in order (none for COUNT(*)), and after them those of its collation's fields.
+   * Returns a factory of accumulators for the call. {@code add} receives the values of the call's
+   * {@code argList} in order (none for COUNT(*)), followed by the values of its sort fields.
    */
   public static Aggregation accumulator(AggregateCall call, RelNode input) {
     List<ColumnType> types = new ArrayList<>();
@@ -89,14 +89,14 @@ public final class Aggregates {
     };
   }
 
-  /** A value of a row as expressions take it. */
+  /** Converts a row value to the representation used in expressions. */
   static Object operand(Object value, ColumnType type) {
     return value instanceof Long bits && MySqlTypes.isUnsigned64(type)
         ? Values.unsigned(bits)
         : value instanceof Float number ? (Object) number.doubleValue() : value;
   }
 
-  /** The same where order matters: a JSON document is what it holds, not its text. */
+  /** Like {@link #operand}, but a JSON document is ordered by its value instead of its text. */
   static Object compared(Object value, ColumnType type) {
     return switch (type.kind()) {
       case JSON -> JsonValues.of(value, type);
@@ -264,7 +264,7 @@ public final class Aggregates {
     }
   }
 
-  /** ANY_VALUE; or SINGLE_VALUE, which refuses a second row. */
+  /** ANY_VALUE, and SINGLE_VALUE, which rejects a second row. */
   private static final class First implements Accumulator {
     private final boolean single;
     private boolean seen;
@@ -337,7 +337,7 @@ public final class Aggregates {
     }
   }
 
-  /** By Welford's recurrence. */
+  /** Uses Welford's algorithm. */
   private static final class Variance implements Accumulator {
     private final boolean sample;
     private final boolean root;

@@ -12,7 +12,7 @@ import java.time.LocalDateTime;
 import java.util.List;
 import org.apache.calcite.rex.RexNode;
 
-/** CAST, with warnings for what is lost. Values are not NULL. */
+/** CAST, with warnings for lossy conversions. Values are never NULL. */
 final class Casts {
   private Casts() {}
 

@@ -53,7 +53,7 @@ final class EncryptionFunctions {
         });
   }
 
-  /** The key's bytes are laid over each other when there are too many. */
+  /** A key that is too long is folded onto itself with XOR. */
   private static Object aes(StringArguments a, boolean encrypt) {
     byte[] given = a.bytes(1);
     byte[] key = new byte[KEY_BYTES];
@@ -61,18 +61,18 @@ final class EncryptionFunctions {
       key[i % KEY_BYTES] ^= given[i];
     }
     try {
-      // What MySQL's default is: weak, and what stored values were made with.
+      // ECB is weak, but it is MySQL's default, and stored values depend on it.
       Cipher cipher = Cipher.getInstance("AES/ECB/PKCS5Padding");
       cipher.init(
           encrypt ? Cipher.ENCRYPT_MODE : Cipher.DECRYPT_MODE, new SecretKeySpec(key, "AES"));
       return cipher.doFinal(a.bytes(0));
     } catch (GeneralSecurityException e) {
-      // A wrong key, or no encrypted value: NULL, as in MySQL.
+      // A wrong key or invalid ciphertext yields NULL, as in MySQL.
       return null;
     }
   }
 
-  /** The length in four bytes, the least first, and a zlib stream. */
+  /** Produces a four-byte little-endian length, followed by a zlib stream. */
   private static Object deflated(byte[] bytes) {
     if (bytes.length == 0) {
       return bytes;

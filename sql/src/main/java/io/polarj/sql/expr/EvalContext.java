@@ -9,7 +9,10 @@ import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.function.Supplier;
 
-/** What expressions see besides their row. One per running statement; one thread at a time. */
+/**
+ * The state that expressions can read besides their row. Each running statement has its own. Not
+ * thread-safe.
+ */
 public class EvalContext {
   private static final Object[] NONE = new Object[0];
   private final Object[] parameters;
@@ -55,7 +58,8 @@ public class EvalContext {
   }
 
   /**
-   * The rows that are computed will be stored: in strict mode what is lost on the way is an error.
+   * Sets whether the computed rows will be stored. If so, a lossy conversion is an error in strict
+   * mode.
    */
   public void strict(boolean stores) {
     strict = stores && settings.strictMode();
@@ -74,7 +78,7 @@ public class EvalContext {
     session().warn(error);
   }
 
-  /** Something of a value was lost: a warning, or the statement's error. */
+  /** Reports a lossy conversion, either as a warning or as the statement's error. */
   public void lost(SqlError error, Object... arguments) {
     if (strict || settings == null) {
       throw error.with(arguments);
@@ -98,7 +102,7 @@ public class EvalContext {
     memory().newReservation().grow(bytes);
   }
 
-  /** The NULL that a division by zero gives. */
+  /** Handles a division by zero, whose result is NULL. */
   Object dividedByZero() {
     if (settings == null || settings.sqlMode(SqlMode.ERROR_FOR_DIVISION_BY_ZERO)) {
       lost(SqlError.DIVISION_BY_ZERO);

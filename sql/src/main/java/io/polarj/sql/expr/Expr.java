@@ -1,9 +1,10 @@
 package io.polarj.sql.expr;
 
 /**
- * A compiled expression. Stateless and shared by threads; what changes is in the row and the
- * context. The result is of the class that {@code TypeKind} lists for the expression's column type
- * ({@code MySqlTypes.columnType}); truth values are the Longs 1 and 0; null is NULL (or unknown).
+ * A compiled expression. Stateless and thread-safe: all mutable state is in the row and the
+ * context. The result has the Java class that {@code TypeKind} lists for the expression's column
+ * type ({@code MySqlTypes.columnType}). Booleans are the Longs 1 and 0, and null is NULL or
+ * unknown.
  */
 @FunctionalInterface
 public interface Expr {

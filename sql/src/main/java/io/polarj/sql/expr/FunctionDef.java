@@ -5,8 +5,9 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * A scalar function. {@code maxArguments} -1: any number. {@code strict}: any NULL argument makes
- * the result NULL without a call. {@code stable}: the same arguments give the same result, always.
+ * A scalar function. A {@code maxArguments} of -1 means no limit. A {@code strict} function returns
+ * NULL without being called if any argument is NULL. A {@code stable} function always returns the
+ * same result for the same arguments.
  */
 public record FunctionDef(
     String name,
@@ -25,18 +26,18 @@ public record FunctionDef(
         || name.equals("GREATEST");
   }
 
-  /** The result's type from those of the arguments. */
+  /** Derives the result type from the argument types. */
   @FunctionalInterface
   public interface TypeRule {
     ColumnType infer(List<ColumnType> arguments);
 
-    /** {@code constants}: the arguments' values, null for those that are no literals. */
+    /** {@code constants} holds the value of each literal argument, and null for the others. */
     default ColumnType infer(List<ColumnType> arguments, List<Object> constants) {
       return infer(arguments);
     }
   }
 
-  /** A rule for which a literal's value matters: NOW(3). */
+  /** A rule that depends on the value of a literal, as in NOW(3). */
   @FunctionalInterface
   interface ValueRule extends TypeRule {
     @Override

@@ -41,7 +41,7 @@ final class FunctionLibrary {
         .toList();
   }
 
-  /** A function of its arguments alone that is NULL when one of them is. */
+  /** Registers a deterministic function that returns NULL if any argument is NULL. */
   static void strict(
       String name, int min, int max, FunctionDef.TypeRule type, FunctionDef.Body body) {
     ALL.put(name, new FunctionDef(name, min, max, type, true, true, body));
@@ -52,7 +52,7 @@ final class FunctionLibrary {
     strict(name, min, max, type, (FunctionDef.Body) body);
   }
 
-  /** A function of its arguments alone that takes NULLs. */
+  /** Registers a deterministic function that accepts NULL arguments. */
   static void lenient(
       String name, int min, int max, FunctionDef.TypeRule type, FunctionDef.Body body) {
     ALL.put(name, new FunctionDef(name, min, max, type, false, true, body));
@@ -63,7 +63,10 @@ final class FunctionLibrary {
     lenient(name, min, max, type, (FunctionDef.Body) body);
   }
 
-  /** A function of more than its arguments: time, session, chance. It takes NULLs. */
+  /**
+   * Registers a function that depends on the time, the session or randomness. It accepts NULL
+   * arguments.
+   */
   static void unstable(
       String name, int min, int max, FunctionDef.TypeRule type, FunctionDef.Body body) {
     ALL.put(name, new FunctionDef(name, min, max, type, false, false, body));
@@ -96,7 +99,7 @@ final class FunctionLibrary {
     return always(Derivation.NUMERIC.string(length));
   }
 
-  /** The type that holds all arguments. */
+  /** The common supertype of the arguments. */
   static ColumnType widest(List<ColumnType> arguments) {
     ColumnType result = null;
     for (ColumnType argument : arguments) {

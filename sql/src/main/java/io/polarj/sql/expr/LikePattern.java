@@ -6,7 +6,10 @@ import io.polarj.sql.error.SqlError;
 import java.util.List;
 import java.util.Objects;
 
-/** LIKE: {@code %} any characters, {@code _} one, each other one by the collation. */
+/**
+ * A LIKE pattern. {@code %} matches any sequence and {@code _} any one character. Other characters
+ * are compared by the collation.
+ */
 public final class LikePattern {
   /** The characters before a pattern's first wildcard; {@code complete} if it has none. */
   public record Prefix(String text, boolean complete) {}

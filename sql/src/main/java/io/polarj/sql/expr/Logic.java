@@ -45,7 +45,7 @@ final class Logic {
     };
   }
 
-  /** The operands are conditions and results by turns, and the result of ELSE. */
+  /** The operands are alternating conditions and results, followed by the ELSE result. */
   static Expr caseOf(List<Expr> operands) {
     Expr[] all = operands.toArray(new Expr[0]);
     return (row, context) -> {

@@ -12,17 +12,17 @@ import org.apache.calcite.sql.SqlOperatorBinding;
 import org.apache.calcite.sql.type.OperandTypes;
 import org.apache.calcite.sql.type.SqlOperandCountRanges;
 
-/** A function of the library as Calcite's operator. */
+/** A library function as a Calcite operator. */
 public final class MySqlFunction extends SqlFunction {
   private static final Map<String, MySqlFunction> ALL = new ConcurrentHashMap<>();
 
   /** {@code x IN (a, b, ...)}: the operands are x, a, b, ... */
   public static final MySqlFunction IN_LIST = internal("$IN");
 
-  /** Makes a truth value of a number or string: whether it is not zero. */
+  /** Converts a number or string to a boolean: true if it is not zero. */
   public static final MySqlFunction TRUTH = internal("$TRUTH");
 
-  /** The same value with another collation, which the call's type tells. */
+  /** Returns its operand with the collation of the call's type. */
   public static final MySqlFunction COLLATE = internal("$COLLATE");
 
   /** A bound of BETWEEN, converted to the type in which all three operands are compared. */

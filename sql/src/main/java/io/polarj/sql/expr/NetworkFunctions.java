@@ -103,7 +103,7 @@ final class NetworkFunctions {
         });
   }
 
-  /** The first eight bytes in another order: those from each place on, as long as they were. */
+  /** Reorders the three fields in the first eight bytes, given their source offsets. */
   private static byte[] moved(byte[] bytes, int first, int second, int third) {
     byte[] result = bytes.clone();
     int[] lengths = first == 6 ? new int[] {2, 2, 4} : new int[] {4, 2, 2};

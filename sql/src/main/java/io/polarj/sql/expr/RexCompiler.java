@@ -24,18 +24,19 @@ import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.util.NlsString;
 
 /**
- * Makes {@link Expr}s of Calcite's row expressions. Inside an expression values are as {@link
- * Values} describes; at its root they become what the column type holds. Stateless, any thread.
+ * Compiles Calcite row expressions to {@link Expr}s. Intermediate values are represented as {@link
+ * Values} describes, and the root converts its result to the column type's representation.
+ * Stateless and thread-safe.
  */
 public final class RexCompiler {
   private final SubQueryCompiler subQueries;
 
-  /** {@code subQueries} is asked for each {@code RexSubQuery}; null when there are none. */
+  /** {@code subQueries} compiles each {@code RexSubQuery}, and may be null if there are none. */
   public RexCompiler(SubQueryCompiler subQueries) {
     this.subQueries = subQueries;
   }
 
-  /** The expression with results of the class of its column type. */
+  /** Compiles an expression whose results have the Java class of its column type. */
   public Expr compile(RexNode node) {
     if (node instanceof RexInputRef reference) {
       return column(reference);
@@ -65,8 +66,8 @@ public final class RexCompiler {
   }
 
   /**
-   * The expression with results for {@link StoreConversion}: unsigned numbers as numbers, times as
-   * instants or in the session's time zone.
+   * Compiles an expression whose results go to {@link StoreConversion}. Unsigned integers have
+   * their numeric value, and timestamps are instants or in the session's time zone.
    */
   public Expr toStore(RexNode node) {
     Expr expr = instant(node, value(node));
@@ -83,7 +84,10 @@ public final class RexCompiler {
     return converter.applyTo(value(node));
   }
 
-  /** NOW, or a TIMESTAMP of a row, as the instant that it is: local times come twice in autumn. */
+  /**
+   * Evaluates NOW or a TIMESTAMP column as an instant, because local times are ambiguous when
+   * daylight saving time ends.
+   */
   static Expr instant(RexNode node, Expr expr) {
     ColumnType type = MySqlTypes.columnType(node.getType());
     if (node instanceof RexCall call
@@ -128,7 +132,10 @@ public final class RexCompiler {
     return local == null ? null : Temporals.utc(local, context.settings().timeZone());
   }
 
-  /** Whether it reads no row, here or outside; parameters and session values are allowed. */
+  /**
+   * Whether the expression reads neither the current row nor an outer one. It may read parameters
+   * and session values.
+   */
   public static boolean constantForStatement(RexNode node) {
     boolean[] constant = {true};
     node.accept(
@@ -166,7 +173,7 @@ public final class RexCompiler {
     return constant[0];
   }
 
-  /** With values as they are inside of expressions. */
+  /** Compiles an expression whose results stay in the intermediate representation. */
   Expr value(RexNode node) {
     return switch (node) {
       case RexLiteral literal -> literal(literal);
@@ -205,7 +212,7 @@ public final class RexCompiler {
     return input(subQueries.compile(subQuery, operands(subQuery)), subQuery.getType());
   }
 
-  /** Takes a value out of a row into an expression. */
+  /** Converts a row value to the intermediate representation. */
   private static Expr input(Expr expr, RelDataType relType) {
     ColumnType type = MySqlTypes.columnType(relType);
     if (MySqlTypes.isUnsigned64(type)) {
@@ -268,13 +275,13 @@ public final class RexCompiler {
     return foldable ? folded(expr) : expr;
   }
 
-  /** Literals only: computed once, unless it fails or needs the session. */
+  /** Folds an expression of literals to a constant, unless it fails or needs the session. */
   private static Expr folded(Expr expr) {
     try {
       Object value = expr.eval(new Object[0], new EvalContext(new Object[0], null));
       return (row, context) -> value;
     } catch (RuntimeException e) {
-      // It fails when it is evaluated, as it should, and not when nothing is.
+      // Defer the error until the expression is evaluated, which may never happen.
       return expr;
     }
   }

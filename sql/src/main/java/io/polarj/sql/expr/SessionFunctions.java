@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.calcite.rex.RexCall;
 
-/** Functions of the session. */
+/** Functions that read or change session state. */
 final class SessionFunctions {
   private static final long SLEEP_SLICE_NANOS = 50_000_000;
 

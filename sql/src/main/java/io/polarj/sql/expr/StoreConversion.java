@@ -56,10 +56,11 @@ public final class StoreConversion {
   }
 
   /**
-   * The value as the column stores it. {@code value} is as {@code TypeKind} lists for {@code
-   * sourceType}. In strict mode a value that does not fit is an error, else (or with {@code
-   * ignore}, as for INSERT IGNORE) the nearest that fits with a warning. NULL for a NOT NULL column
-   * is error 1048, or the type's zero value with {@code ignore}.
+   * Converts a value to the column's stored form. {@code value} has the Java class that {@code
+   * TypeKind} lists for {@code sourceType}. A value that does not fit is an error in strict mode.
+   * Otherwise, or with {@code ignore} (INSERT IGNORE), the nearest valid value is stored with a
+   * warning. NULL for a NOT NULL column is error 1048, or the type's zero value with {@code
+   * ignore}.
    */
   public static Object toColumn(
       Object value,
@@ -97,15 +98,15 @@ public final class StoreConversion {
   }
 
   /**
-   * For values that are not of an unsigned or TIMESTAMP source: an unsigned number beyond BIGINT is
-   * a BigDecimal, a time stamp an Instant or in the session's time zone.
+   * Converts a value that needs no source type: an unsigned number above the BIGINT range must be a
+   * BigDecimal, and a timestamp must be an Instant or in the session's time zone.
    */
   public static Object toColumn(
       Object value, ColumnDef column, SessionContext session, int rowNumber, boolean ignore) {
     return toColumn(value, MySqlTypes.BIGINT, column, session, rowNumber, ignore);
   }
 
-  /** A value of a result, whose texts may be bytes, as a user variable takes it. */
+  /** Converts a result value, whose text may still be encoded as bytes, for a user variable. */
   public static Object toVariable(Object value, ColumnType type) {
     return switch (value) {
       case byte[] text when !MySqlTypes.isBinary(type) -> new String(text, StandardCharsets.UTF_8);
@@ -178,7 +179,7 @@ public final class StoreConversion {
     return failed(SqlError.WARN_DATA_OUT_OF_RANGE, nearest, column.name(), rowNumber);
   }
 
-  /** The number in a text; text that is none is error 1366, with a tail 1265. */
+  /** Checks numeric text. Non-numeric text is error 1366, and trailing characters are 1265. */
   private void checkNumber(Object value, String what) {
     String text = Values.isString(value) ? Values.toText(value) : null;
     if (text == null || Values.isNumber(text)) {
@@ -329,7 +330,7 @@ public final class StoreConversion {
     return from.equals(codec) ? text.substring(0, invalid) : codec.replaceInvalid(text);
   }
 
-  /** CHAR loses its trailing spaces; those beyond a VARCHAR's length may be lost too. */
+  /** Strips trailing spaces from a CHAR, and allows those beyond a VARCHAR's length to be cut. */
   private Object limited(String value) {
     String text = type.kind() == TypeKind.CHAR ? trailing(value) : value;
     int limit = type.length();
@@ -359,7 +360,7 @@ public final class StoreConversion {
     return text.substring(0, end);
   }
 
-  /** In the form that MySQL keeps. */
+  /** Normalizes a JSON document as MySQL does. */
   private Object json(Object value) {
     if (value instanceof JsonNode document) {
       return JsonText.print(document);
@@ -393,7 +394,7 @@ public final class StoreConversion {
         : failed(SqlError.WARN_DATA_TRUNCATED, match.value(), column.name(), rowNumber);
   }
 
-  /** What is no date or time is an error, or becomes the type's zero with a warning. */
+  /** An invalid date or time is an error, or becomes the type's zero value with a warning. */
   private Object wrongTemporal(String what, Object value, Object nearest) {
     String message =
         "Incorrect "

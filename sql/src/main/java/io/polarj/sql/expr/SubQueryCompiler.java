@@ -3,8 +3,9 @@ package io.polarj.sql.expr;
 import org.apache.calcite.rex.RexSubQuery;
 
 /**
- * Makes an expression of a subquery that was left in a condition; given by the executor, which
- * alone can run one. The operands of the subquery (left side of IN, ANY) are given compiled.
+ * Compiles a subquery that remains in an expression. The planner supplies the implementation,
+ * because this package cannot run queries. The operands (the left side of IN or ANY) are already
+ * compiled.
  */
 @FunctionalInterface
 public interface SubQueryCompiler {

@@ -2,7 +2,7 @@ package io.polarj.sql.expr;
 
 import java.math.BigDecimal;
 
-/** Truth of values: zero is false, NULL is unknown. */
+/** Converts values to booleans: zero is false, and NULL is unknown. */
 final class Truth {
   static final Long TRUE = 1L;
   static final Long FALSE = 0L;

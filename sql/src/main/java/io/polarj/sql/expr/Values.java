@@ -11,10 +11,10 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 
 /**
- * Conversions between the values of expressions while they are computed: Long (an unsigned number
- * beyond its range is a BigDecimal), BigDecimal, Double, String, byte[], LocalDate, LocalDateTime
- * (in the session's time zone), Duration. They never fail: what can not be converted counts as far
- * as it can be read, as in MySQL.
+ * Conversions between the intermediate values of expressions: Long (BigDecimal for an unsigned
+ * number above its range), BigDecimal, Double, String, byte[], LocalDate, LocalDateTime (in the
+ * session's time zone) and Duration. Conversions never fail: as in MySQL, they use the longest
+ * valid prefix of the input.
  */
 final class Values {
   private static final BigDecimal MIN_LONG = BigDecimal.valueOf(Long.MIN_VALUE);
@@ -32,7 +32,7 @@ final class Values {
     return value.bitLength() < 64 ? (Object) value.longValue() : new BigDecimal(value);
   }
 
-  /** As a number for arithmetic: Long, BigDecimal or Double. */
+  /** Converts a value to a Long, BigDecimal or Double for arithmetic. */
   static Number toNumber(Object value) {
     return switch (value) {
       case Long number -> number;
@@ -71,7 +71,7 @@ final class Values {
     return digits.scale() < 0 ? digits.setScale(0) : digits;
   }
 
-  /** Rounded, and limited to what a BIGINT holds. */
+  /** Rounds the value and clamps it to the BIGINT range. */
   static long toLong(Object value) {
     if (value instanceof Long number) {
       return number;
@@ -149,7 +149,7 @@ final class Values {
     return value instanceof String || value instanceof byte[];
   }
 
-  /** How many characters from the start make a number; 0: none. */
+  /** The length of the numeric prefix of the text, or 0 if it has none. */
   static int numberPrefix(String text, int from) {
     int i = from;
     if (i < text.length() && (text.charAt(i) == '-' || text.charAt(i) == '+')) {
@@ -219,7 +219,7 @@ final class Values {
     if (value.scale() - value.precision() > 100) {
       return BigDecimal.ZERO;
     }
-    // An exponent must not make a number of a million digits.
+    // A large exponent must not expand to millions of digits.
     if (value.signum() == 0 || value.precision() - (long) value.scale() > 100) {
       return value.signum() == 0
           ? BigDecimal.ZERO
@@ -230,7 +230,7 @@ final class Values {
         : value.scale() < 0 ? value.setScale(0) : value;
   }
 
-  /** Whether the whole text, blanks aside, is a number. */
+  /** Whether the whole text, ignoring surrounding spaces, is a number. */
   static boolean isNumber(String text) {
     int from = skipBlanks(text);
     int to = numberPrefix(text, from);

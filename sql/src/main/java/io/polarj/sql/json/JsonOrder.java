@@ -15,7 +15,7 @@ public final class JsonOrder implements Comparator<JsonNode> {
 
   private JsonOrder() {}
 
-  /** A value that equals those which compare as equal. */
+  /** A wrapper whose equality is consistent with this order. */
   public record Key(JsonNode value) implements Comparable<Key> {
     @Override
     public int compareTo(Key other) {
@@ -33,7 +33,7 @@ public final class JsonOrder implements Comparator<JsonNode> {
     }
   }
 
-  /** Of a value that is stored or computed as JSON, and so is valid. */
+  /** The text must be valid JSON, as every stored or computed JSON value is. */
   public static Key key(String text) {
     return new Key(JsonText.parsePrinted(text));
   }

@@ -16,11 +16,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A path such as {@code $.a[2]."b c"}, {@code $.*}, {@code $[last]} or {@code $**.name}. What is no
- * array counts as one of itself. Immutable.
+ * A path such as {@code $.a[2]."b c"}, {@code $.*}, {@code $[last]} or {@code $**.name}. A
+ * non-array value is treated as a one-element array. Immutable.
  */
 public final class JsonPath {
-  /** How {@link #change} treats a place that is there, and one that is not. */
+  /** How {@link #change} treats existing and missing locations. */
   public enum Change {
     SET,
     INSERT,
@@ -55,10 +55,10 @@ public final class JsonPath {
 
   private sealed interface Leg {}
 
-  /** {@code name} null: all members. */
+  /** A null {@code name} matches all members. */
   private record Member(String name) implements Leg {}
 
-  /** From one place to another; {@code fromEnd}: counted from the last. */
+  /** A range of array elements. With {@code fromEnd}, the index counts from the last element. */
   private record Cells(int from, boolean fromEnd, int to, boolean toEnd, boolean one)
       implements Leg {
     int first(int size) {
@@ -211,7 +211,7 @@ public final class JsonPath {
     return Integer.parseInt(number);
   }
 
-  /** Whether it may mean several places. */
+  /** Whether the path can match several locations. */
   public boolean wild() {
     for (Leg leg : legs) {
       if (!(leg instanceof Member(String name) && name != null)
@@ -275,7 +275,7 @@ public final class JsonPath {
     }
   }
 
-  /** The document, which is changed in place, or the value when the path is {@code $}. */
+  /** Changes the document in place and returns it. If the path is {@code $}, returns the value. */
   public JsonNode change(JsonNode document, JsonNode value, Change how) {
     requireOnePlace();
     if (legs.isEmpty()) {
@@ -325,7 +325,7 @@ public final class JsonPath {
     return parent;
   }
 
-  /** Removes the place; {@code $} can not be removed. */
+  /** Removes the value at this path. {@code $} cannot be removed. */
   public JsonNode remove(JsonNode document) {
     requireOnePlace();
     if (legs.isEmpty()) {
@@ -341,7 +341,7 @@ public final class JsonPath {
     return document;
   }
 
-  /** Adds the value to the array at the place; what is none becomes one. */
+  /** Appends to the array at this path. A non-array value is first wrapped in an array. */
   public JsonNode append(JsonNode document, JsonNode value) {
     requireOnePlace();
     List<JsonNode> found = find(document);

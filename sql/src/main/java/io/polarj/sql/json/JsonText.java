@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.StringJoiner;
 
 /**
- * JSON from and to text. Printed, an object's keys are sorted by length and then by bytes, and
- * there is a blank after each comma and colon. Stateless.
+ * Parses and prints JSON. The output sorts object keys by length and then by bytes, and has a space
+ * after each comma and colon. Stateless.
  */
 public final class JsonText {
   private static final int MAX_DEPTH = 100;
@@ -36,7 +36,7 @@ public final class JsonText {
 
   private JsonText() {}
 
-  /** What is wrong with a text that is no JSON, and where. */
+  /** A JSON syntax error and its position. */
   public static final class Invalid extends Exception {
     private static final long serialVersionUID = 1L;
     private final long position;
@@ -230,7 +230,7 @@ public final class JsonText {
     return plain.indexOf('.') < 0 ? plain + ".0" : plain;
   }
 
-  /** With quotes around it. */
+  /** Appends the value as a quoted JSON string. */
   public static void quote(String value, StringBuilder text) {
     text.append('"');
     for (int i = 0; i < value.length(); i++) {

@@ -6,10 +6,10 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * Takes literals out of a statement. They stay where they name or shape something: in select lists,
- * GROUP BY, HAVING, ORDER BY, LIMIT, in types, and after DATE, TIME, TIMESTAMP, COLLATE and the
- * arrows of JSON. Blanks and comments become one space, but optimizer hints stay. One use, one
- * thread.
+ * Replaces the literals of a statement with parameters. Literals that affect names or the plan's
+ * shape are kept: in select lists, GROUP BY, HAVING, ORDER BY, LIMIT and types, and after DATE,
+ * TIME, TIMESTAMP, COLLATE and the JSON arrow operators. White space and comments collapse to one
+ * space, but optimizer hints are kept. Single-use.
  */
 public final class Digest {
   private static final Object[] NONE = new Object[0];
@@ -24,7 +24,7 @@ public final class Digest {
   private int count;
   private boolean[] literal = new boolean[16];
 
-  /** Whether a query's clauses stand at that depth; FROM inside of a function begins none. */
+  /** By nesting depth, whether it holds a query. FROM inside a function does not start a clause. */
   private boolean[] query = new boolean[16];
 
   /** The depths of calls such as ROUND, whose second argument decides the type of the result. */
@@ -44,7 +44,7 @@ public final class Digest {
     this.text = new StringBuilder(Math.min(sql.length(), MAX_INLINE_LITERAL));
   }
 
-  /** Digests a single statement. Other than queries and DML come back as they are. */
+  /** Digests a single statement. Statements other than queries and DML are returned unchanged. */
   public static DigestedStatement of(String sql, LexerOptions options) {
     return new Digest(sql, options).run();
   }
@@ -193,7 +193,7 @@ public final class Digest {
     literal[depth] |= depth > 0 && literal[depth - 1];
   }
 
-  /** Sets the mode of a clause; says whether a sign may follow the word. */
+  /** Sets the mode for a clause, and returns whether a sign may follow the keyword. */
   private boolean clause() {
     switch (sql.charAt(lexer.start()) | 0x20) {
       case 's' -> {
@@ -263,7 +263,7 @@ public final class Digest {
     return false;
   }
 
-  /** Words whose parenthesis holds lengths, not values. */
+  /** Whether the word is a type name, whose parentheses hold lengths instead of values. */
   private boolean typeWord() {
     boolean typePlace = afterAsOrComma;
     return switch (sql.charAt(lexer.start()) | 0x20) {

@@ -3,7 +3,7 @@ package io.polarj.sql.lex;
 import java.util.List;
 import java.util.Set;
 
-/** Words of MySQL 8.0 that can not be names without quotes. */
+/** The reserved words of MySQL 8.0, which must be quoted when used as identifiers. */
 public final class Keywords {
   private static final Set<String> RESERVED =
       Set.of(

@@ -12,11 +12,11 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 
 /**
- * Reads the tokens of MySQL's SQL one after the other. Comments are skipped, {@code /*!NNNNN}
- * comments are opened. A literal is decoded only when its value is asked for. One thread.
+ * A streaming lexer for MySQL's SQL. It skips comments, except that it reads the contents of {@code
+ * /*!NNNNN} comments. Literals are decoded on demand. Not thread-safe.
  */
 public final class Lexer {
-  /** Version comments up to this version are opened. */
+  /** The contents of version comments up to this version are executed. */
   static final int VERSION = 80099;
 
   private static final String[] LONG_OPERATORS = {
@@ -66,7 +66,7 @@ public final class Lexer {
     return tokens;
   }
 
-  /** Goes to the next token. */
+  /** Advances to the next token. */
   public TokenKind advance() {
     skipBlanks();
     start = position;
@@ -91,14 +91,14 @@ public final class Lexer {
     return end;
   }
 
-  /** Whether the current token is that word; {@code upper} in upper case. */
+  /** Whether the current token is the given word, which must be in upper case. */
   public boolean isWord(String upper) {
     return kind == TokenKind.WORD
         && end - start == upper.length()
         && source.regionMatches(true, start, upper, 0, upper.length());
   }
 
-  /** The operator when the token is one, else the empty string. */
+  /** The current token's text if it is an operator, and otherwise the empty string. */
   public String operator() {
     return kind == TokenKind.OPERATOR ? operator : "";
   }
@@ -397,7 +397,7 @@ public final class Lexer {
     return true;
   }
 
-  /** Ends before the first character after the string and those that are joined to it. */
+  /** Scans a string literal and any adjacent literals that are concatenated with it. */
   private void scanString(char delimiter) {
     quote = delimiter;
     bodyStart = position;
@@ -561,7 +561,7 @@ public final class Lexer {
       case 'r' -> text.append('\r');
       case 't' -> text.append('\t');
       case 'Z' -> text.append('\u001a');
-      // The backslash stays: LIKE takes it as its own escape.
+      // Keep the backslash, which LIKE interprets as its own escape character.
       case '%', '_' -> text.append('\\').append(c);
       default -> text.append(c);
     }

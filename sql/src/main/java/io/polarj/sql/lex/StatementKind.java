@@ -72,7 +72,7 @@ public enum StatementKind {
     BY_WORD.put("OTHER", OTHER);
   }
 
-  /** Looks no further than the first token. */
+  /** Classifies a statement by its first token. */
   public static StatementKind of(String sql, LexerOptions options) {
     Lexer lexer = new Lexer(sql, options);
     try {
@@ -95,7 +95,7 @@ public enum StatementKind {
     };
   }
 
-  /** Reads or changes rows, so that its plan can be cached. */
+  /** Whether it is a query or DML, whose plan can be cached. */
   public boolean planned() {
     return this == SELECT || this == INSERT || this == REPLACE || this == UPDATE || this == DELETE;
   }

@@ -3,10 +3,10 @@ package io.polarj.sql.lex;
 import io.polarj.engine.schema.CharacterSet;
 
 /**
- * A token. {@code text}: a word, operator or variable as written, an identifier without quotes;
- * {@code upper}: a word in upper case, else the same as {@code text}; {@code value}: of a literal.
- * {@code start} and {@code end} are offsets in the source. {@code introducer}: the character set
- * written before a literal, or null.
+ * A token. {@code text} is a word, operator or variable as written, or an identifier without its
+ * quotes. {@code upper} is a word in upper case, and otherwise equals {@code text}. {@code value}
+ * is the value of a literal. {@code start} and {@code end} are offsets in the source. {@code
+ * introducer} is the character set written before a literal, or null.
  */
 public record Token(
     TokenKind kind,
@@ -24,7 +24,7 @@ public record Token(
     return kind == TokenKind.WORD && upper.equals(word);
   }
 
-  /** Whether it can stand for a name: quoted, or a word that MySQL does not reserve. */
+  /** Whether it can be an identifier: it is quoted, or is not a reserved word. */
   public boolean isName() {
     return kind == TokenKind.QUOTED_IDENTIFIER || (kind == TokenKind.WORD && !isReserved());
   }

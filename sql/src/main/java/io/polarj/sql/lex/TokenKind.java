@@ -1,6 +1,6 @@
 package io.polarj.sql.lex;
 
-/** What a token is. */
+/** The lexical category of a token. */
 public enum TokenKind {
   WORD,
   QUOTED_IDENTIFIER,

@@ -1,8 +1,6 @@
 package io.polarj.sql.lex;
 
-/**
- * A quoted token that does not end, or whose digits are none; {@code offset} is where it starts.
- */
+/** A quoted token that is unterminated or has invalid digits. It starts at {@code offset}. */
 public final class UnterminatedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private final int offset;

@@ -1,4 +1,2 @@
-/**
- * Tokens of MySQL's SQL, splitting of multi-statements, and the digest that plans are cached under.
- */
+/** The SQL lexer, multi-statement splitting, and the digest that keys the plan cache. */
 package io.polarj.sql.lex;

@@ -6,13 +6,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * GROUP BY by hash, groups in the order of their first rows; without group fields exactly one row.
- * A result row has the group fields and then the aggregates.
+ * Hash aggregation. Groups are returned in the order of their first rows, and without group fields
+ * there is exactly one. A result row has the group fields followed by the aggregates.
  */
 public record AggregateNode(
     PlanNode input, int[] groupFields, ValueOrder[] orders, List<Call> calls, double estimatedRows)
     implements PlanNode {
-  /** {@code arguments}: the input's fields it takes. {@code filter}: FILTER (WHERE), or null. */
+  /** {@code arguments} are input fields. {@code filter} is the FILTER (WHERE) clause, or null. */
   public record Call(Aggregation aggregation, int[] arguments, Expr filter) {}
 
   @Override

@@ -16,11 +16,11 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * One run of a plan: its parameters, opened tables, outer rows, and what its operators keep for the
- * whole run (results of subqueries). One thread at a time.
+ * One execution of a plan: its parameters, open tables, outer rows, and operator state that lasts
+ * for the whole execution, such as subquery results. Not thread-safe.
  */
 public final class Execution extends EvalContext implements SearchContext {
-  /** The row of expressions that read none. */
+  /** The input row for expressions that read no columns. */
   public static final Object[] NO_ROW = new Object[0];
 
   /** Opening the operators and cursors of a subquery costs about as much as this many rows. */
@@ -102,7 +102,7 @@ public final class Execution extends EvalContext implements SearchContext {
     return tables[ordinal];
   }
 
-  /** Called once per row by operators that read many; notices KILL. */
+  /** Checks for KILL. Operators that read many rows call it once per row. */
   @Override
   public void tick() {
     if ((++ticks & INTERRUPT_CHECK_MASK) == 0) {

@@ -3,7 +3,7 @@ package io.polarj.sql.operator;
 import io.polarj.sql.expr.Expr;
 import java.util.List;
 
-/** Rows for which a condition holds. */
+/** Returns the rows that satisfy a condition. */
 public record FilterNode(PlanNode input, Expr condition, double estimatedRows)
     implements RowWiseNode {
   @Override

@@ -14,7 +14,7 @@ import java.util.List;
  * One run of an {@link AggregateNode}. Groups are numbered in the order of their first rows. They
  * are computed in memory as long as they fit. The rows of all later groups are sorted by group
  * number and then computed one group at a time. Either way, a group gets its rows in input order,
- * and the groups are returned in the same order. One thread.
+ * and the groups are returned in the same order. Not thread-safe.
  */
 final class GroupTable {
   /** This many groups stay in memory even if the size of their state is unknown. */

@@ -7,9 +7,9 @@ import io.polarj.sql.spill.HeapSize;
 import io.polarj.sql.spill.KeyTable;
 import java.util.List;
 
-/** Computes groups. The row of a group has the group fields and then the aggregates. One thread. */
+/** Computes groups. The row of a group has the group fields and then the aggregates. Not thread-safe. */
 final class Grouping implements AutoCloseable {
-  /** A group while its rows come in. */
+  /** The aggregation state of one group. */
   static final class Group {
     private final Long number;
     private final Object[] row;

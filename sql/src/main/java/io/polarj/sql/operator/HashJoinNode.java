@@ -6,10 +6,10 @@ import io.polarj.sql.spill.RowMultimap;
 import java.util.List;
 
 /**
- * Builds a hash table of the right input by its keys and looks up each left row. Both inputs have
- * the join's full width; {@code right} says which places the right side fills. Without keys it is a
- * nested loop over the buffered right rows. {@code condition} (may be null) is on the joined row.
- * The order of left rows is kept, also if the table spills.
+ * A hash join that builds on the right input and probes with the left. Both inputs have the join's
+ * full width, and {@code right} gives the positions that the right side fills. Without keys, it is
+ * a nested loop over the buffered right rows. {@code condition}, if not null, applies to the joined
+ * row. The order of the left rows is preserved, even if the hash table spills.
  */
 public record HashJoinNode(
     PlanNode left,
@@ -37,7 +37,7 @@ public record HashJoinNode(
     return new HashTable();
   }
 
-  /** Null when a part is NULL: such a row equals none. */
+  /** Returns null if any key part is NULL, because such a row matches no other. */
   private static Object key(
       Object[] row, Expr[] expressions, ValueOrder[] orders, Execution execution) {
     if (expressions.length == 1) {

@@ -4,8 +4,8 @@ import io.polarj.engine.api.LockMode;
 import java.util.List;
 
 /**
- * For each row of the input, the rows of a table found by an index. Both have the join's full
- * width. With {@code outer}, an input row without a match is kept with NULLs.
+ * An index nested-loop join. Both sides have the join's full width. With {@code outer}, an input
+ * row without a match is padded with NULLs.
  */
 public record IndexJoinNode(PlanNode input, TableAccess access, boolean outer, double estimatedRows)
     implements RowWiseNode {

@@ -2,7 +2,7 @@ package io.polarj.sql.operator;
 
 import java.util.List;
 
-/** LIMIT and OFFSET over rows that come in the right order. */
+/** Applies LIMIT and OFFSET to rows that are already ordered. */
 public record LimitNode(PlanNode input, Limits limits, double estimatedRows) implements PlanNode {
   @Override
   public RowSource open(Execution execution) {

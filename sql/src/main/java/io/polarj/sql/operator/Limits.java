@@ -35,7 +35,7 @@ public record Limits(Expr limit, Expr offset) {
     if (!(value instanceof Number number) || number.doubleValue() < 0) {
       throw SqlError.WRONG_ARGUMENTS.with("LIMIT");
     }
-    // A limit of 18446744073709551615 is the customary "all".
+    // A limit of 18446744073709551615 conventionally means all rows.
     return number.doubleValue() >= 0x1p63 ? Long.MAX_VALUE : number.longValue();
   }
 }

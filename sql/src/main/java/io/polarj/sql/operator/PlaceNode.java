@@ -2,7 +2,7 @@ package io.polarj.sql.operator;
 
 import java.util.List;
 
-/** Puts rows into a wider row at an offset: an input of a join takes its place. */
+/** Widens the rows of a join input by copying them to their offset in the joined row. */
 public record PlaceNode(PlanNode input, int width, int offset) implements RowWiseNode {
   @Override
   public RowSource over(RowSource rows, Execution execution) {

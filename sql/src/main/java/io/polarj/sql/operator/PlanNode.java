@@ -6,14 +6,14 @@ import java.util.List;
 public interface PlanNode {
   RowSource open(Execution execution);
 
-  /** What EXPLAIN says of it. */
+  /** The description that EXPLAIN prints. */
   String label();
 
   default List<PlanNode> inputs() {
     return List.of();
   }
 
-  /** How many rows the planner expects. */
+  /** The planner's estimate of the row count. */
   default double estimatedRows() {
     return inputs().isEmpty() ? 1 : inputs().get(0).estimatedRows();
   }

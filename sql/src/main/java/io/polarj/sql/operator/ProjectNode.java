@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Computes a row of each row. A field that is only handed on has its number in {@code from}, an
- * expression has -1 there.
+ * A projection. {@code from} holds the input index of each field that is passed through, and -1 for
+ * each computed field.
  */
 public record ProjectNode(PlanNode input, int[] from, Expr[] expressions) implements RowWiseNode {
   @Override

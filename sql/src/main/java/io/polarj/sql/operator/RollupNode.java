@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * GROUP BY ... WITH ROLLUP over rows that are sorted by the group fields: after each group the sum
- * of those that share all but its last field, and so on to the sum of all.
+ * GROUP BY ... WITH ROLLUP over rows sorted by the group fields. A subtotal row follows the groups
+ * that share each prefix of those fields, and the grand total comes last.
  */
 public record RollupNode(
     PlanNode input,
@@ -24,7 +24,7 @@ public record RollupNode(
     private final Execution execution;
     private final RowSource rows;
 
-    /** The groups that are open: at i that of the first i fields. */
+    /** The open groups. Element i aggregates the rows that share the first i fields. */
     private final Grouping.Group[] open = new Grouping.Group[groupFields.length + 1];
 
     /** One per level, so that the end of a group releases the values of its DISTINCT calls. */
@@ -65,7 +65,7 @@ public record RollupNode(
       return finished.poll();
     }
 
-    /** How many of the first group fields are as in the row before. */
+    /** The number of leading group fields that equal those of the previous row. */
     private int shared(Object[] row) {
       int same = 0;
       while (same < groupFields.length

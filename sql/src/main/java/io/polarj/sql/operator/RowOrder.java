@@ -2,7 +2,7 @@ package io.polarj.sql.operator;
 
 import java.util.Comparator;
 
-/** ORDER BY: fields, the order of each, and which of them descend. */
+/** An ORDER BY comparator: the sort fields, with the ordering and direction of each. */
 public record RowOrder(int[] fields, ValueOrder[] orders, boolean[] descending)
     implements Comparator<Object[]> {
   @Override

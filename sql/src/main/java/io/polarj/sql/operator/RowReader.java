@@ -3,11 +3,10 @@ package io.polarj.sql.operator;
 import io.polarj.engine.api.Row;
 
 /**
- * Which columns of a stored row are decoded, and where in the operators' row they go: column c to
- * {@code offset + c}. A raw column is handed on as its stored bytes, because nothing but the client
- * reads it. With {@code handle}, the stored row itself is put in the last place, for UPDATE and
- * DELETE. The first {@code filtered} columns are those that the scan's condition reads; the others
- * are decoded only for the rows that satisfy it.
+ * Decodes selected columns of a stored row, writing column c to field {@code offset + c}. A raw
+ * column is passed on as its stored bytes, because only the client reads it. With {@code handle},
+ * the stored row itself becomes the last field, for UPDATE and DELETE. The scan's condition reads
+ * the first {@code filtered} columns; the others are decoded only for the rows that satisfy it.
  */
 public record RowReader(
     int width, int offset, int[] columns, boolean[] raw, int filtered, boolean handle) {

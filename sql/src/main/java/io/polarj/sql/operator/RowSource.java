@@ -2,7 +2,7 @@ package io.polarj.sql.operator;
 
 import java.util.function.Supplier;
 
-/** Rows on demand. One thread at a time. */
+/** A pull-based stream of rows. Not thread-safe. */
 public interface RowSource extends AutoCloseable {
   RowSource EMPTY =
       new RowSource() {
@@ -29,8 +29,8 @@ public interface RowSource extends AutoCloseable {
   }
 
   /**
-   * The next row, or null after the last. The array is the caller's to keep, and never changed
-   * after.
+   * Returns the next row, or null at the end. The caller may keep the array, which the source does
+   * not modify afterwards.
    */
   Object[] next();
 

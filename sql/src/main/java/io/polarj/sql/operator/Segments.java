@@ -1,6 +1,6 @@
 package io.polarj.sql.operator;
 
-/** The places in a join's row that a side fills: pairs of offset and length. */
+/** The positions in a joined row that one side fills, as pairs of offset and length. */
 public record Segments(int[] ranges) {
   /** The values in these places, without the gaps between them. */
   Object[] extract(Object[] row) {

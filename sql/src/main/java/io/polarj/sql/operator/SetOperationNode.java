@@ -8,7 +8,6 @@ import java.util.List;
 public record SetOperationNode(
     Kind kind, boolean all, List<PlanNode> inputs, int[] fields, ValueOrder[] orders)
     implements PlanNode {
-  /** Which rows are kept. */
   public enum Kind {
     UNION,
     EXCEPT,

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 /**
  * The recent results of a subquery, by the values of its outer fields. The latest result is always
- * kept, and older ones as long as they fit in memory. One thread.
+ * kept, and older ones as long as they fit in memory. Not thread-safe.
  */
 final class SubQueryMemo {
   private static final int MAX_RESULTS = 4096;

@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Runs a subquery for a row. What is made of its rows is kept for the run of the statement: once
- * for a subquery without outer fields, else for each combination of their values (see {@link
- * SubQueryMemo}). {@code own} are the correlation variables that this row sets, {@code read} the
- * pairs of variable and field that the subquery looks at, those of rows further out among them.
- * With {@code reruns}, no result is used twice, because stored functions must run.
+ * Runs a subquery for a row. Its reduced result is cached for the statement's execution: once if
+ * the subquery is uncorrelated, and otherwise per combination of outer values (see {@link
+ * SubQueryMemo}). {@code own} lists the correlation variables that this row sets. {@code read}
+ * lists the (variable, field) pairs that the subquery reads, including those of enclosing queries.
+ * With {@code reruns}, nothing is cached, because stored functions must run each time.
  */
 public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read, boolean reruns) {
   private static final ValueOrder[] NO_GROUPS = {};
   private static final HashKey UNCORRELATED = new HashKey(Execution.NO_ROW);
 
-  /** What {@code reduce} makes of the subquery's rows for this row; null is remembered too. */
+  /** Applies {@code reduce} to the subquery's rows for this row. Null results are also cached. */
   Object value(Object[] row, EvalContext context, Function<RowSource, Object> reduce) {
     Execution execution = (Execution) context;
     for (int id : own) {
@@ -53,7 +53,7 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read, boo
     return new HashKey(values);
   }
 
-  /** The only value of the only row; NULL without a row. */
+  /** A scalar subquery, which is NULL if it returns no row. */
   public Expr scalar() {
     return (row, context) ->
         value(
@@ -77,7 +77,7 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read, boo
     return this::buffered;
   }
 
-  /** Whether there is a row. */
+  /** An EXISTS subquery. */
   public Expr exists() {
     return (row, context) -> value(row, context, rows -> rows.next() != null ? 1L : 0L);
   }
@@ -151,7 +151,7 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read, boo
             });
   }
 
-  /** {@code IN} by a hash table of the rows. */
+  /** An IN subquery, evaluated with a hash table of its rows. */
   public Expr in(List<Expr> operands, ValueOrder[] orders) {
     return (row, context) -> {
       KeySet set =
@@ -170,9 +170,9 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read, boo
   }
 
   /**
-   * EXISTS and IN of a subquery whose outer fields only stand in equalities: its rows (the keys of
-   * those equalities first, then the values of IN) are read once and grouped by key. {@code keys}
-   * are expressions over this row; without {@code operands} it is EXISTS.
+   * EXISTS or IN for a subquery that is correlated only through equalities. Its rows (the equality
+   * keys, followed by the IN values) are read once and grouped by key. {@code keys} are expressions
+   * over the outer row. Without {@code operands}, this is EXISTS.
    */
   public Expr grouped(
       List<Expr> keys, ValueOrder[] keyOrders, List<Expr> operands, ValueOrder[] orders) {

@@ -65,7 +65,7 @@ public record TableAccess(
     return type != AccessType.POINT && type != AccessType.UNION;
   }
 
-  /** Rows that match, for an outer row of a join; the outer row's values are kept in them. */
+  /** Returns the rows that match an outer row of a join, combined with that row's values. */
   RowSource open(Execution execution, Object[] outer) {
     return switch (type) {
       case POINT -> new Single(get(execution, outer));
@@ -158,7 +158,7 @@ public record TableAccess(
     return mode.lock() == LockMode.NONE ? 0 : execution.transaction().rowLocks();
   }
 
-  /** {@code locks}: how many there were before the row was locked. */
+  /** {@code locks} is the number of row locks held before this row was locked. */
   private Object[] read(Row row, Object[] outer, Execution execution, int locks) {
     execution.count(StatusCounter.POLARJ_ROWS_EXAMINED);
     // Locks that subqueries of the condition take are not this row's.
@@ -214,7 +214,7 @@ public record TableAccess(
     return text.toString();
   }
 
-  /** At most one row. */
+  /** Returns at most one row. */
   private static final class Single implements RowSource {
     private Object[] row;
 
@@ -233,7 +233,7 @@ public record TableAccess(
     public void close() {}
   }
 
-  /** Cursor after cursor over the ranges. */
+  /** Reads the ranges in turn, with one cursor each. */
   final class Scan implements RowSource {
     private final Execution execution;
     private final Object[] outer;

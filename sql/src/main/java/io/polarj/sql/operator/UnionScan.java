@@ -9,7 +9,7 @@ import java.util.Iterator;
 
 /**
  * Reads the ranges of several indexes in turn, and returns a row only the first time it is found.
- * Each branch checks the whole condition. One thread at a time.
+ * Each branch checks the whole condition. Not thread-safe.
  */
 final class UnionScan implements RowSource {
   private final Execution execution;

@@ -15,8 +15,9 @@ import java.util.Arrays;
 import java.util.Comparator;
 
 /**
- * How values of a type are ordered and told apart: the comparator of ORDER BY and the key of GROUP
- * BY, DISTINCT and hash joins, both as the type's collation says. NULL sorts first. Stateless.
+ * Ordering and equality for the values of a type, according to its collation. Provides the
+ * comparator for ORDER BY and the key for GROUP BY, DISTINCT and hash joins. NULL sorts first.
+ * Stateless.
  */
 public final class ValueOrder implements Comparator<Object> {
   private final ColumnType type;

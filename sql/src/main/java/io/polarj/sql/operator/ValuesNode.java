@@ -3,7 +3,7 @@ package io.polarj.sql.operator;
 import io.polarj.sql.expr.Expr;
 import java.util.List;
 
-/** Rows of expressions over no row. */
+/** Returns rows of expressions that have no input. */
 public record ValuesNode(List<Expr[]> rows) implements PlanNode {
   @Override
   public RowSource open(Execution execution) {

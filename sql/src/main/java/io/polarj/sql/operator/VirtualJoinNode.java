@@ -2,7 +2,7 @@ package io.polarj.sql.operator;
 
 import java.util.List;
 
-/** For each row of the input, the rows of a virtual table that the row's values name. */
+/** Joins each input row with the rows of a virtual table that its values select. */
 public record VirtualJoinNode(
     PlanNode input, VirtualScanNode table, boolean outer, double estimatedRows)
     implements PlanNode {

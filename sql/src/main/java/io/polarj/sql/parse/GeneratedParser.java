@@ -17,7 +17,7 @@ import org.apache.calcite.runtime.CalciteContextException;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.validate.SqlConformanceEnum;
 
-/** The generated parser over one statement or expression. One use. */
+/** The generated parser over one statement or expression. Single-use. */
 final class GeneratedParser {
   private static final int NAME_LENGTH = 1 << 16;
   private final String sql;
@@ -77,7 +77,7 @@ final class GeneratedParser {
     return parse(parser::SqlExpressionEof);
   }
 
-  /** How many {@code ?} the text has. */
+  /** The number of {@code ?} placeholders in the text. */
   int parameters() {
     return (int) tokens.stream().filter(t -> t.kind() == TokenKind.PARAMETER).count();
   }
@@ -86,7 +86,7 @@ final class GeneratedParser {
     try {
       return production.parse();
     } catch (ParseException e) {
-      // What the grammar's own code refuses is what it read last.
+      // An error raised by a grammar action refers to the last token consumed.
       throw error((e.currentToken == null ? parser.getToken(1) : e.currentToken.next).beginColumn);
     } catch (CalciteContextException e) {
       throw error(e.getPosColumn());

@@ -27,7 +27,7 @@ import org.apache.calcite.sql.SqlWith;
 
 /**
  * Applies the optimizer hints and STRAIGHT_JOINs of a parsed statement to its table references. A
- * hint that can have no effect becomes a warning, never an error. One use.
+ * hint that can have no effect becomes a warning, never an error. Single-use.
  */
 final class HintResolver {
   private static final Set<String> HINTED_KEYWORDS =

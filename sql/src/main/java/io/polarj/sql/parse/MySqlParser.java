@@ -10,13 +10,13 @@ import io.polarj.sql.lex.StatementSplitter;
 import org.apache.calcite.sql.SqlNode;
 
 /**
- * Parses MySQL's SQL with the parser generated from Calcite's grammar and ours. Throws {@code
- * SqlError.PARSE} with MySQL's text. Stateless.
+ * Parses SQL with the parser generated from Calcite's grammar and PolarJ's MySQL productions.
+ * Throws {@code SqlError.PARSE} with MySQL's message. Stateless.
  */
 public final class MySqlParser {
   private MySqlParser() {}
 
-  /** A statement and how many {@code ?} it has. */
+  /** A statement and its number of {@code ?} placeholders. */
   public record Parsed(Statement statement, int parameterCount) {
     public void requireNoParameters() {
       if (parameterCount > 0) {
@@ -40,7 +40,7 @@ public final class MySqlParser {
     return new Parsed(parser.statement(), parser.parameters());
   }
 
-  /** The digest of {@code original}; an error quotes the original. */
+  /** Parses the digest of {@code original}. Syntax errors quote the original text. */
   public static Parsed parse(DigestedStatement digest, String original, ParserOptions options) {
     try {
       return parse(digest.text(), options);

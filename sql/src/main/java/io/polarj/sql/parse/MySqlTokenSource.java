@@ -21,9 +21,10 @@ import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlNode;
 
 /**
- * Gives the generated parser the tokens of MySQL's lexer, in the place of JavaCC's own. A word is a
- * keyword only where MySQL has it as one, else a name: Calcite's reserved words are not ours.
- * Positions are offsets: column 1 is the statement's first character, whatever its line. One use.
+ * Feeds the generated parser from the MySQL lexer instead of JavaCC's. A word is a keyword only
+ * where MySQL treats it as one, and is otherwise an identifier, even if Calcite reserves it.
+ * Positions are offsets: column 1 is the statement's first character, and line breaks are ignored.
+ * Single-use.
  */
 final class MySqlTokenSource extends SqlParserImplTokenManager implements VariableResolver {
 
@@ -40,7 +41,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
           """
               .split("\\s+"));
 
-  /** Options of tables and databases that are only kept. */
+  /** Table and database options that are stored without being interpreted. */
   private static final String[] TABLE_OPTIONS =
       """
       AUTOEXTEND_SIZE AVG_ROW_LENGTH CHECKSUM COMPRESSION CONNECTION DELAY_KEY_WRITE ENCRYPTION ENGINE
@@ -67,7 +68,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
   private boolean locks;
   private boolean duplicates;
 
-  /** {@code tokens}: all of a text; a semicolon at its end is not handed over. */
+  /** {@code tokens} covers the whole text. A trailing semicolon is not passed to the parser. */
   MySqlTokenSource(List<Token> tokens, ParserOptions parserOptions) {
     super(null);
     this.tokens = tokens;
@@ -77,12 +78,12 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
     this.definition =
         switch (tokens.get(0).upper()) {
           case "CREATE", "ALTER", "DROP", "RENAME", "EXPLAIN", "DESCRIBE", "DESC" -> true;
-          case "TRUNCATE" -> !tokens.get(1).isOperator("("); // It is a function too.
+          case "TRUNCATE" -> !tokens.get(1).isOperator("("); // The word is also a function name.
           default -> false;
         };
   }
 
-  /** Kinds by the word or sign that the grammar gives as their image. */
+  /** Maps each keyword and operator of the grammar to its token kind. */
   private static Map<String, Integer> kinds() {
     Map<String, Integer> kinds = new HashMap<>();
     String[] images = SqlParserImplConstants.tokenImage;
@@ -109,7 +110,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
     return kinds;
   }
 
-  /** A token with what the lexer read. The image of a string is what it says. */
+  /** A parser token that carries the lexer's token. The image of a string is its value. */
   private static final class Lexed extends io.polarj.sql.parse.generated.Token {
     private static final long serialVersionUID = 1L;
     private final transient Token token;
@@ -278,8 +279,8 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
   }
 
   /**
-   * Each word that the grammar knows is a keyword here. Where it wants a name, it takes those that
-   * are not reserved too.
+   * In DDL, every word of the grammar is a keyword. The grammar also accepts non-reserved keywords
+   * where it expects an identifier.
    */
   private int definitionWord(Token token) {
     int literal = ahead(1).kind() == TokenKind.STRING ? withoutCall(token.upper()) : -1;
@@ -310,7 +311,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
     };
   }
 
-  /** What MySQL has and this server has not. */
+  /** Rejects MySQL features that PolarJ does not support. */
   private void refuse(String word) {
     Token next = ahead(1);
     // The grammar would reject the verb of REORGANIZE PARTITION before it reads the next word.
@@ -353,7 +354,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
         .orElse(word + " " + ahead(1).upper() + " " + ahead(2).upper());
   }
 
-  /** What MySQL can CREATE, ALTER or DROP beside databases, tables and indexes. */
+  /** Whether the word names an object type other than a database, table or index. */
   private boolean isOtherObject(String word) {
     return switch (word) {
       case "ALGORITHM",
@@ -374,7 +375,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
     };
   }
 
-  /** Whether the INTO here is that of INSERT and REPLACE. */
+  /** Whether this INTO belongs to INSERT or REPLACE. */
   private boolean intoTable() {
     return after("INSERT")
         || after("REPLACE")
@@ -384,7 +385,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
         || after("DELAYED");
   }
 
-  /** Reads over INTO @a, @b, which may stand in several places of a SELECT. */
+  /** Consumes INTO @a, @b, which may appear at several positions in a SELECT. */
   private void readTargets() {
     while (tokens.get(index).is("INTO") && depth == 0 && !intoTable()) {
       do {
@@ -400,12 +401,12 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
     }
   }
 
-  /** The variables that the query's row goes into: all of them when it has been parsed. */
+  /** The variables of the INTO clause. The list is complete once parsing has finished. */
   List<VariableTarget> targets() {
     return targets;
   }
 
-  /** Words before a parenthesis, or -1. */
+  /** The token kind of a word that precedes a parenthesis, or -1. */
   private int function(String word) {
     return switch (word) {
       case "CAST",
@@ -471,7 +472,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
     };
   }
 
-  /** Keywords that mean more with their neighbours. */
+  /** The token kind of a keyword whose meaning depends on adjacent tokens. */
   private int keyword(String word) {
     switch (word) {
       case "CASE" -> {
@@ -503,7 +504,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
     return KINDS.get(word);
   }
 
-  /** Words that are names but at some places, or -1. */
+  /** The token kind of a word that is a keyword only in some contexts, or -1. */
   private int contextual(String word, boolean call) {
     return switch (word) {
       case "MATCH" -> SqlParserImplConstants.MATCH;
@@ -561,7 +562,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
     return type.is("CHAR") || type.is("NCHAR") || type.is("CHARACTER") || type.is("VARCHAR");
   }
 
-  /** Whether the token before ends an operand, so that an operator or a clause must follow. */
+  /** Whether the previous token ends an operand, so that an operator or a clause must follow. */
   private boolean operandBefore() {
     if (index == 0) {
       return false;

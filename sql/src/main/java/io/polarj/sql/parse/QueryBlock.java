@@ -23,7 +23,7 @@ import org.apache.calcite.sql.SqlWithItem;
 
 /**
  * A SELECT, UPDATE or DELETE as optimizer hints see it. A hint for a derived table or a common
- * table expression applies to all tables in it. One thread.
+ * table expression applies to all tables in it. Not thread-safe.
  */
 final class QueryBlock {
   private final int offset;

@@ -101,7 +101,7 @@ final class TokenCursor {
     return acceptSymbol(".") ? List.of(first, name()) : List.of(first);
   }
 
-  /** Whether nothing follows but perhaps a semicolon. */
+  /** Whether only an optional semicolon remains. */
   boolean atEnd() {
     return peek().kind() == TokenKind.END || peek().isOperator(";");
   }
@@ -122,7 +122,7 @@ final class TokenCursor {
     return false;
   }
 
-  /** Accepts the words one after another, or none. */
+  /** Consumes the given sequence of words if all match, and otherwise consumes nothing. */
   boolean acceptAll(String... words) {
     for (int i = 0; i < words.length; i++) {
       if (!peek(i).is(words[i])) {

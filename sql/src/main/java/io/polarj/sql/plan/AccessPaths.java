@@ -26,8 +26,8 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /**
- * Finds the cheapest way to a table's rows: the whole table, ranges of one index, a skip scan, a
- * union of indexes or a full-text search. The unit of cost is one row of a table scan.
+ * Chooses the cheapest access path for a table: a full scan, ranges of one index, a skip scan, an
+ * index union or a full-text search. The unit of cost is one row of a table scan.
  */
 final class AccessPaths {
   static final double DIVE_COST = 2;
@@ -365,7 +365,7 @@ final class AccessPaths {
         .all();
   }
 
-  /** 1 if the index gives the wanted order, -1 if backwards, 0 if not. */
+  /** Returns 1 if a forward scan yields the required order, -1 if a backward scan does, else 0. */
   private int direction(KeyLayout layout, Goal goal) {
     if (goal.order().isEmpty() || !choice.allowsOrder(layout.index())) {
       return 0;

@@ -175,7 +175,7 @@ final class AggregatePlanner {
     return needed.build();
   }
 
-  /** Groups by the given set, which may be a part of the aggregate's. */
+  /** Groups by the given set, which may be a subset of the aggregate's group fields. */
   static AggregateNode aggregateNode(
       Aggregate aggregate, ImmutableBitSet groupSet, PlanNode input, double rows) {
     RelDataType type = aggregate.getInput().getRowType();

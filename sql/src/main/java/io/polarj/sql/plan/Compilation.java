@@ -13,14 +13,14 @@ import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 
-/** Compiles the expressions of one query level, and knows what lies outside of it. */
+/** Compiles the expressions of one query level, and tracks the enclosing levels. */
 final class Compilation {
   private final RexCompiler compiler;
   private final SubQueries subQueries;
   private final Set<Integer> outer;
   private final IdentityHashMap<RexNode, References> references = new IdentityHashMap<>();
 
-  /** {@code outer}: the ids of correlation variables of the levels around this one. */
+  /** {@code outer} holds the ids of the enclosing levels' correlation variables. */
   Compilation(PlanContext context, Set<Integer> outer) {
     this.outer = Set.copyOf(outer);
     this.subQueries = new SubQueries(context, this.outer);
@@ -64,7 +64,7 @@ final class Compilation {
     return all;
   }
 
-  /** Fields that the expression reads, from within subqueries too. */
+  /** The fields that the expression reads, including those read by its subqueries. */
   References references(RexNode node) {
     References found = references.get(node);
     if (found == null) {

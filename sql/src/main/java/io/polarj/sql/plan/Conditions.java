@@ -13,13 +13,13 @@ import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlOperator;
 
-/** Conditions taken apart and moved. */
+/** Splits conditions, remaps their fields and estimates their selectivity. */
 final class Conditions {
   private Conditions() {}
 
   /**
-   * The parts joined by AND, in order; without those that are always true. Conditions that all
-   * branches of an OR share become parts of their own.
+   * Returns the conjuncts in order, omitting those that are always true. Conditions common to all
+   * branches of an OR are factored out as separate conjuncts.
    */
   static List<RexNode> split(RexNode condition) {
     List<RexNode> parts = new ArrayList<>();
@@ -68,7 +68,7 @@ final class Conditions {
     return nodes.stream().map(n -> shift(n, distance)).toList();
   }
 
-  /** A guess of the share of rows for which it holds. */
+  /** Estimates the fraction of rows that satisfy the condition. */
   static double selectivity(RexNode condition) {
     return switch (condition.getKind()) {
       case EQUALS, IS_NOT_DISTINCT_FROM, IS_NULL -> 0.1;

@@ -32,7 +32,10 @@ record Decorrelated(RelNode rel, List<EqualityKey> keys) {
         }
       };
 
-  /** Null when the subquery is not of that kind. {@code outer}: variables set further out. */
+  /**
+   * Returns null if the subquery cannot be decorrelated. {@code outer} holds the correlation
+   * variables of enclosing queries.
+   */
   static Decorrelated of(RexSubQuery subQuery, Set<Integer> outer) {
     Map<Integer, ImmutableBitSet> free = References.freeVariables(subQuery.rel);
     if (free.isEmpty() || free.keySet().stream().anyMatch(outer::contains)) {

@@ -16,7 +16,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 /**
  * Plans a tree of joins. Unless unique keys select a single row, it first finds the cheapest order
  * for all rows. If the rows are wanted in an order, or only a few of them, it compares that plan
- * with those that need no sort and can stop early. One use.
+ * with those that need no sort and can stop early. Single-use.
  */
 final class JoinPlanner {
   /** A plan that stops early reads everything if rows are rarer than estimated. */

@@ -20,7 +20,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 
 /**
  * The ways to add one input to rows that have values in the {@code known} fields: a hash table of
- * the input, or a lookup for each row. One thread.
+ * the input, or a lookup for each row. Not thread-safe.
  */
 final class JoinStep {
   private static final double HASH_BUILD_COST = 1.5;

@@ -17,7 +17,7 @@ import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.util.ImmutableBitSet;
 
-/** Plans a GROUP BY or DISTINCT of which only the first groups are read. One use. */
+/** Plans a GROUP BY or DISTINCT of which only the first groups are read. Single-use. */
 final class LimitedGroups {
   private final QueryPlanner planner;
   private final Aggregate aggregate;

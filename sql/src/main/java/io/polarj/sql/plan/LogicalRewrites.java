@@ -39,11 +39,12 @@ import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.tools.RelBuilderFactory;
 
 /**
- * Rewrites a bound tree with Calcite's rules before it is planned: conditions go below projections,
- * groupings, set operations and into joins, projections that only pick fields are merged away. The
- * rules are held back where MySQL's meaning or an expression that must be evaluated once forbids
- * it. Nothing is simplified by Calcite: its algebra of literals and NULLs is not MySQL's.
- * Subqueries in expressions are rewritten when they are planned. Stateless.
+ * Rewrites a bound tree with Calcite's rules before planning. Conditions are pushed below
+ * projections, aggregations and set operations and into joins, and projections that only select
+ * fields are merged. A rule is suppressed where it would change MySQL's semantics or repeat an
+ * expression that must be evaluated once. Calcite's simplifier is not used, because it treats
+ * literals and NULLs differently from MySQL. Subqueries in expressions are rewritten when they are
+ * planned. Stateless.
  */
 final class LogicalRewrites {
   private static final RelBuilderFactory BUILDERS =
@@ -73,7 +74,7 @@ final class LogicalRewrites {
 
   private LogicalRewrites() {}
 
-  /** The same rows, in the same order and with the same fields. */
+  /** Returns an equivalent tree with the same row order and fields. */
   static RelNode rewrite(RelNode rel) {
     RelNode prepared = prepared(FunctionTiming.arrange(rel));
     if (!promising(prepared)) {
@@ -84,7 +85,7 @@ final class LogicalRewrites {
     return planner.findBestExp();
   }
 
-  /** With conditions that must stay where they are in filters of their own. */
+  /** Isolates the conditions that must not move in separate filters. */
   private static RelNode prepared(RelNode rel) {
     List<RelNode> inputs = new ArrayList<>(rel.getInputs().size());
     boolean same = true;
@@ -118,7 +119,7 @@ final class LogicalRewrites {
     return filter.copy(filter.getTraitSet(), lower, RexUtil.composeConjunction(builder, bound));
   }
 
-  /** Repeatable, and its subqueries refer to rows of queries further out only. */
+  /** Whether the condition is deterministic and its subqueries refer only to enclosing queries. */
   private static boolean independent(RexNode condition, Filter filter) {
     Set<Integer> outer = new java.util.TreeSet<>();
     condition.accept(
@@ -133,7 +134,7 @@ final class LogicalRewrites {
     return References.of(condition, outer).movable();
   }
 
-  /** Whether there is anything for the rules to do: most statements have nothing. */
+  /** Whether any rule could apply. For most statements, none does. */
   private static boolean promising(RelNode rel) {
     RelNode first = rel.getInputs().isEmpty() ? null : rel.getInput(0);
     boolean matches =
@@ -146,7 +147,9 @@ final class LogicalRewrites {
     return matches || rel.getInputs().stream().anyMatch(LogicalRewrites::promising);
   }
 
-  /** Tables, filtered and joined: {@link JoinGraph} takes their conditions apart itself. */
+  /**
+   * Whether the tree only filters and joins tables. {@link JoinGraph} distributes such conditions.
+   */
   private static boolean tables(RelNode rel) {
     return switch (rel) {
       case TableScan scan -> true;
@@ -200,7 +203,7 @@ final class LogicalRewrites {
     }
   }
 
-  /** Not below a grouping without keys, which has a row even when nothing comes in. */
+  /** Does not push below an aggregation without keys, which returns a row even for empty input. */
   private static final class BelowAggregate extends FilterAggregateTransposeRule {
     BelowAggregate() {
       super(Config.DEFAULT.withRelBuilderFactory(BUILDERS).as(Config.class));
@@ -216,7 +219,7 @@ final class LogicalRewrites {
     }
   }
 
-  /** Only where the inputs' values compare as those of the result do. */
+  /** Applies only if the inputs' values compare in the same way as the result's. */
   private static final class BelowSetOperation extends FilterSetOpTransposeRule {
     BelowSetOperation() {
       super(Config.DEFAULT.withRelBuilderFactory(BUILDERS).as(Config.class));
@@ -262,7 +265,7 @@ final class LogicalRewrites {
     }
   }
 
-  /** Conditions of an inner join that are about one side. */
+  /** Pushes down the conditions of an inner join that refer to only one side. */
   private static final class OutOfJoin extends FilterJoinRule.JoinConditionPushRule {
     OutOfJoin() {
       super(
@@ -280,7 +283,7 @@ final class LogicalRewrites {
     }
   }
 
-  /** Only over a projection that picks fields: nothing is evaluated twice. */
+  /** Merges only with a projection that selects fields, so that nothing is evaluated twice. */
   private static final class MergeProjects extends ProjectMergeRule {
     MergeProjects() {
       super(Config.DEFAULT.withRelBuilderFactory(BUILDERS).as(Config.class));

@@ -19,7 +19,7 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 
 /**
  * Plans one EXISTS or IN. It can run for each outer row, ideally as a probe of an index, or be
- * materialized once into a hash table. If both are possible, the execution chooses. One use.
+ * materialized once into a hash table. If both are possible, the execution chooses. Single-use.
  */
 final class Membership {
   /** A run that costs no more than this is never worth replacing. */

@@ -16,8 +16,8 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 
 /**
- * Expressions over a join's row for another row, where its fields stand in other places: those that
- * subqueries refer to by the join's correlation variables move too. One use.
+ * Remaps expressions over a joined row to a different row layout, including the fields that
+ * subqueries read through the join's correlation variables. Single-use.
  */
 final class MovedFields extends RexShuttle {
   private final Set<Integer> variables;

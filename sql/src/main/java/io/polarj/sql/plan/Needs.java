@@ -3,8 +3,8 @@ package io.polarj.sql.plan;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /**
- * The fields that are read above: those that expressions look at, and those that are only handed on
- * to the client and may stay as they are stored.
+ * The fields that the parent operators require: those that expressions read, and those that are
+ * only sent to the client and can stay in their stored encoding.
  */
 record Needs(ImmutableBitSet evaluated, ImmutableBitSet passed) {
   static Needs none() {
@@ -23,7 +23,7 @@ record Needs(ImmutableBitSet evaluated, ImmutableBitSet passed) {
     return evaluated.union(passed);
   }
 
-  /** Those from {@code offset} on, {@code width} of them, renumbered from 0. */
+  /** Returns the {@code width} fields starting at {@code offset}, renumbered from 0. */
   Needs slice(int offset, int width) {
     return new Needs(slice(evaluated, offset, width), slice(passed, offset, width));
   }

@@ -22,9 +22,9 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
 
 /**
- * What the planning of one statement shares: the tables it found so far (their places in the list
- * are their ordinals in an {@link Execution}), the parameter values of this first run as far as
- * they are known, and where figures about tables come from. One thread, one use.
+ * State shared while planning one statement: the tables found so far, whose list positions are
+ * their ordinals in an {@link Execution}; the known parameter values of the first execution; and
+ * the source of table statistics. Single-use.
  */
 public final class PlanContext {
   private record ColumnOf(long table, int column) {}
@@ -47,7 +47,7 @@ public final class PlanContext {
   private final Map<RelNode, Planned> subQueryEstimates = new HashMap<>();
   private final Map<RelNode, Integer> sharedSlots = new HashMap<>();
 
-  /** {@code peek}: an execution without tables, to evaluate constants with. */
+  /** {@code peek} is an execution without tables, used to evaluate constants. */
   public PlanContext(
       Execution peek,
       boolean parametersKnown,
@@ -108,7 +108,7 @@ public final class PlanContext {
     return virtualTables.apply(def);
   }
 
-  /** What expressions are evaluated with while the plan is made. */
+  /** The context for evaluating expressions during planning. */
   public Execution peek() {
     return peek;
   }
@@ -117,7 +117,7 @@ public final class PlanContext {
     return parametersKnown;
   }
 
-  /** Whether no whole table is to be read where a key leads to the rows, whatever that costs. */
+  /** Whether index access must be preferred to a full scan regardless of cost. */
   boolean keysFirst() {
     return keysFirst;
   }

@@ -58,7 +58,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 
-/** Plans one query level. One thread, one use. */
+/** Plans one query level. Single-use. */
 public final class QueryPlanner {
   private static final double SORT_COST = 0.3;
 
@@ -72,7 +72,7 @@ public final class QueryPlanner {
     this.handle = handle;
   }
 
-  /** The rows of a query: its fields, as the client is to get them. */
+  /** Plans a query whose fields are sent to the client. */
   public static PlanNode query(PlanContext context, RelNode rel, boolean rawAllowed) {
     ImmutableBitSet all = ImmutableBitSet.range(rel.getRowType().getFieldCount());
     Needs needs = rawAllowed ? new Needs(ImmutableBitSet.of(), all) : Needs.evaluated(all);
@@ -81,7 +81,7 @@ public final class QueryPlanner {
         .node();
   }
 
-  /** The rows of a table to change: all columns, and after them the stored row itself. */
+  /** Plans the source of an UPDATE or DELETE: all columns, followed by the stored row. */
   public static PlanNode changes(PlanContext context, RelNode rel) {
     ImmutableBitSet all = ImmutableBitSet.range(rel.getRowType().getFieldCount());
     return new QueryPlanner(context, Set.of(), true)
@@ -89,17 +89,17 @@ public final class QueryPlanner {
         .node();
   }
 
-  /** Expressions over a row that is no query's. */
+  /** Compiles an expression whose input row does not come from a query. */
   public static Expr expression(PlanContext context, RexNode node) {
     return new Compilation(context, Set.of()).compile(node);
   }
 
-  /** The same for a value that is to be stored. */
+  /** Like {@link #expression}, for a value that will be stored. */
   public static Expr toStore(PlanContext context, RexNode node) {
     return new Compilation(context, Set.of()).toStore(node);
   }
 
-  /** A subquery; {@code outer}: the correlation variables that will be set. */
+  /** Plans a subquery. {@code outer} holds the correlation variables that its caller sets. */
   static Planned subQuery(PlanContext context, RelNode rel, Set<Integer> outer, double rowsRead) {
     return subQuery(context, rel, outer, ImmutableBitSet.range(width(rel)), rowsRead);
   }
@@ -176,7 +176,7 @@ public final class QueryPlanner {
         : new SemiJoins(this, filter.getInput(), request.conditions(conditions)).plan();
   }
 
-  /** Evaluates what could not be pushed further. */
+  /** Adds a filter for the conditions that could not be pushed down. */
   Planned filtered(Planned planned, List<RexNode> conditions) {
     if (conditions.isEmpty()) {
       return planned;
@@ -202,7 +202,7 @@ public final class QueryPlanner {
         && !references.callsStoredFunction();
   }
 
-  /** One expression that holds when all do; null for none. Cheap ones come first. */
+  /** Compiles the AND of the conditions, cheapest first. Returns null if there are none. */
   Expr conjunction(List<RexNode> conditions) {
     if (conditions.isEmpty()) {
       return null;
@@ -240,7 +240,7 @@ public final class QueryPlanner {
 
   private Planned project(Project project, Request request) {
     List<RexNode> projects = project.getProjects();
-    // What could go below the projection is there: LogicalRewrites.
+    // LogicalRewrites has already pushed down every condition that can pass the projection.
     List<RexNode> kept = request.conditions();
     Needs above = request.needs().plus(fields(kept));
     ImmutableBitSet.Builder evaluated = ImmutableBitSet.builder();
@@ -309,8 +309,8 @@ public final class QueryPlanner {
   }
 
   /**
-   * Plans a table whose columns stand at {@code offset} of a row of {@code width} fields; the
-   * request speaks of that row.
+   * Plans a table whose columns start at {@code offset} in a row of {@code width} fields. The
+   * request refers to the fields of that row.
    */
   Planned scan(TableScan scan, int offset, int width, Request request) {
     PolarTable table = scan.getTable().unwrap(PolarTable.class);
@@ -409,12 +409,12 @@ public final class QueryPlanner {
     return SORT_COST * rows * (1 + Math.log(Math.max(2, kept)));
   }
 
-  /** Whether rows in the one order are in the other too. */
+  /** Whether rows sorted in the first order are also sorted in the second. */
   static boolean begins(List<Request.FieldOrder> order, List<Request.FieldOrder> asked) {
     return order.size() >= asked.size() && order.subList(0, asked.size()).equals(asked);
   }
 
-  /** The rows that are read of the input, as far as that can be known now. */
+  /** The number of input rows that will be read, if it is known at planning time. */
   private double limit(Sort sort) {
     double fetch = peek(sort.fetch, Double.POSITIVE_INFINITY);
     return fetch + peek(sort.offset, 0);

@@ -22,7 +22,7 @@ import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexVisitorImpl;
 import org.apache.calcite.util.ImmutableBitSet;
 
-/** What an expression looks at: fields of its row, directly or from within subqueries. */
+/** The fields of its row that an expression reads, directly or from subqueries. */
 final class References {
   /** Functions whose value or effect depends on when and how often they are called. */
   private static final Set<String> VOLATILE =
@@ -51,14 +51,16 @@ final class References {
 
   private References() {}
 
-  /** {@code outer}: ids of correlation variables that are set further out. */
+  /** {@code outer} holds the ids of the enclosing queries' correlation variables. */
   static References of(RexNode node, Set<Integer> outer) {
     References references = new References();
     node.accept(references.new Visitor(outer));
     return references;
   }
 
-  /** Whether it sets a user variable, and so is evaluated even if nobody wants its value. */
+  /**
+   * Whether it sets a user variable, and must therefore be evaluated even if its value is unused.
+   */
   static boolean assigns(RexNode node) {
     return node instanceof RexCall call
         && (call.getOperator().getName().equals("@:=")
@@ -95,7 +97,7 @@ final class References {
     return correlated;
   }
 
-  /** Whether it may be evaluated elsewhere, more or less often. */
+  /** Whether it may be evaluated at another point in the plan, or a different number of times. */
   boolean movable() {
     return !volatileBuiltIn && !volatileFunction && !correlated;
   }

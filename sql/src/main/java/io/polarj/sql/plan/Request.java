@@ -4,8 +4,8 @@ import java.util.List;
 import org.apache.calcite.rex.RexNode;
 
 /**
- * What is asked of a plan: which fields, only rows for which the conditions hold, preferably in
- * that order, and how many rows will be read of it (infinite when all).
+ * The properties required of a plan: its output fields, the conditions that its rows must satisfy,
+ * the preferred order, and the number of rows that will be read (infinite for all).
  */
 record Request(Needs needs, List<RexNode> conditions, List<FieldOrder> order, double rowsRead) {
   /** A field of ORDER BY. */

@@ -28,7 +28,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 /**
  * Lets a small EXISTS or IN subquery drive its outer query: the subquery's distinct keys become an
  * input of the join, so that the outer tables can be looked up by them. IN with a single column and
- * no correlation needs no join, because it is a key condition of the outer table. One use.
+ * no correlation needs no join, because it is a key condition of the outer table. Single-use.
  */
 final class SemiJoins {
   /** An outer query that costs less is not worth another plan. */

@@ -25,7 +25,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
 import org.apache.calcite.util.ImmutableBitSet;
 
-/** Plans the subqueries that stand in expressions of one query level. */
+/** Plans the subqueries in the expressions of one query level. */
 final class SubQueries implements SubQueryCompiler {
   private final PlanContext context;
   private final Set<Integer> outer;

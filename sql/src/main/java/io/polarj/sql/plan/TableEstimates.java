@@ -153,7 +153,7 @@ final class TableEstimates {
     return OptionalDouble.empty();
   }
 
-  /** The rows with the same values in the first columns of the index, on the average. */
+  /** The average number of rows per distinct value of the index's leading columns. */
   double rowsPerKey(IndexDef index, int columns) {
     if (index.unique() && columns == index.columns().size()) {
       return 1;

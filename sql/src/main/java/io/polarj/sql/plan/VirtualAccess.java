@@ -21,7 +21,7 @@ import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 
-/** Plans the read of a virtual table: finds the conditions that name its objects. One use. */
+/** Plans the read of a virtual table: finds the conditions that name its objects. Single-use. */
 final class VirtualAccess {
   private static final double ROWS_OF_SCHEMA = 2000;
   private static final double ROWS_OF_OBJECT = 10;

@@ -1,10 +1,10 @@
 /**
- * The planner: from a bound statement's relational expression to physical operators. Calcite's
- * rules bring conditions to where their columns come from; then each table gets the cheapest access
- * path, inner joins the cheapest order; a wanted order of rows is looked for in the indexes before
- * anything is sorted.
+ * The planner, which turns a bound statement's relational expression into physical operators.
+ * Calcite's rules first push conditions down. The planner then chooses the cheapest access path for
+ * each table and the cheapest order for inner joins, and prefers an index to a sort when a row
+ * order is required.
  *
- * <p>The rows of a join keep the layout of its relational expression whatever the join order: each
- * table fills its own places of one wide row. So no expression is renumbered.
+ * <p>A joined row keeps the layout of its relational expression regardless of the join order. Each
+ * table fills its own positions in one wide row, so no expression is renumbered.
  */
 package io.polarj.sql.plan;

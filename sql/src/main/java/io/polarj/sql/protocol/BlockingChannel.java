@@ -92,8 +92,8 @@ final class BlockingChannel<M> {
   }
 
   /**
-   * Throws UncheckedIOException when the client has gone, or took nothing for the timeout: the
-   * statement at work is of no use to anyone.
+   * Throws UncheckedIOException if the client has disconnected or has read nothing within the
+   * timeout. This aborts the running statement, whose result can no longer be delivered.
    */
   void awaitWritable(LongSupplier timeoutSeconds) {
     if (channel.isActive() && channel.isWritable()) {

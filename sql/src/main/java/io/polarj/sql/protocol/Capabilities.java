@@ -1,6 +1,6 @@
 package io.polarj.sql.protocol;
 
-/** Capability flags of the MySQL handshake, and those that PolarJ offers: only what is built. */
+/** The capability flags of the MySQL handshake. PolarJ advertises only those it implements. */
 final class Capabilities {
   static final int LONG_PASSWORD = 1;
   static final int FOUND_ROWS = 1 << 1;

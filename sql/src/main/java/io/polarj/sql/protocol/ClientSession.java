@@ -122,8 +122,8 @@ final class ClientSession {
   }
 
   /**
-   * Why this connection can't be served, or null. SQLSTATE 08004 makes drivers go to their next
-   * host.
+   * Returns the reason to reject this connection, or null. SQLSTATE 08004 makes drivers try their
+   * next host.
    */
   private SqlException refusal(long excessConnections) {
     boolean reserve = server.engine().server().standbyEndpoint().hasStandbys();

@@ -27,10 +27,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/**
- * Answers the commands of an authenticated client one after another. Owned by the connection's
- * thread.
- */
+/** Serves the commands of an authenticated client in order. Owned by the connection's thread. */
 final class CommandPhase implements AutoCloseable {
   private static final int QUIT = 0x01;
   private static final int INIT_DB = 0x02;
@@ -82,7 +79,7 @@ final class CommandPhase implements AutoCloseable {
     this.multiStatements = (caps & Capabilities.MULTI_STATEMENTS) != 0;
   }
 
-  /** The handshake's OK, after the schema that the client asked for was entered. */
+  /** Selects the database that the client requested, and sends the OK that ends the handshake. */
   void welcome(String schema) {
     session.countsFoundRows(foundRows);
     if (interactive) {
@@ -242,7 +239,7 @@ final class CommandPhase implements AutoCloseable {
     }
   }
 
-  /** When it fails, the connection ends: it belongs to nobody. */
+  /** A failure closes the connection, because it no longer has an authenticated user. */
   private void changeUser(PacketReader in) throws PacketChannel.Closed {
     prepared.clear();
     ended = true;

@@ -6,7 +6,7 @@ import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.type.NumericTypes;
 
-/** Column types as the protocol numbers them. */
+/** The protocol's column type codes. */
 final class FieldType {
   static final int DECIMAL = 0;
   static final int TINY = 1;
@@ -74,7 +74,7 @@ final class FieldType {
     return kind.ordinal() <= TypeKind.YEAR.ordinal() && kind != TypeKind.BIT;
   }
 
-  /** The longest value in bytes, as clients size their buffers by. */
+  /** The maximum length of a value in bytes, which clients use to size their buffers. */
   static long displayBytes(ColumnType type, long characterBytes) {
     return switch (type.kind()) {
       case TINYINT -> integerWidth(type, 4);
@@ -105,7 +105,7 @@ final class FieldType {
     };
   }
 
-  /** As declared; by default what the longest value needs, which has no sign when unsigned. */
+  /** The declared width, or by default that of the longest value, including any sign. */
   private static int integerWidth(ColumnType type, int signed) {
     boolean declared = type.length() > 0 && (type.length() != signed || type.zerofill());
     return declared ? type.length() : type.unsigned() ? signed - 1 : signed;
@@ -132,7 +132,7 @@ final class FieldType {
       flags |= ResultColumn.NUMERIC;
     }
     return switch (type.kind()) {
-      // bytes to clients: mariadb-dump does not quote what it is told are numbers
+      // Clients must see BIT as bytes, because mariadb-dump does not quote numeric columns.
       case BIT -> (flags | ResultColumn.UNSIGNED) & ~ResultColumn.NUMERIC;
       case YEAR -> flags | ResultColumn.UNSIGNED | ResultColumn.ZEROFILL;
       case ENUM -> flags | ResultColumn.ENUM;

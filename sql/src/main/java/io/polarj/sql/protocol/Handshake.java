@@ -23,16 +23,15 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * The opening of a connection: greeting, optional TLS, the client's answer, a switch of the
- * authentication method where the client prefers another, and the verdict. Nothing is read from the
- * client beyond one packet at a time.
+ * The connection phase: the greeting, optional TLS, the client's response, an authentication method
+ * switch if the client prefers another, and the result. Reads only one packet at a time.
  */
 final class Handshake {
   private static final int UTF8MB4 = 255;
 
   private static final int ANSWER_TIMEOUT_SECONDS = 10;
 
-  /** What the client said of itself. */
+  /** The contents of the client's handshake response. */
   record Result(int capabilities, String user, String schema) {}
 
   private record Response(
@@ -57,7 +56,7 @@ final class Handshake {
     this.client = client;
   }
 
-  /** Runs it; throws ACCESS_DENIED and the like, to be sent by the caller. */
+  /** Performs the handshake. The caller must send any error it throws, such as ACCESS_DENIED. */
   Result run() throws PacketChannel.Closed {
     greet();
     Response response = readResponse();
@@ -208,12 +207,14 @@ final class Handshake {
     }
   }
 
-  /** Some clients end an empty answer with a zero byte. */
+  /** Some clients terminate an empty authentication response with a zero byte. */
   private static byte[] withoutZero(byte[] bytes) {
     return bytes.length == 1 && bytes[0] == 0 ? new byte[0] : bytes;
   }
 
-  /** COM_CHANGE_USER: a new user in an open connection, always asked to answer anew. */
+  /**
+   * COM_CHANGE_USER: authenticates another user on an open connection, always with a new challenge.
+   */
   String changeUser(PacketReader in) throws PacketChannel.Closed {
     String user = in.readNulTerminated();
     in.skip(in.readByte());
@@ -243,7 +244,7 @@ final class Handshake {
     }
   }
 
-  /** What a client that can't be served is told in place of the greeting. */
+  /** Sends an error instead of the greeting to a client that cannot be served. */
   static void refuse(PacketChannel channel, SqlException reason) {
     PacketWriter out = channel.writer();
     out.sequence(0);

@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Listens for MySQL clients and gives each a thread. {@link #listen} and {@link #close} belong to
- * the node's starter; the rest runs on the accept thread and the connections' own.
+ * Accepts MySQL clients and gives each a thread. The thread that starts the node calls {@link
+ * #listen} and {@link #close}. Everything else runs on the accept thread or a connection's thread.
  */
 public final class MySqlServer implements AutoCloseable {
   /** On a channel from a trusted relay: the client's address, which selects its account. */
@@ -61,7 +61,7 @@ public final class MySqlServer implements AutoCloseable {
     this.context = context;
   }
 
-  /** Opens a port and returns its number. Throws an IOException that names it when it is taken. */
+  /** Opens a port and returns its number. If it is in use, the IOException names the port. */
   public int listen(Listener listener) throws IOException {
     ServerChannel server = epoll ? new EpollServerSocketChannel() : new NioServerSocketChannel();
     server.config().setOption(ChannelOption.SO_BACKLOG, BACKLOG);
@@ -70,7 +70,7 @@ public final class MySqlServer implements AutoCloseable {
     try {
       acceptLoop.register(server).syncUninterruptibly();
       server.bind(new InetSocketAddress(listener.host(), listener.port())).syncUninterruptibly();
-    } catch (Exception e) { // Netty throws the bind's checked exception unannounced
+    } catch (Exception e) { // Netty throws the checked bind exception without declaring it.
       server.close();
       throw new IOException(
           "can't listen on " + listener.host() + ":" + listener.port() + ": " + e.getMessage(), e);
@@ -255,7 +255,7 @@ public final class MySqlServer implements AutoCloseable {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext handlerContext, Throwable cause) {
-      // such as no file descriptors left: say so and go on listening
+      // For example, the process is out of file descriptors. Log the error and keep listening.
       LOG.error("could not accept a connection on port {}", listener.port(), cause);
     }
   }

@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 interface PacketChannel {
   int HEADER_BYTES = 4;
 
-  /** The client has gone, or was sent away. */
+  /** The client has disconnected, or the server has closed the connection. */
   final class Closed extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -19,7 +19,7 @@ interface PacketChannel {
 
   PacketWriter writer();
 
-  /** Once the client is known: how long packets may be, and how long it may take none. */
+  /** Sets the packet size limit and the write timeout after authentication. */
   void trust(int packetLimitBytes, LongSupplier netWriteTimeoutSeconds);
 
   /** The next packet of the login, which must arrive completely within the timeout. */
@@ -43,12 +43,12 @@ interface PacketChannel {
     return ClientTls.NONE;
   }
 
-  /** Sends what is gathered. */
+  /** Sends the buffered output. */
   void flush();
 
   /** Ends the client's connection. Thread-safe; the owner notices at its next read. */
   void close();
 
-  /** The owner's last call: sends what is left and closes. */
+  /** Sends the remaining output and closes the channel. Must be the owner's last call. */
   void shutDown();
 }

@@ -7,7 +7,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import java.nio.charset.StandardCharsets;
 
-/** Reads the fields of one packet's payload; every read checks what is left first. */
+/** Reads the fields of one packet's payload. Every read is bounds-checked. */
 final class PacketReader {
   private final ByteBuf payload;
 

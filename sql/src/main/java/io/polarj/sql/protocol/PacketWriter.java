@@ -11,9 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
 /**
- * Builds packets one after another in a buffer and hands it to the channel when it is full or
- * flushed. Payloads of 16 MiB and more are split as the protocol asks. Owned by the connection's
- * thread.
+ * Appends packets to a buffer, which is passed to the channel when it is full or flushed. Payloads
+ * of 16 MiB or more are split as the protocol requires. Owned by the connection's thread.
  */
 final class PacketWriter {
   private static final int MAX_PAYLOAD = 0xffffff;
@@ -50,7 +49,7 @@ final class PacketWriter {
     this.buffer = allocator.directBuffer(4096);
   }
 
-  /** The sequence number of the next packet. */
+  /** Sets the sequence number of the next packet. */
   void sequence(int next) {
     sequence = next & 0xff;
   }
@@ -68,7 +67,7 @@ final class PacketWriter {
     return this;
   }
 
-  /** Ends the packet; it goes out with the next flush, or at once when much has gathered. */
+  /** Ends the packet. It is sent with the next flush, or immediately if the buffer is full. */
   void end() {
     if (capturing) {
       return;
@@ -108,7 +107,7 @@ final class PacketWriter {
     buffer = parts;
   }
 
-  /** Forgets an unfinished packet, after an error while its values were written. */
+  /** Discards an unfinished packet after an error while writing its values. */
   void abandon() {
     if (packetStart >= 0) {
       buffer.writerIndex(packetStart);
@@ -223,7 +222,7 @@ final class PacketWriter {
     return writeLengthEncoded(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** A decimal number as text with its length in front, without making a string. */
+  /** Writes a number as length-encoded decimal text, without allocating a string. */
   PacketWriter writeLengthEncodedDecimal(long value) {
     if (value == Long.MIN_VALUE) {
       return writeLengthEncoded(Long.toString(value));

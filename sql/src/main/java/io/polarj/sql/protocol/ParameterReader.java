@@ -23,8 +23,8 @@ final class ParameterReader {
   private ParameterReader() {}
 
   /**
-   * Reads the null bitmap, the types if they are given anew, and the values; long data stands in
-   * for its parameter.
+   * Reads the null bitmap, the types if the client sent new ones, and the values. Long data
+   * replaces the value of its parameter.
    */
   static Object[] read(PacketReader in, PreparedHandle handle, ConnectionCharsets charsets) {
     int count = handle.parameterCount();
@@ -52,7 +52,7 @@ final class ParameterReader {
     return values;
   }
 
-  /** Of a parameter that has a value: clients send no types while all are NULL. */
+  /** The type of a non-NULL parameter. Clients send no types while all parameters are NULL. */
   private static int type(PreparedHandle handle, int parameter) {
     if (handle.parameterTypes() == null) {
       throw PacketReader.malformed("parameter types were never sent");
@@ -92,7 +92,7 @@ final class ParameterReader {
     };
   }
 
-  /** An unsigned value above the range of long becomes a decimal, which keeps its size. */
+  /** An unsigned value above the range of long becomes a decimal, to preserve its magnitude. */
   private static Object longlong(long value, boolean unsigned) {
     return unsigned && value < 0 ? new BigDecimal(Long.toUnsignedString(value)) : (Object) value;
   }
@@ -161,7 +161,7 @@ final class ParameterReader {
     return type >= FieldType.TINY_BLOB && type <= FieldType.BLOB;
   }
 
-  /** Connector/J sends byte arrays as strings: bytes that are no text stay bytes. */
+  /** Connector/J sends byte arrays as strings, so bytes that are not valid text stay binary. */
   private static Object text(byte[] bytes, ConnectionCharsets charsets) {
     TextCodec codec = TextCodec.of(charsets.client());
     String text = codec.decode(bytes);

@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.Map;
 
-/** A statement that the client prepared, with what the protocol keeps of it between calls. */
+/** A prepared statement and the protocol state that it keeps between commands. */
 final class PreparedHandle {
   private final int id;
   private final DeferredPlan source;
@@ -67,7 +67,7 @@ final class PreparedHandle {
     parameterTypes = types;
   }
 
-  /** COM_STMT_SEND_LONG_DATA: a piece of a parameter, at most {@code limitBytes} in all. */
+  /** COM_STMT_SEND_LONG_DATA: appends to a parameter, up to {@code limitBytes} in total. */
   void addLongData(int parameter, byte[] piece, long limitBytes) {
     checkLongData();
     if (parameter >= longData.length) {
@@ -94,7 +94,7 @@ final class PreparedHandle {
     }
   }
 
-  /** The long data sent for a parameter, taken away; null if there was none. */
+  /** Removes and returns the long data sent for a parameter, or null if there is none. */
   byte[] takeLongData(int parameter) {
     ByteArrayOutputStream gathered = longData[parameter];
     longData[parameter] = null;

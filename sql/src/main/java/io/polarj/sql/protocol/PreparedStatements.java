@@ -127,7 +127,7 @@ final class PreparedStatements {
     for (ResultColumn column : rows.columns()) {
       reply.column(session, column);
     }
-    // with a cursor the definitions end with an EOF for every client: it carries the flag
+    // With a cursor, every client gets an EOF after the definitions: it carries the cursor flag.
     if (reply.deprecatesEof()) {
       reply.endOfRows(session, ReplyWriter.CURSOR_EXISTS);
     } else {
@@ -184,7 +184,7 @@ final class PreparedStatements {
     reply.ok(session, 0, 0, 0, "");
   }
 
-  /** No answer. */
+  /** COM_STMT_CLOSE, which has no response. */
   void close(PacketReader in) {
     PreparedHandle handle = in.remaining() < Integer.BYTES ? null : handles.remove(in.readInt());
     if (handle != null) {

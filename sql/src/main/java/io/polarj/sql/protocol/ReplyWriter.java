@@ -111,7 +111,7 @@ final class ReplyWriter {
     column(session, column, false);
   }
 
-  /** {@code withDefault}: as COM_FIELD_LIST wants it. */
+  /** {@code withDefault} adds the default value field that COM_FIELD_LIST requires. */
   void column(Session session, ResultColumn column, boolean withDefault) {
     ColumnType type = column.type();
     ResultEncoding encoding = ResultEncoding.of(session);

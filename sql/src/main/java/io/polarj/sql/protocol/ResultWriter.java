@@ -8,10 +8,10 @@ import io.polarj.sql.session.Session;
 import java.util.List;
 
 /**
- * Sends one statement's result to the client. The final packet (OK or end of rows) is held back
- * until the statement's transaction has ended, because an autocommitted change is acknowledged only
- * when its commit is durable (E2): the executor's calls of {@link #end} and {@link #ok} only note
- * it, {@link #finish} sends it.
+ * Sends one statement's result to the client. An autocommitted change may be acknowledged only once
+ * its commit is durable (E2), so the final packet (OK or end of rows) is deferred until the
+ * statement's transaction has ended. {@link #end} and {@link #ok} only record it, and {@link
+ * #finish} sends it.
  */
 final class ResultWriter implements ResultSink {
   private final ReplyWriter reply;
@@ -78,7 +78,7 @@ final class ResultWriter implements ResultSink {
     ended = true;
   }
 
-  /** The statement has ended well: sends what ends its result, and sets ROW_COUNT(). */
+  /** Sends the final packet of a successful statement, and sets ROW_COUNT(). */
   void finish(int extraStatus) {
     if (!ended) {
       throw new IllegalStateException("the statement gave no result");

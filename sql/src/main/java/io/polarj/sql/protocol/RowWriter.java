@@ -5,6 +5,6 @@ import java.util.List;
 
 /** Writes rows in one of the protocol's two forms. */
 sealed interface RowWriter permits TextRowWriter, BinaryRowWriter {
-  /** One row as one packet. */
+  /** Writes one row as one packet. */
   void write(PacketWriter out, List<ResultColumn> columns, Object[] values);
 }

@@ -10,8 +10,8 @@ import io.polarj.sql.protocol.auth.AuthPlugin;
 import io.polarj.sql.session.SessionServices;
 
 /**
- * What all connections of a node share. {@code tls} null: not offered. {@code defaultPlugin}: the
- * authentication method that the handshake begins with; clients may switch to the other. {@code
+ * State shared by all connections of a node. {@code tls} is null if TLS is not offered. {@code
+ * defaultPlugin} is the initial authentication method, from which clients may switch. {@code
  * standbyTls} is the mutual TLS that standbys must use, or null if they need no certificate.
  */
 public record ServerContext(

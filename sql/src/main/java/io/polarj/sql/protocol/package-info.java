@@ -1,6 +1,6 @@
 /**
- * The MySQL client/server protocol on Netty. Every connection has a thread of its own that drives
- * its own event loop, so that a statement runs to its end on the thread that read its bytes and may
- * wait there for pages, locks and the log.
+ * The MySQL client/server protocol on Netty: listeners, the handshake and the command phase. Each
+ * connection has its own thread, which drives its own event loop. A statement therefore runs to
+ * completion on the thread that read it, and may block there on pages, locks and the redo log.
  */
 package io.polarj.sql.protocol;

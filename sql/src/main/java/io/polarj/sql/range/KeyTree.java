@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * A set of index keys, as a decision tree. A node divides the values of one column into segments at
  * its ascending cuts, and the child of a segment restricts the later columns. A column that has no
- * node on a path is unrestricted there. Subtrees are shared. One thread at a time.
+ * node on a path is unrestricted there. Subtrees are shared. Not thread-safe.
  */
 final class KeyTree {
   /** The values between two cuts, of which a null one is the end of the column. */

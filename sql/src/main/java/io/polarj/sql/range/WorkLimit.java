@@ -1,6 +1,6 @@
 package io.polarj.sql.range;
 
-/** Bounds the time and memory of one range analysis, in cuts that are merged. One thread. */
+/** Bounds the time and memory of one range analysis, in cuts that are merged. Not thread-safe. */
 final class WorkLimit {
   private long remaining;
 

@@ -2,10 +2,7 @@ package io.polarj.sql.result;
 
 import io.polarj.engine.schema.ColumnType;
 
-/**
- * A column of a result as told to the client. Names are empty where there is none. {@code flags} as
- * in the protocol.
- */
+/** The metadata of a result column. Absent names are empty. {@code flags} are the protocol's. */
 public record ResultColumn(
     String schema,
     String table,

@@ -4,10 +4,10 @@ import io.polarj.sql.error.SqlError;
 import java.util.List;
 
 /**
- * Where a statement's outcome goes: either {@link #columns}, rows and {@link #end}, or one {@link
- * #ok}. Values are of the classes that {@link io.polarj.engine.schema.TypeKind} lists for the
- * column's type; {@code byte[]} is also taken for a character column (UTF-8, as stored). Calls may
- * block while the client is slow. A failed statement throws instead.
+ * Receives a statement's result: either {@link #columns}, the rows and {@link #end}, or a single
+ * {@link #ok}. Values have the Java classes that {@link io.polarj.engine.schema.TypeKind} lists for
+ * the column's type. A character column also accepts {@code byte[]} (UTF-8, as stored). Calls may
+ * block on a slow client. A failed statement throws instead.
  */
 public interface ResultSink {
   void columns(List<ResultColumn> columns);

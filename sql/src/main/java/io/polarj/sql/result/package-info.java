@@ -1,2 +1,2 @@
-/** Results on their way from the executor to the protocol. */
+/** The interface through which statements deliver results to the protocol layer. */
 package io.polarj.sql.result;

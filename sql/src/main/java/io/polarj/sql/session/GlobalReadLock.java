@@ -7,8 +7,9 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 
 /**
- * A session's FLUSH TABLES WITH READ LOCK. A writer may wait for one table while it keeps another:
- * so all locks are given back and asked for again when one is not to be had soon. One thread.
+ * A session's FLUSH TABLES WITH READ LOCK. A writer may hold one table while it waits for another.
+ * To avoid deadlock, all locks are released and requested again if one is not granted promptly. Not
+ * thread-safe.
  */
 final class GlobalReadLock {
   private static final int PATIENCE_SECONDS = 1;

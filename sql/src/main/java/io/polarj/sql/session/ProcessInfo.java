@@ -1,6 +1,6 @@
 package io.polarj.sql.session;
 
-/** A line of SHOW PROCESSLIST. */
+/** A row of SHOW PROCESSLIST. */
 public record ProcessInfo(
     long id,
     String user,

@@ -269,12 +269,12 @@ public final class Session implements SessionContext, Client {
     return countsFoundRows;
   }
 
-  /** CLIENT_FOUND_ROWS of the handshake. */
+  /** Sets the CLIENT_FOUND_ROWS flag from the handshake. */
   public void countsFoundRows(boolean matched) {
     countsFoundRows = matched;
   }
 
-  /** Says what ROW_COUNT() returns next. */
+  /** Sets the next result of ROW_COUNT(). */
   public void rowCount(long rows) {
     rowCount = rows;
   }
@@ -427,7 +427,7 @@ public final class Session implements SessionContext, Client {
     return user;
   }
 
-  /** {@code name@host}, after authentication. */
+  /** Sets the authenticated account, as {@code name@host}. */
   public void user(String account) {
     user = account;
   }
@@ -437,7 +437,7 @@ public final class Session implements SessionContext, Client {
     return currentSchema;
   }
 
-  /** USE. */
+  /** Runs USE. */
   public void currentSchema(String schema) {
     privileges().requireVisible(Resource.database(schema));
     if (!services.schemaExists(schema)) {
@@ -455,7 +455,7 @@ public final class Session implements SessionContext, Client {
     }
   }
 
-  /** The current database was dropped. */
+  /** Clears the current database after it was dropped. */
   public void noSchema() {
     currentSchema = null;
     planKey = null;
@@ -486,7 +486,7 @@ public final class Session implements SessionContext, Client {
     }
   }
 
-  /** None when it was dropped in the meantime. */
+  /** Selects the database, or none if it has since been dropped. */
   private void enter(String schema) {
     currentSchema = schema != null && services.schemaExists(schema) ? schema : null;
     planKey = null;

@@ -78,8 +78,8 @@ public interface SessionContext extends EvalSettings, StatementEffects, DdlSessi
   String planKey();
 
   /**
-   * The session's transaction. Begun on demand: with autocommit on and no explicit transaction it
-   * is the statement's own and ended by the session after the statement.
+   * The session's transaction, started on demand. In autocommit mode without an explicit
+   * transaction, it covers one statement and the session ends it afterwards.
    */
   Transaction transaction();
 
@@ -118,14 +118,14 @@ public interface SessionContext extends EvalSettings, StatementEffects, DdlSessi
   /** Null for a session without an executor. */
   StoredPrograms programs();
 
-  /** How many rows a query without a LIMIT gives the client. */
+  /** The maximum number of rows that a query without a LIMIT returns. */
   default long selectLimit() {
     return programs() != null && programs().running()
         ? Long.MAX_VALUE
         : variable(Variables.SQL_SELECT_LIMIT);
   }
 
-  /** Whether rows are changed only where a key leads to them, or up to a LIMIT. */
+  /** Whether UPDATE and DELETE require a key condition or a LIMIT (sql_safe_updates). */
   default boolean safeUpdates() {
     return variable(Variables.SQL_SAFE_UPDATES);
   }

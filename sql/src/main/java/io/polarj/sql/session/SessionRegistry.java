@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-/** The sessions of a node. Any thread. */
+/** The sessions of a node. Thread-safe. */
 public final class SessionRegistry {
   private final UserLocks userLocks = new UserLocks();
 

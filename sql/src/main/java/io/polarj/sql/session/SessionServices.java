@@ -42,7 +42,10 @@ public record SessionServices(
     return ask(catalog -> catalog.table(schema, table));
   }
 
-  /** Clients ask this outside of statements too, when they log in: an error must be one of SQL. */
+  /**
+   * Converts engine errors to SQL errors, because logins also read the catalog outside any
+   * statement.
+   */
   private <T> T ask(Function<Catalog, T> question) {
     try {
       return question.apply(engine.catalog());

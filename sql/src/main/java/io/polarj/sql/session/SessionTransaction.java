@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A session's transaction and what begins and ends it: autocommit, START TRANSACTION, implicit
- * commits, named savepoints. One thread, but {@link #interrupt} may come from any.
+ * A session's transaction and its boundaries: autocommit, START TRANSACTION, implicit commits and
+ * named savepoints. Only {@link #interrupt} is thread-safe.
  */
 public final class SessionTransaction {
   private record Named(String name, Savepoint savepoint, int temporarySavepoint) {}
@@ -302,8 +302,8 @@ public final class SessionTransaction {
   }
 
   /**
-   * After each statement: ends a statement's own transaction, forgets one that the engine has
-   * rolled back.
+   * Runs after each statement. Ends an autocommit transaction, and discards a transaction that the
+   * engine has rolled back.
    */
   void statementEnded(boolean failed) {
     Savepoint start = statementStart;

@@ -13,13 +13,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a session has locked with LOCK TABLES, and what it may use meanwhile. The locks are the
- * engine's and hang from a transaction of their own, so that the session's transactions come and go
- * under them. Aliases are not told apart: a lock of a table covers all uses of it. One thread, but
- * {@link #interrupt} may come from any.
+ * The tables that a session has locked with LOCK TABLES. The engine's locks belong to a separate
+ * transaction, so they outlive the session's own transactions. Aliases are not distinguished: a
+ * lock on a table covers all its uses. Only {@link #interrupt} is thread-safe.
  */
 final class TableLocks {
-  /** A table that is to be locked. */
+  /** A requested table lock. */
   record Wanted(String schema, String table, boolean write) {}
 
   private final Engine engine;
@@ -32,7 +31,7 @@ final class TableLocks {
     this.engine = engine;
   }
 
-  /** Takes all or none; there are none now. Waits in an order that all sessions share. */
+  /** Acquires all locks or none, in an order common to all sessions. No locks may be held. */
   void lock(List<Wanted> wanted, int waitSeconds) {
     List<Wanted> ordered = new ArrayList<>(wanted);
     ordered.sort(Comparator.comparing(table -> new ObjectName(table.schema(), table.table())));
@@ -64,12 +63,15 @@ final class TableLocks {
     return !held.isEmpty();
   }
 
-  /** What the session's transactions begin under; null without locks. */
+  /**
+   * The transaction that holds the locks, and under which the session's transactions start. Null if
+   * there are no locks.
+   */
   Transaction holder() {
     return holder;
   }
 
-  /** Throws unless the table may be used so; asked only while there are locks. */
+  /** Throws unless the locks permit this access. Called only while tables are locked. */
   void require(String schema, String table, boolean writes) {
     Boolean write = held.get(new ObjectName(schema, table));
     if (write == null) {

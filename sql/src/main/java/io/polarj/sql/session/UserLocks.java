@@ -14,8 +14,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The locks of GET_LOCK: names that mean something to clients only. A session may take one several
- * times, and gives all back when it ends. One node's: replicas have their own. Any thread.
+ * The advisory locks of GET_LOCK. They are reentrant, and are released when their session ends.
+ * Each node, including each replica, has its own set. Thread-safe.
  *
  * <p>The locks of proxied sessions follow the primary. The old primary keeps them blocked until its
  * term ends. The new one grants nothing during a grace period, in which their holders reclaim them.
@@ -49,7 +49,7 @@ public final class UserLocks {
     return name.toLowerCase(Locale.ROOT);
   }
 
-  /** Whether the session has the lock now; a negative time waits for ever. */
+  /** Returns whether the lock was acquired. A negative timeout waits indefinitely. */
   public boolean lock(String name, double seconds, SessionContext session) {
     awaitGraceEnd(session);
     long id = session.connectionId();
@@ -88,7 +88,7 @@ public final class UserLocks {
     }
   }
 
-  /** True when it was the session's, false when another's, null when there is no such lock. */
+  /** Returns true if the session held the lock, false if another does, and null if none does. */
   public Boolean release(String name, long session) {
     monitor.lock();
     try {
@@ -106,7 +106,7 @@ public final class UserLocks {
     }
   }
 
-  /** Returns how many locks the session gave back. */
+  /** Returns the number of locks released. */
   public int releaseAll(long session) {
     monitor.lock();
     try {
@@ -127,7 +127,7 @@ public final class UserLocks {
     }
   }
 
-  /** The connection that has the lock, or null. */
+  /** The id of the connection that holds the lock, or null. */
   public Long holder(String name, SessionContext session) {
     awaitGraceEnd(session);
     monitor.lock();

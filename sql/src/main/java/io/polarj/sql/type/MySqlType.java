@@ -13,8 +13,9 @@ import org.apache.calcite.sql.type.BasicSqlType;
 import org.apache.calcite.sql.type.SqlTypeName;
 
 /**
- * A Calcite type that carries the MySQL column type it stands for. All character kinds are VARCHAR
- * to Calcite, BIT is UBIGINT, YEAR is SMALLINT, MEDIUMINT is INTEGER. Immutable.
+ * A Calcite type that carries the corresponding MySQL column type. In Calcite's terms, all
+ * character types are VARCHAR, BIT is UBIGINT, YEAR is SMALLINT and MEDIUMINT is INTEGER.
+ * Immutable.
  */
 public final class MySqlType extends BasicSqlType {
   private static final SqlCollation COLLATION =
@@ -46,7 +47,7 @@ public final class MySqlType extends BasicSqlType {
     return type;
   }
 
-  /** A truth value; as a column it is a BIGINT of width 1. */
+  /** The boolean type. As a column, it is a BIGINT of width 1. */
   public static MySqlType truth(boolean nullable) {
     return of(MySqlTypes.TRUTH, nullable);
   }

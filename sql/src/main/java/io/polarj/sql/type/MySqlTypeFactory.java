@@ -11,7 +11,7 @@ import org.apache.calcite.sql.type.SqlTypeFactoryImpl;
 import org.apache.calcite.sql.type.SqlTypeMappingRule;
 import org.apache.calcite.sql.type.SqlTypeName;
 
-/** Keeps {@link MySqlType}s what they are when Calcite derives types from them. */
+/** Preserves {@link MySqlType}s when Calcite derives types from them. */
 public final class MySqlTypeFactory extends SqlTypeFactoryImpl {
   /** Calcite asks for the same few types whenever it creates a validator or a builder. */
   private static final Map<SqlTypeName, RelDataType> PLAIN_TYPES = new ConcurrentHashMap<>();

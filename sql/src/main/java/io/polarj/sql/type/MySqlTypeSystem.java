@@ -3,7 +3,7 @@ package io.polarj.sql.type;
 import org.apache.calcite.rel.type.RelDataTypeSystemImpl;
 import org.apache.calcite.sql.type.SqlTypeName;
 
-/** MySQL's limits: DECIMAL(65,30), six digits of a second. */
+/** MySQL's limits: DECIMAL(65,30) and six fractional-second digits. */
 final class MySqlTypeSystem extends RelDataTypeSystemImpl {
   static final MySqlTypeSystem INSTANCE = new MySqlTypeSystem();
 

@@ -16,9 +16,9 @@ import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.sql.type.SqlTypeName;
 
-/** MySQL's rules about types of expressions, and the way between Calcite's types and ours. */
+/** MySQL's type rules for expressions, and the mapping between Calcite types and column types. */
 public final class MySqlTypes {
-  /** What a truth value is as a column. Compared by identity where it means BOOLEAN. */
+  /** The column type of a boolean. BOOLEAN is recognized by identity with this instance. */
   public static final ColumnType TRUTH = integer(TypeKind.BIGINT, false, 1);
 
   public static final ColumnType BIGINT = integer(TypeKind.BIGINT, false, 20);
@@ -29,7 +29,7 @@ public final class MySqlTypes {
   public static final ColumnType NULL =
       ColumnType.of(TypeKind.BINARY).withCoercibility(Coercibility.IGNORABLE);
 
-  /** So many digits may stand behind the point. */
+  /** The maximum number of digits after the decimal point. */
   public static final int MOST_SCALE = 30;
 
   private MySqlTypes() {}
@@ -49,7 +49,7 @@ public final class MySqlTypes {
         kind, false, 0, Math.min(6, Math.max(0, fractionDigits)), Collation.BINARY, List.of());
   }
 
-  /** VARCHAR, or a text when too long for one. */
+  /** VARCHAR, or a TEXT type if the length exceeds VARCHAR's limit. */
   public static ColumnType string(long length, Collation collation) {
     if (collation == Collation.BINARY) {
       return binary(length);
@@ -74,7 +74,7 @@ public final class MySqlTypes {
     return MySqlType.of(type, nullable);
   }
 
-  /** The MySQL column type of any type that stands in a bound tree. */
+  /** The MySQL column type of any type that occurs in a bound tree. */
   public static ColumnType columnType(RelDataType type) {
     if (type instanceof MySqlType mine) {
       return mine.columnType();
@@ -96,7 +96,10 @@ public final class MySqlTypes {
     };
   }
 
-  /** The type of a value's class; for parameters. {@code Void} is NULL; null: not known yet. */
+  /**
+   * The type of a parameter, given its value's class. {@code Void} means NULL, and null means that
+   * the type is not known yet.
+   */
   public static ColumnType ofClass(Class<?> type) {
     if (type == Long.class) {
       return BIGINT;
@@ -185,7 +188,7 @@ public final class MySqlTypes {
     };
   }
 
-  /** A column's type in another collation, if it has one. Text in the binary one is bytes. */
+  /** Applies a collation to a type that has one. The binary collation turns text into bytes. */
   public static ColumnType collated(ColumnType type, Collation collation) {
     if (!isText(type.kind())) {
       return type;
@@ -244,7 +247,7 @@ public final class MySqlTypes {
     return type.getSqlTypeName() == SqlTypeName.NULL || type.getSqlTypeName() == SqlTypeName.ANY;
   }
 
-  /** The characters (bytes, for binaries) a value may have as a string. */
+  /** The maximum length of a value as a string, in characters, or in bytes for binary types. */
   public static int length(ColumnType type) {
     return switch (type.kind()) {
       case TINYINT -> 4;
@@ -269,7 +272,7 @@ public final class MySqlTypes {
     };
   }
 
-  /** The type that holds all of these: for UNION, CASE, IF, COALESCE. */
+  /** The common supertype, for UNION, CASE, IF and COALESCE. */
   public static RelDataType union(List<RelDataType> types) {
     ColumnType result = null;
     boolean nullable = false;
@@ -334,7 +337,7 @@ public final class MySqlTypes {
     return integer(kind, unsigned, Math.max(a.length(), b.length()));
   }
 
-  /** Digits before and after the point. */
+  /** The total number of digits before and after the decimal point. */
   public static int digits(ColumnType type) {
     return switch (type.kind()) {
       case DECIMAL -> type.length();

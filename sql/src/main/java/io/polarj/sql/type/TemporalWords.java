@@ -6,7 +6,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.temporal.TemporalParser;
 import java.util.Locale;
 
-/** What the words before literals of date and time, and those after INTERVAL, mean. */
+/** The keywords that introduce temporal literals, and the units of INTERVAL. */
 public final class TemporalWords {
   private TemporalWords() {}
 
@@ -33,7 +33,7 @@ public final class TemporalWords {
     return MySqlTypes.temporal(kind, date.fractionDigits());
   }
 
-  /** A unit of time such as DAY or HOUR_MINUTE, or null when the word is none. */
+  /** Returns a unit such as DAY or HOUR_MINUTE, or null if the word is not a unit. */
   public static String unit(String word) {
     String upper = word.toUpperCase(Locale.ROOT);
     String unit = upper.startsWith("SQL_TSI_") ? upper.substring(8) : upper;

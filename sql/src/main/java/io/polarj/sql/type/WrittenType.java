@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A type as a statement has it, for a column or in CAST: its name in upper case and what follows in
- * parentheses. {@code size} and {@code scale} are -1 when they were not given. Immutable.
+ * A type as written in a column definition or a CAST: its upper-case name and its parenthesized
+ * arguments. {@code size} and {@code scale} are -1 if omitted. Immutable.
  */
 public record WrittenType(String name, int size, int scale, List<String> members) {
-  /** The most words that a name has. */
+  /** The maximum number of words in a type name. */
   public static final int MAX_WORDS = 3;
 
-  /** CHAR without a length: in CAST, as long as the value. */
+  /** CHAR without a length. In a CAST, it takes the length of the value. */
   public static final WrittenType CHARACTERS = new WrittenType("CHAR", -1, -1, List.of());
 
   private static final int NONE = -1;
@@ -95,7 +95,7 @@ public record WrittenType(String name, int size, int scale, List<String> members
     return name.equals("ENUM") || name.equals("SET");
   }
 
-  /** Whether all is there that has to be. */
+  /** Whether all required arguments are present. */
   public boolean isComplete() {
     return (size >= 0 || FORMS.get(name).usual() != NONE) && hasMembers(name) != members.isEmpty();
   }
@@ -127,8 +127,8 @@ public record WrittenType(String name, int size, int scale, List<String> members
   }
 
   /**
-   * The type that a value is cast to, or null when there is no such cast. {@code charset} may be
-   * null. Without a length a string has length -1: that of the value.
+   * Returns the target type of a CAST, or null if the cast does not exist. {@code charset} may be
+   * null. A string type without a length gets -1, which means the length of the value.
    */
   public ColumnType cast(String charset) {
     TypeKind kind = FORMS.get(name).kind();

@@ -1,2 +1,2 @@
-/** MySQL types as Calcite types, and the rules about them. */
+/** MySQL types as Calcite types, and MySQL's type rules. */
 package io.polarj.sql.type;

@@ -28,7 +28,7 @@ import org.apache.calcite.sql.validate.SqlMoniker;
 import org.apache.calcite.sql.validate.SqlNameMatcher;
 import org.apache.calcite.sql.validate.SqlValidatorCatalogReader;
 
-/** The databases and tables as Calcite's validator looks them up. One statement's, one thread. */
+/** Exposes databases and tables to Calcite's validator. Serves one statement. */
 final class CatalogReader implements SqlValidatorCatalogReader {
   private final TableLookup lookup;
   private final SessionContext session;
@@ -45,7 +45,7 @@ final class CatalogReader implements SqlValidatorCatalogReader {
     this.root = CalciteSchema.createRootSchema(false, false, "", new Databases());
   }
 
-  /** By the exact name only: names of databases and tables differ by case. */
+  /** Matches names exactly, because database and table names are case-sensitive. */
   private interface Exact<T> extends Lookup<T> {
     @Override
     default Named<T> getIgnoreCase(String name) {
@@ -92,7 +92,7 @@ final class CatalogReader implements SqlValidatorCatalogReader {
     }
   }
 
-  /** Calcite's view of a table, which only leads to ours. */
+  /** A Calcite table that only wraps a {@link PolarTable}. */
   private static final class CatalogTable extends AbstractTable implements Wrapper {
     private final PolarTable table;
 

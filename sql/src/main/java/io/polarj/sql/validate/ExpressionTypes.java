@@ -35,7 +35,8 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.fun.SqlCase;
 
 /**
- * MySQL's types of the calls in a validated tree, from those of their operands. One statement's.
+ * Derives the MySQL type of each call in a validated tree from its operand types. Serves one
+ * statement.
  */
 final class ExpressionTypes {
   private static final Collation DEFAULT = Collation.UTF8MB4_0900_AI_CI;

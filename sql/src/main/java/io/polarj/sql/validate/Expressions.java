@@ -16,7 +16,7 @@ import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 
-/** Looks into expressions as written. */
+/** Inspects unbound expressions. */
 public final class Expressions {
   static final Set<String> AGGREGATES =
       Set.of(
@@ -57,7 +57,7 @@ public final class Expressions {
 
   private Expressions() {}
 
-  /** The name in upper case of the function that is called, or null for other expressions. */
+  /** The upper-case name of the called function, or null if the node is not a function call. */
   public static String function(SqlNode node) {
     return node instanceof SqlCall call
             && call.getOperator() instanceof SqlFunction function
@@ -66,7 +66,7 @@ public final class Expressions {
         : null;
   }
 
-  /** The function of the library that an operator stands for, or its own name. */
+  /** The name of the library function that implements an operator, or the operator's own name. */
   public static String libraryName(String operator) {
     return switch (operator) {
       case "||" -> "CONCAT";
@@ -93,7 +93,7 @@ public final class Expressions {
     return name != null && AGGREGATES.contains(name);
   }
 
-  /** Whether an aggregate of this query is in it; those of subqueries are their own. */
+  /** Whether the expression contains an aggregate of this query, ignoring those of subqueries. */
   public static boolean hasAggregate(SqlNode node) {
     return isAggregate(node) || children(node).stream().anyMatch(Expressions::hasAggregate);
   }

@@ -61,13 +61,13 @@ record FromColumns(
     }
   }
 
-  /** A column of an item. */
+  /** A column of a FROM item. */
   record Column(Item item, int ordinal) {
     String name() {
       return item.rowType().getFieldList().get(ordinal).getName();
     }
 
-    /** Its full name. */
+    /** The fully qualified name. */
     SqlIdentifier identifier(SqlParserPos pos) {
       return new SqlIdentifier(
           item.schema().isEmpty()
@@ -87,7 +87,7 @@ record FromColumns(
     return new FromColumns(List.of(item), star, Map.of(), List.of());
   }
 
-  /** Of which the first item's columns need no qualifier whatever the others have. */
+  /** Returns a view in which unqualified names resolve to the first item before the others. */
   FromColumns preferringFirst() {
     Map<String, Column> preferred = new TreeMap<>();
     for (Column column : of(items.get(0)).star()) {
@@ -127,7 +127,7 @@ record FromColumns(
     return new FromColumns(items, star, Map.of(), List.of());
   }
 
-  /** The names that both offer unqualified. */
+  /** The unqualified column names common to both sides. */
   static List<String> common(FromColumns left, FromColumns right) {
     Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     right.star.forEach(column -> names.add(column.name()));
@@ -143,7 +143,7 @@ record FromColumns(
     return found.get(0);
   }
 
-  /** The columns that a name may mean. */
+  /** The columns that a name could refer to. */
   List<Column> candidates(ColumnName name) {
     if (name.table() == null) {
       Column one = preferred.get(name.name().toLowerCase(Locale.ROOT));
@@ -165,7 +165,7 @@ record FromColumns(
     return found;
   }
 
-  /** The column of a full name, or null when it is not here. */
+  /** The column with this fully qualified name, or null. */
   Column find(SqlIdentifier identifier) {
     ColumnName name = ColumnName.of(identifier);
     for (Item item : items) {

@@ -23,8 +23,8 @@ import org.apache.calcite.sql.type.SqlOperandCountRanges;
 import org.apache.calcite.sql.validate.SqlNameMatcher;
 
 /**
- * The functions that statements can call, by upper-case name: those of the library, those that the
- * binder makes other expressions of, and the aggregates.
+ * The callable functions by upper-case name: library functions, functions that the binder expands
+ * to other expressions, and aggregates.
  */
 final class FunctionTable implements SqlOperatorTable {
   static final FunctionTable INSTANCE = new FunctionTable();
@@ -94,7 +94,7 @@ final class FunctionTable implements SqlOperatorTable {
     return List.copyOf(bound.values());
   }
 
-  /** The call of a function that there is, with as many arguments as it takes. */
+  /** Resolves a call, checking that the function exists and accepts this number of arguments. */
   SqlCall resolved(SqlCall call) {
     String name = Expressions.function(call);
     if (Expressions.WINDOW_FUNCTIONS.contains(name)) {
@@ -103,7 +103,7 @@ final class FunctionTable implements SqlOperatorTable {
     SqlFunction function = find(name);
 
     List<SqlNode> arguments = new ArrayList<>(call.getOperandList());
-    // What GROUP_CONCAT has after its arguments.
+    // Skip the ORDER BY and SEPARATOR operands of GROUP_CONCAT.
     arguments.removeIf(a -> a instanceof SqlNodeList || a.getKind() == SqlKind.SEPARATOR);
     if (!function.getOperandCountRange().isValidCount(arguments.size())) {
       throw SqlError.WRONG_PARAMCOUNT_TO_NATIVE_FCT.with(name);

@@ -8,7 +8,8 @@ import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
- * ONLY_FULL_GROUP_BY: outside of aggregates a grouped query names only what its groups determine.
+ * ONLY_FULL_GROUP_BY: outside aggregates, a grouped query may reference only columns that are
+ * functionally dependent on its group keys.
  */
 final class GroupCheck {
   private final QueryScope scope;

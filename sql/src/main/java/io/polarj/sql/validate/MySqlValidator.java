@@ -55,10 +55,10 @@ import org.apache.calcite.sql.validate.SqlValidatorNamespace;
 import org.apache.calcite.sql.validate.SqlValidatorScope;
 
 /**
- * Calcite's validator with MySQL's rules. Calcite keeps the scopes and namespaces of queries,
- * joins, derived tables, WITH and set operations, and finds tables in them; {@link
- * SelectValidation} goes through the clauses. Changes of rows are validated as the SELECTs that
- * feed them. One statement's, one thread.
+ * Calcite's validator with MySQL's rules. Calcite maintains the scopes and namespaces of queries,
+ * joins, derived tables, WITH and set operations, and resolves tables in them. {@link
+ * SelectValidation} validates the clauses. DML is validated as the SELECT that produces its rows.
+ * Serves one statement.
  */
 public final class MySqlValidator extends SqlValidatorImpl {
   private static final Config CONFIG =
@@ -101,7 +101,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
     this.types = new ExpressionTypes(this, session);
   }
 
-  // What is validated
+  // Entry points
 
   /** A validated copy of a query. */
   public SqlNode query(SqlNode query) {
@@ -109,9 +109,9 @@ public final class MySqlValidator extends SqlValidatorImpl {
   }
 
   /**
-   * A validated SELECT without aggregates, stars and aliases, as it feeds UPDATE and DELETE. {@code
-   * order} and {@code limit} may be null. Each table of {@code from} needs one of {@code
-   * privileges}.
+   * Returns the validated source of an UPDATE or DELETE: a SELECT without aggregates, stars or
+   * aliases. {@code order} and {@code limit} may be null. Each table of {@code from} requires one
+   * of {@code privileges}.
    */
   public SqlSelect feed(
       List<Privilege> privileges,
@@ -124,7 +124,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
     return feed(expressions, from, where, order, limit, false);
   }
 
-  /** The expressions validated over FROM, whose first table's columns need no qualifier. */
+  /** Validates expressions over a FROM clause, whose first table's columns need no qualifier. */
   public List<SqlNode> expressions(List<SqlNode> expressions, SqlNode from) {
     views().changes(from, List.of(Privilege.INSERT));
     SqlSelect select = feed(expressions, from, null, null, null, from != null);
@@ -212,7 +212,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
     return !definesView && session.sqlMode(SqlMode.ONLY_FULL_GROUP_BY);
   }
 
-  // What the validated tree means
+  // Results of validation
 
   /** The tables that were found, in the order of their first use. */
   public List<PolarTable> tables() {
@@ -224,7 +224,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
         name.schema() == null ? List.of(name.name()) : List.of(name.schema(), name.name()));
   }
 
-  /** The table that a name in FROM means, or null for one of WITH. */
+  /** The table that a name in FROM refers to, or null for a common table expression. */
   public PolarTable table(SqlIdentifier name) {
     return (PolarTable) getNamespace(name).getTable();
   }
@@ -237,12 +237,12 @@ public final class MySqlValidator extends SqlValidatorImpl {
     return selects.get(select).grouped();
   }
 
-  /** The table of WITH that a name in FROM means. */
+  /** The common table expression that a name in FROM refers to. */
   public SqlWithItem commonTable(SqlIdentifier name) {
     return (SqlWithItem) getNamespace(name).resolve().getNode();
   }
 
-  /** The type of a validated expression; of a query, that of its first column. */
+  /** The type of a validated expression. For a query, this is the type of its first column. */
   public RelDataType typeOf(SqlNode expression) {
     if (Expressions.isQuery(expression)) {
       RelDataType row = getNamespace(expression).getRowType();
@@ -295,7 +295,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
         : types.constant(MySqlTypes.of(type.columnType(), false));
   }
 
-  /** Of a parameter before its value is known, of DEFAULT and VALUES(column). */
+  /** The placeholder type of DEFAULT, VALUES(column) and a parameter whose value is unknown. */
   RelDataType untyped() {
     return typeFactory.createTypeWithNullability(typeFactory.createSqlType(SqlTypeName.ANY), true);
   }
@@ -340,15 +340,15 @@ public final class MySqlValidator extends SqlValidatorImpl {
     return id;
   }
 
-  // How Calcite's validator is led
+  // Overrides of Calcite's validator
 
-  /** {@link Rewriter} has been over the tree. */
+  /** {@link Rewriter} has already processed the tree. */
   @Override
   protected SqlNode performUnconditionalRewrites(SqlNode node, boolean underFrom) {
     return node;
   }
 
-  /** Which scopes a query gets; what its aggregates may see is {@link GroupCheck}'s. */
+  /** Determines a query's scopes. {@link GroupCheck} enforces the grouping rules. */
   @Override
   public boolean isAggregate(SqlSelect select) {
     return true;
@@ -534,7 +534,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
     return new SetOperationNamespace(call, enclosingNode);
   }
 
-  /** Whose columns have MySQL's types. */
+  /** A namespace whose columns have MySQL types. */
   private final class SetOperationNamespace extends SetopNamespace {
     private final SqlCall operation;
 

@@ -8,7 +8,7 @@ import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.sql.validate.SqlNameMatcher;
 
-/** Databases, tables and their aliases differ by case; columns do not. */
+/** Names of databases, tables and table aliases are case-sensitive. Column names are not. */
 final class NameRules implements SqlNameMatcher {
   static final NameRules INSTANCE = new NameRules();
 

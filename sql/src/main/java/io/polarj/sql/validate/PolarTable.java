@@ -38,7 +38,7 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
   private final ViewAccess viewAccess;
   private final String alias;
 
-  /** {@code names}: database and table as they were looked up. */
+  /** {@code names} holds the database and table names that were looked up. */
   PolarTable(TableDef def, boolean virtual, RelDataTypeFactory types, List<String> names) {
     super(null, def.name(), ROW_TYPES.get(def, _ -> rowType(def, types)));
     this.names = names;

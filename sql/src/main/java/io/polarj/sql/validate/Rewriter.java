@@ -23,8 +23,8 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlShuttle;
 
 /**
- * Copies a parsed tree into what the validator knows, and may change: orderings and limits are
- * clauses of SELECT, VALUES is a UNION ALL. The parsed tree stays as it is.
+ * Copies a parsed tree to a form that the validator understands and may modify. ORDER BY and LIMIT
+ * become clauses of SELECT, and VALUES becomes a UNION ALL. The parsed tree is not changed.
  */
 final class Rewriter extends SqlShuttle {
   /** Bounds the doubling of work by nested operators that evaluate an operand twice. */

@@ -8,7 +8,7 @@ import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.view.ViewDefinition;
 
-/** Where the binder finds tables: the engine's catalog, and before it virtual tables. */
+/** Resolves tables for the binder. Virtual tables take precedence over the engine's catalog. */
 public interface TableLookup {
   boolean schemaExists(String schema);
 
@@ -20,7 +20,7 @@ public interface TableLookup {
     return table(schema, name);
   }
 
-  /** Whether that schema's tables are computed (information_schema) and not the engine's. */
+  /** Whether the schema's tables are computed, like those of information_schema, and not stored. */
   boolean virtual(String schema);
 
   /** The stored function, or null. */
@@ -43,7 +43,7 @@ public interface TableLookup {
     return null;
   }
 
-  /** One table, which need not exist. */
+  /** A lookup of a single table, which need not exist in the catalog. */
   static TableLookup of(TableDef table) {
     return new TableLookup() {
       /** The expressions in a table's definition may read all of its columns. */

@@ -1,6 +1,6 @@
 /**
- * Calcite's validator with MySQL's rules: what names, stars, aliases and ordinals of a statement
- * mean, which functions there are, what types expressions have, where aggregates may stand, and
- * which columns a grouping determines.
+ * Calcite's validator with MySQL's rules. It resolves names, stars, aliases, ordinals and
+ * functions, derives expression types, and checks the placement of aggregates and the functional
+ * dependencies of grouped columns.
  */
 package io.polarj.sql.validate;

@@ -9,9 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Time zones by the names that MySQL knows them by. */
+/** Resolves MySQL's time zone names. */
 public final class TimeZones {
-  /** As an offset where it is one all year. */
+  /** The system time zone, normalized to an offset if that is fixed. */
   private static final ZoneId SYSTEM = ZoneId.systemDefault().normalized();
 
   private static final Pattern OFFSET = Pattern.compile("[+-](\\d{1,3}):([0-5]?\\d)");

@@ -1,9 +1,9 @@
 package io.polarj.sql.variable;
 
-/** Where a system variable lives. */
+/** The scope of a system variable. */
 public enum VariableScope {
   GLOBAL,
   SESSION,
-  /** A global value that new sessions start with, and a value of each session's own. */
+  /** Each session has its own value, initialized from the global value. */
   BOTH
 }

@@ -22,9 +22,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a server answers, as text: names of the columns and rows, or the number of changed rows and
- * the generated key, or the error; then the warnings. One connection per named session, all on a
- * database made anew.
+ * Renders a server's responses as text: the column names and rows, the affected rows and the
+ * generated key, or the error, followed by the warnings. Each named session has one connection, and
+ * all use a newly created database.
  */
 final class Answers implements AutoCloseable {
   /** A comment with the bytes to send for LOAD DATA LOCAL. */
@@ -35,9 +35,7 @@ final class Answers implements AutoCloseable {
   private final boolean prepared;
   private final Map<String, Connection> sessions = new LinkedHashMap<>();
 
-  /**
-   * {@code url}: that of a server, ending with a slash; {@code prepared}: by the binary protocol.
-   */
+  /** {@code url} must end with a slash. {@code prepared} selects the binary protocol. */
   Answers(String url, String user, String database, boolean prepared) throws SQLException {
     this.url = url + "%s?" + user + "&useServerPrepStmts=" + prepared;
     this.database = database;
@@ -77,7 +75,7 @@ final class Answers implements AutoCloseable {
     return lines;
   }
 
-  /** The statement when it has run; null when the error stands in {@code lines}. */
+  /** Returns the executed statement, or null after adding its error to {@code lines}. */
   private Statement run(Connection connection, String sql, List<String> lines) throws SQLException {
     Statement statement = null;
     Matcher file = FILE.matcher(sql);
@@ -170,7 +168,7 @@ final class Answers implements AutoCloseable {
     }
     String value = rows.getString(i);
     if (prepared && value != null && (type.equals("DOUBLE") || type.equals("FLOAT"))) {
-      // The server sent bits, and the text is the driver's.
+      // The server sent a binary value, which the driver formatted.
       boolean single = type.equals("FLOAT");
       return ValueText.of(
           single ? rows.getFloat(i) : rows.getDouble(i),

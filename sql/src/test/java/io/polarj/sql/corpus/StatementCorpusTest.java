@@ -65,7 +65,7 @@ class StatementCorpusTest {
     assertThat(wrong.isEmpty()).as(String.join("\n", wrong)).isTrue();
   }
 
-  /** Prepared, a time has no more digits of a second than it needs. */
+  /** The binary protocol omits trailing zeros from fractional seconds. */
   private static String shortened(String line) {
     return line.replaceAll("(:\\d\\d(?:\\.\\d*[1-9])?)\\.?0*(?= \\||$)", "$1");
   }

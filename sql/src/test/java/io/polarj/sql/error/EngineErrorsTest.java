@@ -1,4 +1,4 @@
-// Errors of the engine that no test of statements can bring about, as clients see them.
+// The translation of engine errors that SQL-level tests cannot provoke.
 package io.polarj.sql.error;
 
 import static org.assertj.core.api.Assertions.assertThat;

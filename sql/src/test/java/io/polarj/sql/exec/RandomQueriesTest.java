@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Random queries over integers give the rows that H2 gives. */
+/** Random queries over integers return the same rows as in H2. */
 class RandomQueriesTest {
   private static final long SEED = 20261120;
   private static final int QUERIES = 300;
@@ -66,7 +66,7 @@ class RandomQueriesTest {
     };
   }
 
-  /** A table, or a derived one through which conditions may or may not go. */
+  /** A base table, or a derived table that may or may not allow condition pushdown. */
   private String table() {
     return switch (random.nextInt(12)) {
       case 0 -> "(SELECT id, a, b FROM t WHERE b > 2)";

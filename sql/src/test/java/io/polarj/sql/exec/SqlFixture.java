@@ -12,9 +12,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** An engine with a session on it, and statements run for their outcome. */
+/** An engine with one session, which runs statements and captures their results. */
 final class SqlFixture {
-  /** What a statement answered. */
+  /** The result of a statement. */
   static final class Outcome implements ResultSink {
     List<ResultColumn> columns = List.of();
     final List<List<Object>> rows = new ArrayList<>();

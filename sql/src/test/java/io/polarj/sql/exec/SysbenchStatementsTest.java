@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What sysbench's oltp_* send, prepared and as text. */
+/** The statements of sysbench's oltp_* workloads, both prepared and as text. */
 class SysbenchStatementsTest {
   private static final int ROWS = 300;
   @TempDir Path directory;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What MySQL's grammar has beside or against Calcite's. */
+/** The differences between MySQL's grammar and Calcite's. */
 class ParserTest {
   private static String plan(String sql) {
     return RelOptUtil.toString(((BoundQuery) BindTest.bind(sql)).rel());

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What names, stars, aliases and ordinals mean, and where MySQL refuses them. */
+/** The resolution of names, stars, aliases and ordinals, and MySQL's errors for them. */
 class ValidateTest {
   private static BoundQuery query(String sql) {
     return (BoundQuery) BindTest.bind(sql);

@@ -7,7 +7,7 @@ import io.polarj.sql.charset.TextCodec;
 import java.math.BigDecimal;
 import org.junit.jupiter.api.Test;
 
-/** What the digest takes out of statements and what it leaves. */
+/** The literals that the digest replaces, and those that it keeps. */
 class DigestTest {
   private static DigestedStatement digest(String sql) {
     return Digest.of(sql, LexerOptions.DEFAULT);

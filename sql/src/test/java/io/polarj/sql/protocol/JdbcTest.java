@@ -159,7 +159,7 @@ class JdbcTest {
           assertThat(expected).isEqualTo(Math.max(from, 2000));
         }
       }
-      // a result closed half-way leaves the connection usable
+      // Closing a partly read result leaves the connection usable.
       select.setInt(1, 0);
       try (ResultSet rows = select.executeQuery()) {
         rows.next();
@@ -327,7 +327,7 @@ class JdbcTest {
     }
   }
 
-  /** Connector/J gives lock wait time-outs a state of its own. */
+  /** Connector/J reports its own SQLSTATE for lock wait timeouts. */
   private static String state(String driver) {
     return driver.equals("mysql") ? "40001" : "HY000";
   }

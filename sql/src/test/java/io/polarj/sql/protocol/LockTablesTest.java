@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** LOCK TABLES and UNLOCK TABLES as clients meet them; what ends statements that last too long. */
+/** LOCK TABLES, UNLOCK TABLES and statement timeouts, tested through a client. */
 class LockTablesTest {
   private static final int LOCK_WAIT_TIMEOUT = 1205;
   private static final int READ_LOCKED = 1099;
@@ -35,7 +35,7 @@ class LockTablesTest {
     server.close();
   }
 
-  /** A session whose waits are short. */
+  /** A session with short lock wait timeouts. */
   private static final class Client implements AutoCloseable {
     private final Connection connection;
     private final Statement statement;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command-line programs {@code mariadb} and {@code mariadb-dump} against a whole server. */
+/** Runs the command-line programs {@code mariadb} and {@code mariadb-dump} against a server. */
 class MariadbClientTest {
   private static final String TABLES =
       """
@@ -76,7 +76,7 @@ class MariadbClientTest {
     return false;
   }
 
-  /** What the program printed, errors included; its input is the text. */
+  /** Runs a program with the given input, and returns its output and error output. */
   private static String run(String input, String program, String... arguments)
       throws IOException, InterruptedException {
     Path in = Files.writeString(directory.resolve("in.sql"), input);
@@ -133,7 +133,7 @@ class MariadbClientTest {
 
   @Test
   void interactiveStartShowsStatusAndTables() throws Exception {
-    // --table and --auto-rehash: what an interactive client asks for when it starts
+    // --table and --auto-rehash cause the queries of an interactive client's startup.
     String printed =
         sql("shop", "\\s\nSHOW TABLES;\nSHOW WARNINGS;\n", "--table", "--auto-rehash", "--force");
     assertThat(printed)
@@ -156,7 +156,7 @@ class MariadbClientTest {
         .contains(") ENGINE=InnoDB AUTO_INCREMENT=103 DEFAULT CHARSET=utf8mb4");
   }
 
-  /** The dump has LOCK TABLES, DISABLE KEYS, saved settings and DROP TABLE; it is not edited. */
+  /** The unedited dump contains LOCK TABLES, DISABLE KEYS, saved settings and DROP TABLE. */
   @Test
   void dumpReloadsUnchanged() throws Exception {
     byte[] before = dump("--skip-dump-date", "shop");
@@ -165,7 +165,7 @@ class MariadbClientTest {
     Path file = Files.write(directory.resolve("dump.sql"), before);
     sql("", "CREATE DATABASE copy");
     runOn(file, 0, "mariadb", "copy");
-    runOn(file, 0, "mariadb", "copy"); // over what is there
+    runOn(file, 0, "mariadb", "copy"); // overwrites the existing tables
     assertThat(text(dump("--skip-dump-date", "copy"))).isEqualTo(text(before));
     sql("copy", "INSERT INTO customers (name) VALUES ('next')");
     assertThat(sql("copy", "SELECT MAX(id) FROM customers")).isEqualTo("MAX(id)\n103\n");

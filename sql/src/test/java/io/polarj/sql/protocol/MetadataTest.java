@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What tools and pools ask of a connection. */
+/** The metadata requests of tools and connection pools. */
 class MetadataTest {
   @TempDir static Path directory;
   private static ServerFixture server;
@@ -134,7 +134,7 @@ class MetadataTest {
       for (Future<?> one : all) {
         one.get(60, TimeUnit.SECONDS);
       }
-      // what a borrower left uncommitted is gone when the next one comes
+      // The next borrower does not see the previous borrower's uncommitted changes.
       try (Connection connection = pool.getConnection();
           Statement statement = connection.createStatement()) {
         statement.executeUpdate("UPDATE counter SET n = -1");

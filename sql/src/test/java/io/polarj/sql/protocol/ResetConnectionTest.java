@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * COM_RESET_CONNECTION, which MySQL Connector/J sends for {@code resetServerState}. (MariaDB's
- * driver sends it to servers alone that call themselves MariaDB.)
+ * COM_RESET_CONNECTION, which MySQL Connector/J sends for {@code resetServerState}. MariaDB's
+ * driver sends it only to servers that identify themselves as MariaDB.
  */
 class ResetConnectionTest {
   @TempDir static Path directory;

@@ -106,7 +106,7 @@ public final class ServerFixture implements AutoCloseable {
     return new ServerFixture(directory, plugin, tls, 0);
   }
 
-  /** For clients outside of the test: directory, port. Runs until its standard input ends. */
+  /** Serves external clients until standard input ends. Arguments: a directory and a port. */
   public static void main(String[] arguments) throws IOException {
     try (ServerFixture server =
         new ServerFixture(

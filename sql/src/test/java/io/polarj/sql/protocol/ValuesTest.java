@@ -257,7 +257,9 @@ class ValuesTest {
     }
   }
 
-  /** With the MariaDB driver: Connector/J asks for the limit and does not send such a packet. */
+  /**
+   * Uses the MariaDB driver, because Connector/J checks the limit and would not send the packet.
+   */
   @Test
   void aPacketAboveTheLimitIsError1153() throws Exception {
     String driver = "mariadb";
@@ -308,7 +310,7 @@ class ValuesTest {
     }
   }
 
-  /** A key of characters holds what they sort by; the values are in the row alone. */
+  /** An index on a character column stores sort keys, so the values must come from the row. */
   @Test
   void valuesOfIndexedColumnsComeFromTheRow() throws Exception {
     try (Connection connection = connect("mariadb", "");

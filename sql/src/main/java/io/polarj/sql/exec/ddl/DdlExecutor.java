@@ -39,7 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Runs one DDL statement. One use, one thread. */
+/** Runs one DDL statement. Single-use. */
 public final class DdlExecutor {
   private final Engine engine;
   private final SessionContext session;
@@ -167,7 +167,7 @@ public final class DdlExecutor {
     return tables.size();
   }
 
-  /** Whether the table is to be created; false after a note that it is there already. */
+  /** Whether the table must be created. If it already exists, adds a note and returns false. */
   private boolean absent(TableStore store, String schema, String table, boolean ifNotExists) {
     if (!engine.catalog().schemaExists(schema)) {
       throw SqlError.BAD_DB.with(schema);

@@ -8,15 +8,20 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** What the expressions in definitions mean: the DEFAULT of columns, the CHECK of tables. */
+/** Evaluates the expressions in table definitions: column defaults and CHECK constraints. */
 public interface Defaults {
-  /** The column with its default checked and written as MySQL shows it; throws INVALID_DEFAULT. */
+  /**
+   * Returns the column with its default validated and normalized to the form that MySQL shows.
+   * Throws INVALID_DEFAULT.
+   */
   ColumnDef checked(ColumnDef column, SessionContext session);
 
-  /** Gives, a row at a time, what the column of rows that have no value for it gets. */
+  /**
+   * Returns a supplier of the column's value for rows that have none. It is called once per row.
+   */
   Supplier<Object> values(ColumnDef column, SessionContext session);
 
-  /** Compiles the table's CHECKs; what it returns fails for a row that violates one. */
+  /** Compiles the table's CHECK constraints to a consumer that throws if a row violates one. */
   Consumer<Object[]> checks(TableDef table, SessionContext session);
 
   /** The ordinals of the columns that a CHECK reads. */

@@ -21,7 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks what CREATE TABLE and CREATE INDEX say, and makes definitions of it. Stateless. */
+/** Validates CREATE TABLE and CREATE INDEX, and builds definitions from them. Stateless. */
 public final class TableDefinition {
   static final int MAX_KEY_BYTES = 3072;
 
@@ -31,7 +31,8 @@ public final class TableDefinition {
   private TableDefinition() {}
 
   /**
-   * The checked definition with ids 0; the primary index is first, hidden when none was written.
+   * Returns the validated definition, with all ids 0. The primary index comes first, and is hidden
+   * if the statement declares none.
    */
   public static TableDef of(CreateTable create, String schema, SessionContext session) {
     if (create.columns().isEmpty()) {
@@ -114,7 +115,7 @@ public final class TableDefinition {
         .toList();
   }
 
-  /** An index as it would be written. */
+  /** Converts an index definition back to its syntactic form. */
   static IndexSpec spec(IndexDef index, TableDef table) {
     return new IndexSpec(
         index.name(),
@@ -155,7 +156,7 @@ public final class TableDefinition {
     }
   }
 
-  /** {@code existing}: the table's other indexes, whose names are taken. */
+  /** {@code existing} lists the table's other indexes, whose names are already in use. */
   static IndexDef index(IndexSpec spec, List<ColumnDef> columns, List<IndexDef> existing) {
     String name =
         spec.primary()

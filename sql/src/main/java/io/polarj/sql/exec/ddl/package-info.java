@@ -1,2 +1,2 @@
-/** Statements that change definitions: their checks, and the engine calls they become. */
+/** DDL statements: their validation, and their translation to engine calls. */
 package io.polarj.sql.exec.ddl;

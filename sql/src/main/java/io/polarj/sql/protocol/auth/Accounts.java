@@ -52,7 +52,7 @@ public final class Accounts {
             new AccountName(user, hostName(client)), new Account.Login(credentials, false, false));
   }
 
-  /** Whether the answer to the challenge proves that the client knows the password. */
+  /** Whether the response to the challenge proves that the client knows the password. */
   public static boolean proves(
       Credentials credentials, AuthPlugin plugin, byte[] answer, byte[] nonce) {
     if (credentials.equals(Credentials.NONE)) {

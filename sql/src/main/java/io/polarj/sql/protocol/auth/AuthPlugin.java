@@ -1,6 +1,6 @@
 package io.polarj.sql.protocol.auth;
 
-/** The authentication methods that PolarJ speaks. */
+/** The supported authentication methods. */
 public enum AuthPlugin {
   NATIVE("mysql_native_password"),
   SHA2("caching_sha2_password");

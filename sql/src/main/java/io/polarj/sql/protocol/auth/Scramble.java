@@ -5,8 +5,8 @@ import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 
 /**
- * The challenge of the handshake and the two ways to answer it. Stateless but for the random
- * source.
+ * Generates the handshake's challenge and verifies both kinds of response. Stateless, except for
+ * the random source.
  */
 final class Scramble {
   static final int NONCE_BYTES = 20;
@@ -14,7 +14,7 @@ final class Scramble {
 
   private Scramble() {}
 
-  /** 20 bytes, none zero: clients read them as a string. */
+  /** Returns 20 non-zero bytes, because clients read them as a NUL-terminated string. */
   static byte[] newNonce() {
     byte[] nonce = new byte[NONCE_BYTES];
     RANDOM.nextBytes(nonce);
@@ -37,16 +37,16 @@ final class Scramble {
   }
 
   /**
-   * mysql_native_password: the answer is SHA1(password) xor SHA1(nonce + SHA1(SHA1(password))); the
-   * verifier is SHA1(SHA1(password)).
+   * mysql_native_password: the response is SHA1(password) xor SHA1(nonce + SHA1(SHA1(password))),
+   * and the verifier is SHA1(SHA1(password)).
    */
   static boolean nativeMatches(byte[] answer, byte[] nonce, byte[] verifier) {
     return matches("SHA-1", answer, hash("SHA-1", nonce, verifier), verifier);
   }
 
   /**
-   * caching_sha2_password: the answer is SHA256(password) xor SHA256(SHA256(SHA256(password)) +
-   * nonce); the verifier is SHA256(SHA256(password)).
+   * caching_sha2_password: the response is SHA256(password) xor SHA256(SHA256(SHA256(password)) +
+   * nonce), and the verifier is SHA256(SHA256(password)).
    */
   static boolean sha2Matches(byte[] answer, byte[] nonce, byte[] verifier) {
     return matches("SHA-256", answer, hash("SHA-256", verifier, nonce), verifier);

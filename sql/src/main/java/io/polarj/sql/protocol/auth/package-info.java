@@ -1,2 +1,2 @@
-/** Who may log in, and how a client proves it. */
+/** Authentication of clients. */
 package io.polarj.sql.protocol.auth;

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A single-threaded engine in memory, strict about what the SQL layer hands it. */
+/** A single-threaded in-memory engine that strictly validates the SQL layer's calls. */
 public final class MemoryEngine implements Engine, Catalog {
   private final Map<String, Map<String, MemoryTable>> schemas = new TreeMap<>();
   private long version = 1;
@@ -30,12 +30,12 @@ public final class MemoryEngine implements Engine, Catalog {
   private boolean lagging;
   private int strictReads;
 
-  /** From now on it refuses writes, as a replica does. */
+  /** Makes the engine reject writes, like a replica. */
   public void becomeReadOnly() {
     readOnly = true;
   }
 
-  /** From now on it gives out no definitions, as a replica without a lease does. */
+  /** Makes the engine reject catalog lookups, like a replica without a lease. */
   public void becomeSilent() {
     silent = true;
   }
@@ -60,7 +60,7 @@ public final class MemoryEngine implements Engine, Catalog {
     return strictReads;
   }
 
-  /** How many rows of the table were handed out so far. */
+  /** The number of rows read from the table so far. */
   public long rowsRead(String schema, String table) {
     return memoryTable(schema, table).rowsRead;
   }

@@ -35,7 +35,7 @@ final class MemoryTable implements Table {
   private long nextRowId;
   private long nextAuto = 1;
 
-  /** Rows handed out by scans and gets: what tests assert to show an access path. */
+  /** The number of rows returned by scans and lookups. Tests use it to verify access paths. */
   long rowsRead;
 
   MemoryTable(TableDef def) {
@@ -216,7 +216,7 @@ final class MemoryTable implements Table {
     ((MemoryTransaction) transaction).undo(() -> put(row));
   }
 
-  /** The contract of {@link Table}: values are converted and checked before they come here. */
+  /** Enforces the contract of {@link Table}: the caller has converted and validated the values. */
   private void checkValues(Object[] values) {
     if (values.length != def.columns().size()) {
       throw new IllegalArgumentException("wrong number of values");

@@ -6,7 +6,7 @@ import io.polarj.engine.api.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An undo list; reads see everything at once. */
+/** A transaction with an undo list and no isolation. */
 final class MemoryTransaction implements Transaction {
   private record Mark(int size) implements Savepoint {}
 

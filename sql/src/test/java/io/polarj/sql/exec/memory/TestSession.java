@@ -51,7 +51,7 @@ public final class TestSession extends DetachedSession {
     explicit = true;
   }
 
-  /** What the session does after a statement. */
+  /** Ends a statement as a real session does. */
   public void statementEnds(boolean failed) {
     if (!explicit && transaction != null && transaction.active()) {
       if (failed) {

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 
-/** The classes that {@link io.polarj.engine.schema.TypeKind} promises. */
+/** The Java classes that {@link io.polarj.engine.schema.TypeKind} specifies. */
 final class ValueClasses {
   private ValueClasses() {}
 
