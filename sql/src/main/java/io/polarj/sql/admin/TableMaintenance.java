@@ -145,7 +145,7 @@ final class TableMaintenance {
         continue;
       }
       if (expected >= 0 && rows != expected) {
-        return "index " + index.name() + " has " + rows + " rows, the table " + expected;
+        return "index " + index.name() + " has " + rows + " rows, but the table has " + expected;
       }
       expected = rows;
     }

@@ -159,7 +159,7 @@ public sealed interface Statement {
         }
         case AlterAction.AddIndex add -> indexes.add(add.index());
         case AlterAction.AddConstraint add -> constraints.add(add.constraint());
-        default -> throw new IllegalArgumentException("no part of a new table: " + element);
+        default -> throw new IllegalArgumentException("not valid in CREATE TABLE: " + element);
       }
     }
   }

@@ -215,7 +215,7 @@ final class WindowScope implements ExpressionBinder.Hook {
           case FLOAT, DOUBLE -> MySqlTypes.DOUBLE;
           case TIME -> MySqlTypes.temporal(TypeKind.TIME, 6);
           case DATE, DATETIME, TIMESTAMP -> MySqlTypes.temporal(TypeKind.DATETIME, 6);
-          default -> MySqlTypes.decimal(65, MySqlTypes.MOST_SCALE);
+          default -> MySqlTypes.decimal(65, MySqlTypes.MAX_SCALE);
         });
   }
 

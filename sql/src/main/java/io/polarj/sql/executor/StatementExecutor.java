@@ -285,7 +285,7 @@ public final class StatementExecutor {
             LOG.error("connection {}: {} failed", session.connectionId(), shortened(sql), e);
             yield new SqlException(
                 SqlError.INTERNAL,
-                "Internal error: " + e + "; the server's log has more about it",
+                "Internal error: " + e + "; see the server log for details",
                 e);
           }
         };

@@ -102,7 +102,7 @@ final class NumberFormats {
       a.context().lost(SqlError.UNKNOWN_LOCALE, locale);
       style = STYLES.get("en_US");
     }
-    int scale = Math.clamp(a.integer(1), 0, MySqlTypes.MOST_SCALE);
+    int scale = Math.clamp(a.integer(1), 0, MySqlTypes.MAX_SCALE);
     BigDecimal number = rounded(a.number(0), scale);
     StringBuilder text =
         new StringBuilder(number.abs().toPlainString().replace('.', style.point()));

@@ -132,7 +132,7 @@ final class NumericFunctions {
   private static Object round(Object value, long decimals, RoundingMode mode) {
     int scale = Math.clamp(decimals, -400, 400);
     if (value instanceof BigDecimal exact) {
-      scale = Math.min(scale, MySqlTypes.MOST_SCALE);
+      scale = Math.min(scale, MySqlTypes.MAX_SCALE);
       return scale >= exact.scale()
           ? exact
           : exact.setScale(scale, mode).setScale(Math.max(0, scale));

@@ -192,13 +192,13 @@ public final class RexCompiler {
       case RexCall call when call.getOperator() instanceof SharedOperand ->
           SharedOperand.compile(call, this::value);
       case RexCall call -> call(call);
-      default -> throw SqlError.INTERNAL.with("no evaluation for " + node);
+      default -> throw SqlError.INTERNAL.with("cannot compile " + node);
     };
   }
 
   private static Expr outer(RexFieldAccess access) {
     if (!(access.getReferenceExpr() instanceof RexCorrelVariable variable)) {
-      throw SqlError.INTERNAL.with("no evaluation for " + access);
+      throw SqlError.INTERNAL.with("cannot compile " + access);
     }
     int id = variable.id.getId();
     int index = access.getField().getIndex();
@@ -207,7 +207,7 @@ public final class RexCompiler {
 
   private Expr subQuery(RexSubQuery subQuery) {
     if (subQueries == null) {
-      throw SqlError.NOT_SUPPORTED_YET.with("subquery at this place");
+      throw SqlError.NOT_SUPPORTED_YET.with("a subquery in this position");
     }
     return input(subQueries.compile(subQuery, operands(subQuery)), subQuery.getType());
   }
@@ -252,7 +252,7 @@ public final class RexCompiler {
                   ? (Object) number.doubleValue()
                   : Values.integer(number.toBigInteger());
       case Double number -> number;
-      default -> throw SqlError.INTERNAL.with("no evaluation for literal " + literal);
+      default -> throw SqlError.INTERNAL.with("cannot compile literal " + literal);
     };
   }
 
@@ -324,7 +324,7 @@ public final class RexCompiler {
       case CASE -> Logic.caseOf(operands);
       case COALESCE -> Logic.coalesce(operands);
       case LIKE -> LikePattern.OPERATOR.compile(call, operands);
-      default -> throw SqlError.INTERNAL.with("no evaluation for " + call.getOperator());
+      default -> throw SqlError.INTERNAL.with("cannot compile " + call.getOperator());
     };
   }
 

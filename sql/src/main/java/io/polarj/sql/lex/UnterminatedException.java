@@ -6,7 +6,7 @@ public final class UnterminatedException extends RuntimeException {
   private final int offset;
 
   UnterminatedException(int offset) {
-    super("token does not end", null, false, false);
+    super("unterminated token", null, false, false);
     this.offset = offset;
   }
 

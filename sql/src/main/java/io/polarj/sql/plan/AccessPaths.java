@@ -360,7 +360,7 @@ final class AccessPaths {
   }
 
   private ImmutableBitSet columns(List<RexNode> conditions) {
-    return Needs.evaluated(compilation.fields(conditions))
+    return RequiredFields.evaluated(compilation.fields(conditions))
         .slice(offset, def.columns().size())
         .all();
   }

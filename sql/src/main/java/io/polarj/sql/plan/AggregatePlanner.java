@@ -36,7 +36,7 @@ final class AggregatePlanner {
     if (aggregate.getGroupType() != Aggregate.Group.SIMPLE) {
       return rollup(aggregate, groups, request);
     }
-    Planned extreme = ExtremePlanner.plan(planner, aggregate, request);
+    Planned extreme = MinMaxPlanner.plan(planner, aggregate, request);
     if (extreme != null) {
       return extreme;
     }
@@ -44,7 +44,7 @@ final class AggregatePlanner {
         planner.plan(
             aggregate.getInput(),
             new Request(
-                Needs.evaluated(aggregateNeeds(aggregate)),
+                RequiredFields.evaluated(aggregateNeeds(aggregate)),
                 List.of(),
                 List.of(),
                 Double.POSITIVE_INFINITY));
@@ -78,7 +78,7 @@ final class AggregatePlanner {
     if (!readsOneTable(aggregate.getInput())) {
       return null;
     }
-    Needs needs = Needs.evaluated(aggregateNeeds(aggregate));
+    RequiredFields needs = RequiredFields.evaluated(aggregateNeeds(aggregate));
     List<Request.FieldOrder> order = ascending(aggregate.getGroupSet());
     Planned input =
         planner.plan(
@@ -143,7 +143,7 @@ final class AggregatePlanner {
 
   private Planned rollup(Aggregate aggregate, int[] groups, Request request) {
     List<Request.FieldOrder> order = ascending(aggregate.getGroupSet());
-    Needs needs = Needs.evaluated(aggregateNeeds(aggregate));
+    RequiredFields needs = RequiredFields.evaluated(aggregateNeeds(aggregate));
     Planned input =
         planner.plan(
             aggregate.getInput(), new Request(needs, List.of(), order, Double.POSITIVE_INFINITY));

@@ -47,7 +47,7 @@ final class DependentTables {
           .add(condition);
     }
     List<RexNode> on = Conditions.split(join.condition());
-    Needs needs =
+    RequiredFields needs =
         request
             .needs()
             .plus(planner.fields(above))
@@ -163,7 +163,7 @@ final class DependentTables {
 
   private Planned allFields(RelNode rel) {
     return planner.plan(
-        rel, Request.of(Needs.evaluated(ImmutableBitSet.range(rel.getRowType().getFieldCount()))));
+        rel, Request.of(RequiredFields.evaluated(ImmutableBitSet.range(rel.getRowType().getFieldCount()))));
   }
 
   private Planned unordered(PlanNode node, double cost, Request request) {

@@ -28,7 +28,7 @@ final class JoinPlanner {
   private final Request request;
   private final JoinGraph graph;
   private final int width;
-  private final Needs needs;
+  private final RequiredFields needs;
   private final Planned[] alone;
   private final Map<StepKey, JoinStep> steps = new HashMap<>();
 
@@ -54,7 +54,7 @@ final class JoinPlanner {
   }
 
   /** The fields that the join's conditions or its consumer read. */
-  Needs needs() {
+  RequiredFields needs() {
     return needs;
   }
 

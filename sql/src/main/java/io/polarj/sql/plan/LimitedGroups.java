@@ -52,7 +52,7 @@ final class LimitedGroups {
         planner.plan(
             aggregate.getInput(),
             new Request(
-                Needs.evaluated(AggregatePlanner.aggregateNeeds(aggregate)),
+                RequiredFields.evaluated(AggregatePlanner.aggregateNeeds(aggregate)),
                 List.of(),
                 order,
                 groupsRead * all.rows() / groups));

@@ -75,7 +75,7 @@ public final class QueryPlanner {
   /** Plans a query whose fields are sent to the client. */
   public static PlanNode query(PlanContext context, RelNode rel, boolean rawAllowed) {
     ImmutableBitSet all = ImmutableBitSet.range(rel.getRowType().getFieldCount());
-    Needs needs = rawAllowed ? new Needs(ImmutableBitSet.of(), all) : Needs.evaluated(all);
+    RequiredFields needs = rawAllowed ? new RequiredFields(ImmutableBitSet.of(), all) : RequiredFields.evaluated(all);
     return new QueryPlanner(context, Set.of(), false)
         .plan(LogicalRewrites.rewrite(rel), Request.of(needs))
         .node();
@@ -85,7 +85,7 @@ public final class QueryPlanner {
   public static PlanNode changes(PlanContext context, RelNode rel) {
     ImmutableBitSet all = ImmutableBitSet.range(rel.getRowType().getFieldCount());
     return new QueryPlanner(context, Set.of(), true)
-        .plan(LogicalRewrites.rewrite(rel), Request.of(Needs.evaluated(all)))
+        .plan(LogicalRewrites.rewrite(rel), Request.of(RequiredFields.evaluated(all)))
         .node();
   }
 
@@ -118,11 +118,11 @@ public final class QueryPlanner {
     return new QueryPlanner(context, outer, false)
         .plan(
             LogicalRewrites.rewrite(rel),
-            new Request(Needs.evaluated(needed), List.of(), List.of(), rowsRead));
+            new Request(RequiredFields.evaluated(needed), List.of(), List.of(), rowsRead));
   }
 
   /** Plans a part of this level that also reads the correlation variable. */
-  Planned nested(RelNode rel, int variable, Needs needs) {
+  Planned nested(RelNode rel, int variable, RequiredFields needs) {
     Set<Integer> visible = new HashSet<>(compilation.outer());
     visible.add(variable);
     return new QueryPlanner(context, visible, false)
@@ -242,7 +242,7 @@ public final class QueryPlanner {
     List<RexNode> projects = project.getProjects();
     // LogicalRewrites has already pushed down every condition that can pass the projection.
     List<RexNode> kept = request.conditions();
-    Needs above = request.needs().plus(fields(kept));
+    RequiredFields above = request.needs().plus(fields(kept));
     ImmutableBitSet.Builder evaluated = ImmutableBitSet.builder();
     ImmutableBitSet.Builder passed = ImmutableBitSet.builder();
     int[] from = new int[projects.size() + (handle ? 1 : 0)];
@@ -265,7 +265,7 @@ public final class QueryPlanner {
     }
     Request below =
         new Request(
-            new Needs(evaluated.build(), passed.build()),
+            new RequiredFields(evaluated.build(), passed.build()),
             List.of(),
             orderBelow(projects, request.order()),
             kept.isEmpty() ? request.rowsRead() : Double.POSITIVE_INFINITY);
@@ -336,16 +336,16 @@ public final class QueryPlanner {
         path.ordered());
   }
 
-  ImmutableBitSet neededColumns(Needs needs, List<RexNode> conditions, int offset, int columns) {
+  ImmutableBitSet neededColumns(RequiredFields needs, List<RexNode> conditions, int offset, int columns) {
     return needs.plus(fields(conditions)).slice(offset, columns).all();
   }
 
   /** The physical form of a path. */
   TableAccess access(
-      TableDef def, AccessPaths paths, AccessPath path, int offset, int width, Needs needs) {
+      TableDef def, AccessPaths paths, AccessPath path, int offset, int width, RequiredFields needs) {
     int columns = def.columns().size();
-    Needs own = needs.plus(fields(path.rest())).slice(offset, columns);
-    ImmutableBitSet filtered = Needs.evaluated(fields(path.rest())).slice(offset, columns).all();
+    RequiredFields own = needs.plus(fields(path.rest())).slice(offset, columns);
+    ImmutableBitSet filtered = RequiredFields.evaluated(fields(path.rest())).slice(offset, columns).all();
     int[] decoded =
         IntStream.concat(
                 Arrays.stream(filtered.toArray()),
@@ -454,7 +454,7 @@ public final class QueryPlanner {
   private Planned setOperation(SetOp setOp, Request request) {
     int width = width(setOp);
     boolean pass = setOp instanceof Union && setOp.all && request.conditions().isEmpty();
-    Needs needs = pass ? request.needs() : Needs.evaluated(ImmutableBitSet.range(width));
+    RequiredFields needs = pass ? request.needs() : RequiredFields.evaluated(ImmutableBitSet.range(width));
     List<PlanNode> inputs = new ArrayList<>();
     double rows = 0;
     double cost = 0;

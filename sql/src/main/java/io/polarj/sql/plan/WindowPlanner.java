@@ -43,7 +43,7 @@ final class WindowPlanner {
       (references.movable() && constant.contains(references.fields()) ? below : above)
           .add(condition);
     }
-    Needs needs =
+    RequiredFields needs =
         request
             .needs()
             .plus(planner.fields(above))

@@ -106,7 +106,7 @@ final class BlockingChannel<M> {
       long left = deadline - System.nanoTime();
       if (left <= 0) {
         channel.close();
-        throw new UncheckedIOException(new Closed("the client takes no data", null));
+        throw new UncheckedIOException(new Closed("timed out writing to the client", null));
       }
       loop.run(left);
       if (channel.bytesBeforeWritable() < pending) {
@@ -115,7 +115,7 @@ final class BlockingChannel<M> {
       }
     }
     if (!channel.isActive()) {
-      throw new UncheckedIOException(new Closed("the client has gone", null));
+      throw new UncheckedIOException(new Closed("the client disconnected", null));
     }
   }
 

@@ -54,7 +54,7 @@ final class ClientSession {
     } catch (UncheckedIOException e) {
       LOG.info("connection {} broke: {}", session.connectionId(), e.getMessage());
     } catch (RuntimeException e) {
-      LOG.error("connection {} ends on an error", session.connectionId(), e);
+      LOG.error("closing connection {} after an error", session.connectionId(), e);
     } finally {
       cleanUp();
     }
@@ -70,7 +70,7 @@ final class ClientSession {
       if (closed && e instanceof EngineException.StorageFailure) {
         LOG.info("connection {}: recovery will roll back its transaction", session.connectionId());
       } else {
-        LOG.error("connection {}: rollback at its end failed", session.connectionId(), e);
+        LOG.error("connection {}: rollback on disconnect failed", session.connectionId(), e);
       }
     } finally {
       server.services().sessions().remove(session);

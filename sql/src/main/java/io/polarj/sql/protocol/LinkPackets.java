@@ -81,7 +81,7 @@ final class LinkPackets implements PacketChannel {
     if (io.read(idleSeconds, () -> false) instanceof LinkFrame.Command command) {
       return unwrap(command);
     }
-    throw new Closed("the client has gone", null);
+    throw new Closed("the client disconnected", null);
   }
 
   @Override

@@ -73,7 +73,7 @@ public final class MySqlServer implements AutoCloseable {
     } catch (Exception e) { // Netty throws the checked bind exception without declaring it.
       server.close();
       throw new IOException(
-          "can't listen on " + listener.host() + ":" + listener.port() + ": " + e.getMessage(), e);
+          "cannot listen on " + listener.host() + ":" + listener.port() + ": " + e.getMessage(), e);
     }
     listening.add(server);
     return ((InetSocketAddress) server.localAddress()).getPort();

@@ -60,7 +60,7 @@ final class PacketWriter {
 
   PacketWriter begin() {
     if (packetStart >= 0) {
-      throw new IllegalStateException("a packet is open");
+      throw new IllegalStateException("the previous packet is unfinished");
     }
     packetStart = buffer.writerIndex();
     buffer.writeIntLE(0);

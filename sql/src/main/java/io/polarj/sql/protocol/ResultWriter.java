@@ -81,7 +81,7 @@ final class ResultWriter implements ResultSink {
   /** Sends the final packet of a successful statement, and sets ROW_COUNT(). */
   void finish(int extraStatus) {
     if (!ended) {
-      throw new IllegalStateException("the statement gave no result");
+      throw new IllegalStateException("the statement produced no result");
     }
     if (columns != null) {
       session.rowCount(-1);

@@ -30,7 +30,7 @@ public final class MySqlTypes {
       ColumnType.of(TypeKind.BINARY).withCoercibility(Coercibility.IGNORABLE);
 
   /** The maximum number of digits after the decimal point. */
-  public static final int MOST_SCALE = 30;
+  public static final int MAX_SCALE = 30;
 
   private MySqlTypes() {}
 
@@ -39,7 +39,7 @@ public final class MySqlTypes {
   }
 
   public static ColumnType decimal(int precision, int scale) {
-    int s = Math.min(MOST_SCALE, Math.max(0, scale));
+    int s = Math.min(MAX_SCALE, Math.max(0, scale));
     int p = Math.min(65, Math.max(Math.max(1, s), precision));
     return new ColumnType(TypeKind.DECIMAL, false, p, s, Collation.BINARY, List.of());
   }
@@ -136,7 +136,7 @@ public final class MySqlTypes {
       case byte[] bytes -> of(binary(bytes.length), false);
       case String text ->
           of(string(text.codePointCount(0, text.length()), Collation.UTF8MB4_0900_AI_CI), false);
-      default -> throw new IllegalArgumentException("no literal of " + value.getClass());
+      default -> throw new IllegalArgumentException("unsupported literal class: " + value.getClass());
     };
   }
 

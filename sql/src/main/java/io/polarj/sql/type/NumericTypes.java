@@ -114,7 +114,7 @@ public final class NumericTypes {
 
   /** A computed DECIMAL. It keeps the scale of a literal that has more decimals than any column. */
   public static ColumnType decimal(int precision, int scale) {
-    return scale <= MySqlTypes.MOST_SCALE
+    return scale <= MySqlTypes.MAX_SCALE
         ? MySqlTypes.decimal(precision, scale)
         : new ColumnType(TypeKind.DECIMAL, false, precision, scale, Collation.BINARY, List.of());
   }

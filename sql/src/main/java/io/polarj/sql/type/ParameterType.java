@@ -28,7 +28,7 @@ public record ParameterType(Class<?> valueClass, int scale) {
           MySqlTypes.isUnsignedLiteral(number)
               ? new ParameterType(BigInteger.class, 0)
               : new ParameterType(
-                  BigDecimal.class, Math.clamp(number.scale(), 0, MySqlTypes.MOST_SCALE));
+                  BigDecimal.class, Math.clamp(number.scale(), 0, MySqlTypes.MAX_SCALE));
       case LocalDateTime time ->
           new ParameterType(LocalDateTime.class, time.get(ChronoField.NANO_OF_SECOND) == 0 ? 0 : 6);
       case Duration time -> new ParameterType(Duration.class, time.toNanosPart() == 0 ? 0 : 6);

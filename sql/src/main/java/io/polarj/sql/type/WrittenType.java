@@ -180,8 +180,8 @@ public record WrittenType(String name, int size, int scale, List<String> members
     if (scale < 0) {
       return ColumnType.of(size > 24 ? TypeKind.DOUBLE : kind);
     }
-    if (scale > MySqlTypes.MOST_SCALE) {
-      throw SqlError.TOO_BIG_SCALE.with(scale, column, MySqlTypes.MOST_SCALE);
+    if (scale > MySqlTypes.MAX_SCALE) {
+      throw SqlError.TOO_BIG_SCALE.with(scale, column, MySqlTypes.MAX_SCALE);
     }
     if (scale > size) {
       throw SqlError.M_BIGGER_THAN_D.with(column);

@@ -14,7 +14,7 @@ public final class TableNames {
     return switch (identifier.names.size()) {
       case 1 -> new TableName(null, identifier.names.get(0));
       case 2 -> new TableName(identifier.names.get(0), identifier.names.get(1));
-      default -> throw SqlError.PARSE.with("a table's name has two parts: " + identifier);
+      default -> throw SqlError.PARSE.with("a table name has at most two parts: " + identifier);
     };
   }
 

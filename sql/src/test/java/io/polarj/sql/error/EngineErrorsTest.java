@@ -11,7 +11,7 @@ final class EngineErrorsTest {
       new EngineException.NoSpace("/data/t9.pjt can not grow", null);
 
   @Test
-  void aFullVolumeIsAFullTableToWhoeverWritesOne() {
+  void fullVolumeIsReportedAsTableFullForWrites() {
     SqlException error = EngineErrors.translated(FULL, "t", "");
     assertThat(error.error().code()).isEqualTo(1114);
     assertThat(error.sqlState()).isEqualTo("HY000");
@@ -21,7 +21,7 @@ final class EngineErrorsTest {
   }
 
   @Test
-  void aFullVolumeIsAFullDiskToOthers() {
+  void fullVolumeIsReportedAsDiskFullOtherwise() {
     assertThat(EngineErrors.translated(FULL, "", "").error().code()).isEqualTo(1021);
   }
 }

@@ -96,7 +96,7 @@ class StatementsTest {
   }
 
   @Test
-  void conditionsStayWhereTheyMeanSomethingElseBelow() {
+  void conditionsAreNotPushedDownIfResultsWouldChange() {
     db.runAll(
         "CREATE TABLE t (id INT PRIMARY KEY, g INT)",
         "INSERT INTO t VALUES (1, 1), (2, 1), (3, 2)");
@@ -202,7 +202,7 @@ class StatementsTest {
   }
 
   @Test
-  void duplicateKeysAreMetAsAsked() {
+  void duplicateKeysAreHandledByInsertMode() {
     db.run("CREATE TABLE t (id INT PRIMARY KEY, u INT UNIQUE, v INT)");
     db.run("INSERT INTO t VALUES (1, 1, 1), (2, 2, 2)");
     fails(
@@ -242,7 +242,7 @@ class StatementsTest {
   }
 
   @Test
-  void updatesDoNotMeetTheirOwnRowsAgain() {
+  void updatesDoNotRevisitUpdatedRows() {
     db.run("CREATE TABLE t (id INT PRIMARY KEY, v INT, KEY (v))");
     for (int i = 1; i <= 20; i++) {
       db.run("INSERT INTO t VALUES (" + i + ", " + i + ")");
@@ -263,7 +263,7 @@ class StatementsTest {
   }
 
   @Test
-  void definitionsAreChecked() {
+  void ddlIsValidated() {
     fails("CREATE TABLE t (a INT, A INT)", 1060, "Duplicate column name 'A'");
     fails("CREATE TABLE t (a INT, KEY (b))", 1072, "Key column 'b' doesn't exist");
     fails("CREATE TABLE t (a INT AUTO_INCREMENT, b INT PRIMARY KEY)", 1075, "auto column");
@@ -302,7 +302,7 @@ class StatementsTest {
   }
 
   @Test
-  void cachedPlansServeUntilTheCatalogChanges() {
+  void cachedPlansAreReusedUntilTheCatalogChanges() {
     db.run("CREATE TABLE t (id INT PRIMARY KEY, v INT)");
     db.run("INSERT INTO t VALUES (1, 10), (2, 20)");
     long misses = db.sql.planCacheMisses();
@@ -321,7 +321,7 @@ class StatementsTest {
   }
 
   @Test
-  void comparisonsOfOtherTypesStillUseTheIndexAndStayRight() {
+  void mixedTypeComparisonsUseTheIndexAndAreCorrect() {
     db.run("CREATE TABLE t (id INT PRIMARY KEY, d DATE, s VARCHAR(10), KEY (d), KEY (s))");
     db.run("INSERT INTO t VALUES (1, '2026-01-01', 'a'), (2, '2026-01-02', 'B'), (3, NULL, 'b ')");
     assertThat(db.query("SELECT id FROM t WHERE id = '2'")).isEqualTo("2");

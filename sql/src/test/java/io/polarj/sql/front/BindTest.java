@@ -159,7 +159,7 @@ class BindTest {
   }
 
   @Test
-  void columnsTellTheirOrigin() {
+  void columnsReportTheirOrigin() {
     ResultColumn id = ((BoundQuery) bind("SELECT id AS x FROM orders o")).columns().get(0);
     assertThat(id.table()).isEqualTo("o");
     assertThat(id.originalTable()).isEqualTo("orders");
@@ -251,7 +251,7 @@ class BindTest {
             + " e VARBINARY(10), f TIME(3), g JSON, h SET('x','y'), i FLOAT(7,4),"
             + " j VARCHAR(20) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin NOT NULL DEFAULT '' COMMENT 'q')",
       })
-  void definitionsParse(String sql) {
+  void ddlStatementsParse(String sql) {
     assertThat(MySqlParser.parse(sql)).isNotNull();
   }
 
@@ -261,7 +261,7 @@ class BindTest {
         "SELECT LAG(a) IGNORE NULLS OVER () FROM t",
         "SELECT a FROM t PARTITION (p0)",
       })
-  void whatIsNotBuiltSaysSo(String sql) {
+  void unsupportedFeaturesAreRejected(String sql) {
     assertThatThrownBy(() -> MySqlParser.parse(sql)).hasMessageContaining("doesn't yet support");
   }
 }

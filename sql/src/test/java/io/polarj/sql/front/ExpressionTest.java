@@ -162,7 +162,7 @@ class ExpressionTest {
         "5 IS TRUE → 1",
         "x'4D' = 'M' → 1",
       })
-  void givesWhatMySqlDocuments(String sql, String expected) {
+  void resultsMatchMySqlDocumentation(String sql, String expected) {
     Object value = eval(sql);
     String text =
         value == null

@@ -58,7 +58,7 @@ class ParserTest {
         "7 MOD (2 + 1) ~ MOD(7, 3)",
         "5--1 ~ 5 - (-1)",
       })
-  void operatorsBindAsMySqlSays(String written, String meant) {
+  void operatorPrecedenceMatchesMySql(String written, String meant) {
     assertThat(ExpressionTest.eval(written)).isEqualTo(ExpressionTest.eval(meant));
   }
 
@@ -82,7 +82,7 @@ class ParserTest {
   }
 
   @Test
-  void locksAndHintsOfAQueryAreFoundAroundIt() {
+  void lockingClausesAndHintsAreAttachedToTheirQuery() {
     BoundQuery query =
         (BoundQuery)
             BindTest.bind("SELECT SQL_CALC_FOUND_ROWS k FROM sbtest1 LIMIT 1 FOR UPDATE NOWAIT");
@@ -93,7 +93,7 @@ class ParserTest {
   }
 
   @Test
-  void duplicateClauseIsNoJoinCondition() {
+  void onDuplicateKeyIsNotParsedAsAJoinCondition() {
     BoundStatement insert =
         BindTest.bind(
             "INSERT INTO sbtest1 (id, k) SELECT a.id, a.k FROM sbtest1 a JOIN sbtest1 b"
@@ -116,12 +116,12 @@ class ParserTest {
         "CREATE TABLE t (a INT) nothing ~ near 'nothing' at line 1",
         "CREATE TABLE t (a INT REFERENCES b (c) ON DELETE never) ~ near 'never)' at line 1",
       })
-  void errorsQuoteTheTextThatTheyAreNear(String sql, String near) {
+  void syntaxErrorsQuoteTheNearbyText(String sql, String near) {
     assertThatThrownBy(() -> MySqlParser.parse(sql)).hasMessageEndingWith(near);
   }
 
   @Test
-  void deepNestingIsRefusedBeforeTheStackIsFull() {
+  void deepNestingIsRejectedBeforeTheStackOverflows() {
     String deep = "SELECT " + "(".repeat(5000) + "1" + ")".repeat(5000);
     assertThatThrownBy(() -> MySqlParser.parse(deep)).hasMessageContaining("nested deeper");
     String nested = "SELECT " + "(".repeat(100) + "1" + ")".repeat(100);

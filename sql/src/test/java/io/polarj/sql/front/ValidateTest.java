@@ -49,14 +49,14 @@ class ValidateTest {
   }
 
   @Test
-  void subQueriesNameMergedColumnsOfTheQueriesAround() {
+  void subqueriesResolveMergedColumnsOfOuterQueries() {
     String around = "SELECT 1 FROM sbtest1 a JOIN sbtest1 b USING (k) WHERE EXISTS ";
     assertThat(plan(around + "(SELECT 1 FROM orders WHERE customer = k)"))
         .contains("=($1, $cor0.k)");
   }
 
   @Test
-  void aliasInsideHidesTheSameAliasAroundOnlyForItsOwnColumns() {
+  void innerAliasShadowsOuterAliasOnlyForItsOwnColumns() {
     assertThat(plan("SELECT 1 FROM sbtest1 s WHERE EXISTS (SELECT 1 FROM orders s WHERE id = k)"))
         .contains("=($0, $cor0.k)");
   }
@@ -159,7 +159,7 @@ class ValidateTest {
         "SELECT id FROM sbtest1 UNION SELECT 1 ORDER BY k ~ 1054 ~ Unknown column 'k' in 'order clause'",
         "VALUES ROW(1), ROW(1, 2) ~ 1136 ~ Column count doesn't match value count at row 2",
       })
-  void errorsNameWhatTheyAreAbout(String sql, int code, String message) {
+  void errorsNameTheOffendingObject(String sql, int code, String message) {
     assertThatThrownBy(() -> BindTest.bind(sql))
         .isInstanceOfSatisfying(SqlException.class, e -> assertThat(e.code()).isEqualTo(code))
         .hasMessage(message);
@@ -173,7 +173,7 @@ class ValidateTest {
         "SELECT k FROM sbtest1 GROUP BY k ORDER BY k, c ~ #2 of ORDER BY",
         "SELECT pad, c FROM sbtest1 GROUP BY pad, k ~ #2 of SELECT list",
       })
-  void onlyFullGroupByTellsWhere(String sql, String where) {
+  void onlyFullGroupByErrorsNameTheClause(String sql, String where) {
     assertThatThrownBy(() -> BindTest.bind(sql))
         .isInstanceOfSatisfying(SqlException.class, e -> assertThat(e.code()).isEqualTo(1055))
         .hasMessageContaining(where);
@@ -189,7 +189,7 @@ class ValidateTest {
         "SELECT k + 1, COUNT(*) FROM sbtest1 WHERE k = 7 HAVING COUNT(*) > 1",
         "SELECT k * 2, MAX(c) FROM sbtest1 GROUP BY k",
       })
-  void onlyFullGroupByLetsPassWhatGroupsDetermine(String sql) {
+  void onlyFullGroupByAllowsFunctionallyDependentColumns(String sql) {
     assertThat(query(sql).columns()).isNotEmpty();
   }
 }

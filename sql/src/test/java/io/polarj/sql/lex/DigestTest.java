@@ -41,7 +41,7 @@ class DigestTest {
   }
 
   @Test
-  void commentsVanishAndVersionCommentsOpen() {
+  void commentsAreRemovedAndVersionCommentsAreExpanded() {
     DigestedStatement digest =
         digest(
             "INSERT /* x */ INTO t VALUES (1, NULL, x'4142', x'616161616161616161') -- end\n # more");
@@ -52,7 +52,7 @@ class DigestTest {
   }
 
   @Test
-  void otherStatementsComeBackAsTheyAre() {
+  void otherStatementsAreUnchanged() {
     DigestedStatement digest = digest("SET autocommit=1");
     assertThat(digest.kind()).isEqualTo(StatementKind.SET);
     assertThat(digest.text()).isEqualTo("SET autocommit=1");

@@ -128,7 +128,7 @@ class ConnectTest {
   }
 
   @Test
-  void aConnectionChangesItsUserAndEndsWhenThatFails(@TempDir Path data) throws Exception {
+  void changeUserWorksAndClosesTheConnectionOnFailure(@TempDir Path data) throws Exception {
     try (ServerFixture server = ServerFixture.start(data);
         Connection connection =
             DriverManager.getConnection(url("mysql", server.port, "test?user=root"))) {
@@ -147,7 +147,7 @@ class ConnectTest {
   }
 
   @Test
-  void resetForgetsVariablesAndTheTransaction(@TempDir Path data) throws Exception {
+  void resetDiscardsVariablesAndTheTransaction(@TempDir Path data) throws Exception {
     try (ServerFixture server = ServerFixture.start(data);
         Connection connection =
             DriverManager.getConnection(url("mysql", server.port, "test?user=root"));

@@ -99,7 +99,7 @@ class JdbcTest {
     "mysql, rewriteBatchedStatements=true",
     "mysql, rewriteBatchedStatements=true&useServerPrepStmts=true",
   })
-  void batchesInsertAllRowsAndGiveKeys(String driver, String options) throws Exception {
+  void batchesInsertAllRowsAndReturnKeys(String driver, String options) throws Exception {
     try (Connection connection = connect(driver, options);
         Statement statement = connection.createStatement()) {
       freshTable(statement);
@@ -289,7 +289,7 @@ class JdbcTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"mariadb", "mysql"})
-  void lockWaitsEndByTimeoutAndDeadlocksByAVictim(String driver) throws Exception {
+  void lockWaitsTimeOutAndDeadlocksRollBackAVictim(String driver) throws Exception {
     try (Connection one = connect(driver, "");
         Connection two = connect(driver, "");
         Statement first = one.createStatement();
@@ -402,7 +402,7 @@ class JdbcTest {
   }
 
   @Test
-  void killEndsADefinitionThatWaitsForATableInUse() throws Exception {
+  void killInterruptsDdlWaitingForAMetadataLock() throws Exception {
     try (ExecutorService threads = Executors.newSingleThreadExecutor();
         Connection waiter = connect("mysql", "");
         Connection killer = connect("mysql", "");
@@ -453,7 +453,7 @@ class JdbcTest {
   }
 
   @Test
-  void aClientThatDoesNotReadHoldsUpOnlyItself() throws Exception {
+  void stalledClientDoesNotBlockOthers() throws Exception {
     try (Connection slow = connect("mysql", "");
         Connection other = connect("mysql", "");
         Statement stream = slow.createStatement();

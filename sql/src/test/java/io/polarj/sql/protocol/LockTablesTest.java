@@ -105,7 +105,7 @@ class LockTablesTest {
   }
 
   @Test
-  void readLockKeepsOthersFromWritingAndWriteLockFromReading() throws Exception {
+  void readLockBlocksWritersAndWriteLockBlocksReaders() throws Exception {
     try (Client holder = new Client();
         Client other = new Client()) {
       holder.run("LOCK TABLES a READ, b WRITE");
@@ -123,7 +123,7 @@ class LockTablesTest {
   }
 
   @Test
-  void flushWithReadLockKeepsEverybodyFromWriting() throws Exception {
+  void flushWithReadLockBlocksAllWriters() throws Exception {
     try (Client backup = new Client();
         Client other = new Client()) {
       other.run("BEGIN");
@@ -142,7 +142,7 @@ class LockTablesTest {
   }
 
   @Test
-  void longQueryEndsAtItsLimit() throws Exception {
+  void longQueryTimesOut() throws Exception {
     try (Client client = new Client()) {
       client.run("INSERT INTO a VALUES (2, 2), (3, 3), (4, 4), (5, 5), (6, 6), (7, 7), (8, 8)");
       String endless =
@@ -210,7 +210,7 @@ class LockTablesTest {
   }
 
   @Test
-  void definitionsOfTablesThatAreLockedToWriteWork() throws Exception {
+  void ddlIsAllowedOnWriteLockedTables() throws Exception {
     try (Client client = new Client();
         Client other = new Client()) {
       client.run("LOCK TABLES a WRITE, b WRITE");
@@ -227,7 +227,7 @@ class LockTablesTest {
   }
 
   @Test
-  void readOnlyPortLocksToReadAlone() throws Exception {
+  void readOnlyPortAllowsOnlyReadLocks() throws Exception {
     String url = "jdbc:mysql://127.0.0.1:" + server.readOnlyPort + "/test?user=root";
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement()) {

@@ -145,7 +145,7 @@ class MariadbClientTest {
   }
 
   @Test
-  void describeAndShowCreateTableTellTheDefinition() throws Exception {
+  void describeAndShowCreateTablePrintTheDefinition() throws Exception {
     assertThat(sql("shop", "DESCRIBE customers", "--table"))
         .contains("| id      | int unsigned | NO   | PRI  | NULL              | auto_increment")
         .contains("| email   | varchar(200) | YES  | UNI  | NULL ");

@@ -22,7 +22,7 @@ class ResetConnectionTest {
   @TempDir static Path directory;
 
   @Test
-  void nothingOfTheSessionBeforeIsLeft() throws Exception {
+  void resetClearsAllSessionState() throws Exception {
     try (ServerFixture server = ServerFixture.start(directory);
         Connection connection =
             DriverManager.getConnection(server.mysqlUrl("useServerPrepStmts=true"));

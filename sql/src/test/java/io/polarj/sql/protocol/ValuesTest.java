@@ -208,7 +208,7 @@ class ValuesTest {
     "mariadb, false", "mariadb, true",
     "mysql, false", "mysql, true"
   })
-  void valuesLongerThanAPacketGoBothWays(String driver, boolean binary) throws Exception {
+  void valuesLongerThanAPacketRoundTrip(String driver, boolean binary) throws Exception {
     String options = "useServerPrepStmts=" + binary + "&maxAllowedPacket=67108864";
     try (Connection connection = connect(driver, options);
         Statement statement = connection.createStatement()) {
@@ -238,7 +238,7 @@ class ValuesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"mariadb", "mysql"})
-  void aStreamedParameterArrivesWhole(String driver) throws Exception {
+  void streamedParameterArrivesIntact(String driver) throws Exception {
     try (Connection connection = connect(driver, "useServerPrepStmts=true");
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE IF NOT EXISTS streamed(id INT PRIMARY KEY, b LONGBLOB)");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 final class SessionServicesTest {
   @Test
-  void clientThatEntersADatabaseOfANodeThatDoesNotServeIsSentToAnother() {
+  void selectingADatabaseOnAnUnavailableNodeTriggersFailover() {
     MemoryEngine engine = new MemoryEngine();
     engine.createSchema("test");
     SessionServices services =
@@ -19,7 +19,7 @@ final class SessionServicesTest {
             engine, new GlobalVariables(), new SessionRegistry(), SystemClock.INSTANCE, 0);
     Session session = new Session(1, services, true);
     session.security().logInAsSystem();
-    engine.becomeSilent();
+    engine.loseLease();
     SqlException refused =
         catchThrowableOfType(SqlException.class, () -> session.currentSchema("test"));
     assertThat(refused.sqlState()).isEqualTo("08S01");

@@ -36,7 +36,7 @@ public final class MemoryEngine implements Engine, Catalog {
   }
 
   /** Makes the engine reject catalog lookups, like a replica without a lease. */
-  public void becomeSilent() {
+  public void loseLease() {
     silent = true;
   }
 

@@ -6,17 +6,17 @@ import org.apache.calcite.util.ImmutableBitSet;
  * The fields that the parent operators require: those that expressions read, and those that are
  * only sent to the client and can stay in their stored encoding.
  */
-record Needs(ImmutableBitSet evaluated, ImmutableBitSet passed) {
-  static Needs none() {
-    return new Needs(ImmutableBitSet.of(), ImmutableBitSet.of());
+record RequiredFields(ImmutableBitSet evaluated, ImmutableBitSet passed) {
+  static RequiredFields none() {
+    return new RequiredFields(ImmutableBitSet.of(), ImmutableBitSet.of());
   }
 
-  static Needs evaluated(ImmutableBitSet fields) {
-    return new Needs(fields, ImmutableBitSet.of());
+  static RequiredFields evaluated(ImmutableBitSet fields) {
+    return new RequiredFields(fields, ImmutableBitSet.of());
   }
 
-  Needs plus(ImmutableBitSet moreEvaluated) {
-    return new Needs(evaluated.union(moreEvaluated), passed);
+  RequiredFields plus(ImmutableBitSet moreEvaluated) {
+    return new RequiredFields(evaluated.union(moreEvaluated), passed);
   }
 
   ImmutableBitSet all() {
@@ -24,8 +24,8 @@ record Needs(ImmutableBitSet evaluated, ImmutableBitSet passed) {
   }
 
   /** Returns the {@code width} fields starting at {@code offset}, renumbered from 0. */
-  Needs slice(int offset, int width) {
-    return new Needs(slice(evaluated, offset, width), slice(passed, offset, width));
+  RequiredFields slice(int offset, int width) {
+    return new RequiredFields(slice(evaluated, offset, width), slice(passed, offset, width));
   }
 
   private static ImmutableBitSet slice(ImmutableBitSet fields, int offset, int width) {

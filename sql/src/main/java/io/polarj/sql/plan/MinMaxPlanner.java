@@ -33,7 +33,7 @@ import org.apache.calcite.util.ImmutableBitSet;
  * MIN and MAX, or a loose index scan for GROUP BY and DISTINCT. An ordinary aggregation of those
  * rows computes the result.
  */
-final class ExtremePlanner {
+final class MinMaxPlanner {
   private final QueryPlanner planner;
   private final Aggregate aggregate;
   private final TableScan scan;
@@ -43,10 +43,10 @@ final class ExtremePlanner {
   /** The table's column for each field of the aggregation's input, or -1. */
   private final int[] columns;
 
-  private final Needs needs;
+  private final RequiredFields needs;
   private final AccessPaths paths;
 
-  private ExtremePlanner(
+  private MinMaxPlanner(
       QueryPlanner planner,
       Aggregate aggregate,
       TableScan scan,
@@ -58,13 +58,13 @@ final class ExtremePlanner {
     this.def = scan.getTable().unwrap(PolarTable.class).def();
     this.conditions = conditions;
     this.columns = columns;
-    this.needs = Needs.evaluated(columnsOf(AggregatePlanner.aggregateNeeds(aggregate)));
+    this.needs = RequiredFields.evaluated(columnsOf(AggregatePlanner.aggregateNeeds(aggregate)));
     this.paths = new AccessPaths(scan, 0, planner.context(), planner.compilation());
   }
 
   /** The plan, or null if the aggregation is not of that kind or reading all rows is cheaper. */
   static Planned plan(QueryPlanner planner, Aggregate aggregate, Request request) {
-    if (!aggregate.getAggCallList().stream().allMatch(ExtremePlanner::ignoresDuplicates)) {
+    if (!aggregate.getAggCallList().stream().allMatch(MinMaxPlanner::ignoresDuplicates)) {
       return null;
     }
     RelNode rel = aggregate.getInput();
@@ -94,7 +94,7 @@ final class ExtremePlanner {
       return null;
     }
     Planned planned =
-        new ExtremePlanner(planner, aggregate, scan, conditions, columns).cheapest(request);
+        new MinMaxPlanner(planner, aggregate, scan, conditions, columns).cheapest(request);
     return planned == null ? null : planner.filtered(planned, request.conditions());
   }
 
