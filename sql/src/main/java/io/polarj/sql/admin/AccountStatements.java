@@ -32,7 +32,7 @@ public final class AccountStatements {
   public void run(AccountCommand command, ResultSink sink) {
     switch (command) {
       case AccountCommand.Change change -> {
-        engine.changeObjects(
+        engine.ddl().changeObjects(
             session, List.of(), objects -> new AccountChanges(session, objects).apply(change));
         sink.ok(0, 0, "");
       }

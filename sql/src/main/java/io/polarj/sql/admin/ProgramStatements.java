@@ -48,7 +48,7 @@ public final class ProgramStatements {
   }
 
   public void run(ProgramDdl ddl, ResultSink sink) {
-    engine.beginDdl(session);
+    engine.ddl().begin(session);
     switch (ddl) {
       case ProgramDdl.CreateRoutine create -> createRoutine(create);
       case ProgramDdl.AlterRoutine alter ->
@@ -165,7 +165,7 @@ public final class ProgramStatements {
     if (session.tablesLocked()) {
       throw SqlError.LOCK_OR_ACTIVE_TRANSACTION.with();
     }
-    engine.changeObjects(session, List.of(), change);
+    engine.ddl().changeObjects(session, List.of(), change);
   }
 
   private void createTrigger(ProgramDdl.CreateTrigger create) {

@@ -56,7 +56,7 @@ public final class ViewStatements {
     if (session.tablesLocked()) {
       throw SqlError.LOCK_OR_ACTIVE_TRANSACTION.with();
     }
-    engine.changeObjects(
+    engine.ddl().changeObjects(
         session,
         names.stream()
             .map(this::qualified)

@@ -9,4 +9,10 @@ public record ProcessInfo(
     String command,
     long seconds,
     String state,
-    String statement) {}
+    String statement) {
+
+  /** The values in the column order of information_schema.PROCESSLIST. */
+  public Object[] toRow() {
+    return new Object[] {id, user, host, schema, command, seconds, state, statement};
+  }
+}

@@ -22,26 +22,23 @@ import io.polarj.sql.monitor.RecentStatements;
 import io.polarj.sql.monitor.SessionStatistics;
 import io.polarj.sql.monitor.StatementDigest;
 import io.polarj.sql.monitor.StatusCounter;
-import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.SystemVariable;
 import io.polarj.sql.variable.TableVariables;
 import io.polarj.sql.variable.VariableReference;
 import io.polarj.sql.variable.VariableScope;
-import io.polarj.sql.variable.VariableValues;
 import io.polarj.sql.variable.Variables;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * A client's session. It holds the account, the current database and the statement counters, and
- * delegates variables, transactions, locks and warnings to one class each. Used by the connection's
+ * A client's session. It delegates the current database, variables, transactions, locks, warnings,
+ * counters and the plan key to one class each. Used by the connection's
  * thread only, except for {@link #kill} and {@link #process}.
  */
 public final class Session implements SessionContext, Client {
@@ -57,30 +54,23 @@ public final class Session implements SessionContext, Client {
   private final SessionTracker tracker;
   private final SessionXa xa;
   private final TemporaryTables temporaryTables;
-  private long planKeyTemporaryVersion;
   private final SessionSecurity security;
   private final SessionStatistics statistics = new SessionStatistics();
   private final SessionPlacement placement = new SessionPlacement(this);
+  private final CurrentDatabase database;
+  private final StatementCounters counters = new StatementCounters();
+  private final SessionPlanKey planKey = new SessionPlanKey();
   private Consumer<StateKey> changes = _ -> {};
   private volatile String user = "";
-  private volatile String currentSchema;
   private StoredPrograms programs;
   private boolean countsFoundRows;
-  private long lastInsertId;
-  private boolean lastInsertIdGiven;
-  private long rowCount = -1;
-  private long foundRows;
-  private String planKey;
-  private Privileges planKeyPrivileges;
-  private ReadLocking planKeyLocking;
-  private int planKeyPlacement;
-  private VariableValues planKeyValues;
 
   public Session(long connectionId, SessionServices services, boolean readOnlyListener) {
     this.connectionId = connectionId;
     this.services = services;
     this.readOnlyListener = readOnlyListener;
     this.variables = new SessionVariables(services.globals(), connectionId);
+    this.database = new CurrentDatabase(services, variables);
     this.security = new SessionSecurity(services.engine(), variables);
     this.warnings = new Warnings(variables);
     this.consistency = new SessionConsistency(services.engine(), this);
@@ -116,9 +106,7 @@ public final class Session implements SessionContext, Client {
     refreshDatabaseCollation();
     consistency.position(LogPosition.NONE);
     warnings.clear();
-    lastInsertId = 0;
-    rowCount = -1;
-    foundRows = 0;
+    counters.reset();
   }
 
   public SessionServices services() {
@@ -247,7 +235,7 @@ public final class Session implements SessionContext, Client {
     placement.statementStarted();
     statement.fixTime(variable(Variables.TIMESTAMP));
     warnings.beginStatement(keepWarnings);
-    lastInsertIdGiven = false;
+    counters.lastInsertIdGiven = false;
   }
 
   /** Ends a statement. In autocommit mode this commits, so it can throw. */
@@ -276,7 +264,7 @@ public final class Session implements SessionContext, Client {
 
   /** Sets the next result of ROW_COUNT(). */
   public void rowCount(long rows) {
-    rowCount = rows;
+    counters.rowCount = rows;
   }
 
   @Override
@@ -351,7 +339,7 @@ public final class Session implements SessionContext, Client {
             services.clock().wallMillis(),
             connectionId,
             process().user(),
-            currentSchema,
+            database.name(),
             statementDigest().map(StatementDigest::text).orElse(""),
             System.nanoTime() - start);
     services.sessions().statistics().recent().addDdl(execution);
@@ -434,98 +422,68 @@ public final class Session implements SessionContext, Client {
 
   @Override
   public String currentSchema() {
-    return currentSchema;
+    return database.name();
   }
 
   /** Runs USE. */
   public void currentSchema(String schema) {
     privileges().requireVisible(Resource.database(schema));
-    if (!services.schemaExists(schema)) {
-      throw SqlError.BAD_DB.with(schema);
-    }
-    currentSchema = schema;
-    planKey = null;
-    refreshDatabaseCollation();
+    database.use(schema);
   }
 
   void restoreSchema(String schema) {
-    if (!Objects.equals(schema, currentSchema)) {
-      currentSchema = schema;
-      planKey = null;
-    }
+    database.restore(schema);
   }
 
   /** Clears the current database after it was dropped. */
   public void noSchema() {
-    currentSchema = null;
-    planKey = null;
-    refreshDatabaseCollation();
+    database.clear();
   }
 
   @Override
   public void refreshDatabaseCollation() {
-    variables.set(
-        CharsetVariables.COLLATION_DATABASE,
-        currentSchema == null
-            ? variable(CharsetVariables.COLLATION_SERVER)
-            : services.collation(currentSchema));
+    database.refreshCollation();
   }
 
   @Override
   public void inSchema(String schema, Runnable work) {
-    String own = currentSchema;
-    if (Objects.equals(own, schema)) {
-      work.run();
-      return;
-    }
-    enter(schema);
-    try {
-      work.run();
-    } finally {
-      enter(own);
-    }
-  }
-
-  /** Selects the database, or none if it has since been dropped. */
-  private void enter(String schema) {
-    currentSchema = schema != null && services.schemaExists(schema) ? schema : null;
-    planKey = null;
+    database.runIn(schema, work);
   }
 
   @Override
   public long lastInsertId() {
-    return lastInsertId;
+    return counters.lastInsertId;
   }
 
   @Override
   public void lastInsertId(long value) {
-    lastInsertId = value;
+    counters.lastInsertId = value;
   }
 
   @Override
   public void giveLastInsertId(long value) {
-    lastInsertId = value;
-    lastInsertIdGiven = true;
+    counters.lastInsertId = value;
+    counters.lastInsertIdGiven = true;
   }
 
   @Override
   public boolean lastInsertIdGiven() {
-    return lastInsertIdGiven;
+    return counters.lastInsertIdGiven;
   }
 
   @Override
   public long rowCount() {
-    return rowCount;
+    return counters.rowCount;
   }
 
   @Override
   public long foundRows() {
-    return foundRows;
+    return counters.foundRows;
   }
 
   @Override
   public void foundRows(long rows) {
-    foundRows = rows;
+    counters.foundRows = rows;
   }
 
   @Override
@@ -535,30 +493,7 @@ public final class Session implements SessionContext, Client {
 
   @Override
   public String planKey() {
-    ReadLocking locking = readLocking();
-    Privileges privileges = privileges();
-    if (planKey == null
-        || !privileges.equals(planKeyPrivileges)
-        || !locking.equals(planKeyLocking)
-        || planKeyPlacement != placement.planKey()
-        || planKeyTemporaryVersion != temporaryTables.version()
-        || planKeyValues != variables.values()) {
-      planKeyValues = variables.values();
-      planKeyLocking = locking;
-      planKeyPlacement = placement.planKey();
-      planKeyTemporaryVersion = temporaryTables.version();
-      planKey =
-          privileges.planKey()
-              + "\0"
-              + currentSchema
-              + "\0"
-              + planKeyTemporaryVersion
-              + locking.planKey()
-              + planKeyPlacement
-              + planKeyValues.planKey();
-    }
-    planKeyPrivileges = privileges; // keeps the comparison above an identity check
-    return planKey;
+    return planKey.current(this);
   }
 
   @Override
@@ -582,18 +517,7 @@ public final class Session implements SessionContext, Client {
 
   /** Runs a function or trigger, which leaves the counters of the calling statement unchanged. */
   public void asSubstatement(Runnable body) {
-    long id = lastInsertId;
-    boolean idGiven = lastInsertIdGiven;
-    long changed = rowCount;
-    long found = foundRows;
-    try {
-      transaction.asSubstatement(body);
-    } finally {
-      lastInsertId = id;
-      lastInsertIdGiven = idGiven;
-      rowCount = changed;
-      foundRows = found;
-    }
+    counters.preservedDuring(() -> transaction.asSubstatement(body));
   }
 
   @Override
@@ -618,7 +542,7 @@ public final class Session implements SessionContext, Client {
 
   @Override
   public void schemaDropped(String schema) {
-    if (schema.equals(currentSchema)) {
+    if (schema.equals(database.name())) {
       noSchema();
     }
   }
@@ -661,7 +585,7 @@ public final class Session implements SessionContext, Client {
 
   /** This session's row in the process list. Thread-safe. */
   public ProcessInfo process() {
-    return statement.process(connectionId, user, currentSchema);
+    return statement.process(connectionId, user, database.name());
   }
 
   /** Shows the prepared statement in place of the running EXECUTE, as MySQL does. */

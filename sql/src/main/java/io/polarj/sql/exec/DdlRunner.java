@@ -1,0 +1,142 @@
+package io.polarj.sql.exec;
+
+import io.polarj.engine.api.CatalogObjects;
+import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.api.TableStore;
+import io.polarj.engine.error.EngineException;
+import io.polarj.sql.ast.Statement;
+import io.polarj.sql.bind.Binder;
+import io.polarj.sql.bind.BoundQuery;
+import io.polarj.sql.catalog.CatalogTables;
+import io.polarj.sql.error.EngineErrors;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.exec.ddl.DdlExecutor;
+import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.variable.Variables;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * Runs DDL in a session: commits the open transaction, checks that the node accepts writes, and
+ * takes the metadata locks. {@link DdlExecutor} validates and applies table changes. Thread-safe.
+ */
+public final class DdlRunner {
+  private static final Object[] NO_PARAMETERS = new Object[0];
+
+  private final Engine engine;
+  private final ServerInfo server;
+  private final CatalogTables catalogTables;
+  private final Binder binder;
+  private final PlanProvider plans;
+  private final PlanRunner runner;
+
+  DdlRunner(Engine engine, ServerInfo server, CatalogTables catalogTables, Binder binder, PlanProvider plans, PlanRunner runner) {
+    this.engine = engine;
+    this.server = server;
+    this.catalogTables = catalogTables;
+    this.binder = binder;
+    this.plans = plans;
+    this.runner = runner;
+  }
+
+  /** Commits the open transaction and checks that the session may change the catalog. */
+  public void begin(SessionContext session) {
+    session.implicitCommit();
+    if (engine.readOnly() || session.refusesWrites()) {
+      throw EngineErrors.readOnly(null, server.primaryAddress());
+    }
+    if (session.variable(Variables.TRANSACTION_READ_ONLY)) {
+      throw SqlError.CANT_EXECUTE_IN_READ_ONLY_TRANSACTION.with();
+    }
+    session.requireNoReadLock();
+  }
+
+  /**
+   * Runs DDL on catalog objects as one atomic change, with exclusive metadata locks on {@code
+   * names}.
+   */
+  public void changeObjects(
+      SessionContext session, List<ObjectName> names, UnaryOperator<CatalogObjects> change) {
+    begin(session);
+    int waitSeconds = Math.toIntExact(session.variable(Variables.LOCK_WAIT_TIMEOUT));
+    session.runDdl(
+        names,
+        true,
+        () -> {
+          engine.changeObjects(change, waitSeconds);
+          return 0;
+        });
+  }
+
+  void run(SessionContext session, Statement.Ddl ddl, ResultSink sink) {
+    if (!DdlTarget.onlyTemporary(ddl, session)) {
+      begin(session);
+    } else if (!ddl.temporary()) {
+      session.implicitCommit();
+    }
+    if (ddl instanceof Statement.CreateTable create && create.rows() != null) {
+      createFromQuery(session, create, sink);
+      return;
+    }
+    try {
+      sink.ok(DdlTarget.runLocked(ddl, session, () -> ddlExecutor(session).run(ddl)), 0, "");
+    } catch (EngineException e) {
+      throw EngineErrors.translated(e, DdlTarget.name(ddl), server.primaryAddress());
+    }
+  }
+
+  private DdlExecutor ddlExecutor(SessionContext session) {
+    return new DdlExecutor(engine, session, new ColumnDefaults(binder));
+  }
+
+  /** Creates the table, then inserts its rows. If the insert fails, the table is dropped. */
+  private void createFromQuery(
+      SessionContext session, Statement.CreateTable create, ResultSink sink) {
+    String named = create.name().schema();
+    String schema = named != null ? named : session.currentSchema();
+    Statement.Query query = new Statement.Query(create.rows().query(), List.of());
+    BoundQuery bound = (BoundQuery) plans.bind(query, session, List.of());
+    TableFromQuery table =
+        new TableFromQuery(
+            create,
+            bound.columns(),
+            (database, name) -> catalogTables.resolve(session, database, name));
+    TableStore store = create.temporary() ? session.temporaryTables() : engine;
+    boolean exists =
+        schema != null
+            && (store.catalog().table(schema, create.name().name()) != null
+                || store.catalog().objects().hasView(schema, create.name().name()));
+    try {
+      DdlTarget.runLocked(create, session, () -> ddlExecutor(session).run(table.definition()));
+    } catch (EngineException e) {
+      throw EngineErrors.translated(e, create.name().name(), server.primaryAddress());
+    }
+    if (exists) {
+      sink.ok(0, 0, "");
+      return;
+    }
+    Statement rows = new Statement.Dml(table.insert(schema), create.rows().hints());
+    Binder filling =
+        new Binder(catalogTables.filling(store.catalog().table(schema, create.name().name())));
+    Runnable commit = create.temporary() ? () -> {} : session::implicitCommit;
+    try {
+      runner.run(
+          session,
+          NO_PARAMETERS,
+          sink,
+          (_, _) ->
+              plans.create(
+                  session,
+                  rows,
+                  () -> filling.bind(rows, session, List.of()),
+                  NO_PARAMETERS));
+      commit.run();
+    } catch (RuntimeException e) {
+      commit.run();
+      store.dropTable(schema, create.name().name(), 1);
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package io.polarj.sql.exec;
+
+import io.polarj.engine.api.Engine;
+import io.polarj.engine.error.EngineException;
+import io.polarj.sql.ast.Statement;
+import io.polarj.sql.bind.Binder;
+import io.polarj.sql.bind.BoundStatement;
+import io.polarj.sql.catalog.CatalogTables;
+import io.polarj.sql.catalog.InformationSchema;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.type.ParameterType;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Binds and plans statements, and owns the plan cache. Thread-safe. */
+final class PlanProvider {
+  /** How often planning is retried when concurrent DDL changes a table. */
+  static final int MAX_ATTEMPTS = 10;
+
+  private static final int CACHED_PLANS = 8192;
+
+  private final Engine engine;
+  private final CatalogTables catalogTables;
+  private final Binder binder;
+  private final StatementPlanner planner;
+  private final PlanCache cache = new PlanCache(CACHED_PLANS);
+
+  PlanProvider(Engine engine, InformationSchema informationSchema, CatalogTables catalogTables, Binder binder) {
+    this.engine = engine;
+    this.catalogTables = catalogTables;
+    this.binder = binder;
+    this.planner = new StatementPlanner(engine, informationSchema, binder);
+  }
+
+  BoundStatement bind(
+      Statement statement, SessionContext session, List<ParameterType> types) {
+    long version = engine.catalog().version();
+    try {
+      return binder.bind(statement, session, types);
+    } catch (SqlException e) {
+      // A standby may not have applied the DDL that the statement depends on.
+      session.awaitReadable();
+      if (engine.catalog().version() == version) {
+        throw e;
+      }
+      return binder.bind(statement, session, types);
+    }
+  }
+
+  /** Returns a cached plan, or plans the statement. */
+  StatementPlan cached(
+      SessionContext session,
+      String text,
+      Supplier<Statement> statement,
+      Object[] parameters,
+      boolean fresh,
+      String sizeClasses) {
+    PlanKey key = new PlanKey(session.planKey(), text, PlanKey.types(parameters), sizeClasses);
+    StatementPlan plan = fresh ? null : cache.get(key);
+    if (plan == null) {
+      plan = create(session, statement.get(), parameters);
+      if (plan.basis().cacheable()) {
+        cache.put(key, plan);
+      }
+    }
+    return plan;
+  }
+
+  /** Plans a statement without using the cache. */
+  StatementPlan create(
+      SessionContext session, Statement statement, Object[] parameters) {
+    return create(
+        session,
+        statement,
+        () -> bind(statement, session, Arrays.asList(PlanKey.types(parameters))),
+        parameters);
+  }
+
+  StatementPlan create(
+      SessionContext session,
+      Statement statement,
+      Supplier<BoundStatement> binding,
+      Object[] parameters) {
+    long version = engine.catalog().version();
+    for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
+      BoundStatement bound = binding.get();
+      try {
+        if (StatementTables.lock(engine, session, bound)) {
+          HintEffects hints = HintEffects.of(statement, catalogTables, session);
+          return planner.plan(
+              bound, session, parameters, new StatementPlanner.Origin(version, hints));
+        }
+      } catch (EngineException.TableChanged e) {
+        // On a standby, DDL can arrive while the statement is planned.
+        if (attempt == MAX_ATTEMPTS) {
+          throw e;
+        }
+      }
+    }
+    throw SqlError.TABLE_DEF_CHANGED.with();
+  }
+
+  long cacheHits() {
+    return cache.hits();
+  }
+
+  long cacheMisses() {
+    return cache.misses();
+  }
+}

@@ -1,0 +1,166 @@
+package io.polarj.sql.exec;
+
+import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.Savepoint;
+import io.polarj.engine.api.Table;
+import io.polarj.engine.api.Transaction;
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.temporary.TemporaryUndo;
+import io.polarj.platform.spill.SpillSpace;
+import io.polarj.sql.error.EngineErrors;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.expr.Expr;
+import io.polarj.sql.operator.Execution;
+import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.StoredPrograms;
+import io.polarj.sql.spill.MemoryPool;
+import io.polarj.sql.spill.RowQueue;
+import io.polarj.sql.spill.StatementMemory;
+import java.util.List;
+
+/**
+ * Opens a plan's tables and runs it. Requests a new plan if a table definition has changed or the
+ * plan does not suit the parameter values. A statement that fails is rolled back to the savepoint
+ * taken before its first write. Thread-safe.
+ */
+final class PlanRunner {
+  private static final Table[] NO_TABLES = new Table[0];
+
+  interface PlanSource {
+    /** {@code fresh}: not from a cache. {@code sizeClasses}: see {@link PlanKey}. */
+    StatementPlan plan(boolean fresh, String sizeClasses);
+  }
+
+  private final Engine engine;
+  private final ServerInfo server;
+  private final MemoryPool memory;
+  private final SpillSpace spillSpace;
+
+  PlanRunner(Engine engine, ServerInfo server, MemoryPool memory, SpillSpace spillSpace) {
+    this.engine = engine;
+    this.server = server;
+    this.memory = memory;
+    this.spillSpace = spillSpace;
+  }
+
+  void run(
+      SessionContext session, Object[] parameters, ResultSink sink, PlanSource source) {
+    StatementPlan plan = null;
+    Savepoint before = null;
+    Transaction transaction = null;
+    TemporaryUndo temporary = session.temporaryTables().undo();
+    int temporaryBefore = temporary.savepoint();
+    try {
+      String sizeClasses = "";
+      for (int attempt = 0; attempt <= PlanProvider.MAX_ATTEMPTS; ) {
+        plan = source.plan(attempt > 0, sizeClasses);
+        if (plan.writes()) {
+          requireWritable(session, plan);
+        }
+        List<TableDef> defs = plan.basis().tables();
+        if (defs.isEmpty()) {
+          run(plan, new Execution(parameters, session, null, NO_TABLES), sink);
+          return;
+        }
+        transaction = session.statementTransaction();
+        Table[] tables =
+            StatementTables.open(engine, session, transaction, defs, plan::locksToWrite);
+        if (tables == null) {
+          attempt++;
+          continue;
+        }
+        Execution execution = new Execution(parameters, session, transaction, tables);
+        String otherClasses =
+            sizeClasses.isEmpty() && plan.basis().cacheable()
+                ? plan.basis().estimates().otherClasses(execution)
+                : null;
+        if (otherClasses != null) {
+          sizeClasses = otherClasses;
+          continue;
+        }
+        if (plan.unkeyed() && session.safeUpdates()) {
+          throw SqlError.UPDATE_WITHOUT_KEY_IN_WHERE.with();
+        }
+        if (plan.writes()) {
+          before = session.beforeWrites();
+        }
+        run(plan, execution, sink);
+        return;
+      }
+      throw SqlError.TABLE_DEF_CHANGED.with();
+    } catch (EngineException e) {
+      temporary.rollbackTo(temporaryBefore);
+      undo(transaction, before);
+      throw EngineErrors.translated(e, writtenTable(plan), server.primaryAddress());
+    } catch (RuntimeException | StackOverflowError e) {
+      temporary.rollbackTo(temporaryBefore);
+      undo(transaction, before);
+      throw e;
+    }
+  }
+
+  private void run(StatementPlan plan, Execution execution, ResultSink sink) {
+    execution.session().runs(plan);
+    plan.basis().hints().warn(execution.session());
+    if (plan.reads() && !plan.writes()) {
+      execution.session().limitTime(plan.basis().hints().maxExecutionMillis());
+      execution.allowParallelScans();
+    }
+    StoredPrograms programs = execution.session().programs();
+    if (programs != null) {
+      programs.enterPlan(plan.basis().tables(), plan::changes, plan.basis().locksReads());
+    }
+    try (StatementMemory kept =
+        StatementMemory.ofStatement(memory, spillSpace, execution.session())) {
+      execution.memory(kept);
+      execution.strict(plan.stores());
+      execution.ignore(!plan.reads() && !plan.stores());
+      for (Expr conversion : plan.basis().narrowedConstants()) {
+        conversion.eval(Execution.NO_ROW, execution);
+      }
+      plan.run(execution, sink);
+    } finally {
+      if (programs != null) {
+        programs.leavePlan();
+      }
+    }
+  }
+
+  /** Returns the storage for a cursor, which the caller must close. */
+  RowQueue newCursorRows(SessionContext session) {
+    return new RowQueue(StatementMemory.ofCursor(memory, spillSpace, session));
+  }
+
+  private void requireWritable(SessionContext session, StatementPlan plan) {
+    boolean changes = false;
+    for (TableDef table : plan.basis().tables()) {
+      changes |= !table.temporary() && plan.locksToWrite(table);
+    }
+    if (changes) {
+      session.requireNoReadLock();
+    }
+    if (changes && (engine.readOnly() || session.refusesWrites())) {
+      throw EngineErrors.readOnly(null, server.primaryAddress());
+    }
+    if (changes && session.transaction().readOnly()) {
+      throw SqlError.CANT_EXECUTE_IN_READ_ONLY_TRANSACTION.with();
+    }
+  }
+
+  private static String writtenTable(StatementPlan plan) {
+    return switch (plan) {
+      case InsertPlan insert -> insert.target().table().name();
+      case LoadPlan load -> writtenTable(load.insert());
+      case UpdatePlan update -> update.table().name();
+      case null, default -> "";
+    };
+  }
+
+  private static void undo(Transaction transaction, Savepoint before) {
+    if (before != null && transaction.active() && !transaction.rolledBack()) {
+      transaction.rollbackTo(before);
+    }
+  }
+}
