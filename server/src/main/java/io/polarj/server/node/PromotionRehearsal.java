@@ -4,7 +4,7 @@ import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.disk.Directories;
-import io.polarj.sql.protocol.WarmUp;
+import io.polarj.sql.dispatch.WarmUp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -21,7 +21,7 @@ import io.polarj.server.role.Reporter;
 import io.polarj.server.role.Role;
 import io.polarj.server.security.ClusterSecurity;
 import io.polarj.server.security.SqlTls;
-import io.polarj.sql.protocol.LinkServer;
+import io.polarj.sql.protocol.proxied.LinkServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -32,8 +32,10 @@ public final class AccountStatements {
   public void run(AccountCommand command, ResultSink sink) {
     switch (command) {
       case AccountCommand.Change change -> {
-        engine.ddl().changeObjects(
-            session, List.of(), objects -> new AccountChanges(session, objects).apply(change));
+        engine
+            .ddl()
+            .changeObjects(
+                session, List.of(), objects -> new AccountChanges(session, objects).apply(change));
         sink.ok(0, 0, "");
       }
       case SetRole set -> {

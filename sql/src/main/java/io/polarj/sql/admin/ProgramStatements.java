@@ -17,7 +17,7 @@ import io.polarj.sql.ast.ProgramDdl;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
-import io.polarj.sql.expr.MySqlFunction;
+import io.polarj.sql.expr.builtin.FunctionLibrary;
 import io.polarj.sql.parse.Programs;
 import io.polarj.sql.program.CreationContext;
 import io.polarj.sql.program.Routine;
@@ -111,7 +111,7 @@ public final class ProgramStatements {
             now());
     Programs.of(routine); // text that does not parse in its stored form must not reach the catalog
     if (kind == RoutineKind.FUNCTION
-        && MySqlFunction.find(name.name().toUpperCase(Locale.ROOT)) != null) {
+        && FunctionLibrary.find(name.name().toUpperCase(Locale.ROOT)) != null) {
       session.note(SqlError.NATIVE_FCT_NAME_COLLISION, name.name());
     }
     Privileges creator = session.privileges();

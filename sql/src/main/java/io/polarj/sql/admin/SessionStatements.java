@@ -5,7 +5,7 @@ import io.polarj.sql.ast.Expression;
 import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
-import io.polarj.sql.expr.StoreConversion;
+import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.result.RowCollector;
 import io.polarj.sql.session.Session;

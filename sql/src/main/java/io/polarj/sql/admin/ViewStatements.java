@@ -56,13 +56,15 @@ public final class ViewStatements {
     if (session.tablesLocked()) {
       throw SqlError.LOCK_OR_ACTIVE_TRANSACTION.with();
     }
-    engine.ddl().changeObjects(
-        session,
-        names.stream()
-            .map(this::qualified)
-            .map(name -> new ObjectName(name.schema(), name.name()))
-            .toList(),
-        change);
+    engine
+        .ddl()
+        .changeObjects(
+            session,
+            names.stream()
+                .map(this::qualified)
+                .map(name -> new ObjectName(name.schema(), name.name()))
+                .toList(),
+            change);
   }
 
   private TableName qualified(TableName written) {

@@ -3,8 +3,8 @@ package io.polarj.sql.bind;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.expr.MySqlAggregate;
-import io.polarj.sql.expr.MySqlFunction;
+import io.polarj.sql.expr.aggregate.MySqlAggregate;
+import io.polarj.sql.expr.builtin.FunctionLibrary;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.Expressions;
 import java.util.ArrayList;
@@ -181,9 +181,9 @@ final class AggregateScope implements ExpressionBinder.Hook {
               .map(part -> inCharacterSet(rex, part, MySqlTypes.columnType(type)))
               .toList();
       case "JSON_ARRAYAGG" ->
-          List.of(rex.makeCall(type, MySqlFunction.find("JSON_ARRAY"), arguments));
+          List.of(rex.makeCall(type, FunctionLibrary.find("JSON_ARRAY"), arguments));
       case "JSON_OBJECTAGG" ->
-          List.of(rex.makeCall(type, MySqlFunction.find("JSON_OBJECT"), arguments));
+          List.of(rex.makeCall(type, FunctionLibrary.find("JSON_OBJECT"), arguments));
       default -> arguments;
     };
   }

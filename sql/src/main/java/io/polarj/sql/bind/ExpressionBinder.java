@@ -5,8 +5,9 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.CastType;
 import io.polarj.sql.ast.MySqlOperators;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.expr.MySqlFunction;
 import io.polarj.sql.expr.SharedOperand;
+import io.polarj.sql.expr.builtin.FunctionLibrary;
+import io.polarj.sql.expr.function.MySqlFunction;
 import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.session.UserLocks;
 import io.polarj.sql.type.MySqlType;
@@ -164,21 +165,21 @@ final class ExpressionBinder {
     return switch (name) {
       case "XOR" -> {
         RexNode left = condition(e.operand(0));
-        yield bind.rex.truth(MySqlFunction.find("XOR"), left, condition(e.operand(1)));
+        yield bind.rex.truth(FunctionLibrary.find("XOR"), left, condition(e.operand(1)));
       }
       case "REGEXP" -> regexp(e);
       case "NOT REGEXP" -> not(regexp(e));
       case "DIV" -> {
         RexNode left = bind(e.operand(0));
         RexNode right = bind(e.operand(1));
-        yield bind.rex.call(bind.typeOf(e), MySqlFunction.find("DIV"), left, right);
+        yield bind.rex.call(bind.typeOf(e), FunctionLibrary.find("DIV"), left, right);
       }
       case "|", "&", "^", "<<", ">>", "~", "||", "->" -> function(Expressions.libraryName(name), e);
       case "->>" ->
           bind.rex.call(
               bind.typeOf(e),
-              MySqlFunction.find("JSON_UNQUOTE"),
-              bind.rex.makeCall(MySqlFunction.find("JSON_EXTRACT"), bindAll(e.getOperandList())));
+              FunctionLibrary.find("JSON_UNQUOTE"),
+              bind.rex.makeCall(FunctionLibrary.find("JSON_EXTRACT"), bindAll(e.getOperandList())));
       case "BINARY" -> bind.rex.cast(bind(e.operand(0)), bind.typeOf(e));
       case "COLLATE" ->
           bind.rex.makeCall(
@@ -187,7 +188,8 @@ final class ExpressionBinder {
       case "@:=" -> {
         bind.assignsUserVariables = true;
         RexNode variable = bind.rex.constant(Expressions.text(e.operand(0)));
-        yield bind.rex.call(bind.typeOf(e), MySqlFunction.find(name), variable, bind(e.operand(1)));
+        yield bind.rex.call(
+            bind.typeOf(e), FunctionLibrary.find(name), variable, bind(e.operand(1)));
       }
       case "@@" -> functions.systemVariable(e);
       default -> throw SqlError.NOT_SUPPORTED_YET.with(name);
@@ -200,13 +202,13 @@ final class ExpressionBinder {
     long length = ((CastType) e.<SqlDataTypeSpec>operand(1).getTypeNameSpec()).type().length();
     return MySqlTypes.isString(type) && type.kind() != TypeKind.JSON && length >= 0
         ? bind.rex.call(
-            type, MySqlFunction.find(MySqlFunction.CAST_LENGTH), cast, bind.rex.constant(length))
+            type, FunctionLibrary.find(MySqlFunction.CAST_LENGTH), cast, bind.rex.constant(length))
         : cast;
   }
 
   private RexNode regexp(SqlCall e) {
     RexNode value = bind(e.operand(0));
-    return bind.rex.truth(MySqlFunction.find("REGEXP_LIKE"), value, bind(e.operand(1)));
+    return bind.rex.truth(FunctionLibrary.find("REGEXP_LIKE"), value, bind(e.operand(1)));
   }
 
   RexNode not(RexNode condition) {
@@ -219,7 +221,7 @@ final class ExpressionBinder {
       bind.session.requirePrimary();
     }
     return bind.rex.makeCall(
-        bind.validator.typeOf(e), MySqlFunction.find(name), bindAll(e.getOperandList()));
+        bind.validator.typeOf(e), FunctionLibrary.find(name), bindAll(e.getOperandList()));
   }
 
   private RexNode logical(SqlCall e) {

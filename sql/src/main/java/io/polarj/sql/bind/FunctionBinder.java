@@ -2,7 +2,8 @@ package io.polarj.sql.bind;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.expr.MySqlFunction;
+import io.polarj.sql.expr.builtin.FunctionLibrary;
+import io.polarj.sql.expr.function.MySqlFunction;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.Expressions;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ final class FunctionBinder {
   }
 
   private RexNode variable(SqlCall e, String function, String name) {
-    return bind.rex.call(bind.typeOf(e), MySqlFunction.find(function), bind.rex.constant(name));
+    return bind.rex.call(bind.typeOf(e), FunctionLibrary.find(function), bind.rex.constant(name));
   }
 
   RexNode call(SqlCall e) {
@@ -81,7 +82,7 @@ final class FunctionBinder {
   private RexNode dateArithmetic(
       SqlCall e, String name, RexNode date, RexNode amount, String unit) {
     return bind.rex.call(
-        bind.typeOf(e), MySqlFunction.find(name), date, amount, bind.rex.constant(unit));
+        bind.typeOf(e), FunctionLibrary.find(name), date, amount, bind.rex.constant(unit));
   }
 
   private RexNode coalesce(SqlCall e) {

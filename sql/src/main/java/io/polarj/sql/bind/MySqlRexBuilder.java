@@ -3,7 +3,7 @@ package io.polarj.sql.bind;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
-import io.polarj.sql.expr.MySqlFunction;
+import io.polarj.sql.expr.function.MySqlFunction;
 import io.polarj.sql.type.MySqlType;
 import io.polarj.sql.type.MySqlTypes;
 import java.math.BigDecimal;

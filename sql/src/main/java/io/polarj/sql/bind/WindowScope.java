@@ -5,9 +5,9 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.WindowCall;
 import io.polarj.sql.ast.WindowFrame;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.expr.MySqlAggregate;
-import io.polarj.sql.expr.MySqlFunction;
-import io.polarj.sql.expr.RexCompiler;
+import io.polarj.sql.expr.aggregate.MySqlAggregate;
+import io.polarj.sql.expr.builtin.FunctionLibrary;
+import io.polarj.sql.expr.function.Operands;
 import io.polarj.sql.rel.WindowRel;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.Expressions;
@@ -81,7 +81,7 @@ final class WindowScope implements ExpressionBinder.Hook {
                     input.bind(
                         Expressions.isInterval(offset) ? ((SqlCall) offset).operand(0) : offset))
                 .toList());
-    if (!call.offsets.stream().allMatch(RexCompiler::constantForStatement)) {
+    if (!call.offsets.stream().allMatch(Operands::constantForStatement)) {
       throw SqlError.WINDOW_BOUND_NOT_CONSTANT.with(window.label());
     }
     if (call.offsets.stream().anyMatch(RexLiteral::isNullLiteral)) {
@@ -99,7 +99,7 @@ final class WindowScope implements ExpressionBinder.Hook {
           case "LAG", "LEAD", "NTH_VALUE" -> 1;
           default -> arguments.size();
         };
-    if (count < arguments.size() && !RexCompiler.constantForStatement(arguments.get(count))) {
+    if (count < arguments.size() && !Operands.constantForStatement(arguments.get(count))) {
       throw SqlError.WRONG_ARGUMENTS.with(window.function().toLowerCase(Locale.ROOT));
     }
     if (arguments.size() == 3) { // LAG or LEAD with a default
@@ -233,7 +233,7 @@ final class WindowScope implements ExpressionBinder.Hook {
       return field(
           bind.rex.call(
               type,
-              MySqlFunction.find(add ? "DATE_ADD" : "DATE_SUB"),
+              FunctionLibrary.find(add ? "DATE_ADD" : "DATE_SUB"),
               key,
               offset,
               bind.rex.constant(Expressions.text(interval.operand(1)))));

@@ -6,7 +6,7 @@ import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.codec.CollationOrder;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.expr.LikePattern;
+import io.polarj.sql.expr.builtin.LikePattern;
 import io.polarj.sql.object.ObjectIndex;
 import io.polarj.sql.operator.NameCondition;
 import io.polarj.sql.view.ViewDefinition;
@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * The tables, views and routines that a catalog query names in its conditions. Tables are found
- * through a {@link NameIndex}, so the cost is independent of the number of other tables. Single-use.
+ * through a {@link NameIndex}, so the cost is independent of the number of other tables.
+ * Single-use.
  */
 public final class CatalogSelection {
   /** Past this many combinations of two IN lists, only the more selective list is looked up. */

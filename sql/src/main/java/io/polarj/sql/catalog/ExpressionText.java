@@ -10,7 +10,7 @@ import io.polarj.sql.ast.WindowCall;
 import io.polarj.sql.ast.WindowFrame;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.MatchFunction;
-import io.polarj.sql.expr.MySqlFunction;
+import io.polarj.sql.expr.function.MySqlFunction;
 import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.ColumnName;

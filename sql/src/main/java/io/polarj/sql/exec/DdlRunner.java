@@ -32,7 +32,13 @@ public final class DdlRunner {
   private final PlanProvider plans;
   private final PlanRunner runner;
 
-  DdlRunner(Engine engine, ServerInfo server, CatalogTables catalogTables, Binder binder, PlanProvider plans, PlanRunner runner) {
+  DdlRunner(
+      Engine engine,
+      ServerInfo server,
+      CatalogTables catalogTables,
+      Binder binder,
+      PlanProvider plans,
+      PlanRunner runner) {
     this.engine = engine;
     this.server = server;
     this.catalogTables = catalogTables;
@@ -128,10 +134,7 @@ public final class DdlRunner {
           sink,
           (_, _) ->
               plans.create(
-                  session,
-                  rows,
-                  () -> filling.bind(rows, session, List.of()),
-                  NO_PARAMETERS));
+                  session, rows, () -> filling.bind(rows, session, List.of()), NO_PARAMETERS));
       commit.run();
     } catch (RuntimeException e) {
       commit.run();

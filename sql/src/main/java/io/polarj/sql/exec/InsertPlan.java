@@ -3,7 +3,7 @@ package io.polarj.sql.exec;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.expr.Expr;
-import io.polarj.sql.expr.StoreConversion;
+import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;

@@ -28,15 +28,18 @@ final class PlanProvider {
   private final StatementPlanner planner;
   private final PlanCache cache = new PlanCache(CACHED_PLANS);
 
-  PlanProvider(Engine engine, InformationSchema informationSchema, CatalogTables catalogTables, Binder binder) {
+  PlanProvider(
+      Engine engine,
+      InformationSchema informationSchema,
+      CatalogTables catalogTables,
+      Binder binder) {
     this.engine = engine;
     this.catalogTables = catalogTables;
     this.binder = binder;
     this.planner = new StatementPlanner(engine, informationSchema, binder);
   }
 
-  BoundStatement bind(
-      Statement statement, SessionContext session, List<ParameterType> types) {
+  BoundStatement bind(Statement statement, SessionContext session, List<ParameterType> types) {
     long version = engine.catalog().version();
     try {
       return binder.bind(statement, session, types);
@@ -70,8 +73,7 @@ final class PlanProvider {
   }
 
   /** Plans a statement without using the cache. */
-  StatementPlan create(
-      SessionContext session, Statement statement, Object[] parameters) {
+  StatementPlan create(SessionContext session, Statement statement, Object[] parameters) {
     return create(
         session,
         statement,

@@ -45,8 +45,7 @@ final class PlanRunner {
     this.spillSpace = spillSpace;
   }
 
-  void run(
-      SessionContext session, Object[] parameters, ResultSink sink, PlanSource source) {
+  void run(SessionContext session, Object[] parameters, ResultSink sink, PlanSource source) {
     StatementPlan plan = null;
     Savepoint before = null;
     Transaction transaction = null;

@@ -2,7 +2,7 @@ package io.polarj.sql.exec;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
-import io.polarj.sql.expr.StoreConversion;
+import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.program.ProgramVariable;
 import io.polarj.sql.program.VariableTarget;
 import io.polarj.sql.session.SessionContext;

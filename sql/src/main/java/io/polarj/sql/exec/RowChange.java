@@ -6,7 +6,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.exec.write.TableWriter;
 import io.polarj.sql.expr.Expr;
-import io.polarj.sql.expr.StoreConversion;
+import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.program.TableTriggers;
 import io.polarj.sql.program.Trigger;

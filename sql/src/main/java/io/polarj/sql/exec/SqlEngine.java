@@ -58,7 +58,10 @@ public final class SqlEngine {
     this.engine = engine;
     this.server = server;
     InformationSchema informationSchema =
-        new InformationSchema(engine, () -> server.processes().stream().map(ProcessInfo::toRow).toList(), this::status);
+        new InformationSchema(
+            engine,
+            () -> server.processes().stream().map(ProcessInfo::toRow).toList(),
+            this::status);
     CatalogTables catalogTables = new CatalogTables(engine.catalog(), informationSchema);
     this.views = informationSchema.views();
     this.binder = new Binder(catalogTables);
@@ -76,7 +79,8 @@ public final class SqlEngine {
     List<ResultColumn> columns =
         switch (parsed.statement()) {
           case Statement.Query query ->
-              plans.bind(query, session, unknown(parsed.parameterCount())) instanceof BoundQuery bound
+              plans.bind(query, session, unknown(parsed.parameterCount()))
+                      instanceof BoundQuery bound
                   ? bound.columns()
                   : List.of();
           case Statement.Dml dml -> {
@@ -118,7 +122,8 @@ public final class SqlEngine {
         sink,
         (fresh, sizeClasses) -> {
           if (!sizeClasses.isEmpty()) {
-            return plans.cached(session, statement.sql(), statement::statement, values, fresh, sizeClasses);
+            return plans.cached(
+                session, statement.sql(), statement::statement, values, fresh, sizeClasses);
           }
           StatementPlan plan = fresh ? null : statement.current(session.planKey(), values);
           if (plan == null) {
@@ -180,10 +185,7 @@ public final class SqlEngine {
         NO_PARAMETERS,
         sink,
         (_, _) ->
-            new LoadPlan(
-                load,
-                (InsertPlan) plans.create(session, insert, NO_PARAMETERS),
-                files));
+            new LoadPlan(load, (InsertPlan) plans.create(session, insert, NO_PARAMETERS), files));
   }
 
   private void unplanned(
@@ -193,10 +195,7 @@ public final class SqlEngine {
       case Statement.Explain explain -> explain(session, explain, parameters, sink);
       default ->
           runner.run(
-              session,
-              parameters,
-              sink,
-              (_, _) -> plans.create(session, statement, parameters));
+              session, parameters, sink, (_, _) -> plans.create(session, statement, parameters));
     }
   }
 
@@ -211,8 +210,7 @@ public final class SqlEngine {
           session,
           parameters,
           sink,
-          (_, _) ->
-              new AnalyzePlan(plans.create(session, explain, parameters)));
+          (_, _) -> new AnalyzePlan(plans.create(session, explain, parameters)));
       return;
     }
     try {

@@ -21,7 +21,7 @@ import io.polarj.sql.exec.write.GeneratedColumns;
 import io.polarj.sql.exec.write.RowChecks;
 import io.polarj.sql.exec.write.WriteTarget;
 import io.polarj.sql.expr.Expr;
-import io.polarj.sql.expr.ImplicitDefault;
+import io.polarj.sql.expr.convert.ImplicitDefault;
 import io.polarj.sql.operator.AccessType;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.IndexJoinNode;

@@ -10,12 +10,12 @@ import java.time.LocalDateTime;
 import java.util.Arrays;
 
 /**
- * Orders values that are not NULL and that a {@link ComparisonType} or a common type has aligned.
+ * Orders values that are not NULL and that a {@code ComparisonType} or a common type has aligned.
  */
-final class Comparison {
+public final class Comparison {
   private Comparison() {}
 
-  static int compare(Object a, Object b, Collation collation) {
+  public static int compare(Object a, Object b, Collation collation) {
     if (a instanceof Long x && b instanceof Long y) {
       return Long.compare(x, y);
     }
@@ -32,7 +32,7 @@ final class Comparison {
     };
   }
 
-  static boolean isTemporal(Object value) {
+  public static boolean isTemporal(Object value) {
     return value instanceof LocalDate
         || value instanceof LocalDateTime
         || value instanceof Duration;

@@ -40,7 +40,7 @@ public class EvalContext {
   }
 
   /** Called before using state that spans rows. It fails on a worker of a parallel scan. */
-  protected void requireSessionThread() {}
+  public void requireSessionThread() {}
 
   public Object parameter(int index) {
     return parameters[index];
@@ -103,7 +103,7 @@ public class EvalContext {
   }
 
   /** Handles a division by zero, whose result is NULL. */
-  Object dividedByZero() {
+  public Object dividedByZero() {
     if (settings == null || settings.sqlMode(SqlMode.ERROR_FOR_DIVISION_BY_ZERO)) {
       lost(SqlError.DIVISION_BY_ZERO);
     }
@@ -127,7 +127,7 @@ public class EvalContext {
    * Returns what an expression keeps under {@code key} for this statement, creating it on first
    * use.
    */
-  <T> T state(Object key, Class<T> type, Supplier<T> initial) {
+  public <T> T state(Object key, Class<T> type, Supplier<T> initial) {
     if (states == null) {
       states = new IdentityHashMap<>(4);
     }

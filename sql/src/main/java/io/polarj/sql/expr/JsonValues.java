@@ -9,13 +9,13 @@ import java.math.BigDecimal;
 import java.util.Base64;
 
 /** Converts between SQL values and JSON values. */
-final class JsonValues {
+public final class JsonValues {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
   private JsonValues() {}
 
   /** The JSON form of a value of the given type. A string becomes a JSON string. */
-  static JsonNode of(Object value, ColumnType type) {
+  public static JsonNode of(Object value, ColumnType type) {
     if (type == MySqlTypes.TRUTH) {
       return NODES.booleanNode(Truth.isTrue(value));
     }
@@ -52,7 +52,7 @@ final class JsonValues {
   }
 
   /** The SQL value of a JSON scalar. Any other document stays text. */
-  static Object scalar(Object document) {
+  public static Object scalar(Object document) {
     JsonNode node = JsonText.parsePrinted((String) document);
     return switch (node.getNodeType()) {
       case STRING -> node.textValue();

@@ -3,10 +3,10 @@ package io.polarj.sql.expr;
 import java.util.List;
 
 /** Three-valued logic and conditional expressions. */
-final class Logic {
+public final class Logic {
   private Logic() {}
 
-  static Expr and(List<Expr> operands) {
+  public static Expr and(List<Expr> operands) {
     Expr[] all = operands.toArray(new Expr[0]);
     return (row, context) -> {
       boolean unknown = false;
@@ -22,7 +22,7 @@ final class Logic {
     };
   }
 
-  static Expr or(List<Expr> operands) {
+  public static Expr or(List<Expr> operands) {
     Expr[] all = operands.toArray(new Expr[0]);
     return (row, context) -> {
       boolean unknown = false;
@@ -38,7 +38,7 @@ final class Logic {
     };
   }
 
-  static Expr not(Expr operand) {
+  public static Expr not(Expr operand) {
     return (row, context) -> {
       Object value = operand.eval(row, context);
       return value == null ? null : Truth.of(!Truth.isTrue(value));
@@ -46,7 +46,7 @@ final class Logic {
   }
 
   /** The operands are alternating conditions and results, followed by the ELSE result. */
-  static Expr caseOf(List<Expr> operands) {
+  public static Expr caseOf(List<Expr> operands) {
     Expr[] all = operands.toArray(new Expr[0]);
     return (row, context) -> {
       for (int i = 0; i + 1 < all.length; i += 2) {
@@ -58,7 +58,7 @@ final class Logic {
     };
   }
 
-  static Expr coalesce(List<Expr> operands) {
+  public static Expr coalesce(List<Expr> operands) {
     Expr[] all = operands.toArray(new Expr[0]);
     return (row, context) -> {
       for (Expr expr : all) {

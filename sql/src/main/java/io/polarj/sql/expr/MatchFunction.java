@@ -41,12 +41,6 @@ public final class MatchFunction extends SqlFunction {
     this.booleanMode = mode.equals(BOOLEAN);
   }
 
-  static void register() {
-    for (String mode : List.of(NATURAL, BOOLEAN)) {
-      FunctionLibrary.lenient(mode, 2, -1, FunctionLibrary.always(MySqlTypes.DOUBLE), null);
-    }
-  }
-
   public IndexDef index() {
     return index;
   }
@@ -59,7 +53,7 @@ public final class MatchFunction extends SqlFunction {
     return statement.search(new SearchRequest(tableId, index, booleanMode, (String) text));
   }
 
-  Expr compile(List<Expr> operands) {
+  public Expr compile(List<Expr> operands) {
     List<Expr> columns = operands.subList(1, operands.size());
     return (row, context) ->
         search(operands.getFirst().eval(row, context), context)

@@ -32,7 +32,7 @@ public final class SharedOperand extends SqlSpecialOperator {
     return false;
   }
 
-  static Expr compile(RexCall call, Function<RexNode, Expr> compiler) {
+  public static Expr compile(RexCall call, Function<RexNode, Expr> compiler) {
     if (call.getOperator().equals(READ)) {
       return (_, context) -> definitions(context).innermost.value();
     }

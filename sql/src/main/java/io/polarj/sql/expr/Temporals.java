@@ -27,15 +27,15 @@ public final class Temporals {
     return date.getYear() < 0;
   }
 
-  static boolean inRange(LocalDateTime time) {
+  public static boolean inRange(LocalDateTime time) {
     return time.getYear() >= 0 && time.getYear() <= 9999;
   }
 
-  static boolean inRange(Duration time) {
+  public static boolean inRange(Duration time) {
     return time.abs().compareTo(MAX_TIME) <= 0;
   }
 
-  static Duration clamp(Duration time) {
+  public static Duration clamp(Duration time) {
     return inRange(time) ? time : time.isNegative() ? MAX_TIME.negated() : MAX_TIME;
   }
 
@@ -45,7 +45,7 @@ public final class Temporals {
   }
 
   /** The Instant of a stored TIMESTAMP. The zero date is returned unchanged. */
-  static Object instant(LocalDateTime utc) {
+  public static Object instant(LocalDateTime utc) {
     return utc.getYear() < 0 ? utc : utc.toInstant(ZoneOffset.UTC);
   }
 
@@ -63,11 +63,11 @@ public final class Temporals {
         ZoneOffset.UTC);
   }
 
-  static long number(LocalDate date) {
+  public static long number(LocalDate date) {
     return DateFields.of(date.atStartOfDay()).dateNumber();
   }
 
-  static Number number(LocalDateTime time) {
+  public static Number number(LocalDateTime time) {
     return withFraction(
         number(time.toLocalDate()) * 1_000_000
             + time.getHour() * 10000L
@@ -76,7 +76,7 @@ public final class Temporals {
         time.get(ChronoField.NANO_OF_SECOND));
   }
 
-  static Number number(Duration time) {
+  public static Number number(Duration time) {
     Duration size = time.abs();
     int sign = time.isNegative() ? -1 : 1;
     return withFraction(
@@ -84,7 +84,7 @@ public final class Temporals {
         sign * size.toNanosPart());
   }
 
-  static Number withFraction(long whole, int nanos) {
+  public static Number withFraction(long whole, int nanos) {
     return nanos == 0
         ? (Number) whole
         : BigDecimal.valueOf(whole).add(BigDecimal.valueOf(nanos / 1000, 6));
@@ -126,18 +126,18 @@ public final class Temporals {
     return text.append(number < 10 ? "0" : "").append(number);
   }
 
-  static LocalDateTime now(EvalContext context, int digits) {
+  public static LocalDateTime now(EvalContext context, int digits) {
     return truncated(
         LocalDateTime.ofInstant(context.settings().statementTime(), context.settings().timeZone()),
         digits);
   }
 
-  static LocalDateTime utcNow(EvalContext context, int digits) {
+  public static LocalDateTime utcNow(EvalContext context, int digits) {
     return truncated(
         LocalDateTime.ofInstant(context.settings().statementTime(), ZoneOffset.UTC), digits);
   }
 
-  static LocalDateTime truncated(LocalDateTime time, int digits) {
+  public static LocalDateTime truncated(LocalDateTime time, int digits) {
     return time.minusNanos(time.get(ChronoField.NANO_OF_SECOND) % Math.powExact(10, 9 - digits));
   }
 

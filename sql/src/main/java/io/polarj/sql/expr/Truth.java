@@ -3,17 +3,17 @@ package io.polarj.sql.expr;
 import java.math.BigDecimal;
 
 /** Converts values to booleans: zero is false, and NULL is unknown. */
-final class Truth {
-  static final Long TRUE = 1L;
-  static final Long FALSE = 0L;
+public final class Truth {
+  public static final Long TRUE = 1L;
+  public static final Long FALSE = 0L;
 
   private Truth() {}
 
-  static Long of(boolean value) {
+  public static Long of(boolean value) {
     return value ? TRUE : FALSE;
   }
 
-  static boolean isTrue(Object value) {
+  public static boolean isTrue(Object value) {
     return switch (value) {
       case null -> false;
       case Long number -> number != 0;

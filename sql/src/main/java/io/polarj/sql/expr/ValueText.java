@@ -37,7 +37,7 @@ public final class ValueText {
   }
 
   /** The value in string context, where a BIT is its bytes. */
-  static Object string(Object value, ColumnType type) {
+  public static Object string(Object value, ColumnType type) {
     if (type.equals(MySqlTypes.DOUBLE) && value instanceof Double number) {
       return floating(number, MySqlTypes.length(type));
     }
@@ -95,7 +95,7 @@ public final class ValueText {
   }
 
   /** A DOUBLE rounded to at most {@code width} characters, if any notation is that short. */
-  static String floating(double value, int width) {
+  public static String floating(double value, int width) {
     String full = floating(value);
     for (int count = Math.min(width, 17); full.length() > width && count > 0; count--) {
       BigDecimal digits =

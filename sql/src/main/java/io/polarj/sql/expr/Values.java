@@ -16,7 +16,7 @@ import java.time.LocalDateTime;
  * session's time zone) and Duration. Conversions never fail: as in MySQL, they use the longest
  * valid prefix of the input.
  */
-final class Values {
+public final class Values {
   private static final BigDecimal MIN_LONG = BigDecimal.valueOf(Long.MIN_VALUE);
   private static final BigDecimal MAX_LONG = BigDecimal.valueOf(Long.MAX_VALUE);
   private static final BigDecimal TWO_64 = new BigDecimal(BigInteger.ONE.shiftLeft(64));
@@ -24,16 +24,16 @@ final class Values {
   private Values() {}
 
   /** The 64 bits of an unsigned column as a number. */
-  static Object unsigned(long bits) {
+  public static Object unsigned(long bits) {
     return bits >= 0 ? (Object) bits : BigDecimal.valueOf(bits).add(TWO_64);
   }
 
-  static Object integer(BigInteger value) {
+  public static Object integer(BigInteger value) {
     return value.bitLength() < 64 ? (Object) value.longValue() : new BigDecimal(value);
   }
 
   /** Converts a value to a Long, BigDecimal or Double for arithmetic. */
-  static Number toNumber(Object value) {
+  public static Number toNumber(Object value) {
     return switch (value) {
       case Long number -> number;
       case BigDecimal number -> number;
@@ -47,18 +47,18 @@ final class Values {
     };
   }
 
-  static double toDouble(Object value) {
+  public static double toDouble(Object value) {
     return toNumber(value).doubleValue();
   }
 
-  static BigDecimal toDecimal(Object value) {
+  public static BigDecimal toDecimal(Object value) {
     if (value instanceof String || value instanceof byte[]) {
       return parseDecimal(toText(value));
     }
     return decimal(toNumber(value));
   }
 
-  static BigDecimal decimal(Number number) {
+  public static BigDecimal decimal(Number number) {
     return switch (number) {
       case BigDecimal decimal -> decimal;
       case Double d -> d.isNaN() || d.isInfinite() ? BigDecimal.ZERO : shortest(d);
@@ -72,7 +72,7 @@ final class Values {
   }
 
   /** Rounds the value and clamps it to the BIGINT range. */
-  static long toLong(Object value) {
+  public static long toLong(Object value) {
     if (value instanceof Long number) {
       return number;
     }
@@ -88,7 +88,7 @@ final class Values {
     };
   }
 
-  static long clamp(BigDecimal value) {
+  public static long clamp(BigDecimal value) {
     if (value.compareTo(MIN_LONG) <= 0) {
       return Long.MIN_VALUE;
     }
@@ -96,7 +96,7 @@ final class Values {
   }
 
   /** The low 64 bits, for bit operations and unsigned columns. */
-  static long toBits(Object value) {
+  public static long toBits(Object value) {
     if (value instanceof Long number) {
       return number;
     }
@@ -108,7 +108,7 @@ final class Values {
     return whole.signum() < 0 ? clamp(new BigDecimal(whole)) : whole.min(max).longValue();
   }
 
-  static long bigEndian(byte[] bytes) {
+  public static long bigEndian(byte[] bytes) {
     long value = 0;
     for (byte b : bytes) {
       value = value << 8 | (b & 0xff);
@@ -116,11 +116,11 @@ final class Values {
     return value;
   }
 
-  static int toInt(Object value) {
+  public static int toInt(Object value) {
     return (int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, toLong(value)));
   }
 
-  static String toText(Object value) {
+  public static String toText(Object value) {
     return switch (value) {
       case String text -> text;
       case Long number -> number.toString();
@@ -135,7 +135,7 @@ final class Values {
     };
   }
 
-  static byte[] toBytes(Object value) {
+  public static byte[] toBytes(Object value) {
     return value instanceof byte[] bytes
         ? bytes
         : TextCodec.of(CharacterSet.UTF8MB4).encode(toText(value));
@@ -145,12 +145,12 @@ final class Values {
     return new String(bytes, StandardCharsets.UTF_8);
   }
 
-  static boolean isString(Object value) {
+  public static boolean isString(Object value) {
     return value instanceof String || value instanceof byte[];
   }
 
   /** The length of the numeric prefix of the text, or 0 if it has none. */
-  static int numberPrefix(String text, int from) {
+  public static int numberPrefix(String text, int from) {
     int i = from;
     if (i < text.length() && (text.charAt(i) == '-' || text.charAt(i) == '+')) {
       i++;
@@ -189,7 +189,7 @@ final class Values {
     return c >= '0' && c <= '9';
   }
 
-  static int skipBlanks(String text) {
+  public static int skipBlanks(String text) {
     int i = 0;
     while (i < text.length() && text.charAt(i) <= ' ') {
       i++;
@@ -207,7 +207,7 @@ final class Values {
     return Double.isInfinite(value) ? Math.copySign(Double.MAX_VALUE, value) : value;
   }
 
-  static BigDecimal parseDecimal(String text) {
+  public static BigDecimal parseDecimal(String text) {
     int from = skipBlanks(text);
     int to = numberPrefix(text, from);
     if (to == from) {
@@ -231,7 +231,7 @@ final class Values {
   }
 
   /** Whether the whole text, ignoring surrounding spaces, is a number. */
-  static boolean isNumber(String text) {
+  public static boolean isNumber(String text) {
     int from = skipBlanks(text);
     int to = numberPrefix(text, from);
     return to > from && text.substring(to).isBlank();

@@ -1,2 +1,2 @@
-/** Evaluation of expressions, aggregates and value conversion with MySQL's semantics. */
+/** Compiled expressions, their evaluation context and their values. The subpackages build on it. */
 package io.polarj.sql.expr;

@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses the text of AGAINST. Natural-language mode has only words and quoted phrases. Single-use. */
+/**
+ * Parses the text of AGAINST. Natural-language mode has only words and quoted phrases. Single-use.
+ */
 final class QueryParser {
   private static final int MAX_DEPTH = 32;
   private static final int MAX_LENGTH = 1 << 20;

@@ -10,7 +10,7 @@ import io.polarj.sql.error.ConditionItem;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.ResultValues;
-import io.polarj.sql.expr.StoreConversion;
+import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.program.VariableTarget;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Warnings;

@@ -1,7 +1,7 @@
 package io.polarj.sql.interpreter;
 
 import io.polarj.sql.ast.Program;
-import io.polarj.sql.expr.StoreConversion;
+import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.program.ProgramVariable;
 import io.polarj.sql.program.Routine;
 import io.polarj.sql.session.SessionContext;

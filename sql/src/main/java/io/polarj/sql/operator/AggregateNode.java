@@ -1,7 +1,7 @@
 package io.polarj.sql.operator;
 
-import io.polarj.sql.expr.Aggregation;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.expr.aggregate.Aggregation;
 import java.util.Arrays;
 import java.util.List;
 

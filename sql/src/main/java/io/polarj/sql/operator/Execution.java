@@ -71,7 +71,7 @@ public final class Execution extends EvalContext implements SearchContext {
   }
 
   @Override
-  protected void requireSessionThread() {
+  public void requireSessionThread() {
     if (workerCounts != null) {
       throw new NeedsSessionThread("state of the statement");
     }

@@ -1,6 +1,6 @@
 package io.polarj.sql.operator;
 
-import io.polarj.sql.expr.Aggregation;
+import io.polarj.sql.expr.aggregate.Aggregation;
 import io.polarj.sql.spill.KeyTable;
 import io.polarj.sql.spill.Reservation;
 import io.polarj.sql.spill.RowSorter;

@@ -1,13 +1,16 @@
 package io.polarj.sql.operator;
 
 import io.polarj.engine.schema.ColumnType;
-import io.polarj.sql.expr.Accumulator;
+import io.polarj.sql.expr.aggregate.Accumulator;
 import io.polarj.sql.spill.HashKey;
 import io.polarj.sql.spill.HeapSize;
 import io.polarj.sql.spill.KeyTable;
 import java.util.List;
 
-/** Computes groups. The row of a group has the group fields and then the aggregates. Not thread-safe. */
+/**
+ * Computes groups. The row of a group has the group fields and then the aggregates. Not
+ * thread-safe.
+ */
 final class Grouping implements AutoCloseable {
   /** The aggregation state of one group. */
   static final class Group {

@@ -2,8 +2,8 @@ package io.polarj.sql.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.engine.schema.ColumnType;
-import io.polarj.sql.expr.JsonExtraction;
-import io.polarj.sql.expr.StoreConversion;
+import io.polarj.sql.expr.builtin.JsonExtraction;
+import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.json.JsonColumn;
 import io.polarj.sql.json.JsonTable;
 

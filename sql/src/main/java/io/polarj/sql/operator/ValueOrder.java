@@ -5,7 +5,7 @@ import io.polarj.engine.codec.CollationOrder;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
-import io.polarj.sql.expr.ComparisonType;
+import io.polarj.sql.expr.compare.ComparisonType;
 import io.polarj.sql.json.JsonOrder;
 import io.polarj.sql.spill.HashKey;
 import io.polarj.sql.type.MySqlTypes;

@@ -1,7 +1,7 @@
 package io.polarj.sql.operator;
 
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.expr.Accumulator;
+import io.polarj.sql.expr.aggregate.Accumulator;
 import java.util.Locale;
 
 /** Computes one window function for the rows of one partition, which are visited in order. */

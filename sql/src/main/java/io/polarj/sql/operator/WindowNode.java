@@ -1,7 +1,7 @@
 package io.polarj.sql.operator;
 
 import io.polarj.sql.ast.WindowFrame;
-import io.polarj.sql.expr.Accumulator;
+import io.polarj.sql.expr.aggregate.Accumulator;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

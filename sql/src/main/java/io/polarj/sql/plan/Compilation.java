@@ -2,7 +2,7 @@ package io.polarj.sql.plan;
 
 import io.polarj.sql.expr.Converter;
 import io.polarj.sql.expr.Expr;
-import io.polarj.sql.expr.RexCompiler;
+import io.polarj.sql.expr.compile.RexCompiler;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.polarj.sql.plan;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.expr.Expr;
-import io.polarj.sql.expr.StoreConversion;
+import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.operator.JsonTableNode;
 import io.polarj.sql.operator.LateralJoinNode;
 import io.polarj.sql.operator.PlanNode;
@@ -163,7 +163,9 @@ final class DependentTables {
 
   private Planned allFields(RelNode rel) {
     return planner.plan(
-        rel, Request.of(RequiredFields.evaluated(ImmutableBitSet.range(rel.getRowType().getFieldCount()))));
+        rel,
+        Request.of(
+            RequiredFields.evaluated(ImmutableBitSet.range(rel.getRowType().getFieldCount()))));
   }
 
   private Planned unordered(PlanNode node, double cost, Request request) {

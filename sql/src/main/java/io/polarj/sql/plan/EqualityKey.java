@@ -1,7 +1,7 @@
 package io.polarj.sql.plan;
 
-import io.polarj.sql.expr.ComparisonType;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.expr.compare.ComparisonType;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.ValueOrder;
 import io.polarj.sql.spill.HashKey;

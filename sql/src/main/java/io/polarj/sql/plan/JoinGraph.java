@@ -2,7 +2,7 @@ package io.polarj.sql.plan;
 
 import io.polarj.sql.ast.TableHints;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.expr.MySqlFunction;
+import io.polarj.sql.expr.function.MySqlFunction;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.polarj.sql.plan;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.expr.MatchFunction;
-import io.polarj.sql.expr.MySqlFunction;
+import io.polarj.sql.expr.function.MySqlFunction;
 import io.polarj.sql.operator.FullTextScan;
 import io.polarj.sql.type.MySqlTypeFactory;
 import java.math.BigDecimal;

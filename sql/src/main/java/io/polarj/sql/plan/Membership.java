@@ -1,8 +1,8 @@
 package io.polarj.sql.plan;
 
 import io.polarj.sql.ast.TableHints;
-import io.polarj.sql.expr.ComparisonType;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.expr.compare.ComparisonType;
 import io.polarj.sql.operator.AdaptiveSubQuery;
 import io.polarj.sql.operator.SubQueryRows;
 import io.polarj.sql.operator.ValueOrder;

@@ -75,7 +75,8 @@ public final class QueryPlanner {
   /** Plans a query whose fields are sent to the client. */
   public static PlanNode query(PlanContext context, RelNode rel, boolean rawAllowed) {
     ImmutableBitSet all = ImmutableBitSet.range(rel.getRowType().getFieldCount());
-    RequiredFields needs = rawAllowed ? new RequiredFields(ImmutableBitSet.of(), all) : RequiredFields.evaluated(all);
+    RequiredFields needs =
+        rawAllowed ? new RequiredFields(ImmutableBitSet.of(), all) : RequiredFields.evaluated(all);
     return new QueryPlanner(context, Set.of(), false)
         .plan(LogicalRewrites.rewrite(rel), Request.of(needs))
         .node();
@@ -336,16 +337,23 @@ public final class QueryPlanner {
         path.ordered());
   }
 
-  ImmutableBitSet neededColumns(RequiredFields needs, List<RexNode> conditions, int offset, int columns) {
+  ImmutableBitSet neededColumns(
+      RequiredFields needs, List<RexNode> conditions, int offset, int columns) {
     return needs.plus(fields(conditions)).slice(offset, columns).all();
   }
 
   /** The physical form of a path. */
   TableAccess access(
-      TableDef def, AccessPaths paths, AccessPath path, int offset, int width, RequiredFields needs) {
+      TableDef def,
+      AccessPaths paths,
+      AccessPath path,
+      int offset,
+      int width,
+      RequiredFields needs) {
     int columns = def.columns().size();
     RequiredFields own = needs.plus(fields(path.rest())).slice(offset, columns);
-    ImmutableBitSet filtered = RequiredFields.evaluated(fields(path.rest())).slice(offset, columns).all();
+    ImmutableBitSet filtered =
+        RequiredFields.evaluated(fields(path.rest())).slice(offset, columns).all();
     int[] decoded =
         IntStream.concat(
                 Arrays.stream(filtered.toArray()),
@@ -454,7 +462,8 @@ public final class QueryPlanner {
   private Planned setOperation(SetOp setOp, Request request) {
     int width = width(setOp);
     boolean pass = setOp instanceof Union && setOp.all && request.conditions().isEmpty();
-    RequiredFields needs = pass ? request.needs() : RequiredFields.evaluated(ImmutableBitSet.range(width));
+    RequiredFields needs =
+        pass ? request.needs() : RequiredFields.evaluated(ImmutableBitSet.range(width));
     List<PlanNode> inputs = new ArrayList<>();
     double rows = 0;
     double cost = 0;

@@ -7,7 +7,8 @@ import org.apache.calcite.rex.RexNode;
  * The properties required of a plan: its output fields, the conditions that its rows must satisfy,
  * the preferred order, and the number of rows that will be read (infinite for all).
  */
-record Request(RequiredFields needs, List<RexNode> conditions, List<FieldOrder> order, double rowsRead) {
+record Request(
+    RequiredFields needs, List<RexNode> conditions, List<FieldOrder> order, double rowsRead) {
   /** A field of ORDER BY. */
   record FieldOrder(int field, boolean descending) {}
 

@@ -2,8 +2,8 @@ package io.polarj.sql.plan;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.expr.ComparisonType;
-import io.polarj.sql.expr.MySqlFunction;
+import io.polarj.sql.expr.compare.ComparisonType;
+import io.polarj.sql.expr.function.MySqlFunction;
 import io.polarj.sql.range.KeyConversion;
 import io.polarj.sql.type.MySqlTypeFactory;
 import io.polarj.sql.type.MySqlTypes;

@@ -1,11 +1,11 @@
 package io.polarj.sql.plan;
 
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.expr.ComparisonType;
-import io.polarj.sql.expr.Comparisons;
 import io.polarj.sql.expr.Expr;
-import io.polarj.sql.expr.RexCompiler;
-import io.polarj.sql.expr.SubQueryCompiler;
+import io.polarj.sql.expr.compare.ComparisonType;
+import io.polarj.sql.expr.compare.Comparisons;
+import io.polarj.sql.expr.compile.RexCompiler;
+import io.polarj.sql.expr.compile.SubQueryCompiler;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.ProjectNode;
 import io.polarj.sql.operator.SubQueryRows;

@@ -2,9 +2,9 @@ package io.polarj.sql.plan;
 
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.expr.ComparisonType;
 import io.polarj.sql.expr.Expr;
-import io.polarj.sql.expr.MySqlFunction;
+import io.polarj.sql.expr.compare.ComparisonType;
+import io.polarj.sql.expr.function.MySqlFunction;
 import io.polarj.sql.operator.NameCondition;
 import io.polarj.sql.operator.VirtualRows;
 import io.polarj.sql.operator.VirtualScanNode;

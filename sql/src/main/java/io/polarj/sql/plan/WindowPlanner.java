@@ -1,6 +1,6 @@
 package io.polarj.sql.plan;
 
-import io.polarj.sql.expr.Aggregates;
+import io.polarj.sql.expr.aggregate.Aggregates;
 import io.polarj.sql.operator.Limits;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowOrder;

@@ -4,6 +4,9 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.monitor.StatusCounter;
+import io.polarj.sql.protocol.packet.Capabilities;
+import io.polarj.sql.protocol.packet.PacketChannel;
+import io.polarj.sql.protocol.reply.ReplyWriter;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.Variables;
 import java.io.UncheckedIOException;
@@ -12,11 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The admission, login and cleanup of a session, for direct and proxied clients alike. */
-final class ClientSession {
+public final class ClientSession {
   private static final Logger LOG = LoggerFactory.getLogger(ClientSession.class);
 
   /** The life of a session between its registration and its cleanup. */
-  interface Body {
+  public interface Body {
     void run() throws PacketChannel.Closed;
   }
 
@@ -30,19 +33,19 @@ final class ClientSession {
   /** Counts the connection if it ends now. Null after an orderly end. */
   private StatusCounter abort = StatusCounter.ABORTED_CONNECTS;
 
-  ClientSession(ServerContext server, long connectionId, boolean readOnly) {
+  public ClientSession(ServerContext server, long connectionId, boolean readOnly) {
     this.server = server;
     this.readOnly = readOnly;
     this.session = new Session(connectionId, server.services(), readOnly);
     session.security().tlsOffered(server.tls() != null);
   }
 
-  Session session() {
+  public Session session() {
     return session;
   }
 
   /** Runs the body of a registered session, then unregisters and closes the session. */
-  void run(Body body) {
+  public void run(Body body) {
     try {
       if (!closed) {
         body.run();
@@ -78,7 +81,8 @@ final class ClientSession {
   }
 
   /** Returns null if the client was refused, which it has then been told. */
-  CommandPhase logIn(PacketChannel packets, Handshake handshake) throws PacketChannel.Closed {
+  public CommandPhase logIn(PacketChannel packets, Handshake handshake)
+      throws PacketChannel.Closed {
     long excess = server.services().sessions().size() - session.variable(Variables.MAX_CONNECTIONS);
     if (excess > 0) {
       abort = StatusCounter.CONNECTION_ERRORS_MAX_CONNECTIONS;
@@ -107,7 +111,7 @@ final class ClientSession {
   }
 
   /** Continues a session that has logged in on another node. */
-  CommandPhase resume(PacketChannel packets, Handshake handshake, int capabilities) {
+  public CommandPhase resume(PacketChannel packets, Handshake handshake, int capabilities) {
     session.security().configuredUsers(server.accounts().configuredUsers());
     beginCommands(packets, handshake, capabilities);
     abort = StatusCounter.ABORTED_CLIENTS;
@@ -140,22 +144,22 @@ final class ClientSession {
     return null;
   }
 
-  void endsInOrder() {
+  public void endsInOrder() {
     abort = null;
   }
 
   /** Thread-safe. */
-  boolean shipsRedo() {
+  public boolean shipsRedo() {
     return shipsRedo;
   }
 
   /** Whether the server, rather than a client, has ended the session. Thread-safe. */
-  boolean closed() {
+  public boolean closed() {
     return closed;
   }
 
   /** Interrupts the running statement and ends the connection. Thread-safe. */
-  void close() {
+  public void close() {
     closed = true;
     server.services().sessions().disconnect(session);
   }

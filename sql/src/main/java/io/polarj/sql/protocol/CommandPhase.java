@@ -4,13 +4,22 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.account.Resource;
 import io.polarj.sql.charset.TextCodec;
+import io.polarj.sql.dispatch.StatementExecutor;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
-import io.polarj.sql.executor.StatementExecutor;
 import io.polarj.sql.lex.StatementSplitter;
 import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
+import io.polarj.sql.protocol.packet.Capabilities;
+import io.polarj.sql.protocol.packet.PacketChannel;
+import io.polarj.sql.protocol.packet.PacketFramer;
+import io.polarj.sql.protocol.packet.PacketReader;
+import io.polarj.sql.protocol.reply.ReplyWriter;
+import io.polarj.sql.protocol.reply.ResultWriter;
+import io.polarj.sql.protocol.reply.TextRowWriter;
+import io.polarj.sql.protocol.statement.MeasuredStatements;
+import io.polarj.sql.protocol.statement.PreparedStatements;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionState;
@@ -28,7 +37,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /** Serves the commands of an authenticated client in order. Owned by the connection's thread. */
-final class CommandPhase implements AutoCloseable {
+public final class CommandPhase implements AutoCloseable {
   private static final int QUIT = 0x01;
   private static final int INIT_DB = 0x02;
   private static final int QUERY = 0x03;
@@ -95,7 +104,7 @@ final class CommandPhase implements AutoCloseable {
   }
 
   /** Whether the connection must end after the last reply. */
-  boolean ended() {
+  public boolean ended() {
     return ended || session.killed();
   }
 
@@ -105,7 +114,7 @@ final class CommandPhase implements AutoCloseable {
   }
 
   /** Adds this connection's state to that of a proxied session. */
-  void relay(SessionState state, Runnable beforeLaterStatement) {
+  public void relay(SessionState state, Runnable beforeLaterStatement) {
     betweenStatements = beforeLaterStatement;
     state.register(StateKey.Kind.PROTOCOL, new ProtocolState());
     state.register(StateKey.Kind.NAMED_STATEMENT, namedStatements);
@@ -113,7 +122,7 @@ final class CommandPhase implements AutoCloseable {
   }
 
   /** The capabilities that the client of a proxied session has negotiated. */
-  static int capabilities(List<StateChange> state) {
+  public static int capabilities(List<StateChange> state) {
     return state.stream()
         .filter(change -> change.key().kind() == StateKey.Kind.PROTOCOL)
         .map(change -> new StateReader(change.value()).integer())
@@ -145,7 +154,7 @@ final class CommandPhase implements AutoCloseable {
   }
 
   /** After a {@link Redirect}: the statements that remain as a command, or null if none has run. */
-  byte[] unfinished() {
+  public byte[] unfinished() {
     Supplier<byte[]> text = unfinished;
     unfinished = null;
     if (text == null) {
@@ -156,7 +165,7 @@ final class CommandPhase implements AutoCloseable {
   }
 
   /** Writes the reply to a command and releases its payload. The caller flushes. */
-  void answer(PacketFramer.Packet packet) throws PacketChannel.Closed {
+  public void answer(PacketFramer.Packet packet) throws PacketChannel.Closed {
     try {
       channel.writer().sequence(packet.sequence() + 1);
       PacketReader in = new PacketReader(packet.payload());
@@ -194,7 +203,7 @@ final class CommandPhase implements AutoCloseable {
     }
   }
 
-  void fail(SqlException error) {
+  public void fail(SqlException error) {
     unfinished = null;
     channel.writer().abandon();
     reply.error(session, error.code(), error.sqlState(), error.getMessage());

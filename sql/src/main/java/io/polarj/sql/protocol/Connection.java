@@ -2,7 +2,8 @@ package io.polarj.sql.protocol;
 
 import io.netty.channel.Channel;
 import io.netty.channel.IoHandlerFactory;
-import io.polarj.sql.protocol.PacketFramer.Packet;
+import io.polarj.sql.protocol.packet.PacketChannel;
+import io.polarj.sql.protocol.packet.PacketFramer.Packet;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.Variables;
 import java.net.InetAddress;

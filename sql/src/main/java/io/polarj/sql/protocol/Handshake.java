@@ -11,6 +11,12 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.protocol.auth.Accounts;
 import io.polarj.sql.protocol.auth.AuthPlugin;
+import io.polarj.sql.protocol.packet.Capabilities;
+import io.polarj.sql.protocol.packet.PacketChannel;
+import io.polarj.sql.protocol.packet.PacketFramer;
+import io.polarj.sql.protocol.packet.PacketReader;
+import io.polarj.sql.protocol.packet.PacketWriter;
+import io.polarj.sql.protocol.reply.ReplyWriter;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.StateReader;
 import io.polarj.sql.session.StateWriter;
@@ -26,7 +32,7 @@ import java.util.Objects;
  * The connection phase: the greeting, optional TLS, the client's response, an authentication method
  * switch if the client prefers another, and the result. Reads only one packet at a time.
  */
-final class Handshake {
+public final class Handshake {
   private static final int UTF8MB4 = 255;
 
   private static final int ANSWER_TIMEOUT_SECONDS = 10;
@@ -49,7 +55,8 @@ final class Handshake {
   /** The collation that the client asked for, or null to use the global defaults. */
   private Collation clientCollation;
 
-  Handshake(PacketChannel channel, ServerContext server, Session session, InetAddress client) {
+  public Handshake(
+      PacketChannel channel, ServerContext server, Session session, InetAddress client) {
     this.channel = channel;
     this.server = server;
     this.session = session;

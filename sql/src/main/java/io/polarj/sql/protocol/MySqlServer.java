@@ -115,7 +115,7 @@ public final class MySqlServer implements AutoCloseable {
   }
 
   /** Runs the body of a connection that has a thread already, unless new clients are refused. */
-  void runOnThisThread(ServedConnection connection, Runnable body) {
+  public void runOnThisThread(ServedConnection connection, Runnable body) {
     synchronized (this) {
       if (closing) {
         return;

@@ -7,11 +7,11 @@ import java.util.function.BooleanSupplier;
  * Tracks whether a connection is inside a command or a transaction. The connection's thread reports
  * the boundaries, and any thread may watch them.
  */
-final class OpenWork {
+public final class OpenWork {
   /** Counts the boundaries, so it is odd during work. */
   private final AtomicLong boundaries = new AtomicLong();
 
-  void open(boolean open) {
+  public void open(boolean open) {
     long count = boundaries.getPlain();
     if (isOpen(count) != open) {
       boundaries.setRelease(count + 1);

@@ -1,7 +1,7 @@
 package io.polarj.sql.protocol;
 
 /** A connection as {@link MySqlServer} controls it. Thread-safe. */
-interface ServedConnection {
+public interface ServedConnection {
   /** Ends the connection as soon as it is outside a transaction. */
   void drain();
 

@@ -10,7 +10,7 @@ import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.expr.EvalContext;
-import io.polarj.sql.expr.LikePattern;
+import io.polarj.sql.expr.builtin.LikePattern;
 import io.polarj.sql.operator.ValueOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

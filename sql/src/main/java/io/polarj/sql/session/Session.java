@@ -38,8 +38,8 @@ import java.util.function.Supplier;
 
 /**
  * A client's session. It delegates the current database, variables, transactions, locks, warnings,
- * counters and the plan key to one class each. Used by the connection's
- * thread only, except for {@link #kill} and {@link #process}.
+ * counters and the plan key to one class each. Used by the connection's thread only, except for
+ * {@link #kill} and {@link #process}.
  */
 public final class Session implements SessionContext, Client {
   private final long connectionId;

@@ -32,7 +32,15 @@ final class SessionPlanKey {
       placement = session.placement().planKey();
       temporaryVersion = session.temporaryTables().version();
       values = session.variables().values();
-      key = newPrivileges.planKey() + "\0" + schema + "\0" + temporaryVersion + locking.planKey() + placement + values.planKey();
+      key =
+          newPrivileges.planKey()
+              + "\0"
+              + schema
+              + "\0"
+              + temporaryVersion
+              + locking.planKey()
+              + placement
+              + values.planKey();
     }
     privileges = newPrivileges; // keeps the comparison above an identity check
     return key;

@@ -136,7 +136,8 @@ public final class MySqlTypes {
       case byte[] bytes -> of(binary(bytes.length), false);
       case String text ->
           of(string(text.codePointCount(0, text.length()), Collation.UTF8MB4_0900_AI_CI), false);
-      default -> throw new IllegalArgumentException("unsupported literal class: " + value.getClass());
+      default ->
+          throw new IllegalArgumentException("unsupported literal class: " + value.getClass());
     };
   }
 

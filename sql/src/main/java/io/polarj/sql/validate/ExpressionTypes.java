@@ -7,9 +7,9 @@ import io.polarj.sql.ast.CastType;
 import io.polarj.sql.ast.MySqlOperators;
 import io.polarj.sql.ast.WindowCall;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.expr.FunctionDef;
-import io.polarj.sql.expr.MySqlFunction;
-import io.polarj.sql.expr.TemporalTypes;
+import io.polarj.sql.expr.builtin.FunctionLibrary;
+import io.polarj.sql.expr.function.FunctionDef;
+import io.polarj.sql.expr.function.TemporalTypes;
 import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.Collations;
@@ -133,7 +133,7 @@ final class ExpressionTypes {
       default -> {
         if (call.getOperator() == MySqlOperators.INSERTED_VALUE
             || call.getOperator() == MySqlOperators.DEFAULT_OF
-            || MySqlFunction.find(Expressions.libraryName(name)) == null) {
+            || FunctionLibrary.find(Expressions.libraryName(name)) == null) {
           yield validator.untyped();
         }
         yield library(Expressions.libraryName(name), call.getOperandList());
@@ -152,7 +152,7 @@ final class ExpressionTypes {
             default -> null;
           });
     }
-    FunctionDef def = MySqlFunction.find(function).def();
+    FunctionDef def = FunctionLibrary.find(function).def();
     return computed(strings.result(def, def.type().infer(types, constants)));
   }
 

@@ -1,7 +1,8 @@
 package io.polarj.sql.validate;
 
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.expr.MySqlFunction;
+import io.polarj.sql.expr.builtin.FunctionLibrary;
+import io.polarj.sql.expr.function.MySqlFunction;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -67,13 +68,13 @@ final class FunctionTable implements SqlOperatorTable {
   }
 
   Stream<String> names() {
-    return Stream.concat(bound.keySet().stream(), MySqlFunction.implementedNames().stream());
+    return Stream.concat(bound.keySet().stream(), FunctionLibrary.implementedNames().stream());
   }
 
   private SqlFunction find(String name) {
     String upper = name.toUpperCase(Locale.ROOT);
     SqlFunction function = bound.get(upper);
-    return function == null ? MySqlFunction.find(upper) : function;
+    return function == null ? FunctionLibrary.find(upper) : function;
   }
 
   @Override

@@ -3,7 +3,7 @@ package io.polarj.sql.validate;
 import io.polarj.engine.schema.Coercibility;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
-import io.polarj.sql.expr.FunctionDef;
+import io.polarj.sql.expr.function.FunctionDef;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.Collations;
 import io.polarj.sql.type.Derivation;

@@ -6,6 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.Collation;
 import io.polarj.sql.charset.TextCodec;
+import io.polarj.sql.protocol.packet.PacketReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -8,6 +8,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.polarj.sql.protocol.packet.PacketFramer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.polarj.sql.protocol.packet.Capabilities;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

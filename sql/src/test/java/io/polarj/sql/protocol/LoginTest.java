@@ -8,6 +8,7 @@ import com.mysql.cj.jdbc.JdbcConnection;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.polarj.sql.protocol.auth.AuthPlugin;
+import io.polarj.sql.protocol.packet.Capabilities;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

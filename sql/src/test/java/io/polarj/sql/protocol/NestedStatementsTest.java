@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.sql.account.AccountName;
+import io.polarj.sql.dispatch.StatementExecutor;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.exec.SqlEngine;
-import io.polarj.sql.executor.StatementExecutor;
 import io.polarj.sql.result.RowCollector;
 import io.polarj.sql.session.Session;
 import java.io.IOException;

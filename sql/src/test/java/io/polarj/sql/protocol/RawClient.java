@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.polarj.sql.protocol.packet.Capabilities;
+import io.polarj.sql.protocol.packet.PacketReader;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;

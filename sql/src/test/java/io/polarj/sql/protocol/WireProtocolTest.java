@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.polarj.sql.protocol.auth.AuthPlugin;
+import io.polarj.sql.protocol.packet.Capabilities;
+import io.polarj.sql.protocol.reply.FieldType;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.FilterOutputStream;

@@ -4,7 +4,7 @@ import io.polarj.engine.api.Row;
 import io.polarj.engine.schema.AutoIncrementSequence;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.expr.StoreConversion;
+import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.Variables;

@@ -5,7 +5,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.Binder;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Expr;
-import io.polarj.sql.expr.RexCompiler;
+import io.polarj.sql.expr.compile.RexCompiler;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.session.SessionContext;

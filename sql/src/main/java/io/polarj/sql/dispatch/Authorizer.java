@@ -1,0 +1,365 @@
+package io.polarj.sql.dispatch;
+
+import static io.polarj.sql.account.Privilege.ALTER;
+import static io.polarj.sql.account.Privilege.CREATE;
+import static io.polarj.sql.account.Privilege.CREATE_ROLE;
+import static io.polarj.sql.account.Privilege.CREATE_TEMPORARY_TABLES;
+import static io.polarj.sql.account.Privilege.CREATE_USER;
+import static io.polarj.sql.account.Privilege.DROP;
+import static io.polarj.sql.account.Privilege.DROP_ROLE;
+import static io.polarj.sql.account.Privilege.FLUSH_TABLES;
+import static io.polarj.sql.account.Privilege.GRANT_OPTION;
+import static io.polarj.sql.account.Privilege.INDEX;
+import static io.polarj.sql.account.Privilege.INSERT;
+import static io.polarj.sql.account.Privilege.LOCK_TABLES;
+import static io.polarj.sql.account.Privilege.PROCESS;
+import static io.polarj.sql.account.Privilege.REFERENCES;
+import static io.polarj.sql.account.Privilege.RELOAD;
+import static io.polarj.sql.account.Privilege.REPLICATION_CLIENT;
+import static io.polarj.sql.account.Privilege.REPLICATION_SLAVE;
+import static io.polarj.sql.account.Privilege.ROLE_ADMIN;
+import static io.polarj.sql.account.Privilege.SELECT;
+import static io.polarj.sql.account.Privilege.SUPER;
+import static io.polarj.sql.account.Privilege.SYSTEM_VARIABLES_ADMIN;
+import static io.polarj.sql.account.Privilege.XA_RECOVER_ADMIN;
+
+import io.polarj.engine.schema.Constraint;
+import io.polarj.engine.schema.ForeignKey;
+import io.polarj.sql.account.AccountName;
+import io.polarj.sql.account.Grant;
+import io.polarj.sql.account.Privilege;
+import io.polarj.sql.account.Privileges;
+import io.polarj.sql.account.Resource;
+import io.polarj.sql.admin.Definers;
+import io.polarj.sql.ast.AccountCommand;
+import io.polarj.sql.ast.AccountReference;
+import io.polarj.sql.ast.Assignment;
+import io.polarj.sql.ast.LoadData;
+import io.polarj.sql.ast.NamedCommand;
+import io.polarj.sql.ast.ProgramCommand;
+import io.polarj.sql.ast.ProgramDdl;
+import io.polarj.sql.ast.SessionCommand;
+import io.polarj.sql.ast.Show;
+import io.polarj.sql.ast.Statement;
+import io.polarj.sql.ast.TableName;
+import io.polarj.sql.ast.ViewCommand;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.program.RoutineKind;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.variable.VariableScope;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The privilege rule of every statement kind. The switches have no default branch, so a new kind
+ * does not compile without a rule. The binder checks the tables and columns of queries, DML and
+ * expressions. Single use.
+ */
+final class Authorizer {
+  private final Session session;
+  private final Privileges privileges;
+
+  Authorizer(Session session) {
+    this.session = session;
+    this.privileges = session.privileges();
+  }
+
+  void check(Statement statement) {
+    if (privileges.unrestricted()) {
+      return;
+    }
+    switch (statement) {
+      case Statement.Query _, Statement.Dml _, Statement.Explain _ -> {} // checked by the binder
+      case NamedCommand _ -> {} // the prepared statement is checked when it runs
+      case LoadData load when load.local() -> {} // the binder checks the table
+      case LoadData _ -> privileges.requireGlobal(Privilege.FILE);
+      case Statement.Ddl ddl -> ddl(ddl);
+      case SessionCommand command -> sessionCommand(command);
+      case AccountCommand command -> account(command);
+      case ProgramDdl ddl -> programDdl(ddl);
+      case ProgramCommand.Call call ->
+          privileges.require(Privilege.EXECUTE, routine(RoutineKind.PROCEDURE, call.name()));
+      case ProgramCommand.Signal _, ProgramCommand.GetDiagnostics _ -> {}
+      case Show show -> show(show);
+      case ViewCommand.Define define when define.mode() == ViewCommand.Mode.CREATE ->
+          require(define.name(), Privilege.CREATE_VIEW);
+      case ViewCommand.Define define -> require(define.name(), Privilege.CREATE_VIEW, DROP);
+      case ViewCommand.Drop drop -> drop.names().forEach(name -> require(name, DROP));
+    }
+  }
+
+  private Resource table(TableName written) {
+    TableName name = written.qualified(session.currentSchema());
+    return Resource.table(name.schema(), name.name());
+  }
+
+  /** For the statements in which a temporary table hides the permanent one. */
+  private Resource tableOrTemporary(TableName written) {
+    Resource table = table(written);
+    return session.temporaryTables().table(table.schema(), table.name()) == null
+        ? table
+        : Resource.TEMPORARY_TABLE;
+  }
+
+  private boolean isPermanent(TableName name) {
+    return !tableOrTemporary(name).equals(Resource.TEMPORARY_TABLE);
+  }
+
+  /** Null means the current database. */
+  private Resource database(String schema) {
+    return Resource.database(table(new TableName(schema, "")).schema());
+  }
+
+  private void require(TableName table, Privilege... all) {
+    for (Privilege privilege : all) {
+      privileges.require(privilege, table(table));
+    }
+  }
+
+  private void ddl(Statement.Ddl ddl) {
+    switch (ddl) {
+      case Statement.CreateDatabase create -> privileges.require(CREATE, database(create.name()));
+      case Statement.AlterDatabase alter -> privileges.require(ALTER, database(alter.name()));
+      case Statement.DropDatabase drop -> privileges.require(DROP, database(drop.name()));
+      case Statement.CreateTable create -> createTable(create);
+      case Statement.CreateTableLike create -> {
+        if (create.temporary()) {
+          privileges.require(CREATE_TEMPORARY_TABLES, database(create.name().schema()));
+        } else {
+          require(create.name(), CREATE);
+        }
+        privileges.require(SELECT, tableOrTemporary(create.like()));
+      }
+      case Statement.DropTable drop when drop.temporary() -> {} // the session owns these tables
+      case Statement.DropTable drop ->
+          drop.names().forEach(name -> privileges.require(DROP, tableOrTemporary(name)));
+      case Statement.Truncate truncate ->
+          privileges.require(DROP, tableOrTemporary(truncate.table()));
+      case Statement.CreateIndex create ->
+          privileges.require(INDEX, tableOrTemporary(create.table()));
+      case Statement.DropIndex drop -> privileges.require(INDEX, tableOrTemporary(drop.table()));
+      case Statement.RenameTable rename ->
+          rename.renames().forEach(step -> rename(step.from(), step.to()));
+      case Statement.AlterTable alter when !isPermanent(alter.table()) ->
+          alter.actions().forEach(this::alterTemporary);
+      case Statement.AlterTable alter -> alterTable(alter);
+    }
+  }
+
+  private void createTable(Statement.CreateTable create) {
+    if (create.temporary()) {
+      privileges.require(CREATE_TEMPORARY_TABLES, database(create.name().schema()));
+      return;
+    }
+    require(create.name(), CREATE);
+    if (create.rows() != null) {
+      require(create.name(), INSERT);
+    }
+    create.constraints().forEach(constraint -> references(create.name(), constraint));
+  }
+
+  private void alterTemporary(Statement.AlterAction action) {
+    if (action instanceof Statement.AlterAction.RenameTo rename) {
+      privileges.require(CREATE_TEMPORARY_TABLES, database(rename.name().schema()));
+    }
+  }
+
+  private void alterTable(Statement.AlterTable alter) {
+    require(alter.table(), ALTER);
+    List<TableName> names = new ArrayList<>(List.of(alter.table()));
+    for (Statement.AlterAction action : alter.actions()) {
+      if (action instanceof Statement.AlterAction.RenameTo rename) {
+        rename(alter.table(), rename.name());
+        names.add(rename.name());
+      }
+    }
+    for (Statement.AlterAction action : alter.actions()) {
+      if (action instanceof Statement.AlterAction.AddConstraint add) {
+        names.forEach(name -> references(name, add.constraint()));
+      }
+    }
+  }
+
+  private void rename(TableName from, TableName to) {
+    require(from, ALTER, DROP);
+    require(to, CREATE, INSERT);
+  }
+
+  private void references(TableName child, Constraint constraint) {
+    if (constraint instanceof ForeignKey key) {
+      require(
+          new TableName(
+              key.parentSchema() == null ? child.schema() : key.parentSchema(), key.parentTable()),
+          REFERENCES);
+    }
+  }
+
+  private Resource routine(RoutineKind kind, TableName name) {
+    return kind.resource(table(name).schema(), name.name());
+  }
+
+  private void programDdl(ProgramDdl ddl) {
+    switch (ddl) {
+      case ProgramDdl.CreateRoutine create -> {
+        privileges.require(Privilege.CREATE_ROUTINE, database(create.name().schema()));
+        new Definers(session).requireAssignable(create.definer().resolve(privileges.account()));
+      }
+      case ProgramDdl.AlterRoutine alter ->
+          privileges.require(Privilege.ALTER_ROUTINE, routine(alter.kind(), alter.name()));
+      case ProgramDdl.DropRoutine drop ->
+          privileges.require(Privilege.ALTER_ROUTINE, routine(drop.kind(), drop.name()));
+      case ProgramDdl.CreateTrigger create -> {
+        privileges.require(
+            Privilege.TRIGGER, table(create.table().qualified(table(create.name()).schema())));
+        new Definers(session).requireAssignable(create.definer().resolve(privileges.account()));
+      }
+      case ProgramDdl.DropTrigger _ -> {} // checked once the trigger's table is known
+    }
+  }
+
+  private void sessionCommand(SessionCommand command) {
+    switch (command) {
+      case SessionCommand.Begin _,
+          SessionCommand.Complete _,
+          SessionCommand.SetSavepoint _,
+          SessionCommand.RollbackToSavepoint _,
+          SessionCommand.ReleaseSavepoint _,
+          SessionCommand.Xa _,
+          SessionCommand.Do _,
+          SessionCommand.UnlockTables _,
+          SessionCommand.Diagnostics _ -> {}
+      // Session checks these two, because they are also protocol commands.
+      case SessionCommand.Use _, SessionCommand.Kill _ -> {}
+      case SessionCommand.XaRecover _ -> privileges.requireGlobal(XA_RECOVER_ADMIN);
+      case SessionCommand.SetVariables set -> set.assignments().forEach(this::assignment);
+      case SessionCommand.LockTables lock -> lock.locks().forEach(each -> lock(each.table()));
+      case SessionCommand.Flush flush -> {
+        privileges.requireGlobal(RELOAD, FLUSH_TABLES);
+        if (flush.withReadLock()) {
+          flush.tables().forEach(this::lock);
+        }
+      }
+      case SessionCommand.Maintain maintain
+          when maintain.operation() == SessionCommand.Maintenance.CHECK ->
+          maintain.tables().forEach(name -> privileges.requireVisible(tableOrTemporary(name)));
+      case SessionCommand.Maintain maintain ->
+          maintain.tables().forEach(name -> maintain(tableOrTemporary(name)));
+      case SessionCommand.Standby _ -> {
+        privileges.requireGlobal(REPLICATION_SLAVE);
+        privileges.requireGlobal(SUPER);
+      }
+    }
+  }
+
+  private void maintain(Resource table) {
+    privileges.requireOnPart(List.of(SELECT), table);
+    privileges.requireOnPart(List.of(INSERT), table);
+  }
+
+  private void assignment(Assignment assignment) {
+    if (assignment instanceof Assignment.ToSystemVariable system
+        && system.scope() == VariableScope.GLOBAL) {
+      privileges.requireGlobal(SUPER, SYSTEM_VARIABLES_ADMIN);
+    }
+  }
+
+  private void lock(TableName table) {
+    if (isPermanent(table)) {
+      privileges.require(LOCK_TABLES, database(table.schema()));
+      require(table, SELECT);
+    }
+  }
+
+  private void show(Show show) {
+    Runnable rule =
+        switch (show.kind()) {
+          case TABLES, TABLE_STATUS, CREATE_DATABASE, CREATE_DATABASE_IF_NOT_EXISTS, TRIGGERS ->
+              () -> privileges.requireVisible(database(show.schema()));
+          case EVENTS -> () -> privileges.require(Privilege.EVENT, database(show.schema()));
+          case COLUMNS, INDEXES -> () -> privileges.requireVisible(tableOrTemporary(show.object()));
+          case CREATE_TABLE -> () -> requireAnyOnWholeTable(tableOrTemporary(show.object()));
+          case CREATE_VIEW -> () -> require(show.object(), SELECT, Privilege.SHOW_VIEW);
+          case ENGINE_INNODB_STATUS -> () -> privileges.requireGlobal(PROCESS);
+          case REPLICA_STATUS, SLAVE_STATUS, MASTER_STATUS, BINARY_LOGS ->
+              () -> privileges.requireGlobal(SUPER, REPLICATION_CLIENT);
+          // These list only the rows that the account may see.
+          case DATABASES,
+              OPEN_TABLES,
+              PROCESSLIST,
+              CREATE_PROCEDURE,
+              CREATE_FUNCTION,
+              CREATE_TRIGGER,
+              PROCEDURE_STATUS,
+              FUNCTION_STATUS ->
+              () -> {};
+          case GLOBAL_VARIABLES,
+              GLOBAL_STATUS,
+              VARIABLES,
+              STATUS,
+              ENGINES,
+              COLLATION,
+              CHARACTER_SET,
+              PLUGINS,
+              PRIVILEGES,
+              PROFILES ->
+              () -> {};
+        };
+    rule.run();
+  }
+
+  private void requireAnyOnWholeTable(Resource table) {
+    if (Privilege.all(Resource.Level.TABLE).stream()
+        .noneMatch(privilege -> privileges.allows(privilege, table))) {
+      throw SqlError.TABLEACCESS_DENIED.with("SHOW", privileges.account().quoted(), table.name());
+    }
+  }
+
+  private void account(AccountCommand command) {
+    switch (command) {
+      case AccountCommand.CreateUser create when create.role() ->
+          privileges.requireGlobal(CREATE_USER, CREATE_ROLE);
+      case AccountCommand.CreateUser create -> {
+        privileges.requireGlobal(CREATE_USER);
+        administer(create.defaultRoles());
+      }
+      case AccountCommand.DropUser drop when drop.role() ->
+          privileges.requireGlobal(CREATE_USER, DROP_ROLE);
+      // An account may change its own password and default roles.
+      case AccountCommand.AlterUser alter
+          when alter.options().equals(AccountCommand.LoginOptions.NONE)
+              && alter.users().stream().allMatch(spec -> isSelf(spec.user())) -> {}
+      case AccountCommand.SetDefaultRole set when set.users().stream().allMatch(this::isSelf) -> {}
+      case AccountCommand.DropUser _,
+          AccountCommand.AlterUser _,
+          AccountCommand.RenameUser _,
+          AccountCommand.RevokeAll _,
+          AccountCommand.SetDefaultRole _ ->
+          privileges.requireGlobal(CREATE_USER);
+      case AccountCommand.ChangePrivileges change -> {
+        change.grants(session.currentSchema()).forEach(privileges::requireGrantable);
+        privileges.requireGrantable(
+            new Grant(GRANT_OPTION, change.resource(session.currentSchema())));
+      }
+      case AccountCommand.ChangeRoles change -> administer(change.roles());
+      case AccountCommand.SetRole _ -> {} // selects among the roles that the account has
+      case AccountCommand.ShowGrants show -> inspect(show.user(), Resource.table("mysql", "user"));
+      case AccountCommand.ShowCreateUser show -> inspect(show.user(), Resource.database("mysql"));
+    }
+  }
+
+  private boolean isSelf(AccountReference user) {
+    return user.resolve(privileges.account()).equals(privileges.account());
+  }
+
+  private void administer(List<AccountName> roles) {
+    if (!privileges.administeredRoles().containsAll(roles)) {
+      privileges.requireGlobal(ROLE_ADMIN, SUPER);
+    }
+  }
+
+  private void inspect(AccountReference user, Resource reported) {
+    if (!isSelf(user) && !privileges.allows(SELECT, Resource.table("mysql", "user"))) {
+      throw privileges.denied(SELECT, reported);
+    }
+  }
+}

@@ -1,0 +1,110 @@
+package io.polarj.sql.dispatch;
+
+import io.polarj.sql.ast.NamedCommand;
+import io.polarj.sql.ast.ProgramCommand;
+import io.polarj.sql.charset.TextCodec;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.exec.PreparedPlan;
+import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.session.SessionState;
+import io.polarj.sql.session.StateKey;
+import io.polarj.sql.session.StateReader;
+import io.polarj.sql.session.StateWriter;
+import io.polarj.sql.variable.CharsetVariables;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** The statements that a session has created with PREPARE. */
+final class NamedStatements implements SessionState.Part {
+  private final StatementExecutor executor;
+  private final Session session;
+  private final Map<String, DeferredPlan> statements = new HashMap<>();
+
+  NamedStatements(StatementExecutor executor, Session session) {
+    this.executor = executor;
+    this.session = session;
+  }
+
+  void run(NamedCommand command, ResultSink sink) {
+    switch (command) {
+      case NamedCommand.Prepare prepare -> {
+        prepare(prepare);
+        sink.ok(0, 0, "");
+      }
+      case NamedCommand.Execute execute ->
+          execute(
+              require(execute.name(), "EXECUTE").get(session, this::plan),
+              execute.variables(),
+              sink);
+      case NamedCommand.Deallocate deallocate -> {
+        require(deallocate.name(), "DEALLOCATE PREPARE");
+        remove(deallocate.name());
+        sink.ok(0, 0, "");
+      }
+    }
+  }
+
+  private void execute(PreparedPlan prepared, List<String> variables, ResultSink sink) {
+    Object[] values = variables.stream().map(session::userVariable).toArray();
+    session.executes(prepared.sql());
+    if (prepared.statement() instanceof ProgramCommand.Call call
+        && call.parameterCount() == values.length) {
+      session.inSchema(
+          prepared.schema(),
+          () -> executor.run(prepared.sql(), call.returningTo(variables), values, sink));
+    } else {
+      executor.run(prepared, values, sink);
+    }
+  }
+
+  private void prepare(NamedCommand.Prepare command) {
+    remove(command.name());
+    Object text =
+        command.fromVariable() ? session.userVariable(command.source()) : command.source();
+    String sql =
+        text instanceof byte[] bytes
+            ? TextCodec.of(session.variable(CharsetVariables.CHARACTER_SET_CLIENT)).decode(bytes)
+            : Objects.toString(text, "NULL");
+    PreparedPlan prepared = plan(sql);
+    if (prepared.statement() instanceof NamedCommand) {
+      throw SqlError.UNSUPPORTED_PS.with();
+    }
+    statements.put(command.name(), new DeferredPlan(prepared, session));
+  }
+
+  private PreparedPlan plan(String sql) {
+    return executor.engine().prepare(session, sql);
+  }
+
+  private void remove(String name) {
+    statements.remove(name);
+    session.changed(StateKey.Kind.NAMED_STATEMENT.key(name));
+  }
+
+  private DeferredPlan require(String name, String verb) {
+    DeferredPlan prepared = statements.get(name);
+    if (prepared == null) {
+      throw SqlError.UNKNOWN_STMT_HANDLER.with(name, verb);
+    }
+    return prepared;
+  }
+
+  void clear() {
+    List.copyOf(statements.keySet()).forEach(this::remove);
+  }
+
+  @Override
+  public byte[] encode(String name) {
+    DeferredPlan statement = statements.get(name);
+    return statement == null ? null : statement.write(new StateWriter()).toBytes();
+  }
+
+  @Override
+  public void restore(String name, byte[] value) {
+    statements.compute(
+        name, (_, _) -> value == null ? null : new DeferredPlan(new StateReader(value)));
+  }
+}

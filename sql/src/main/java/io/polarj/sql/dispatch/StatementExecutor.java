@@ -1,0 +1,300 @@
+package io.polarj.sql.dispatch;
+
+import io.polarj.engine.error.EngineException;
+import io.polarj.platform.spill.SpillException;
+import io.polarj.sql.account.Passwords;
+import io.polarj.sql.admin.AccountStatements;
+import io.polarj.sql.admin.ProgramStatements;
+import io.polarj.sql.admin.SessionStatements;
+import io.polarj.sql.admin.ShowStatement;
+import io.polarj.sql.admin.ViewStatements;
+import io.polarj.sql.ast.AccountCommand;
+import io.polarj.sql.ast.LoadData;
+import io.polarj.sql.ast.NamedCommand;
+import io.polarj.sql.ast.ProgramCommand;
+import io.polarj.sql.ast.ProgramDdl;
+import io.polarj.sql.ast.SessionCommand;
+import io.polarj.sql.ast.Show;
+import io.polarj.sql.ast.Statement;
+import io.polarj.sql.ast.ViewCommand;
+import io.polarj.sql.error.EngineErrors;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.exec.PreparedPlan;
+import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.interpreter.ProgramRuntime;
+import io.polarj.sql.interpreter.StatementHost;
+import io.polarj.sql.lex.LexerOptions;
+import io.polarj.sql.lex.StatementKind;
+import io.polarj.sql.lex.StatementLimits;
+import io.polarj.sql.load.FileSource;
+import io.polarj.sql.load.ServerFiles;
+import io.polarj.sql.parse.MySqlParser;
+import io.polarj.sql.parse.ParserOptions;
+import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.session.Redirect;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.session.SessionState;
+import io.polarj.sql.session.Warnings;
+import io.polarj.sql.spill.RowQueue;
+import io.polarj.sql.variable.TableVariables;
+import java.io.UncheckedIOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the statements of one session. Every public method is one statement: it ends an autocommit
+ * transaction, records its error and throws only {@link SqlException}. Calls may nest, as the
+ * statements of a procedure do; see also {@code SessionTransaction.asSubstatement}. Used by the
+ * connection's thread only.
+ */
+public final class StatementExecutor {
+  private static final Logger LOG = LoggerFactory.getLogger(StatementExecutor.class);
+  private static final Object[] NO_PARAMETERS = new Object[0];
+
+  private final SqlEngine engine;
+  private final Session session;
+  private final FileSource clientFiles;
+  private final StrandedWriter stranded;
+  private final SessionStatements sessionStatements;
+  private final NamedStatements named;
+  private final ProgramRuntime programs;
+  private final ViewStatements views;
+
+  /** Keeps an error that passes through several nested statements from being recorded twice. */
+  private SqlException lastError;
+
+  public StatementExecutor(SqlEngine engine, Session session) {
+    this(
+        engine,
+        session,
+        _ -> {
+          throw SqlError.LOCAL_FILES_DISABLED.with();
+        });
+  }
+
+  public StatementExecutor(SqlEngine engine, Session session, FileSource clientFiles) {
+    this.clientFiles = clientFiles;
+    this.engine = engine;
+    this.session = session;
+    this.stranded = new StrandedWriter(engine.server(), session);
+    this.sessionStatements = new SessionStatements(engine, session);
+    this.views = new ViewStatements(engine, session);
+    this.named = new NamedStatements(this, session);
+    this.programs = new ProgramRuntime(engine, session, new Host());
+    session.programs(programs);
+  }
+
+  private final class Host implements StatementHost {
+    @Override
+    public void asStatement(String text, Runnable work) {
+      around(text, true, work);
+    }
+
+    @Override
+    public void run(String planKey, Statement statement, ResultSink sink) {
+      StatementExecutor.this.run(planKey, statement, NO_PARAMETERS, sink);
+    }
+  }
+
+  SqlEngine engine() {
+    return engine;
+  }
+
+  /** Runs a statement of text. A query or DML statement with a cached plan is not parsed again. */
+  public void execute(String sql, ResultSink sink) {
+    ParserOptions options = ParserOptions.of(session);
+    if (StatementKind.of(sql, options.lexer()).planned()) {
+      around(sql, false, () -> engine.execute(session, sql, sink));
+    } else {
+      around(sql, true, () -> run(sql, parse(sql, options), NO_PARAMETERS, sink));
+    }
+  }
+
+  /**
+   * Runs a parsed statement. Its plan is cached under {@code sql}, which must determine the tree.
+   */
+  public void execute(String sql, Statement statement, Object[] parameters, ResultSink sink) {
+    around(sql, keepsWarnings(statement), () -> run(sql, statement, parameters, sink));
+  }
+
+  public void execute(PreparedPlan prepared, Object[] parameters, ResultSink sink) {
+    around(
+        prepared.sql(), keepsWarnings(prepared.statement()), () -> run(prepared, parameters, sink));
+  }
+
+  public PreparedPlan prepare(String sql) {
+    PreparedPlan[] prepared = new PreparedPlan[1];
+    StatementKind kind = StatementKind.of(sql, LexerOptions.DEFAULT);
+    around(
+        sql,
+        kind == StatementKind.SHOW || kind == StatementKind.GET,
+        () -> prepared[0] = engine.prepare(session, sql));
+    return prepared[0];
+  }
+
+  /** The statements created with PREPARE. */
+  public SessionState.Part namedStatements() {
+    return named;
+  }
+
+  /** Drops the statements created with PREPARE. */
+  public void deallocateAll() {
+    named.clear();
+  }
+
+  /** Also clears the warnings, unless the statement turns out to read them. */
+  private Statement parse(String sql, ParserOptions options) {
+    Statement statement = null;
+    try {
+      MySqlParser.Parsed parsed = MySqlParser.parse(sql, options);
+      parsed.requireNoParameters();
+      statement = parsed.statement();
+      return statement;
+    } finally {
+      if (!keepsWarnings(statement)) {
+        session.warnings().clear();
+      }
+    }
+  }
+
+  private static boolean keepsWarnings(Statement statement) {
+    return statement != null && statement.readsDiagnostics();
+  }
+
+  void run(PreparedPlan prepared, Object[] parameters, ResultSink sink) {
+    if (parameters.length != prepared.parameterCount()) {
+      throw SqlError.WRONG_ARGUMENTS.with("EXECUTE");
+    }
+    Statement statement = prepared.statement();
+    if (statement instanceof Statement.Query || statement instanceof Statement.Dml) {
+      engine.execute(session, prepared, parameters, sink);
+    } else if (statement instanceof SessionCommand.Use) {
+      run(prepared.sql(), statement, parameters, sink);
+    } else {
+      session.inSchema(prepared.schema(), () -> run(prepared.sql(), statement, parameters, sink));
+    }
+  }
+
+  void run(String sql, Statement statement, Object[] parameters, ResultSink sink) {
+    if (!runsOnReplicas(statement)) {
+      session.requirePrimary();
+    }
+    new Authorizer(session).check(statement);
+    switch (statement) {
+      case AccountCommand command -> new AccountStatements(engine, session).run(command, sink);
+      case SessionCommand command -> sessionStatements.run(command, sink);
+      case ViewCommand command -> views.run(command, sink);
+      case Statement.RenameTable rename when views.renamesViews(rename) ->
+          views.rename(rename, sink);
+      case LoadData load ->
+          engine.load(
+              session,
+              load,
+              load.local()
+                  ? clientFiles
+                  : new ServerFiles(session.variable(TableVariables.SECURE_FILE_PRIV)),
+              sink);
+      case NamedCommand command -> named.run(command, sink);
+      case ProgramCommand command -> programs.run(command, parameters, sink);
+      case ProgramDdl ddl -> new ProgramStatements(engine, session).run(ddl, sink);
+      case Show show -> new ShowStatement(show, session, engine).run(sink);
+      case Statement.Query _, Statement.Dml _, Statement.Explain _, Statement.Ddl _ ->
+          engine.execute(session, sql, statement, parameters, sink);
+    }
+  }
+
+  /** Returns the storage for a cursor, which the caller must close. */
+  public RowQueue newCursorRows() {
+    return engine.newCursorRows(session);
+  }
+
+  /** Whether a replica may try the statement for a proxied session. Its plan can still object. */
+  private static boolean runsOnReplicas(Statement statement) {
+    return switch (statement) {
+      case SessionCommand.Kill _,
+          SessionCommand.LockTables _,
+          SessionCommand.Flush _,
+          SessionCommand.Maintain _,
+          SessionCommand.Xa _,
+          SessionCommand.XaRecover _,
+          SessionCommand.Standby _,
+          AccountCommand _,
+          ViewCommand _,
+          ProgramDdl _,
+          LoadData _,
+          Show _,
+          Statement.Ddl _ ->
+          false;
+      default -> true;
+    };
+  }
+
+  private void around(String sql, boolean keepWarnings, Runnable body) {
+    boolean failed = true;
+    session.beginStatement(sql, keepWarnings);
+    try {
+      session.checkInterrupted();
+      engine.server().requireCurrent();
+      body.run();
+      // A primary that was replaced meanwhile may have read its successor's pages.
+      engine.server().requireCurrent();
+      failed = false;
+    } catch (Redirect e) {
+      throw e;
+    } catch (RuntimeException | StackOverflowError | AssertionError | OutOfMemoryError e) {
+      throw toSql(sql, e);
+    } finally {
+      end(sql, failed);
+    }
+  }
+
+  /** Ends the statement's autocommit transaction. A failed commit fails the statement. */
+  private void end(String sql, boolean failed) {
+    try {
+      session.endStatement(failed);
+    } catch (RuntimeException e) {
+      if (failed) {
+        LOG.error("connection {}: rollback failed", session.connectionId(), e);
+      } else {
+        throw toSql(sql, e);
+      }
+    }
+  }
+
+  private SqlException toSql(String sql, Throwable e) {
+    if (e.equals(lastError)) {
+      return lastError;
+    }
+    SqlException told =
+        switch (e) {
+          case SqlException s -> s;
+          case EngineException x ->
+              EngineErrors.translated(x, "", engine.server().primaryAddress());
+          case SpillException x -> EngineErrors.translated(x);
+          case UncheckedIOException x ->
+              new SqlException(SqlError.NET_ERROR_ON_WRITE, x.getMessage(), x);
+          case StackOverflowError _ ->
+              SqlError.STATEMENT_TOO_DEEP.with(StatementLimits.MAX_TREE_HEIGHT);
+          case OutOfMemoryError _ -> {
+            LOG.warn(
+                "connection {}: {} ran out of memory", session.connectionId(), shortened(sql), e);
+            yield SqlError.OUT_OF_RESOURCES.with();
+          }
+          default -> {
+            LOG.error("connection {}: {} failed", session.connectionId(), shortened(sql), e);
+            yield new SqlException(
+                SqlError.INTERNAL, "Internal error: " + e + "; see the server log for details", e);
+          }
+        };
+    told = session.placement().translate(told);
+    session.warnings().add(Warnings.Entry.of(told));
+    session.rowCount(-1);
+    lastError = stranded.redirect(told);
+    return lastError;
+  }
+
+  private static String shortened(String sql) {
+    return Passwords.redact(sql.length() <= 500 ? sql : sql.substring(0, 500) + "...");
+  }
+}

@@ -1,2 +1,0 @@
-/** The single entry point for statements: parses, authorizes and runs them. */
-package io.polarj.sql.executor;

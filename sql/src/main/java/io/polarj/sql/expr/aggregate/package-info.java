@@ -1,0 +1,2 @@
+/** Aggregate functions and their accumulators. */
+package io.polarj.sql.expr.aggregate;

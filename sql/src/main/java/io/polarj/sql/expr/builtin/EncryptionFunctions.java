@@ -1,0 +1,120 @@
+package io.polarj.sql.expr.builtin;
+
+import static io.polarj.sql.expr.function.FunctionRegistry.always;
+import static io.polarj.sql.expr.function.FunctionRegistry.unstable;
+import static io.polarj.sql.expr.function.StringFunction.Parameter.BYTES;
+import static io.polarj.sql.expr.function.StringFunction.define;
+
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.expr.Values;
+import io.polarj.sql.expr.function.StringArguments;
+import io.polarj.sql.expr.function.StringFunction;
+import io.polarj.sql.type.MySqlTypes;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.zip.DataFormatException;
+import java.util.zip.Deflater;
+import java.util.zip.Inflater;
+import javax.crypto.Cipher;
+import javax.crypto.spec.SecretKeySpec;
+
+/** Functions that encrypt and compress; AES in MySQL's default mode, aes-128-ecb. */
+public final class EncryptionFunctions {
+  private static final int KEY_BYTES = 16;
+  private static final int MAX_UNCOMPRESSED = 64 << 20;
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  private EncryptionFunctions() {}
+
+  public static void register() {
+    StringFunction.Result binary = StringFunction.Result.binary(65535);
+    define("AES_ENCRYPT", binary, List.of(BYTES, BYTES), a -> aes(a, true));
+    define("AES_DECRYPT", binary, List.of(BYTES, BYTES), a -> aes(a, false));
+    define("COMPRESS", binary, List.of(BYTES), a -> deflated(a.bytes(0)));
+    define("UNCOMPRESS", binary, List.of(BYTES), a -> inflated(a.bytes(0)));
+    define(
+        "UNCOMPRESSED_LENGTH",
+        StringFunction.Result.INTEGER,
+        List.of(BYTES),
+        a -> (long) uncompressedLength(a.bytes(0)));
+    unstable(
+        "RANDOM_BYTES",
+        1,
+        1,
+        always(MySqlTypes.binary(1024)),
+        (a, c) -> {
+          long length = a[0] == null ? 0 : Values.toLong(a[0]);
+          if (length < 1 || length > 1024) {
+            throw SqlError.DATA_OUT_OF_RANGE.with("length", "random_bytes");
+          }
+          byte[] bytes = new byte[(int) length];
+          RANDOM.nextBytes(bytes);
+          return bytes;
+        });
+  }
+
+  /** A key that is too long is folded onto itself with XOR. */
+  private static Object aes(StringArguments a, boolean encrypt) {
+    byte[] given = a.bytes(1);
+    byte[] key = new byte[KEY_BYTES];
+    for (int i = 0; i < given.length; i++) {
+      key[i % KEY_BYTES] ^= given[i];
+    }
+    try {
+      // ECB is weak, but it is MySQL's default, and stored values depend on it.
+      Cipher cipher = Cipher.getInstance("AES/ECB/PKCS5Padding");
+      cipher.init(
+          encrypt ? Cipher.ENCRYPT_MODE : Cipher.DECRYPT_MODE, new SecretKeySpec(key, "AES"));
+      return cipher.doFinal(a.bytes(0));
+    } catch (GeneralSecurityException e) {
+      // A wrong key or invalid ciphertext yields NULL, as in MySQL.
+      return null;
+    }
+  }
+
+  /** Produces a four-byte little-endian length, followed by a zlib stream. */
+  private static Object deflated(byte[] bytes) {
+    if (bytes.length == 0) {
+      return bytes;
+    }
+    ByteArrayOutputStream out = new ByteArrayOutputStream(bytes.length / 2 + 16);
+    for (int shift = 0; shift < 32; shift += 8) {
+      out.write(bytes.length >>> shift);
+    }
+    try (Deflater deflater = new Deflater()) {
+      deflater.setInput(bytes);
+      deflater.finish();
+      byte[] buffer = new byte[4096];
+      while (!deflater.finished()) {
+        out.write(buffer, 0, deflater.deflate(buffer));
+      }
+    }
+    return out.toByteArray();
+  }
+
+  private static Object inflated(byte[] bytes) {
+    if (bytes.length <= 4) {
+      return bytes.length == 0 ? bytes : null;
+    }
+    int length = uncompressedLength(bytes);
+    if (length > MAX_UNCOMPRESSED) {
+      return null;
+    }
+    byte[] result = new byte[length];
+    try (Inflater inflater = new Inflater()) {
+      inflater.setInput(bytes, 4, bytes.length - 4);
+      return inflater.inflate(result) == length ? result : null;
+    } catch (DataFormatException e) {
+      return null;
+    }
+  }
+
+  private static int uncompressedLength(byte[] bytes) {
+    return bytes.length <= Integer.BYTES
+        ? 0
+        : Integer.reverseBytes(ByteBuffer.wrap(bytes).getInt()) & 0x3fffffff;
+  }
+}

@@ -1,0 +1,156 @@
+package io.polarj.sql.expr.builtin;
+
+import static io.polarj.sql.expr.function.FunctionRegistry.alias;
+import static io.polarj.sql.expr.function.FunctionRegistry.always;
+import static io.polarj.sql.expr.function.FunctionRegistry.text;
+import static io.polarj.sql.expr.function.FunctionRegistry.unstable;
+
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.account.AccountName;
+import io.polarj.sql.account.AccountText;
+import io.polarj.sql.expr.Expr;
+import io.polarj.sql.expr.Truth;
+import io.polarj.sql.expr.Values;
+import io.polarj.sql.expr.function.CallCompiler;
+import io.polarj.sql.expr.function.MySqlFunction;
+import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.UserVariable;
+import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.variable.Variables;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.calcite.rex.RexCall;
+
+/** Functions that read or change session state. */
+public final class SessionFunctions {
+  private static final long SLEEP_SLICE_NANOS = 50_000_000;
+
+  private SessionFunctions() {}
+
+  public static void register() {
+    unstable("@", 1, 1, text(255), (a, c) -> c.session().userVariable((String) a[0]));
+    unstable(
+        MySqlFunction.UNCHANGED_VARIABLE,
+        1,
+        1,
+        text(255),
+        (a, c) -> c.session().userVariable((String) a[0]));
+    unstable("@:=", 2, 2, a -> a.get(1), (CallCompiler) SessionFunctions::assignment);
+    unstable("@@", 1, 1, text(255), (a, c) -> c.session().systemVariable((String) a[0]));
+    unstable("DATABASE", 0, 0, text(64), (a, c) -> c.session().currentSchema());
+    alias("SCHEMA", "DATABASE");
+    unstable("USER", 0, 0, text(288), (a, c) -> c.session().user());
+    unstable(
+        "CURRENT_USER", 0, 0, text(288), (a, c) -> c.session().privileges().account().toString());
+    alias("SESSION_USER", "USER");
+    alias("SYSTEM_USER", "USER");
+    unstable("CURRENT_ROLE", 0, 0, text(1024), (a, c) -> currentRole(c.session()));
+    unstable("VERSION", 0, 0, text(64), (a, c) -> c.settings().variable(Variables.VERSION));
+    unstable(
+        "CONNECTION_ID",
+        0,
+        0,
+        always(MySqlTypes.UNSIGNED_BIGINT),
+        (a, c) -> c.settings().variable(Variables.PSEUDO_THREAD_ID));
+    unstable(
+        "LAST_INSERT_ID",
+        0,
+        1,
+        always(MySqlTypes.UNSIGNED_BIGINT),
+        (a, c) -> {
+          if (a.length == 1) {
+            c.session().giveLastInsertId(a[0] == null ? 0 : Values.toBits(a[0]));
+            return a[0] == null ? null : Values.unsigned(Values.toBits(a[0]));
+          }
+          return Values.unsigned(c.session().lastInsertId());
+        });
+    locks();
+    unstable("ROW_COUNT", 0, 0, always(MySqlTypes.BIGINT), (a, c) -> c.session().rowCount());
+    unstable("FOUND_ROWS", 0, 0, always(MySqlTypes.BIGINT), (a, c) -> c.session().foundRows());
+    unstable("UUID", 0, 0, text(36), (a, c) -> UUID.randomUUID().toString());
+    unstable(
+        "SLEEP",
+        1,
+        1,
+        always(MySqlTypes.BIGINT),
+        (a, c) -> sleep(a[0] == null ? 0 : Values.toDouble(a[0]), c.session()));
+  }
+
+  private static Expr assignment(RexCall call, List<Expr> operands) {
+    ColumnType type = MySqlTypes.columnType(call.getType());
+    return (row, context) -> {
+      Object value = operands.get(1).eval(row, context);
+      context
+          .session()
+          .userVariable((String) operands.get(0).eval(row, context), UserVariable.of(value, type));
+      return value;
+    };
+  }
+
+  private static void locks() {
+    unstable(
+        "GET_LOCK",
+        2,
+        2,
+        always(MySqlTypes.BIGINT),
+        (a, c) ->
+            a[0] == null || a[1] == null
+                ? null
+                : Truth.of(
+                    c.session()
+                        .userLocks()
+                        .lock(Values.toText(a[0]), Values.toDouble(a[1]), c.session())));
+    unstable(
+        "RELEASE_LOCK",
+        1,
+        1,
+        always(MySqlTypes.BIGINT),
+        (a, c) -> {
+          Boolean own =
+              a[0] == null
+                  ? null
+                  : c.session()
+                      .userLocks()
+                      .release(Values.toText(a[0]), c.session().connectionId());
+          return own == null ? null : Truth.of(own);
+        });
+    unstable(
+        "RELEASE_ALL_LOCKS",
+        0,
+        0,
+        always(MySqlTypes.BIGINT),
+        (a, c) -> (long) c.session().userLocks().releaseAll(c.session().connectionId()));
+    unstable(
+        "IS_USED_LOCK",
+        1,
+        1,
+        always(MySqlTypes.BIGINT),
+        (a, c) ->
+            a[0] == null ? null : c.session().userLocks().holder(Values.toText(a[0]), c.session()));
+    unstable(
+        "IS_FREE_LOCK",
+        1,
+        1,
+        always(MySqlTypes.BIGINT),
+        (a, c) ->
+            a[0] == null
+                ? null
+                : Truth.of(
+                    c.session().userLocks().holder(Values.toText(a[0]), c.session()) == null));
+  }
+
+  private static Object sleep(double seconds, SessionContext session) {
+    long end = System.nanoTime() + (long) (Math.min(seconds, 1e6) * 1e9);
+    for (long left = end - System.nanoTime(); left > 0; left = end - System.nanoTime()) {
+      session.checkInterrupted();
+      LockSupport.parkNanos(Math.min(left, SLEEP_SLICE_NANOS));
+    }
+    return 0L;
+  }
+
+  private static String currentRole(SessionContext session) {
+    List<AccountName> roles = session.privileges().activeRoles();
+    return roles.isEmpty() ? "NONE" : AccountText.names(roles);
+  }
+}

@@ -1,0 +1,101 @@
+package io.polarj.sql.expr.convert;
+
+import io.polarj.engine.schema.CharacterSet;
+import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.charset.TextCodec;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.expr.Converter;
+import io.polarj.sql.expr.Values;
+import io.polarj.sql.type.Derivation;
+import io.polarj.sql.type.MySqlTypes;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Converts an operand to a string in a given collation: a byte array for {@code binary}, else a
+ * String that holds only characters of the collation's character set.
+ */
+public final class StringConversion {
+  private StringConversion() {}
+
+  /** The operand's bytes in its own character set. */
+  public static Converter toBytes(ColumnType source) {
+    TextCodec codec = TextCodec.of(source.collation());
+    return Coercion.STRING
+        .from(source)
+        .andThen((value, context) ->
+            value instanceof byte[] ? value : codec.encode(Values.toText(value)));
+  }
+
+  /** The conversion to the collation that the operands share. Losing a character is error 1267. */
+  public static Converter implicit(ColumnType source, Collation target, String operation) {
+    return lossless(
+        source,
+        target,
+        _ -> Derivation.illegalMix(List.of(MySqlTypes.string(0, target), source), operation));
+  }
+
+  /** The conversion to the collation of another argument. Losing a character is error 3854. */
+  public static Converter dependent(ColumnType source, Collation target) {
+    CharacterSet from = source.collation().characterSet();
+    return lossless(
+        source,
+        target,
+        text ->
+            SqlError.CANNOT_CONVERT_STRING.with(
+                TextCodec.of(from).describe(text),
+                from.sqlName(),
+                target.characterSet().sqlName()));
+  }
+
+  private static Converter lossless(
+      ColumnType source, Collation target, Function<String, SqlException> missingCharacter) {
+    if (target == Collation.BINARY) {
+      return toBytes(source);
+    }
+    CharacterSet to = target.characterSet();
+    if (MySqlTypes.isText(source.kind())
+        && (to == CharacterSet.UTF8MB4 || to == source.collation().characterSet())) {
+      return Coercion.STRING.from(source);
+    }
+    TextCodec codec = TextCodec.of(to);
+    return Coercion.STRING
+        .from(source)
+        .andThen((value, context) -> {
+          String text =
+              value instanceof byte[] bytes ? codec.reinterpret(bytes) : Values.toText(value);
+          if (codec.firstInvalid(text) < 0) {
+            return text;
+          }
+          throw value instanceof byte[]
+              ? SqlError.CANNOT_CONVERT_STRING.with(codec.describe(text), "binary", to.sqlName())
+              : missingCharacter.apply(text);
+        });
+  }
+
+  /** CAST and CONVERT: a missing character becomes a question mark, and invalid bytes give NULL. */
+  static Converter explicit(ColumnType source, Collation target) {
+    if (target == Collation.BINARY) {
+      return toBytes(source);
+    }
+    TextCodec codec = TextCodec.of(target);
+    return Coercion.STRING
+        .from(source)
+        .andThen((value, context) -> {
+          if (!(value instanceof byte[] bytes)) {
+            return codec.replaceInvalid(Values.toText(value));
+          }
+          String text = codec.reinterpret(bytes);
+          if (codec.firstInvalid(text) < 0) {
+            return text;
+          }
+          context.lost(
+              SqlError.INVALID_CHARACTER_STRING,
+              target.characterSet().sqlName(),
+              codec.invalidBytes(text));
+          return null;
+        });
+  }
+}

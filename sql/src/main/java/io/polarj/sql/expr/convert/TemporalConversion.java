@@ -1,0 +1,205 @@
+package io.polarj.sql.expr.convert;
+
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.expr.Comparison;
+import io.polarj.sql.expr.EvalContext;
+import io.polarj.sql.expr.Temporals;
+import io.polarj.sql.expr.Values;
+import io.polarj.sql.session.EvalSettings;
+import io.polarj.sql.temporal.DateFields;
+import io.polarj.sql.temporal.DateFormatter;
+import io.polarj.sql.temporal.TemporalParser;
+import io.polarj.sql.temporal.TemporalParser.ParsedDate;
+import io.polarj.sql.temporal.TemporalParser.ParsedTime;
+import io.polarj.sql.temporal.TimeNames;
+import io.polarj.sql.variable.SqlMode;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
+
+/**
+ * Converts values to dates and times under the session's sql_mode and time zone. Methods that take
+ * an {@link EvalContext} warn about an invalid value and return null for it.
+ */
+public final class TemporalConversion {
+  private TemporalConversion() {}
+
+  /**
+   * Reads a date in the session's time zone, rounded to microseconds. A TIME counts from the start
+   * of the current day. Returns null if the value is invalid; zero parts are left to the caller.
+   */
+  public static ParsedDate parseDate(Object value, EvalSettings settings) {
+    ParsedDate parsed =
+        switch (value) {
+          case LocalDateTime time -> exactly(time, true);
+          case LocalDate date -> exactly(date.atStartOfDay(), false);
+          case Duration time ->
+              exactly(
+                  LocalDate.ofInstant(settings.statementTime(), settings.timeZone())
+                      .atStartOfDay()
+                      .plus(time),
+                  true);
+          case Number number -> TemporalParser.date(Values.decimal(number));
+          default -> TemporalParser.date(Values.toText(value));
+        };
+    return parsed == null ? null : normalized(parsed, settings);
+  }
+
+  private static ParsedDate exactly(LocalDateTime time, boolean hasTime) {
+    return new ParsedDate(DateFields.of(time), hasTime, 0, null, false);
+  }
+
+  private static ParsedDate normalized(ParsedDate parsed, EvalSettings settings) {
+    DateFields fields = parsed.fields();
+    if (!fields.isCalendarDate()) {
+      return parsed.offset() != null || fields.isPastEndOfMonth() ? null : parsed;
+    }
+    if (parsed.offset() == null && fields.time().get(ChronoField.NANO_OF_SECOND) % 1000 == 0) {
+      return parsed;
+    }
+    LocalDateTime time = (LocalDateTime) rounded(fields.toDateTime(), 6, settings);
+    ZoneOffset offset = null;
+    if (parsed.offset() != null) {
+      Instant instant = time.toInstant(parsed.offset());
+      offset = settings.timeZone().getRules().getOffset(instant);
+      time = LocalDateTime.ofInstant(instant, offset);
+    }
+    return Temporals.inRange(time)
+        ? new ParsedDate(
+            DateFields.of(time), true, parsed.fractionDigits(), offset, parsed.truncated())
+        : null;
+  }
+
+  /** Reads a time, which can be beyond TIME's range. Returns null if the value is invalid. */
+  public static ParsedTime parseTime(Object value, EvalSettings settings) {
+    ParsedTime parsed =
+        switch (value) {
+          case Duration time -> new ParsedTime(time, null, 0, false);
+          case LocalDateTime _, LocalDate _ -> ParsedTime.of(parseDate(value, settings));
+          case Number number -> TemporalParser.time(Values.decimal(number));
+          default -> TemporalParser.time(Values.toText(value));
+        };
+    return parsed == null || parsed.date() == null
+        ? parsed
+        : ParsedTime.of(normalized(parsed.date(), settings));
+  }
+
+  /** Whether NO_ZERO_DATE and NO_ZERO_IN_DATE permit the date. */
+  public static boolean isAllowed(DateFields fields, EvalSettings settings) {
+    return !fields.hasZeroPart()
+        || !settings.sqlMode(
+            fields.equals(DateFields.ZERO) ? SqlMode.NO_ZERO_DATE : SqlMode.NO_ZERO_IN_DATE);
+  }
+
+  /** The value of a DATE or DATETIME, which holds only calendar dates and the zero date. */
+  public static LocalDateTime toValue(DateFields fields) {
+    if (fields.isZeroDate()) {
+      return Temporals.ZERO.with(fields.time());
+    }
+    if (!fields.isCalendarDate()) {
+      throw SqlError.NOT_SUPPORTED_YET.with(
+          "dates that are not in the calendar, such as "
+              + DateFormatter.format(fields, "%Y-%m-%d", TimeNames.ENGLISH));
+    }
+    return fields.toDateTime();
+  }
+
+  /** A date whose month or day can be zero. */
+  public static DateFields fields(Object value, EvalContext context) {
+    ParsedDate parsed = parseDate(value, context.settings());
+    if (parsed == null
+        || (Values.isString(value)
+            && parsed.fields().equals(DateFields.ZERO)
+            && !isAllowed(parsed.fields(), context.settings()))) {
+      warnInvalid(value, context);
+      return null;
+    }
+    if (parsed.truncated()) {
+      context.lost(
+          SqlError.TRUNCATED_WRONG_VALUE,
+          parsed.hasTime() ? "datetime" : "date",
+          Values.toText(value));
+    }
+    return parsed.fields();
+  }
+
+  /** A date to compute with: neither its month nor its day is zero. */
+  public static LocalDateTime calendarDateTime(Object value, EvalContext context) {
+    DateFields fields = fields(value, context);
+    if (fields != null && fields.hasZeroPart() && !Comparison.isTemporal(value)) {
+      warnInvalid(value, context);
+    }
+    return fields == null || fields.hasZeroPart() ? null : fields.toDateTime();
+  }
+
+  /** The result of a CAST: any date that sql_mode permits. */
+  static LocalDateTime dateTime(Object value, EvalContext context) {
+    DateFields fields = fields(value, context);
+    if (fields != null && !Comparison.isTemporal(value) && !isAllowed(fields, context.settings())) {
+      warnInvalid(value, context);
+      return null;
+    }
+    return fields == null ? null : toValue(fields);
+  }
+
+  public static void warnInvalid(Object value, EvalContext context) {
+    context.lost(SqlError.WRONG_VALUE, "datetime", Values.toText(value));
+  }
+
+  /** A TIME. A string beyond the range is limited to it; such a number is invalid. */
+  public static Duration time(Object value, EvalContext context) {
+    ParsedTime parsed = parseTime(value, context.settings());
+    boolean valid = parsed != null && Temporals.inRange(parsed.value());
+    if (!valid || parsed.truncated()) {
+      context.lost(SqlError.TRUNCATED_WRONG_VALUE, "time", Values.toText(value));
+    }
+    return parsed == null || (!valid && value instanceof Number)
+        ? null
+        : (Duration) rounded(Temporals.clamp(parsed.value()), 6, context.settings());
+  }
+
+  /** Limits a computed time to the range of TIME, with a warning. */
+  public static Duration clamped(Duration time, EvalContext context) {
+    if (!Temporals.inRange(time)) {
+      context.lost(SqlError.TRUNCATED_WRONG_VALUE, "time", Values.toText(time));
+    }
+    return Temporals.clamp(time);
+  }
+
+  /** Rounds fractional seconds, or truncates them under TIME_TRUNCATE_FRACTIONAL. */
+  public static Object rounded(Object value, int digits, EvalSettings settings) {
+    return switch (value) {
+      case LocalDateTime time ->
+          time.plusNanos(roundingStep(time.get(ChronoField.NANO_OF_SECOND), digits, settings));
+      case Duration time ->
+          time.plusNanos(
+              roundingStep(time.abs().toNanosPart(), digits, settings)
+                  * (time.isNegative() ? -1 : 1));
+      default -> value;
+    };
+  }
+
+  private static long roundingStep(int nanos, int digits, EvalSettings settings) {
+    long unit = Math.powExact(10L, 9 - digits);
+    long excess = nanos % unit;
+    return excess * 2 < unit || settings.sqlMode(SqlMode.TIME_TRUNCATE_FRACTIONAL)
+        ? -excess
+        : unit - excess;
+  }
+
+  /** The YEAR that a number or string denotes, or -1 if it is out of range. */
+  public static long year(Object value) {
+    if (value instanceof Number number && number.doubleValue() < 0) {
+      return -1;
+    }
+    long year = Values.toLong(value instanceof Number ? value : Values.toDecimal(value));
+    boolean shortZero = year == 0 && Values.isString(value) && Values.toText(value).length() != 4;
+    if ((year > 0 && year < 100) || shortZero) {
+      return DateFields.withCentury((int) year);
+    }
+    return year == 0 || (year >= 1901 && year <= 2155) ? year : -1;
+  }
+}

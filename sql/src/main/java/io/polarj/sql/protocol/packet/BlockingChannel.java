@@ -1,0 +1,185 @@
+package io.polarj.sql.protocol.packet;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.ManualIoEventLoop;
+import io.netty.util.ReferenceCountUtil;
+import io.polarj.sql.protocol.packet.PacketChannel.Closed;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Blocking I/O over a Netty channel: the owning thread drives the channel's event loop itself
+ * whenever it waits for a message or for the peer to take what was sent. So there is no hand-over
+ * between the thread that reads a statement and the one that runs it, and a slow client holds up
+ * only its own thread.
+ *
+ * <p>Owned by one thread; {@link #close} and {@link #wakeUp} may be called from any.
+ *
+ * @param <M> the messages of the channel's decoder
+ */
+public final class BlockingChannel<M> {
+  private static final Logger LOG = LoggerFactory.getLogger(BlockingChannel.class);
+  private static final long NO_BLOCK = -1;
+
+  private final Channel channel;
+  private final ManualIoEventLoop loop;
+  private final ArrayDeque<M> inbox = new ArrayDeque<>();
+  private final Consumer<M> release;
+  private Throwable failure;
+  private boolean ended;
+
+  /** Takes over an unregistered channel. The calling thread becomes the owner. */
+  public BlockingChannel(
+      Channel channel,
+      IoHandlerFactory ioHandlers,
+      Class<M> type,
+      Consumer<M> release,
+      ChannelHandler... decoders) {
+    this.channel = channel;
+    this.release = release;
+    this.loop = new ManualIoEventLoop(Thread.currentThread(), ioHandlers);
+    // In this order, because a relayed channel still refers to its previous loop.
+    loop.register(channel);
+    channel.pipeline().addLast(decoders).addLast(new Inbox(type));
+  }
+
+  public Channel channel() {
+    return channel;
+  }
+
+  /**
+   * The next message, or null once {@code stop} holds. If {@code stallSeconds} is positive, each
+   * change of {@code progress} restarts the timeout with that value.
+   */
+  public M read(long idleSeconds, long stallSeconds, LongSupplier progress, BooleanSupplier stop)
+      throws Closed {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(idleSeconds);
+    long seen = 0;
+    while (!stop.getAsBoolean()) {
+      M message = inbox.poll();
+      if (message != null) {
+        return message;
+      }
+      if (ended) {
+        throw new Closed(failure == null ? "closed" : failure.toString(), failure);
+      }
+      if (stallSeconds > 0 && progress.getAsLong() != seen) {
+        seen = progress.getAsLong();
+        deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(stallSeconds);
+      }
+      long left = deadline - System.nanoTime();
+      if (left <= 0) {
+        throw new Closed("timed out waiting for the client", null);
+      }
+      loop.run(left);
+    }
+    return null;
+  }
+
+  /** The next message, or null once {@code stop} holds. */
+  public M read(long timeoutSeconds, BooleanSupplier stop) throws Closed {
+    return read(timeoutSeconds, 0, () -> 0, stop);
+  }
+
+  /**
+   * Throws UncheckedIOException if the client has disconnected or has read nothing within the
+   * timeout. This aborts the running statement, whose result can no longer be delivered.
+   */
+  public void awaitWritable(LongSupplier timeoutSeconds) {
+    if (channel.isActive() && channel.isWritable()) {
+      return;
+    }
+    long timeout = TimeUnit.SECONDS.toNanos(timeoutSeconds.getAsLong());
+    long pending = channel.bytesBeforeWritable();
+    long deadline = System.nanoTime() + timeout;
+    while (channel.isActive() && !channel.isWritable()) {
+      long left = deadline - System.nanoTime();
+      if (left <= 0) {
+        channel.close();
+        throw new UncheckedIOException(new Closed("timed out writing to the client", null));
+      }
+      loop.run(left);
+      if (channel.bytesBeforeWritable() < pending) {
+        pending = channel.bytesBeforeWritable();
+        deadline = System.nanoTime() + timeout;
+      }
+    }
+    if (!channel.isActive()) {
+      throw new UncheckedIOException(new Closed("the client disconnected", null));
+    }
+  }
+
+  /** Sends what was written. What the socket cannot take at once goes out when the loop runs. */
+  public void flush() {
+    channel.flush();
+    if (!channel.isWritable()) {
+      loop.run(NO_BLOCK);
+    }
+  }
+
+  /** Makes {@link #read} evaluate its stop condition. */
+  public void wakeUp() {
+    loop.wakeup();
+  }
+
+  /** Ends the connection. The owner notices at its next read. */
+  public void close() {
+    channel.close();
+  }
+
+  /** The owner's last call: closes the channel and ends the loop. */
+  public void shutDown() {
+    channel.flush().close();
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(5);
+    // Closing a TLS channel schedules further tasks, which a stopped loop would reject.
+    while (channel.isRegistered() && System.nanoTime() < deadline) {
+      loop.run(TimeUnit.MILLISECONDS.toNanos(50));
+    }
+    loop.shutdown();
+    do {
+      loop.run(TimeUnit.MILLISECONDS.toNanos(50));
+    } while (!loop.isTerminated() && System.nanoTime() < deadline);
+    inbox.forEach(release);
+    inbox.clear();
+  }
+
+  private final class Inbox extends ChannelInboundHandlerAdapter {
+    private final Class<M> type;
+
+    Inbox(Class<M> type) {
+      this.type = type;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+      if (type.isInstance(message)) {
+        inbox.add(type.cast(message));
+      } else {
+        ReferenceCountUtil.release(message);
+        LOG.warn("unexpected {} from {}", message.getClass(), channel.remoteAddress());
+      }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+      ended = true;
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      failure = cause;
+      ended = true;
+      context.close();
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package io.polarj.sql.protocol.packet;
+
+import io.polarj.sql.session.ClientTls;
+import java.io.IOException;
+import java.util.function.LongSupplier;
+
+/** Blocking packet I/O with a client, directly or through the proxy. Owned by one thread. */
+public interface PacketChannel {
+  int HEADER_BYTES = 4;
+
+  /** The client has disconnected, or the server has closed the connection. */
+  final class Closed extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    public Closed(String reason, Throwable cause) {
+      super(reason, cause);
+    }
+  }
+
+  PacketWriter writer();
+
+  /** Sets the packet size limit and the write timeout after authentication. */
+  void trust(int packetLimitBytes, LongSupplier netWriteTimeoutSeconds);
+
+  /** The next packet of the login, which must arrive completely within the timeout. */
+  default PacketFramer.Packet read(long timeoutSeconds) throws Closed {
+    return read(timeoutSeconds, 0);
+  }
+
+  /**
+   * The next packet; the caller releases its payload. If {@code stallSeconds} is positive, each
+   * piece of the packet restarts the timeout with that value.
+   */
+  PacketFramer.Packet read(long idleSeconds, long stallSeconds) throws Closed;
+
+  boolean offersTls();
+
+  /** Switches to TLS after an SSLRequest. The ClientHello may already be buffered. */
+  void startTls() throws Closed;
+
+  /** The TLS session that ends at this node, once a packet has arrived through it. */
+  default ClientTls tls() {
+    return ClientTls.NONE;
+  }
+
+  /** Sends the buffered output. */
+  void flush();
+
+  /** Ends the client's connection. Thread-safe; the owner notices at its next read. */
+  void close();
+
+  /** Sends the remaining output and closes the channel. Must be the owner's last call. */
+  void shutDown();
+}

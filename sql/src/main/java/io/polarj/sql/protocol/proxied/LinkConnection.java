@@ -1,0 +1,314 @@
+package io.polarj.sql.protocol.proxied;
+
+import io.polarj.engine.api.Transaction;
+import io.polarj.engine.error.EngineException;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.protocol.ClientSession;
+import io.polarj.sql.protocol.CommandPhase;
+import io.polarj.sql.protocol.Handshake;
+import io.polarj.sql.protocol.OpenWork;
+import io.polarj.sql.protocol.ServedConnection;
+import io.polarj.sql.protocol.ServerContext;
+import io.polarj.sql.protocol.link.LinkFrame;
+import io.polarj.sql.protocol.link.LinkFrame.Outcome;
+import io.polarj.sql.protocol.link.LinkFrame.Purpose;
+import io.polarj.sql.protocol.link.LinkFrame.Report;
+import io.polarj.sql.protocol.link.LinkFrame.Signal;
+import io.polarj.sql.protocol.packet.BlockingChannel;
+import io.polarj.sql.protocol.packet.PacketChannel;
+import io.polarj.sql.protocol.packet.PacketWriter;
+import io.polarj.sql.session.Redirect;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.session.SessionPlacement;
+import io.polarj.sql.session.SessionPlacement.Mode;
+import io.polarj.sql.session.SessionRegistry;
+import io.polarj.sql.session.SessionState;
+import io.polarj.sql.session.Warnings;
+import io.polarj.sql.variable.Variables;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This node's instance of a proxied session. It runs the commands that the proxy sends, and reports
+ * after each how the session's state has changed. Runs on the link's thread.
+ */
+final class LinkConnection implements ServedConnection, Runnable {
+  private static final Logger LOG = LoggerFactory.getLogger(LinkConnection.class);
+
+  /** The proxy enforces wait_timeout. This margin makes the node only its backstop. */
+  private static final long IDLE_MARGIN_SECONDS = 60;
+
+  private static final long LEAVE_TIMEOUT_SECONDS = 10;
+
+  private final BlockingChannel<LinkFrame> io;
+  private final ServerContext server;
+  private final LinkFrame.Open open;
+  private final ClientSession client;
+  private final Session session;
+  private final OpenWork work = new OpenWork();
+  private final SessionPlacement placement;
+  private final SessionState state;
+  private final LinkPackets packets;
+  private CommandPhase commands;
+  private volatile boolean draining;
+  private volatile boolean executing;
+
+  /** Stands in for the replica's read-only transaction while a command runs aside. */
+  private Transaction aside;
+
+  /** Where the reply to the current statement starts. */
+  private PacketWriter.Mark mark;
+
+  LinkConnection(BlockingChannel<LinkFrame> io, ServerContext server, LinkFrame.Open open) {
+    this.io = io;
+    this.server = server;
+    this.open = open;
+    client = new ClientSession(server, open.connectionId(), server.services().engine().readOnly());
+    session = client.session();
+    placement = session.placement();
+    placement.mode(open.purpose() == Purpose.OFFLOAD ? Mode.OFFLOADED : Mode.HOME);
+    state = new SessionState(session);
+    packets = new LinkPackets(io, open.tls(), session.statistics());
+  }
+
+  @Override
+  public void run() {
+    SessionRegistry sessions = server.services().sessions();
+    try {
+      if (sessions.tryAdd(session, this::disconnect, this::interrupted)) {
+        client.run(this::serve);
+      } else if (open.purpose() != Purpose.LOGIN) {
+        sessions.disconnect(session); // The proxy has abandoned that link, and will try again.
+      }
+    } finally {
+      packets.shutDown();
+    }
+  }
+
+  /** KILL ends the client's connection. A stopping node ends only the link. */
+  private void disconnect() {
+    if (client.closed()) {
+      io.close();
+    } else {
+      packets.close();
+    }
+  }
+
+  private void interrupted() {
+    if (!executing && !placement.offloaded()) {
+      packets.signal(Signal.INTERRUPTED);
+    }
+  }
+
+  private void serve() throws PacketChannel.Closed {
+    if (!(open.purpose() == Purpose.LOGIN ? logIn() : resume())) {
+      packets.send(Signal.CLOSE);
+      return;
+    }
+    while (!commands.ended()) {
+      long timeout = session.variable(Variables.WAIT_TIMEOUT) + IDLE_MARGIN_SECONDS;
+      switch (io.read(timeout, () -> draining && !placement.holdsNode())) {
+        case null -> {
+          leave();
+          return;
+        }
+        case LinkFrame.Command command -> {
+          work.open(true);
+          execute(command);
+          work.open(placement.holdsNode());
+        }
+        case LinkFrame.Activity(String node, String sql, long elapsedMillis) ->
+            session.runsElsewhere(node, sql, elapsedMillis);
+        case Signal.CLOSE -> {
+          client.endsInOrder();
+          return;
+        }
+        case LinkFrame other -> throw new IllegalStateException("the proxy sent " + other);
+      }
+    }
+    client.endsInOrder();
+  }
+
+  private Handshake handshake() {
+    return new Handshake(packets, server, session, open.client());
+  }
+
+  private boolean logIn() throws PacketChannel.Closed {
+    commands = client.logIn(packets, handshake());
+    if (commands == null) {
+      return false;
+    }
+    commands.relay(state, this::betweenStatements);
+    placement.observe();
+    state.checkpoint(false);
+    report(Outcome.DONE);
+    return true;
+  }
+
+  private boolean resume() throws PacketChannel.Closed {
+    commands = client.resume(packets, handshake(), CommandPhase.capabilities(open.state()));
+    commands.relay(state, this::betweenStatements);
+    try {
+      state.apply(open.state());
+    } catch (SqlException | EngineException e) {
+      if (placement.offloaded()) {
+        throw new PacketChannel.Closed("cannot restore the session: " + e.getMessage(), e);
+      }
+      LOG.warn("connection {} cannot move here: {}", session.connectionId(), e.getMessage());
+      return false;
+    }
+    report(Outcome.DONE);
+    return true;
+  }
+
+  private void execute(LinkFrame.Command command) throws PacketChannel.Closed {
+    Outcome outcome = Outcome.DONE;
+    byte[] rest = null;
+    executing = true;
+    try {
+      prepareFor(command);
+      commands.answer(packets.unwrap(command).retained());
+    } catch (Redirect redirect) {
+      outcome = abandon(redirect);
+      rest = outcome == Outcome.DONE ? null : commands.unfinished();
+    } finally {
+      executing = false;
+      command.payload().release();
+    }
+    if (client.closed() && placement.offloaded() && packets.writer().rewind(mark)) {
+      throw new PacketChannel.Closed("the replica stops", null); // The proxy repeats the read.
+    }
+    if (commands.ended() && !client.closed()) {
+      packets.send(Signal.CLOSE);
+      return;
+    }
+    boolean ranAside = aside != null;
+    boolean endedTransaction = ranAside && !endAside();
+    if (!placement.holdsNode()) {
+      if (outcome == Outcome.DONE || rest != null) {
+        observe();
+      }
+      state.checkpoint(placement.offloaded() || ranAside);
+    } else if (placement.offloaded()) {
+      state.checkpoint(false); // The next command may run aside.
+    }
+    int restSequence = mark.sequence() - 1;
+    packets.send(
+        new Report(outcome, status(), state.takeChanges(), endedTransaction, rest, restSequence));
+  }
+
+  /** A replica that has lost its lease since the read must still deliver the result. */
+  private void observe() {
+    try {
+      placement.observe();
+    } catch (EngineException e) {
+      LOG.debug("connection {} keeps its earlier log position", session.connectionId(), e);
+    }
+  }
+
+  private void prepareFor(LinkFrame.Command command) {
+    state.apply(command.changes());
+    packets.writer().sequence(command.sequence() + 1);
+    mark = packets.writer().mark();
+    if (command.aside()) {
+      session.transactions().start(true, false);
+      aside = session.transaction();
+    } else if (placement.offloaded() && !placement.holdsNode()) {
+      placement.awaitObserved();
+    }
+  }
+
+  /** Makes the results so far final, so that only the remaining statements can be redirected. */
+  private void betweenStatements() {
+    packets.flush();
+    mark = packets.writer().mark();
+    if (placement.offloaded() || aside != null || !placement.holdsNode()) {
+      state.checkpoint(false);
+    }
+    if (aside != null) {
+      throw new Redirect(Redirect.Reason.REROUTE);
+    }
+  }
+
+  private Outcome abandon(Redirect redirect) {
+    if (redirect.reason() != Redirect.Reason.REROUTE) {
+      placement.abandonStatement();
+    }
+    if (!packets.writer().rewind(mark)) {
+      session.warnings().add(Warnings.Entry.of(redirect.error()));
+      commands.fail(redirect.error());
+      return Outcome.DONE;
+    }
+    state.revert();
+    return switch (redirect.reason()) {
+      case NEEDS_PRIMARY -> Outcome.NEEDS_PRIMARY;
+      case UNAVAILABLE -> Outcome.UNAVAILABLE;
+      case REROUTE -> Outcome.REROUTE;
+    };
+  }
+
+  /** Returns false if the command has already ended the stand-in transaction. */
+  private boolean endAside() {
+    boolean open = aside.active();
+    aside = null;
+    if (open) {
+      session.transactions().complete(false, false);
+    }
+    return open;
+  }
+
+  private void report(Outcome outcome) {
+    packets.send(new Report(outcome, status(), state.takeChanges()));
+  }
+
+  private LinkFrame.Status status() {
+    return new LinkFrame.Status(
+        placement.holdsNode(),
+        state.withholds(),
+        session.variable(Variables.AUTOCOMMIT),
+        placement.nextTransactionOffloadable(),
+        Math.toIntExact(session.variable(Variables.WAIT_TIMEOUT)),
+        Math.toIntExact(session.variable(Variables.MAX_ALLOWED_PACKET)));
+  }
+
+  /** Hands the session to the proxy. Closing first could discard the report in transit. */
+  private void leave() throws PacketChannel.Closed {
+    state.stopWithholding();
+    if (!placement.offloaded()) {
+      server.services().sessions().userLocks().move(session.connectionId());
+    }
+    report(Outcome.LEAVING);
+    client.endsInOrder();
+    LinkFrame frame;
+    do {
+      frame = io.read(LEAVE_TIMEOUT_SECONDS, () -> false);
+      LinkServer.release(frame);
+    } while (frame != Signal.CLOSE);
+  }
+
+  @Override
+  public OpenWork work() {
+    return work;
+  }
+
+  @Override
+  public boolean proxied() {
+    return true;
+  }
+
+  @Override
+  public boolean shipsRedo() {
+    return client.shipsRedo();
+  }
+
+  @Override
+  public void drain() {
+    draining = true;
+    io.wakeUp();
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

@@ -1,0 +1,118 @@
+package io.polarj.sql.protocol.proxied;
+
+import io.netty.buffer.ByteBuf;
+import io.polarj.sql.monitor.SessionStatistics;
+import io.polarj.sql.monitor.StatusCounter;
+import io.polarj.sql.protocol.link.LinkCodec;
+import io.polarj.sql.protocol.link.LinkFrame;
+import io.polarj.sql.protocol.link.LinkFrame.Signal;
+import io.polarj.sql.protocol.packet.BlockingChannel;
+import io.polarj.sql.protocol.packet.PacketChannel;
+import io.polarj.sql.protocol.packet.PacketFramer;
+import io.polarj.sql.protocol.packet.PacketWriter;
+import java.util.function.LongSupplier;
+
+/** The packets of a client that is connected to the proxy, which frames them and provides TLS. */
+final class LinkPackets implements PacketChannel {
+  /** Bounds what the proxy buffers of a large row. */
+  private static final int MAX_DATA_BYTES = 256 * 1024;
+
+  private final BlockingChannel<LinkFrame> io;
+  private final boolean tls;
+  private final SessionStatistics statistics;
+  private final PacketWriter writer;
+  private LongSupplier writeTimeoutSeconds = () -> 60;
+
+  LinkPackets(BlockingChannel<LinkFrame> io, boolean tls, SessionStatistics statistics) {
+    this.io = io;
+    this.tls = tls;
+    this.statistics = statistics;
+    writer =
+        new PacketWriter(
+            io.channel().alloc(),
+            this::writeData,
+            () -> {
+              io.flush();
+              io.awaitWritable(writeTimeoutSeconds);
+            },
+            statistics);
+  }
+
+  private void writeData(ByteBuf bytes) {
+    try {
+      while (bytes.isReadable()) {
+        int length = Math.min(bytes.readableBytes(), MAX_DATA_BYTES);
+        LinkCodec.write(io.channel(), new LinkFrame.Data(bytes.readSlice(length)));
+      }
+    } finally {
+      bytes.release();
+    }
+  }
+
+  /** Sends the gathered packets and then the frame, in one system call. */
+  void send(LinkFrame frame) {
+    writer.handOver();
+    LinkCodec.write(io.channel(), frame);
+    io.flush();
+  }
+
+  /** Sends a frame when the owner next waits. Thread-safe. */
+  void signal(Signal signal) {
+    LinkCodec.write(io.channel(), signal);
+    io.channel().flush();
+  }
+
+  PacketFramer.Packet unwrap(LinkFrame.Command command) {
+    statistics.add(
+        StatusCounter.BYTES_RECEIVED, (long) HEADER_BYTES + command.payload().readableBytes());
+    return new PacketFramer.Packet(command.payload(), command.sequence(), command.tooLarge());
+  }
+
+  @Override
+  public PacketWriter writer() {
+    return writer;
+  }
+
+  /** The proxy enforces the packet limit, which it learns from each report. */
+  @Override
+  public void trust(int packetLimitBytes, LongSupplier netWriteTimeoutSeconds) {
+    writeTimeoutSeconds = netWriteTimeoutSeconds;
+  }
+
+  @Override
+  public PacketFramer.Packet read(long idleSeconds, long stallSeconds) throws Closed {
+    send(Signal.WANT_PACKET);
+    if (io.read(idleSeconds, () -> false) instanceof LinkFrame.Command command) {
+      return unwrap(command);
+    }
+    throw new Closed("the client disconnected", null);
+  }
+
+  @Override
+  public boolean offersTls() {
+    return tls;
+  }
+
+  @Override
+  public void startTls() {
+    send(Signal.START_TLS);
+  }
+
+  /** Every wait for the client and every reply ends with a frame, which flushes. */
+  @Override
+  public void flush() {
+    writer.handOver();
+  }
+
+  @Override
+  public void close() {
+    signal(Signal.CLOSE);
+    io.close();
+  }
+
+  @Override
+  public void shutDown() {
+    writer.handOver();
+    writer.release();
+  }
+}

@@ -1,0 +1,114 @@
+package io.polarj.sql.protocol.reply;
+
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.expr.Temporals;
+import io.polarj.sql.expr.ValueText;
+import io.polarj.sql.protocol.packet.PacketWriter;
+import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.temporal.DateFields;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.util.List;
+
+/**
+ * Rows of COM_STMT_EXECUTE and COM_STMT_FETCH: a null bitmap and values in the binary form of their
+ * type.
+ */
+public final class BinaryRowWriter implements RowWriter {
+  @Override
+  public void write(PacketWriter out, List<ResultColumn> columns, Object[] values) {
+    out.begin().writeByte(0);
+    for (int at = 0; at < (values.length + 9) / 8; at++) {
+      int bits = 0;
+      for (int bit = 0; bit < 8; bit++) {
+        int column = at * 8 + bit - 2;
+        if (column >= 0 && column < values.length && values[column] == null) {
+          bits |= 1 << bit;
+        }
+      }
+      out.writeByte(bits);
+    }
+    for (int i = 0; i < values.length; i++) {
+      if (values[i] != null) {
+        writeValue(out, columns.get(i).type(), values[i]);
+      }
+    }
+    out.end();
+  }
+
+  private static void writeValue(PacketWriter out, ColumnType type, Object value) {
+    switch (type.kind()) {
+      case TINYINT -> out.writeByte((int) integer(value));
+      case SMALLINT, YEAR -> out.writeShort((int) integer(value));
+      case MEDIUMINT, INT -> out.writeInt((int) integer(value));
+      case BIGINT -> out.writeLong(integer(value));
+      case FLOAT -> out.writeInt(Float.floatToRawIntBits(((Number) value).floatValue()));
+      case DOUBLE -> out.writeLong(Double.doubleToRawLongBits(((Number) value).doubleValue()));
+      case BIT -> out.writeLengthEncoded(ValueText.bitBytes(integer(value), type.length()));
+      case DATE -> writeDate(out, (LocalDate) value);
+      case DATETIME, TIMESTAMP -> writeDateTime(out, (LocalDateTime) value);
+      case TIME -> writeTime(out, (Duration) value);
+      default -> {
+        if (value instanceof byte[] bytes) {
+          out.writeLengthEncoded(bytes);
+        } else {
+          out.writeLengthEncoded(ValueText.of(value, type));
+        }
+      }
+    }
+  }
+
+  private static long integer(Object value) {
+    return switch (value) {
+      case Long number -> number;
+      case Boolean truth -> truth ? 1 : 0;
+      case BigDecimal number -> number.longValue();
+      default -> ((Number) value).longValue();
+    };
+  }
+
+  private static void writeDate(PacketWriter out, LocalDate date) {
+    if (Temporals.isZero(date)) {
+      out.writeByte(0);
+      return;
+    }
+    out.writeByte(4).writeShort(date.getYear());
+    out.writeByte(date.getMonthValue()).writeByte(date.getDayOfMonth());
+  }
+
+  private static void writeDateTime(PacketWriter out, LocalDateTime value) {
+    int micros = value.getNano() / 1000;
+    boolean midnight = value.toLocalTime().toNanoOfDay() == 0;
+    if (midnight && Temporals.isZero(value.toLocalDate())) {
+      out.writeByte(0);
+      return;
+    }
+    DateFields date = DateFields.of(value);
+    out.writeByte(midnight ? 4 : micros == 0 ? 7 : 11).writeShort(date.year());
+    out.writeByte(date.month()).writeByte(date.day());
+    if (midnight) {
+      return;
+    }
+    out.writeByte(value.getHour()).writeByte(value.getMinute()).writeByte(value.getSecond());
+    if (micros != 0) {
+      out.writeInt(micros);
+    }
+  }
+
+  private static void writeTime(PacketWriter out, Duration value) {
+    Duration magnitude = value.abs();
+    int micros = magnitude.getNano() / 1000;
+    if (magnitude.isZero()) {
+      out.writeByte(0);
+      return;
+    }
+    out.writeByte(micros == 0 ? 8 : 12).writeByte(value.isNegative() ? 1 : 0);
+    out.writeInt((int) magnitude.toDays()).writeByte(magnitude.toHoursPart());
+    out.writeByte(magnitude.toMinutesPart()).writeByte(magnitude.toSecondsPart());
+    if (micros != 0) {
+      out.writeInt(micros);
+    }
+  }
+}

@@ -1,0 +1,136 @@
+package io.polarj.sql.protocol.reply;
+
+import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.protocol.packet.Capabilities;
+import io.polarj.sql.protocol.packet.PacketWriter;
+import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.session.SessionTracker;
+import io.polarj.sql.variable.SqlMode;
+import io.polarj.sql.variable.Variables;
+import java.util.List;
+
+/** OK, EOF, ERR and column definition packets. Owned by the connection's thread. */
+public final class ReplyWriter {
+  private static final int IN_TRANSACTION = 1;
+  private static final int AUTOCOMMIT = 2;
+  public static final int MORE_RESULTS = 8;
+  static final int OUT_PARAMETERS = 0x1000;
+  public static final int CURSOR_EXISTS = 64;
+  public static final int LAST_ROW_SENT = 128;
+  private static final int SESSION_STATE_CHANGED = 1 << 14;
+  private static final int NO_BACKSLASH_ESCAPES = 0x200;
+  private static final int IN_READ_ONLY_TRANSACTION = 0x2000;
+
+  /** Messages quote client input, which can be as large as a packet. */
+  private static final int MAX_MESSAGE_LENGTH = 1024;
+
+  private final PacketWriter out;
+  private final int capabilities;
+
+  public ReplyWriter(PacketWriter out, int capabilities) {
+    this.out = out;
+    this.capabilities = capabilities;
+  }
+
+  public PacketWriter out() {
+    return out;
+  }
+
+  boolean acceptsSeveralResults() {
+    return (capabilities & (Capabilities.MULTI_RESULTS | Capabilities.MULTI_STATEMENTS)) != 0;
+  }
+
+  public boolean deprecatesEof() {
+    return (capabilities & Capabilities.DEPRECATE_EOF) != 0;
+  }
+
+  /** The status flags. Drivers choose how to escape strings by NO_BACKSLASH_ESCAPES. */
+  public static int status(Session session, int extra) {
+    boolean open = session.transactions().open();
+    return (open ? IN_TRANSACTION : 0)
+        | (open && session.transactions().readOnly() ? IN_READ_ONLY_TRANSACTION : 0)
+        | (session.sqlMode(SqlMode.NO_BACKSLASH_ESCAPES) ? NO_BACKSLASH_ESCAPES : 0)
+        | (session.variable(Variables.AUTOCOMMIT) ? AUTOCOMMIT : 0)
+        | extra;
+  }
+
+  public void ok(Session session, long affected, long lastInsertId, int extraStatus, String info) {
+    out.begin().writeByte(0).writeLengthEncoded(affected).writeLengthEncoded(lastInsertId);
+    finishOk(session, extraStatus, info);
+  }
+
+  private void finishOk(Session session, int extraStatus, String info) {
+    List<SessionTracker.Change> changes =
+        (capabilities & Capabilities.SESSION_TRACK) == 0
+            ? List.of()
+            : session.tracker().takeChanges();
+    out.writeShort(status(session, extraStatus | (changes.isEmpty() ? 0 : SESSION_STATE_CHANGED)));
+    out.writeShort(Math.min(session.warningCount(), 0xffff));
+    if (!info.isEmpty() || !changes.isEmpty()) {
+      // MySQL sends the length even without session tracking, and clients rely on it.
+      out.writeLengthEncoded(info);
+    }
+    if (!changes.isEmpty()) {
+      SessionStateInfo.write(out, changes);
+    }
+    out.end();
+  }
+
+  /** The end of a list of columns or parameters, for clients that still expect one. */
+  public void endOfDefinitions(Session session, int extraStatus) {
+    if (!deprecatesEof()) {
+      eof(session, extraStatus);
+    }
+  }
+
+  /** The end of a result's rows. */
+  public void endOfRows(Session session, int extraStatus) {
+    if (deprecatesEof()) {
+      out.begin().writeByte(0xfe).writeLengthEncoded(0).writeLengthEncoded(0);
+      finishOk(session, extraStatus, "");
+    } else {
+      eof(session, extraStatus);
+    }
+  }
+
+  public void eof(Session session, int extraStatus) {
+    out.begin().writeByte(0xfe).writeShort(Math.min(session.warningCount(), 0xffff));
+    out.writeShort(status(session, extraStatus)).end();
+  }
+
+  public void error(Session session, int code, String sqlState, String message) {
+    out.begin().writeByte(0xff).writeShort(code);
+    out.writeRest("#" + sqlState)
+        .writeBytes(
+            ResultEncoding.of(session)
+                .metadata(message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH))))
+        .end();
+  }
+
+  public void column(Session session, ResultColumn column) {
+    column(session, column, false);
+  }
+
+  /** {@code withDefault} adds the default value field that COM_FIELD_LIST requires. */
+  public void column(Session session, ResultColumn column, boolean withDefault) {
+    ColumnType type = column.type();
+    ResultEncoding encoding = ResultEncoding.of(session);
+    Collation collation = encoding.announced(type);
+    out.begin().writeLengthEncoded("def");
+    out.writeLengthEncoded(encoding.metadata(column.schema()))
+        .writeLengthEncoded(encoding.metadata(column.table()));
+    out.writeLengthEncoded(encoding.metadata(column.originalTable()))
+        .writeLengthEncoded(encoding.metadata(column.name()));
+    out.writeLengthEncoded(encoding.metadata(column.originalName()));
+    out.writeByte(0x0c).writeShort(collation.id());
+    out.writeInt((int) FieldType.displayBytes(type, collation.characterSet().maxBytes()));
+    out.writeByte(FieldType.of(type.kind())).writeShort(FieldType.flags(column));
+    out.writeByte(FieldType.decimals(type)).writeZeros(2);
+    if (withDefault) {
+      out.writeByte(0xfb);
+    }
+    out.end();
+  }
+}

@@ -1,0 +1,63 @@
+package io.polarj.sql.protocol.reply;
+
+import io.polarj.engine.schema.CharacterSet;
+import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.charset.TextCodec;
+import io.polarj.sql.expr.ValueText;
+import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.variable.CharsetVariables;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * Encodes names, messages and text values as character_set_results asks.
+ *
+ * @param results null or binary to send each column in its own character set
+ */
+public record ResultEncoding(CharacterSet results) {
+  public static ResultEncoding of(Session session) {
+    return new ResultEncoding(session.variable(CharsetVariables.CHARACTER_SET_RESULTS));
+  }
+
+  /** Encodes a name or an error message. */
+  byte[] metadata(String text) {
+    return results == null || results == CharacterSet.UTF8MB4 || results.minBytes() > 1
+        ? text.getBytes(StandardCharsets.UTF_8)
+        : TextCodec.of(results).encode(text);
+  }
+
+  /** The collation that a column definition announces. */
+  Collation announced(ColumnType type) {
+    if (!FieldType.isText(type.kind())) {
+      return Collation.BINARY;
+    }
+    return results == null ? type.collation() : results.defaultCollation();
+  }
+
+  /** Returns the row with its text encoded. Text arrives as strings or as stored UTF-8. */
+  public Object[] row(List<ResultColumn> columns, Object[] values) {
+    if (results == CharacterSet.UTF8MB4) {
+      return values;
+    }
+    Object[] encoded = values.clone();
+    for (int i = 0; i < values.length; i++) {
+      ColumnType type = columns.get(i).type();
+      if (FieldType.isText(type.kind())) {
+        TextCodec codec =
+            TextCodec.of(
+                results == null || results == CharacterSet.BINARY
+                    ? type.collation().characterSet()
+                    : results);
+        encoded[i] =
+            switch (values[i]) {
+              case byte[] utf8 -> codec.fromUtf8(utf8);
+              case String text -> codec.encode(ValueText.of(text, type));
+              case null, default -> values[i];
+            };
+      }
+    }
+    return encoded;
+  }
+}

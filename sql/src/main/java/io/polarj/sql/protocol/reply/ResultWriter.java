@@ -1,0 +1,94 @@
+package io.polarj.sql.protocol.reply;
+
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.monitor.StatusCounter;
+import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.session.Session;
+import java.util.List;
+
+/**
+ * Sends one statement's result to the client. An autocommitted change may be acknowledged only once
+ * its commit is durable (E2), so the final packet (OK or end of rows) is deferred until the
+ * statement's transaction has ended. {@link #end} and {@link #ok} only record it, and {@link
+ * #finish} sends it.
+ */
+public final class ResultWriter implements ResultSink {
+  private final ReplyWriter reply;
+  private final Session session;
+  private final RowWriter rows;
+  private final ResultEncoding encoding;
+  private List<ResultColumn> columns;
+  private boolean ended;
+
+  /** The status flags of an additional result set, which is not held back; otherwise 0. */
+  private int additionalStatus;
+
+  private long affected;
+  private long lastInsertId;
+  private String info = "";
+
+  public ResultWriter(ReplyWriter reply, Session session, RowWriter rows) {
+    this.reply = reply;
+    this.session = session;
+    this.rows = rows;
+    this.encoding = ResultEncoding.of(session);
+  }
+
+  @Override
+  public void columns(List<ResultColumn> resultColumns) {
+    columns = resultColumns;
+    reply.out().begin().writeLengthEncoded(resultColumns.size()).end();
+    for (ResultColumn column : resultColumns) {
+      reply.column(session, column);
+    }
+    reply.endOfDefinitions(session, additionalStatus);
+  }
+
+  @Override
+  public void row(Object[] values) {
+    session.count(StatusCounter.POLARJ_ROWS_SENT);
+    rows.write(reply.out(), columns, encoding.row(columns, values));
+  }
+
+  @Override
+  public void end() {
+    ended = true;
+    if (additionalStatus != 0) {
+      finish(additionalStatus);
+    }
+  }
+
+  @Override
+  public ResultSink additionalResult(boolean outParameters) {
+    if (!reply.acceptsSeveralResults()) {
+      throw SqlError.SP_BADSELECT.with();
+    }
+    ResultWriter result = new ResultWriter(reply, session, rows);
+    result.additionalStatus =
+        ReplyWriter.MORE_RESULTS | (outParameters ? ReplyWriter.OUT_PARAMETERS : 0);
+    return result;
+  }
+
+  @Override
+  public void ok(long affectedRows, long insertId, String text) {
+    affected = affectedRows;
+    lastInsertId = insertId;
+    info = text;
+    ended = true;
+  }
+
+  /** Sends the final packet of a successful statement, and sets ROW_COUNT(). */
+  public void finish(int extraStatus) {
+    if (!ended) {
+      throw new IllegalStateException("the statement produced no result");
+    }
+    if (columns != null) {
+      session.rowCount(-1);
+      reply.endOfRows(session, extraStatus);
+    } else {
+      session.rowCount(affected);
+      reply.ok(session, affected, lastInsertId, extraStatus, info);
+    }
+  }
+}

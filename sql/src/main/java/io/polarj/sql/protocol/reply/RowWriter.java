@@ -1,0 +1,11 @@
+package io.polarj.sql.protocol.reply;
+
+import io.polarj.sql.protocol.packet.PacketWriter;
+import io.polarj.sql.result.ResultColumn;
+import java.util.List;
+
+/** Writes rows in one of the protocol's two forms. */
+sealed interface RowWriter permits TextRowWriter, BinaryRowWriter {
+  /** Writes one row as one packet. */
+  void write(PacketWriter out, List<ResultColumn> columns, Object[] values);
+}

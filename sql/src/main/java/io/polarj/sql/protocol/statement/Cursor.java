@@ -1,0 +1,51 @@
+package io.polarj.sql.protocol.statement;
+
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.protocol.packet.PacketWriter;
+import io.polarj.sql.session.Session;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** The rows of a server-side cursor that the client has not fetched yet. */
+interface Cursor extends AutoCloseable {
+  boolean isEmpty();
+
+  /** Removes the next row and writes it as one packet. */
+  void writeNext(PacketWriter out, Session session);
+
+  @Override
+  void close();
+
+  /** A cursor that can move between nodes: the payloads of its row packets. */
+  record Encoded(Deque<byte[]> rows) implements Cursor {
+    private static final long MAX_BYTES = 64L << 20;
+
+    /** Empties the given cursor. */
+    static Encoded of(Cursor cursor, PacketWriter out, Session session) {
+      Deque<byte[]> rows = new ArrayDeque<>();
+      long bytes = 0;
+      while (!cursor.isEmpty()) {
+        rows.add(out.capture(() -> cursor.writeNext(out, session)));
+        bytes += rows.getLast().length;
+        if (bytes > MAX_BYTES) {
+          throw SqlError.NOT_SUPPORTED_YET.with(
+              "moving a cursor of more than 64 MiB between nodes");
+        }
+      }
+      return new Encoded(rows);
+    }
+
+    @Override
+    public boolean isEmpty() {
+      return rows.isEmpty();
+    }
+
+    @Override
+    public void writeNext(PacketWriter out, Session session) {
+      out.begin().writeBytes(rows.remove()).end();
+    }
+
+    @Override
+    public void close() {}
+  }
+}

@@ -1,0 +1,86 @@
+package io.polarj.sql.protocol.statement;
+
+import io.polarj.platform.spill.SpillException;
+import io.polarj.sql.error.EngineErrors;
+import io.polarj.sql.protocol.packet.PacketWriter;
+import io.polarj.sql.protocol.reply.BinaryRowWriter;
+import io.polarj.sql.protocol.reply.ResultEncoding;
+import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.spill.RowQueue;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The rows of a statement executed with a server-side cursor, kept until they are fetched. */
+final class CursorRows implements ResultSink, Cursor {
+  private final RowQueue rows;
+  private List<ResultColumn> columns;
+  private long affected;
+  private long lastInsertId;
+  private String info = "";
+
+  CursorRows(RowQueue rows) {
+    this.rows = rows;
+  }
+
+  @Override
+  public void columns(List<ResultColumn> resultColumns) {
+    columns = new ArrayList<>(resultColumns);
+  }
+
+  @Override
+  public void row(Object[] values) {
+    rows.add(values.clone());
+  }
+
+  @Override
+  public void end() {}
+
+  @Override
+  public void ok(long affectedRows, long insertId, String text) {
+    affected = affectedRows;
+    lastInsertId = insertId;
+    info = text;
+  }
+
+  /** Null for a statement without a result set. */
+  List<ResultColumn> columns() {
+    return columns;
+  }
+
+  @Override
+  public void writeNext(PacketWriter out, Session session) {
+    new BinaryRowWriter().write(out, columns, ResultEncoding.of(session).row(columns, poll()));
+  }
+
+  private Object[] poll() {
+    try {
+      return rows.poll();
+    } catch (SpillException e) {
+      throw EngineErrors.translated(e);
+    }
+  }
+
+  @Override
+  public boolean isEmpty() {
+    return rows.isEmpty();
+  }
+
+  long affected() {
+    return affected;
+  }
+
+  long lastInsertId() {
+    return lastInsertId;
+  }
+
+  String info() {
+    return info;
+  }
+
+  @Override
+  public void close() {
+    rows.close();
+  }
+}

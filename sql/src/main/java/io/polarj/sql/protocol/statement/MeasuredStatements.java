@@ -1,0 +1,115 @@
+package io.polarj.sql.protocol.statement;
+
+import io.polarj.sql.dispatch.StatementExecutor;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.lex.LexerOptions;
+import io.polarj.sql.monitor.NodeStatistics;
+import io.polarj.sql.monitor.RecentStatements;
+import io.polarj.sql.monitor.SessionStatistics;
+import io.polarj.sql.monitor.SlowQueryLog;
+import io.polarj.sql.monitor.StatementDigest;
+import io.polarj.sql.monitor.StatusCounter;
+import io.polarj.sql.parse.ParserOptions;
+import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.session.ProcessInfo;
+import io.polarj.sql.session.Redirect;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.variable.SlowLogVariables;
+import io.polarj.sql.variable.VariableValues;
+import java.nio.file.Path;
+import java.time.Instant;
+
+/**
+ * Runs the statements that a client sends, and records them in the statistics and the slow query
+ * log. Owned by the connection's thread.
+ */
+public final class MeasuredStatements {
+  private final StatementExecutor executor;
+  private final Session session;
+  private final NodeStatistics node;
+  private VariableValues variables;
+  private LexerOptions lexer;
+  private long slowNanos;
+
+  public MeasuredStatements(StatementExecutor executor, Session session) {
+    this.executor = executor;
+    this.session = session;
+    this.node = session.services().sessions().statistics();
+  }
+
+  public void execute(String sql, ResultSink sink) {
+    String schema = session.currentSchema();
+    begin(sql);
+    try {
+      executor.execute(sql, sink);
+    } catch (SqlException e) {
+      end(sql, digest(schema).failedWith(e.error()), true);
+      throw e;
+    } catch (Redirect e) {
+      session.statistics().abandon();
+      throw e;
+    }
+    end(sql, digest(schema), false);
+  }
+
+  public void execute(PreparedHandle handle, Object[] parameters, ResultSink sink) {
+    String sql = handle.statement().sql();
+    begin(sql);
+    try {
+      executor.execute(handle.statement(), parameters, sink);
+    } catch (SqlException e) {
+      end(sql, handle.digest(), true);
+      throw e;
+    } catch (Redirect e) {
+      session.statistics().abandon();
+      throw e;
+    }
+    end(sql, handle.digest(), false);
+  }
+
+  private StatementDigest digest(String schema) {
+    return node.digests().digest(schema, session.statistics().text(), lexer);
+  }
+
+  private void begin(String sql) {
+    if (variables != session.variables().values()) {
+      variables = session.variables().values();
+      lexer = ParserOptions.of(session).lexer();
+      slowNanos = session.variable(SlowLogVariables.LONG_QUERY_TIME).movePointRight(9).longValue();
+    }
+    session.statistics().begin(sql);
+  }
+
+  private void end(String sql, StatementDigest digest, boolean failed) {
+    SessionStatistics.Cost cost = session.statistics().end(node.digests(), digest, failed);
+    if (cost.nanos() >= slowNanos
+        && cost.rowsExamined() >= session.variable(SlowLogVariables.MIN_EXAMINED_ROWS)
+        && !session.statistics().internal()) {
+      recordSlow(sql, digest, cost, failed);
+    }
+    session.statistics().forgetPlan();
+  }
+
+  private void recordSlow(
+      String sql, StatementDigest digest, SessionStatistics.Cost cost, boolean failed) {
+    session.count(StatusCounter.SLOW_QUERIES);
+    ProcessInfo client = session.process();
+    long millis = session.services().clock().wallMillis();
+    node.recent()
+        .addSlowQuery(
+            new RecentStatements.Execution(
+                millis, client.id(), client.user(), digest.schema(), digest.text(), cost.nanos()),
+            cost,
+            failed,
+            session.statistics().explain());
+    VariableValues globals = session.services().globals().values();
+    if (globals.get(SlowLogVariables.ENABLED)) {
+      Instant now = Instant.ofEpochMilli(millis);
+      node.slowLog()
+          .append(
+              Path.of(globals.get(SlowLogVariables.FILE)),
+              new SlowQueryLog.Entry(
+                  now, client.id(), client.user(), client.host(), sql, digest, cost));
+    }
+  }
+}

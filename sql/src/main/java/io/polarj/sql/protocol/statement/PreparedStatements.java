@@ -1,0 +1,292 @@
+package io.polarj.sql.protocol.statement;
+
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.ast.ProgramCommand;
+import io.polarj.sql.dispatch.DeferredPlan;
+import io.polarj.sql.dispatch.StatementExecutor;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.exec.PreparedPlan;
+import io.polarj.sql.lex.StatementSplitter;
+import io.polarj.sql.monitor.StatusCounter;
+import io.polarj.sql.parse.ParserOptions;
+import io.polarj.sql.protocol.packet.PacketReader;
+import io.polarj.sql.protocol.reply.BinaryRowWriter;
+import io.polarj.sql.protocol.reply.ReplyWriter;
+import io.polarj.sql.protocol.reply.ResultWriter;
+import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.session.SessionState;
+import io.polarj.sql.session.StateKey.Kind;
+import io.polarj.sql.session.StateReader;
+import io.polarj.sql.variable.Variables;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** COM_STMT_*: a connection's prepared statements. Owned by the connection's thread. */
+public final class PreparedStatements {
+  private static final int MAX_STATEMENTS = 16382;
+  private static final int CURSOR_READ_ONLY = 1;
+
+  private final ReplyWriter reply;
+  private final Session session;
+  private final StatementExecutor executor;
+  private final MeasuredStatements measured;
+  private final Map<Integer, PreparedHandle> handles = new HashMap<>();
+  private int lastId;
+
+  public PreparedStatements(ReplyWriter reply, Session session, StatementExecutor executor) {
+    this.reply = reply;
+    this.session = session;
+    this.executor = executor;
+    this.measured = new MeasuredStatements(executor, session);
+  }
+
+  public void prepare(String sql) {
+    if (handles.size() >= MAX_STATEMENTS) {
+      throw SqlError.UNKNOWN.with(
+          "Can't create more than " + MAX_STATEMENTS + " prepared statements in a connection");
+    }
+    List<String> statements = StatementSplitter.split(sql, ParserOptions.of(session).lexer());
+    PreparedPlan statement = executor.prepare(statements.size() == 1 ? statements.get(0) : sql);
+    if (statement.columns().size() > 0xffff) {
+      throw SqlError.TOO_MANY_RESULT_COLUMNS.with();
+    }
+    PreparedHandle handle =
+        new PreparedHandle(
+            ++lastId, new DeferredPlan(statement, session), statement.parameterCount());
+    changed(Kind.STATEMENT, handle);
+    handles.put(handle.id(), handle);
+    List<ResultColumn> columns = statement.columns();
+    int parameters = statement.parameterCount();
+    reply.out().begin().writeByte(0).writeInt(handle.id()).writeShort(columns.size());
+    reply.out().writeShort(parameters).writeByte(0);
+    reply.out().writeShort(Math.min(session.warningCount(), 0xffff)).end();
+    if (parameters > 0) {
+      ResultColumn parameter = ResultColumn.of("?", ColumnType.of(TypeKind.VARBINARY));
+      for (int i = 0; i < parameters; i++) {
+        reply.column(session, parameter);
+      }
+      reply.endOfDefinitions(session, 0);
+    }
+    if (!columns.isEmpty()) {
+      for (ResultColumn column : columns) {
+        reply.column(session, column);
+      }
+      reply.endOfDefinitions(session, 0);
+    }
+  }
+
+  public void execute(PacketReader in, boolean tooLarge) {
+    PreparedHandle handle = require(in.readInt(), "mysqld_stmt_execute");
+    int flags;
+    Object[] parameters;
+    int[] types = handle.parameterTypes();
+    dataChanges(handle);
+    try {
+      handle.checkLongData();
+      if (tooLarge) {
+        throw SqlError.PACKET_TOO_LARGE.with();
+      }
+      flags = in.readByte();
+      in.skip(4); // iteration count, always 1
+      parameters = ParameterReader.read(in, handle, ParserOptions.of(session).charsets());
+    } finally {
+      handle.reset(); // long data must not carry over into the next execution
+      if (!Arrays.equals(types, handle.parameterTypes())) {
+        changed(Kind.STATEMENT, handle);
+      }
+    }
+    handle.resolve(session, executor);
+    if ((flags & CURSOR_READ_ONLY) != 0
+        && !(handle.statement().statement() instanceof ProgramCommand.Call)) {
+      changed(Kind.STATEMENT_DATA, handle);
+      executeWithCursor(handle, parameters);
+      return;
+    }
+    ResultWriter writer = new ResultWriter(reply, session, new BinaryRowWriter());
+    measured.execute(handle, parameters, writer);
+    writer.finish(0);
+  }
+
+  private void executeWithCursor(PreparedHandle handle, Object[] parameters) {
+    CursorRows rows = new CursorRows(executor.newCursorRows());
+    try {
+      measured.execute(handle, parameters, rows);
+      handle.cursor(rows.columns() == null ? null : rows);
+    } finally {
+      if (handle.cursor() == null) {
+        rows.close();
+      }
+    }
+    if (rows.columns() == null) {
+      session.rowCount(rows.affected());
+      reply.ok(session, rows.affected(), rows.lastInsertId(), 0, rows.info());
+      return;
+    }
+    reply.out().begin().writeLengthEncoded(rows.columns().size()).end();
+    for (ResultColumn column : rows.columns()) {
+      reply.column(session, column);
+    }
+    // With a cursor, every client gets an EOF after the definitions: it carries the cursor flag.
+    if (reply.deprecatesEof()) {
+      reply.endOfRows(session, ReplyWriter.CURSOR_EXISTS);
+    } else {
+      reply.eof(session, ReplyWriter.CURSOR_EXISTS);
+    }
+  }
+
+  public void fetch(PacketReader in) {
+    PreparedHandle handle = require(in.readInt(), "mysqld_stmt_fetch");
+    long wanted = in.readInt() & 0xffffffffL;
+    Cursor cursor = handle.cursor();
+    if (cursor == null) {
+      throw SqlError.UNKNOWN.with("The statement (" + handle.id() + ") has no open cursor.");
+    }
+    dataChanges(handle);
+    for (long i = 0; i < wanted && !cursor.isEmpty(); i++) {
+      session.count(StatusCounter.POLARJ_ROWS_SENT);
+      cursor.writeNext(reply.out(), session);
+    }
+    int status =
+        cursor.isEmpty()
+            ? ReplyWriter.CURSOR_EXISTS | ReplyWriter.LAST_ROW_SENT
+            : ReplyWriter.CURSOR_EXISTS;
+    if (cursor.isEmpty()) {
+      handle.cursor(null);
+    }
+    reply.endOfRows(session, status);
+  }
+
+  /** Sends no reply. The next execution of the statement reports any error. */
+  public void sendLongData(PacketReader in, boolean tooLarge) {
+    PreparedHandle handle = in.remaining() < Integer.BYTES ? null : handles.get(in.readInt());
+    if (handle == null) {
+      return;
+    }
+    changed(Kind.STATEMENT_DATA, handle);
+    try {
+      if (tooLarge) {
+        throw SqlError.LONG_DATA_TOO_LARGE.with();
+      }
+      handle.addLongData(
+          in.readShort(), in.readRest(), session.variable(Variables.MAX_ALLOWED_PACKET));
+    } catch (SqlException e) {
+      handle.failLongData(e);
+    } catch (OutOfMemoryError e) {
+      handle.failLongData(SqlError.OUT_OF_RESOURCES.with());
+    }
+  }
+
+  public void reset(int id) {
+    PreparedHandle handle = require(id, "mysqld_stmt_reset");
+    dataChanges(handle);
+    handle.reset();
+    reply.ok(session, 0, 0, 0, "");
+  }
+
+  /** COM_STMT_CLOSE, which has no response. */
+  public void close(PacketReader in) {
+    PreparedHandle handle = in.remaining() < Integer.BYTES ? null : handles.remove(in.readInt());
+    if (handle != null) {
+      discard(handle);
+    }
+  }
+
+  private void discard(PreparedHandle handle) {
+    changed(Kind.STATEMENT, handle);
+    dataChanges(handle);
+    handle.reset();
+  }
+
+  public void closeCursors() {
+    handles.values().forEach(handle -> handle.cursor(null));
+  }
+
+  public void clear() {
+    handles.values().forEach(this::discard);
+    handles.clear();
+    executor.deallocateAll();
+  }
+
+  private PreparedHandle require(int id, String command) {
+    PreparedHandle handle = handles.get(id);
+    if (handle == null) {
+      throw SqlError.UNKNOWN_STMT_HANDLER.with(Integer.toUnsignedString(id), command);
+    }
+    return handle;
+  }
+
+  private void changed(Kind kind, PreparedHandle handle) {
+    session.changed(kind.key(Integer.toString(handle.id())));
+  }
+
+  /** Call before a step that may consume the statement's long data or cursor. */
+  private void dataChanges(PreparedHandle handle) {
+    if (handle.hasData()) {
+      changed(Kind.STATEMENT_DATA, handle);
+    }
+  }
+
+  public int lastId() {
+    return lastId;
+  }
+
+  public void lastId(int id) {
+    lastId = id;
+  }
+
+  public void register(SessionState state) {
+    state.register(Kind.STATEMENT, new Statements());
+    state.register(Kind.STATEMENT_DATA, new StatementData());
+  }
+
+  private final class Statements implements SessionState.Part {
+    @Override
+    public byte[] encode(String id) {
+      PreparedHandle handle = handles.get(Integer.valueOf(id));
+      return handle == null ? null : handle.encode();
+    }
+
+    @Override
+    public void restore(String id, byte[] value) {
+      handles.compute(
+          Integer.valueOf(id),
+          (key, existing) -> {
+            if (value == null && existing != null) {
+              existing.reset();
+            }
+            return value == null
+                ? null
+                : PreparedHandle.restore(key, existing, new StateReader(value));
+          });
+    }
+  }
+
+  private final class StatementData implements SessionState.Part {
+    @Override
+    public boolean bulky(String id) {
+      PreparedHandle handle = handles.get(Integer.valueOf(id));
+      return handle != null && handle.hasData();
+    }
+
+    @Override
+    public byte[] encode(String id) {
+      return bulky(id) ? handles.get(Integer.valueOf(id)).encodeData(reply.out(), session) : null;
+    }
+
+    @Override
+    public void restore(String id, byte[] value) {
+      PreparedHandle handle = handles.get(Integer.valueOf(id));
+      if (handle != null) {
+        handle.reset();
+        if (value != null) {
+          handle.restoreData(new StateReader(value));
+        }
+      }
+    }
+  }
+}
