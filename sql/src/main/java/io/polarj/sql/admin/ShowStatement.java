@@ -155,7 +155,7 @@ public final class ShowStatement {
     TreeSet<String> names = new TreeSet<>(catalog.schemas());
     // mysql and sys are accepted as names, but they contain nothing for a dump to export.
     names.addAll(List.of("information_schema", "performance_schema"));
-    ShowTable table = new ShowTable().text("Database").namesPattern();
+    ShowTable table = new ShowTable().text("Database").withPatternInHeader();
     names.stream().filter(session.privileges()::seesDatabaseName).forEach(table::row);
     return table;
   }
@@ -193,7 +193,7 @@ public final class ShowStatement {
 
   private ShowTable tables(boolean full) {
     String schema = schemaClause();
-    ShowTable table = new ShowTable().text("Tables_in_" + schema).namesPattern();
+    ShowTable table = new ShowTable().text("Tables_in_" + schema).withPatternInHeader();
     if (full) {
       table.text("Table_type");
     }

@@ -13,7 +13,7 @@ import java.util.List;
 final class ShowTable {
   private final List<ResultColumn> columns = new ArrayList<>();
   private final List<Object[]> rows = new ArrayList<>();
-  private boolean namesPattern;
+  private boolean withPatternInHeader;
   private int patternColumn;
 
   ShowTable text(String... names) {
@@ -67,13 +67,13 @@ final class ShowTable {
   }
 
   /** Appends the LIKE pattern, if any, to the name of the first column. */
-  ShowTable namesPattern() {
-    namesPattern = true;
+  ShowTable withPatternInHeader() {
+    withPatternInHeader = true;
     return this;
   }
 
   void filteredBy(String pattern) {
-    if (namesPattern) {
+    if (withPatternInHeader) {
       ResultColumn first = columns.get(0);
       columns.set(0, ResultColumn.of(first.name() + " (" + pattern + ")", first.type()));
     }

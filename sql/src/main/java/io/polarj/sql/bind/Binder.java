@@ -135,7 +135,7 @@ public final class Binder {
     return first instanceof SqlSelect select && select.getHints().stream().anyMatch(test);
   }
 
-  /** The query that an ordering or WITH is around, or null. */
+  /** The query inside an ORDER BY or WITH node, or null. */
   private static SqlNode inner(SqlNode query) {
     return switch (query) {
       case SqlOrderBy ordered -> ordered.query;

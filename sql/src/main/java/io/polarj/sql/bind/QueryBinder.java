@@ -159,7 +159,7 @@ final class QueryBinder {
         rel, RelCollations.of(distinct), limitValue(offset), limitValue(limit));
   }
 
-  /** A variable, a parameter or a number of rows; a number too big for a Long is no limit. */
+  /** Binds a variable, parameter or row count. A count above the range of long means no limit. */
   private RexNode limitValue(SqlNode value) {
     if (value == null) {
       return null;

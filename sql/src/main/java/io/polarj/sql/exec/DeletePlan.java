@@ -14,7 +14,7 @@ import java.util.List;
 
 /** DELETE from one table; {@code source} and {@code collect} as in {@link UpdatePlan}. */
 record DeletePlan(
-    Basis basis, WriteTarget target, PlanNode source, boolean collect, boolean unkeyed)
+    Basis basis, WriteTarget target, PlanNode source, boolean collect, boolean modifiesWithoutKey)
     implements StatementPlan {
   @Override
   public boolean writes() {

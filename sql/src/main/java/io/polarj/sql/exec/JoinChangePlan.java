@@ -24,7 +24,7 @@ import java.util.List;
  * stored functions.
  */
 record JoinChangePlan(
-    Basis basis, PlanNode source, List<Target> targets, boolean ignore, boolean unkeyed)
+    Basis basis, PlanNode source, List<Target> targets, boolean ignore, boolean modifiesWithoutKey)
     implements StatementPlan {
   /** When the rows of a target are computed and written. */
   enum Timing {

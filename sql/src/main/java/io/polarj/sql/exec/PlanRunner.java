@@ -29,7 +29,7 @@ final class PlanRunner {
   private static final Table[] NO_TABLES = new Table[0];
 
   interface PlanSource {
-    /** {@code fresh}: not from a cache. {@code sizeClasses}: see {@link PlanKey}. */
+    /** {@code fresh} bypasses the plan cache. {@link PlanKey} describes {@code sizeClasses}. */
     StatementPlan plan(boolean fresh, String sizeClasses);
   }
 
@@ -79,7 +79,7 @@ final class PlanRunner {
           sizeClasses = otherClasses;
           continue;
         }
-        if (plan.unkeyed() && session.safeUpdates()) {
+        if (plan.modifiesWithoutKey() && session.safeUpdates()) {
           throw SqlError.UPDATE_WITHOUT_KEY_IN_WHERE.with();
         }
         if (plan.writes()) {

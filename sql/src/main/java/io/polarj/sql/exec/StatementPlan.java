@@ -53,7 +53,7 @@ interface StatementPlan extends Explainable {
   }
 
   /** Whether it modifies rows through a full table scan, which sql_safe_updates rejects. */
-  default boolean unkeyed() {
+  default boolean modifiesWithoutKey() {
     return false;
   }
 

@@ -285,7 +285,7 @@ final class StatementPlanner {
   }
 
   /** Whether one of these tables is read by a full scan without a LIMIT. */
-  private static boolean unkeyed(PlanNode source, int... ordinals) {
+  private static boolean modifiesWithoutKey(PlanNode source, int... ordinals) {
     Set<Integer> changed = Arrays.stream(ordinals).boxed().collect(Collectors.toSet());
     return !limited(source)
         && accesses(source).stream()
@@ -373,7 +373,7 @@ final class StatementPlanner {
     SetList list = SetList.of(update);
     RowChange change =
         change(def, 0, list.assignments(), expressions(update.defaults(), context), context);
-    context.keysFirst(context.peek().session().safeUpdates());
+    context.prefersIndexes(context.peek().session().safeUpdates());
     PlanNode source = QueryPlanner.changes(context, update.source());
     List<RexNode> values = update.assignments().stream().map(BoundAssignment::value).toList();
     boolean readsItself = TableScans.of(update.table(), update.source(), values) > 1;
@@ -389,7 +389,7 @@ final class StatementPlanner {
         readsItself ? Integer.MAX_VALUE : moves(source, change, def) ? movedAhead : 0,
         list.hoisted().stream().map(node -> expression(node, context)).toList(),
         list.readsTable(),
-        unkeyed(source, target.ordinal()));
+        modifiesWithoutKey(source, target.ordinal()));
   }
 
   /** Whether the scan may encounter an updated row again (the Halloween problem). */
@@ -410,14 +410,14 @@ final class StatementPlanner {
   private StatementPlan delete(BoundDelete delete, PlanContext context, Origin origin) {
     requireStored(delete.table());
     WriteTarget target = target(delete.table().def(), RowChecks.NONE, delete.ignore(), context);
-    context.keysFirst(context.peek().session().safeUpdates());
+    context.prefersIndexes(context.peek().session().safeUpdates());
     PlanNode source = QueryPlanner.changes(context, delete.source());
     return new DeletePlan(
         basis(delete, context, origin),
         target,
         source,
         TableScans.of(delete.table(), delete.source(), List.of()) > 1,
-        unkeyed(source, target.ordinal()));
+        modifiesWithoutKey(source, target.ordinal()));
   }
 
   private StatementPlan joinChange(BoundJoinChange change, PlanContext context, Origin origin) {
@@ -444,11 +444,15 @@ final class StatementPlanner {
               viewChecks(target.table(), context),
               JoinChangePlan.Timing.AFTER_JOIN));
     }
-    context.keysFirst(context.peek().session().safeUpdates());
+    context.prefersIndexes(context.peek().session().safeUpdates());
     PlanNode source = QueryPlanner.query(context, change.source(), false);
     JoinChangeTiming.apply(change, source, targets);
     int[] changed = targets.stream().mapToInt(target -> target.rows().ordinal()).toArray();
     return new JoinChangePlan(
-        basis(change, context, origin), source, targets, change.ignore(), unkeyed(source, changed));
+        basis(change, context, origin),
+        source,
+        targets,
+        change.ignore(),
+        modifiesWithoutKey(source, changed));
   }
 }

@@ -29,7 +29,7 @@ record UpdatePlan(
     int readAhead,
     List<Expr> hoisted,
     boolean computesAhead,
-    boolean unkeyed)
+    boolean modifiesWithoutKey)
     implements StatementPlan {
   @Override
   public boolean writes() {

@@ -212,7 +212,7 @@ public final class JsonPath {
   }
 
   /** Whether the path can match several locations. */
-  public boolean wild() {
+  public boolean hasWildcard() {
     for (Leg leg : legs) {
       if (!(leg instanceof Member(String name) && name != null)
           && !(leg instanceof Cells cells && cells.one())) {
@@ -223,7 +223,7 @@ public final class JsonPath {
   }
 
   public List<JsonNode> find(JsonNode document) {
-    if (wild()) {
+    if (hasWildcard()) {
       return locate(document).stream().map(Match::node).toList();
     }
     JsonNode node = document;
@@ -270,7 +270,7 @@ public final class JsonPath {
   }
 
   public void requireOnePlace() {
-    if (wild()) {
+    if (hasWildcard()) {
       throw SqlError.JSON_PATH_NO_WILDCARD.with();
     }
   }

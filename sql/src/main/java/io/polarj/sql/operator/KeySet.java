@@ -81,7 +81,7 @@ final class KeySet implements SubQueryMemo.Result {
     return key == null ? -1 : groups.find(key);
   }
 
-  /** IN over the rows of a group: true, false, or null where a NULL leaves it open. */
+  /** Evaluates IN over the rows of a group. Returns null if a NULL makes the result unknown. */
   Object contains(int number, Object[] values) {
     if (number < 0) {
       return 0L;

@@ -249,7 +249,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
     if (definition && depth < expressionDepth) {
       definition = !beginsRowStatement(word);
       if (definition) {
-        return definitionWord(token);
+        return ddlKeyword(token);
       }
     }
     boolean call = ahead(1).isOperator("(");
@@ -282,7 +282,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
    * In DDL, every word of the grammar is a keyword. The grammar also accepts non-reserved keywords
    * where it expects an identifier.
    */
-  private int definitionWord(Token token) {
+  private int ddlKeyword(Token token) {
     int literal = ahead(1).kind() == TokenKind.STRING ? withoutCall(token.upper()) : -1;
     return literal >= 0
         ? literal

@@ -53,11 +53,9 @@ final class AccessPaths {
   private static final double LOCKED_TABLE_SHARE = 0.9;
 
   /**
-   * What a path is for.
-   *
-   * @param terms the restrictions that follow from the conditions
-   * @param needed the columns that are read above the scan
-   * @param order columns of this table in the wanted order, or empty
+   * The requirements for an access path. @param terms the restrictions that follow from the
+   * conditions @param needed the columns that are read above the scan @param order columns of this
+   * table in the required order, or empty
    */
   record Goal(
       List<RexNode> conditions,
@@ -179,7 +177,7 @@ final class AccessPaths {
     paths.addAll(new IndexUnions(this, goal).paths());
     AccessPath best =
         Collections.min(paths, Comparator.comparingDouble(path -> rank(path, order, rowsRead)));
-    if (context.keysFirst() || paths.stream().anyMatch(path -> isRival(path, best, goal))) {
+    if (context.prefersIndexes() || paths.stream().anyMatch(path -> isRival(path, best, goal))) {
       context.values().hasRival();
     }
     // Queries rely on the relevance order of a search, so only a lookup is preferred to it.
@@ -266,7 +264,8 @@ final class AccessPaths {
   /** The cost of the rows that are read, with their sort and with the penalty of a hint. */
   private double rank(AccessPath path, List<Request.FieldOrder> order, double rowsRead) {
     boolean wantedOrder = choice.allows(path.index()) && path.ordered();
-    boolean unwanted = !path.keyed() && (context.keysFirst() || (choice.forced() && !wantedOrder));
+    boolean unwanted =
+        !path.keyed() && (context.prefersIndexes() || (choice.forced() && !wantedOrder));
     int penalties = (unwanted ? 1 : 0) + choice.violations(path, !order.isEmpty());
     return total(path, order, rowsRead) + penalties * UNWANTED_COST;
   }
@@ -408,7 +407,7 @@ final class AccessPaths {
     };
   }
 
-  /** The physical form of a path. {@code wholeRows}: the stored rows are needed, to change them. */
+  /** Builds the physical form of a path. {@code wholeRows} is set if DML needs the stored rows. */
   TableAccess access(AccessPath path, RowReader reader, Expr residual, boolean wholeRows) {
     KeyPlan ranges = path.ranges() == null ? null : path.ranges().compile(context, compilation);
     boolean impossible = path.size().ranges() == 0;

@@ -77,7 +77,7 @@ final class LogicalRewrites {
   /** Returns an equivalent tree with the same row order and fields. */
   static RelNode rewrite(RelNode rel) {
     RelNode prepared = prepared(FunctionTiming.arrange(rel));
-    if (!promising(prepared)) {
+    if (!anyRuleMayApply(prepared)) {
       return prepared;
     }
     HepPlanner planner = new HepPlanner(PROGRAM, null, true, null, RelOptCostImpl.FACTORY);
@@ -135,7 +135,7 @@ final class LogicalRewrites {
   }
 
   /** Whether any rule could apply. For most statements, none does. */
-  private static boolean promising(RelNode rel) {
+  private static boolean anyRuleMayApply(RelNode rel) {
     RelNode first = rel.getInputs().isEmpty() ? null : rel.getInput(0);
     boolean matches =
         switch (rel) {
@@ -144,7 +144,7 @@ final class LogicalRewrites {
           case Join join -> !tables(join);
           default -> false;
         };
-    return matches || rel.getInputs().stream().anyMatch(LogicalRewrites::promising);
+    return matches || rel.getInputs().stream().anyMatch(LogicalRewrites::anyRuleMayApply);
   }
 
   /**
@@ -250,7 +250,7 @@ final class LogicalRewrites {
     }
   }
 
-  /** Leaves outer joins outer: {@link JoinGraph} makes them inner without casts. */
+  /** Does not convert outer joins to inner joins: {@link JoinGraph} does that without casts. */
   private static final class IntoJoin extends FilterJoinRule.FilterIntoJoinRule {
     IntoJoin() {
       super(

@@ -39,7 +39,7 @@ public final class PlanContext {
   private final ScanLocking locking;
   private final Engine engine;
   private final ValueEstimates.Recorder values;
-  private boolean keysFirst;
+  private boolean prefersIndexes;
   private boolean reusable = true;
   private final Map<ColumnOf, RexNode> generations = new HashMap<>();
   private int slots;
@@ -118,12 +118,12 @@ public final class PlanContext {
   }
 
   /** Whether index access must be preferred to a full scan regardless of cost. */
-  boolean keysFirst() {
-    return keysFirst;
+  boolean prefersIndexes() {
+    return prefersIndexes;
   }
 
-  public void keysFirst(boolean wanted) {
-    keysFirst = wanted;
+  public void prefersIndexes(boolean wanted) {
+    prefersIndexes = wanted;
   }
 
   public ScanLocking locking() {

@@ -62,7 +62,7 @@ sealed interface Restriction {
     return 1;
   }
 
-  /** A guess of the share of the column's values that it allows. */
+  /** Estimates the fraction of the column's values that the restriction allows. */
   default double share(int column, double shareOfValue) {
     return 1;
   }

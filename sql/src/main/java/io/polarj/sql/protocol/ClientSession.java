@@ -100,7 +100,7 @@ public final class ClientSession {
       }
       shipsRedo = standby.equals(Optional.of(StandbyChannel.REDO));
       beginCommands(packets, handshake, client.capabilities());
-      commands.welcome(standby.isPresent() ? "" : client.schema());
+      commands.completeHandshake(standby.isPresent() ? "" : client.schema());
     } catch (SqlException e) {
       new ReplyWriter(packets.writer(), Capabilities.OFFERED)
           .error(session, e.code(), e.sqlState(), e.getMessage());

@@ -89,7 +89,7 @@ public final class CommandPhase implements AutoCloseable {
   }
 
   /** Selects the database that the client requested, and sends the OK that ends the handshake. */
-  void welcome(String schema) {
+  void completeHandshake(String schema) {
     session.countsFoundRows(foundRows);
     if (interactive) {
       session
@@ -252,7 +252,7 @@ public final class CommandPhase implements AutoCloseable {
   private void changeUser(PacketReader in) throws PacketChannel.Closed {
     prepared.clear();
     ended = true;
-    welcome(handshake.changeUser(in));
+    completeHandshake(handshake.changeUser(in));
     ended = false;
   }
 

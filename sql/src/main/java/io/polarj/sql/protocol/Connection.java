@@ -9,7 +9,7 @@ import io.polarj.sql.variable.Variables;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
-/** A direct client's connection from its first byte to its last; the body of its thread. */
+/** Serves a direct client's connection for its whole lifetime, on the connection's thread. */
 final class Connection implements ServedConnection, Runnable {
   private final Channel accepted;
   private final IoHandlerFactory ioHandlers;

@@ -182,7 +182,7 @@ public final class Handshake {
     if ((capabilities & Capabilities.PLUGIN_AUTH) != 0 && in.remaining() > 0) {
       plugin = in.readNulTerminated();
     }
-    return new Response(capabilities, user, withoutZero(given), schema, plugin);
+    return new Response(capabilities, user, withoutTerminator(given), schema, plugin);
   }
 
   /** Has the effect of SET NAMES with the collation that the client logged in with. */
@@ -208,14 +208,14 @@ public final class Handshake {
     PacketFramer.Packet packet = channel.read(ANSWER_TIMEOUT_SECONDS);
     try {
       out.sequence(packet.sequence() + 1);
-      return withoutZero(packet.reader().readRest());
+      return withoutTerminator(packet.reader().readRest());
     } finally {
       packet.payload().release();
     }
   }
 
   /** Some clients terminate an empty authentication response with a zero byte. */
-  private static byte[] withoutZero(byte[] bytes) {
+  private static byte[] withoutTerminator(byte[] bytes) {
     return bytes.length == 1 && bytes[0] == 0 ? new byte[0] : bytes;
   }
 
@@ -233,7 +233,7 @@ public final class Handshake {
     logIn(user, named, null);
     session.reset();
     applyClientCollation();
-    session.noSchema();
+    session.clearSchema();
 
     return schema;
   }

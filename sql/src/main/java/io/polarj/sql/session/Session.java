@@ -436,7 +436,7 @@ public final class Session implements SessionContext, Client {
   }
 
   /** Clears the current database after it was dropped. */
-  public void noSchema() {
+  public void clearSchema() {
     database.clear();
   }
 
@@ -543,7 +543,7 @@ public final class Session implements SessionContext, Client {
   @Override
   public void schemaDropped(String schema) {
     if (schema.equals(database.name())) {
-      noSchema();
+      clearSchema();
     }
   }
 

@@ -28,25 +28,25 @@ public record SessionServices(
 
   public boolean schemaExists(String schema) {
     return VIRTUAL_SCHEMAS.contains(schema.toLowerCase(Locale.ROOT))
-        || ask(catalog -> catalog.schemaExists(schema));
+        || readCatalog(catalog -> catalog.schemaExists(schema));
   }
 
   Collation collation(String schema) {
     return VIRTUAL_SCHEMAS.contains(schema.toLowerCase(Locale.ROOT))
         ? Collation.DEFAULT
-        : ask(catalog -> catalog.collation(schema));
+        : readCatalog(catalog -> catalog.collation(schema));
   }
 
   /** The table, or null. */
   public TableDef table(String schema, String table) {
-    return ask(catalog -> catalog.table(schema, table));
+    return readCatalog(catalog -> catalog.table(schema, table));
   }
 
   /**
    * Converts engine errors to SQL errors, because logins also read the catalog outside any
    * statement.
    */
-  private <T> T ask(Function<Catalog, T> question) {
+  private <T> T readCatalog(Function<Catalog, T> question) {
     try {
       return question.apply(engine.catalog());
     } catch (EngineException e) {

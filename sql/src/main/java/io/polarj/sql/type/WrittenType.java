@@ -26,8 +26,11 @@ public record WrittenType(String name, int size, int scale, List<String> members
 
   private static final int MAX_VARBINARY = 65535;
 
-  /** {@code sizes}: how many may follow the name; {@code usual}: the first when none does. */
-  private record Form(TypeKind kind, int sizes, int usual) {}
+  /**
+   * {@code sizes} is the maximum number of arguments, and {@code defaultSize} the first one's
+   * default.
+   */
+  private record Form(TypeKind kind, int sizes, int defaultSize) {}
 
   private static final Map<String, Form> FORMS = new HashMap<>();
 
@@ -77,9 +80,9 @@ public record WrittenType(String name, int size, int scale, List<String> members
     put(TypeKind.GEOMETRY, 0, 0, "MULTIPOINT", "MULTILINESTRING", "MULTIPOLYGON", "GEOMCOLLECTION");
   }
 
-  private static void put(TypeKind kind, int sizes, int usual, String... names) {
+  private static void put(TypeKind kind, int sizes, int defaultSize, String... names) {
     for (String name : names) {
-      FORMS.put(name, new Form(kind, sizes, usual));
+      FORMS.put(name, new Form(kind, sizes, defaultSize));
     }
   }
 
@@ -97,7 +100,8 @@ public record WrittenType(String name, int size, int scale, List<String> members
 
   /** Whether all required arguments are present. */
   public boolean isComplete() {
-    return (size >= 0 || FORMS.get(name).usual() != NONE) && hasMembers(name) != members.isEmpty();
+    return (size >= 0 || FORMS.get(name).defaultSize() != NONE)
+        && hasMembers(name) != members.isEmpty();
   }
 
   /** The character set of NCHAR and its relatives, else null. */
@@ -151,7 +155,7 @@ public record WrittenType(String name, int size, int scale, List<String> members
   }
 
   private int length() {
-    return size < 0 ? FORMS.get(name).usual() : size;
+    return size < 0 ? FORMS.get(name).defaultSize() : size;
   }
 
   private ColumnType type(TypeKind kind, int length) {

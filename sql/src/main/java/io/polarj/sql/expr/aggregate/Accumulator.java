@@ -4,7 +4,7 @@ import io.polarj.sql.expr.EvalContext;
 
 /** The running state of one aggregate over one group. */
 public interface Accumulator {
-  /** Takes the argument values of a row. The caller may reuse the array. */
+  /** Adds the argument values of a row. The caller may reuse the array. */
   void add(Object[] arguments, EvalContext context);
 
   /** The aggregate of the values added so far, as the Java class of the aggregate's type. */

@@ -206,7 +206,7 @@ public final class JsonFunctions {
     boolean several = a.count() > 2;
     for (int i = 1; i < a.count(); i++) {
       JsonPath path = a.path(i);
-      several |= path.wild();
+      several |= path.hasWildcard();
       found.addAll(path.find(document));
     }
     return several && !found.isEmpty() ? found : found.get(0);

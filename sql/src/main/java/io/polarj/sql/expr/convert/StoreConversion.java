@@ -400,7 +400,7 @@ public final class StoreConversion {
   }
 
   /** An invalid date or time is an error, or becomes the type's zero value with a warning. */
-  private Object wrongTemporal(String what, Object value, Object nearest) {
+  private Object invalidTemporal(String what, Object value, Object nearest) {
     String message =
         "Incorrect "
             + what
@@ -425,15 +425,15 @@ public final class StoreConversion {
         || (type.kind() == TypeKind.TIMESTAMP
             && parsed.fields().hasZeroPart()
             && !parsed.fields().equals(DateFields.ZERO))) {
-      return wrongTemporal(what, value, zero());
+      return invalidTemporal(what, value, zero());
     }
     if (parsed.truncated()) {
-      wrongTemporal(what, value, null);
+      invalidTemporal(what, value, null);
     }
     LocalDateTime given = TemporalConversion.toValue(parsed.fields());
     if (type.kind() == TypeKind.TIMESTAMP && !given.equals(Temporals.ZERO)) {
       if (session.timeZone().getRules().getValidOffsets(given).isEmpty()) {
-        wrongTemporal(what, value, null);
+        invalidTemporal(what, value, null);
       }
       return timestamp(
           Temporals.utc(given, parsed.offset() == null ? session.timeZone() : parsed.offset()),
@@ -441,7 +441,7 @@ public final class StoreConversion {
     }
     LocalDateTime time = (LocalDateTime) TemporalConversion.rounded(given, type.scale(), session);
     if (time.getYear() > 9999) {
-      return wrongTemporal(what, value, zero());
+      return invalidTemporal(what, value, zero());
     }
     return type.kind() == TypeKind.DATE ? time.toLocalDate() : time;
   }
@@ -450,20 +450,20 @@ public final class StoreConversion {
     LocalDateTime scaled = (LocalDateTime) TemporalConversion.rounded(utc, type.scale(), session);
     long second = scaled.toEpochSecond(ZoneOffset.UTC);
     return second < 1 || second > 0x7fffffffL
-        ? wrongTemporal("datetime", value, Temporals.ZERO)
+        ? invalidTemporal("datetime", value, Temporals.ZERO)
         : scaled;
   }
 
   private Object time(Object value) {
     TemporalParser.ParsedTime parsed = TemporalConversion.parseTime(value, session);
     if (parsed == null) {
-      return wrongTemporal("time", value, Duration.ZERO);
+      return invalidTemporal("time", value, Duration.ZERO);
     }
     Object time =
         TemporalConversion.rounded(Temporals.clamp(parsed.value()), type.scale(), session);
     if (!Temporals.inRange(parsed.value())) {
-      return strict ? wrongTemporal("time", value, time) : outOfRange(time);
+      return strict ? invalidTemporal("time", value, time) : outOfRange(time);
     }
-    return parsed.truncated() ? wrongTemporal("time", value, time) : time;
+    return parsed.truncated() ? invalidTemporal("time", value, time) : time;
   }
 }

@@ -63,7 +63,7 @@ public record FunctionDef(
    */
   public sealed interface Body permits Implementation, CallCompiler {}
 
-  /** Computes the result; values are as {@code Values} describes. */
+  /** Computes the result; values are as {@link io.polarj.sql.expr.Values} describes. */
   @FunctionalInterface
   public non-sealed interface Implementation extends Body {
     Object apply(Object[] arguments, EvalContext context);

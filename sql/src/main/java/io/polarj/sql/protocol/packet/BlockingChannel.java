@@ -18,14 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Blocking I/O over a Netty channel: the owning thread drives the channel's event loop itself
- * whenever it waits for a message or for the peer to take what was sent. So there is no hand-over
- * between the thread that reads a statement and the one that runs it, and a slow client holds up
- * only its own thread.
+ * Blocking I/O over a Netty channel. The owning thread drives the channel's event loop whenever it
+ * waits for a message or for the peer to read. A statement therefore runs on the thread that read
+ * it, and a slow client blocks only its own thread.
  *
- * <p>Owned by one thread; {@link #close} and {@link #wakeUp} may be called from any.
- *
- * @param <M> the messages of the channel's decoder
+ * <p>Owned by one thread; {@link #close} and {@link #wakeUp} are thread-safe. @param <M> the
+ * messages of the channel's decoder
  */
 public final class BlockingChannel<M> {
   private static final Logger LOG = LoggerFactory.getLogger(BlockingChannel.class);
@@ -119,7 +117,9 @@ public final class BlockingChannel<M> {
     }
   }
 
-  /** Sends what was written. What the socket cannot take at once goes out when the loop runs. */
+  /**
+   * Sends the written data. The event loop later sends whatever does not fit in the socket buffer.
+   */
   public void flush() {
     channel.flush();
     if (!channel.isWritable()) {

@@ -34,8 +34,8 @@ public final class PacketWriter {
   private boolean capturing;
 
   /**
-   * {@code sink} takes over each filled buffer. {@code awaitWritable} sends those buffers, and
-   * returns when the client has taken enough for more to be sent.
+   * {@code sink} takes ownership of each filled buffer. {@code awaitWritable} sends those buffers,
+   * and returns when the channel is writable again.
    */
   public PacketWriter(
       ByteBufAllocator allocator,
