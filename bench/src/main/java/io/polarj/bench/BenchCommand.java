@@ -1,4 +1,3 @@
-// The `polarj bench` group of commands: load generators and micro-benchmarks.
 package io.polarj.bench;
 
 import io.polarj.bench.compare.CompareCommand;
@@ -10,7 +9,7 @@ import io.polarj.bench.tpcc.TpccCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code polarj bench}: the benchmarks of this module. */
+/** {@code polarj bench}: load generators and micro-benchmarks. */
 @Command(
     name = "bench",
     mixinStandardHelpOptions = true,

@@ -1,2 +1,2 @@
-/** The {@code bench} module of PolarJ; see the module's README for its place in the data path. */
+/** The {@code polarj bench} command group. */
 package io.polarj.bench;

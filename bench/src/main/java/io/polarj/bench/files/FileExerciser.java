@@ -1,5 +1,3 @@
-// One file under random operations, each compared with a model: read, write, append, truncate,
-// allocate, punch, map, rename, link, reopen, and life after its name is gone.
 package io.polarj.bench.files;
 
 import java.io.IOException;
@@ -17,19 +15,21 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Random;
 
-/** One thread. The same seed does the same operations. */
+/**
+ * Applies random operations to one file and compares each result with a model: read, write, append, truncate, allocate, punch, map, rename, link, reopen, and I/O after unlink. The same seed produces the same operations. Not thread-safe.
+ */
 final class FileExerciser implements AutoCloseable {
-  /** The file is not what it has to be. */
-  static final class WrongContent extends IOException {
+  /** The file differs from the model. */
+  static final class ContentMismatch extends IOException {
     private static final long serialVersionUID = 1L;
 
-    WrongContent(String message) {
+    ContentMismatch(String message) {
       super(message);
     }
   }
 
   private static final int PAGE = 4096;
-  private static final int MOST_AT_ONCE = 192 << 10;
+  private static final int MAX_IO_BYTES = 192 << 10;
 
   private final Path directory;
   private final String name;
@@ -40,14 +40,14 @@ final class FileExerciser implements AutoCloseable {
   private FileChannel channel;
   private int renames;
 
-  /** {@code mapped}: also writes and reads through shared mappings. */
-  FileExerciser(Path directory, String name, long seed, int mostBytes, boolean mapped)
+  /** With {@code mapped}, also reads and writes through shared mappings. */
+  FileExerciser(Path directory, String name, long seed, int maxBytes, boolean mapped)
       throws IOException {
     this.directory = directory;
     this.name = name;
     this.mapped = mapped;
     this.random = new Random(seed);
-    this.model = new FileModel(mostBytes);
+    this.model = new FileModel(maxBytes);
     this.path = directory.resolve(name);
     Files.deleteIfExists(path);
     open();
@@ -63,7 +63,7 @@ final class FileExerciser implements AutoCloseable {
             path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
   }
 
-  /** Does one operation. */
+  /** Performs one random operation. */
   void step() throws IOException {
     int draw = random.nextInt(1000);
     if (draw < 350) {
@@ -81,25 +81,25 @@ final class FileExerciser implements AutoCloseable {
     } else if (draw < 950) {
       rename();
     } else if (draw < 980) {
-      space();
+      fallocate();
     } else if (draw < 990) {
       verify();
     } else {
-      unlinkAndGoOn();
+      useAfterUnlink();
     }
   }
 
-  // --- where
+  // --- ranges
 
-  /** Half of all ranges are whole pages: databases write those. */
+  /** Half of all ranges are page-aligned, like the I/O of a database. */
   private int[] range(int within) {
-    int offset = random.nextInt(Math.clamp(within, 1, model.mostBytes()));
-    int length = 1 + random.nextInt(random.nextInt(4) == 0 ? MOST_AT_ONCE : 3 * PAGE);
+    int offset = random.nextInt(Math.clamp(within, 1, model.maxBytes()));
+    int length = 1 + random.nextInt(random.nextInt(4) == 0 ? MAX_IO_BYTES : 3 * PAGE);
     if (random.nextBoolean()) {
       offset = offset / PAGE * PAGE;
       length = (length + PAGE - 1) / PAGE * PAGE;
     }
-    return new int[] {offset, Math.min(length, model.mostBytes() - offset)};
+    return new int[] {offset, Math.min(length, model.maxBytes() - offset)};
   }
 
   private byte[] randomBytes(int length) {
@@ -111,7 +111,7 @@ final class FileExerciser implements AutoCloseable {
   // --- operations
 
   private void write() throws IOException {
-    int[] at = range(model.mostBytes());
+    int[] at = range(model.maxBytes());
     model.begin("write " + at[1] + " at " + at[0]);
     byte[] bytes = randomBytes(at[1]);
     writeAll(channel, bytes, at[0]);
@@ -140,18 +140,18 @@ final class FileExerciser implements AutoCloseable {
     expect(model.compare(offset, bytes, buffer.position()), how);
   }
 
-  private void expect(String wrong, String how) throws WrongContent {
-    if (wrong != null) {
-      throw new WrongContent(how + " of " + path + ": " + wrong);
+  private void expect(String mismatch, String how) throws ContentMismatch {
+    if (mismatch != null) {
+      throw new ContentMismatch(how + " of " + path + ": " + mismatch);
     }
   }
 
   private void append() throws IOException {
-    int room = Math.min(model.mostBytes() - model.size(), 3 * PAGE);
-    if (room == 0) {
+    int available = Math.min(model.maxBytes() - model.size(), 3 * PAGE);
+    if (available == 0) {
       return;
     }
-    byte[] bytes = randomBytes(1 + random.nextInt(room));
+    byte[] bytes = randomBytes(1 + random.nextInt(available));
     model.begin("append " + bytes.length);
     try (FileChannel end = FileChannel.open(path, StandardOpenOption.APPEND)) {
       ByteBuffer buffer = ByteBuffer.wrap(bytes);
@@ -163,20 +163,20 @@ final class FileExerciser implements AutoCloseable {
   }
 
   private void truncate() throws IOException {
-    int size = random.nextInt(model.mostBytes());
+    int size = random.nextInt(model.maxBytes());
     if (random.nextBoolean()) {
       size = size / PAGE * PAGE;
     }
     model.begin("truncate to " + size);
     if (size > model.size()) {
-      writeAll(channel, new byte[1], size); // the JDK's truncate does not grow: a hole and a byte
+      writeAll(channel, new byte[1], size); // FileChannel cannot extend by truncating
       model.grow(size + 1);
     } else {
       channel.truncate(size);
       model.truncate(size);
     }
     if (channel.size() != model.size()) {
-      throw new WrongContent(path + " has " + channel.size() + " bytes, not " + model.size());
+      throw new ContentMismatch(path + " has " + channel.size() + " bytes, not " + model.size());
     }
   }
 
@@ -202,7 +202,7 @@ final class FileExerciser implements AutoCloseable {
     channel.close();
     open();
     if (channel.size() != model.size()) {
-      throw new WrongContent(path + " has " + channel.size() + " bytes, not " + model.size());
+      throw new ContentMismatch(path + " has " + channel.size() + " bytes, not " + model.size());
     }
   }
 
@@ -218,15 +218,15 @@ final class FileExerciser implements AutoCloseable {
       Files.createLink(target, path);
       Files.delete(path);
     } else {
-      Files.write(target, new byte[100]); // it is replaced
+      Files.write(target, new byte[100]); // the move replaces it
       Files.move(path, target, StandardCopyOption.ATOMIC_MOVE);
     }
     path = target;
   }
 
-  /** fallocate(2) has no place in the JDK: the program of that name does it. */
-  private void space() throws IOException {
-    int[] at = range(model.mostBytes());
+  /** Runs the fallocate program, because the JDK does not expose fallocate(2). */
+  private void fallocate() throws IOException {
+    int[] at = range(model.maxBytes());
     String how =
         switch (random.nextInt(3)) {
           case 0 -> "--punch-hole";
@@ -252,9 +252,9 @@ final class FileExerciser implements AutoCloseable {
   private static void run(String... command) throws IOException {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     try (InputStream output = process.getInputStream()) {
-      String said = new String(output.readAllBytes(), StandardCharsets.UTF_8);
+      String printed = new String(output.readAllBytes(), StandardCharsets.UTF_8);
       if (process.waitFor() != 0) {
-        throw new IOException(String.join(" ", command) + ": " + said.strip());
+        throw new IOException(String.join(" ", command) + ": " + printed.strip());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -262,20 +262,20 @@ final class FileExerciser implements AutoCloseable {
     }
   }
 
-  /** The whole file. */
+  /** Compares the whole file with the model. */
   void verify() throws IOException {
     model.begin("read all");
-    compare(0, model.mostBytes(), "reading all");
+    compare(0, model.maxBytes(), "reading all");
   }
 
-  private void unlinkAndGoOn() throws IOException {
-    model.begin("unlink, write, read all, make anew");
+  private void useAfterUnlink() throws IOException {
+    model.begin("unlink, write, read all, recreate");
     Files.delete(path);
-    int[] at = range(model.mostBytes());
+    int[] at = range(model.maxBytes());
     byte[] bytes = randomBytes(at[1]);
     writeAll(channel, bytes, at[0]);
     model.write(at[0], bytes);
-    compare(0, model.mostBytes(), "reading all without a name");
+    compare(0, model.maxBytes(), "reading all after unlink");
     channel.close();
     open();
     model.truncate(0);

@@ -1,27 +1,26 @@
-// What one file has to hold after the operations so far, and what those were.
 package io.polarj.bench.files;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
 
-/** One thread. */
+/** The expected contents of one file, and its most recent operations. Not thread-safe. */
 final class FileModel {
-  private static final int REMEMBERED = 40;
+  private static final int HISTORY_LENGTH = 40;
   private final byte[] bytes;
   private final ArrayDeque<String> history = new ArrayDeque<>();
   private long operations;
   private int size;
 
-  FileModel(int mostBytes) {
-    bytes = new byte[mostBytes];
+  FileModel(int maxBytes) {
+    bytes = new byte[maxBytes];
   }
 
   int size() {
     return size;
   }
 
-  int mostBytes() {
+  int maxBytes() {
     return bytes.length;
   }
 
@@ -29,10 +28,10 @@ final class FileModel {
     return operations;
   }
 
-  /** Notes an operation before it is done, so that a failure can tell what led to it. */
+  /** Records an operation before it runs, so that a failure report includes it. */
   void begin(String operation) {
     operations++;
-    if (history.size() == REMEMBERED) {
+    if (history.size() == HISTORY_LENGTH) {
       history.removeFirst();
     }
     history.addLast(operations + ": " + operation);
@@ -54,7 +53,7 @@ final class FileModel {
     size = newSize;
   }
 
-  /** The size stays: what lies beyond it is no part of the file. */
+  /** Zeroes a range without changing the size. Bytes past the end of the file are ignored. */
   void zero(int offset, int length) {
     int end = Math.min(size, offset + length);
     if (offset < end) {
@@ -66,11 +65,11 @@ final class FileModel {
     size = Math.max(size, newSize);
   }
 
-  /** Null when these bytes are what the file has at the offset, else what is wrong. */
+  /** Returns null if the bytes match the model at the offset, or a description of the mismatch. */
   String compare(int offset, byte[] found, int count) {
     int expected = Math.clamp(size - offset, 0, found.length);
     if (count != expected) {
-      return "%d bytes at %d instead of %d, the size being %d"
+      return "%d bytes at %d instead of %d; the file size is %d"
           .formatted(count, offset, expected, size);
     }
     int at = Arrays.mismatch(found, 0, count, bytes, offset, offset + count);
@@ -81,7 +80,7 @@ final class FileModel {
     for (int i = at; i < count; i++) {
       wrong += found[i] == bytes[offset + i] ? 0 : 1;
     }
-    return "byte %d is %02x instead of %02x, %d wrong ones in [%d, %d)"
+    return "byte %d is %02x instead of %02x, %d bytes differ in [%d, %d)"
         .formatted(offset + at, found[at], bytes[offset + at], wrong, offset, offset + count);
   }
 }

@@ -1,4 +1,4 @@
-// polarj bench files: random file operations against a model, in any directory.
+// polarj bench files: checks random file operations in any directory against a model.
 package io.polarj.bench.files;
 
 import java.io.IOException;
@@ -18,10 +18,10 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     description = {
       "Exercise a directory with random file operations and compare with a model.",
-      "Exit code 1 when a file is not what it has to be."
+      "Exit code 1 when a file differs from the model."
     })
 public final class FilesCommand implements Callable<Integer> {
-  @Parameters(description = "An existing directory on the file system in question.")
+  @Parameters(description = "An existing directory on the file system to test.")
   private Path directory;
 
   @Option(
@@ -33,13 +33,13 @@ public final class FilesCommand implements Callable<Integer> {
   @Option(names = "--seed", defaultValue = "1", description = "Seed for the operations.")
   private long seed;
 
-  @Option(names = "--threads", defaultValue = "2", description = "Each has a file of its own.")
+  @Option(names = "--threads", defaultValue = "2", description = "Threads, one file each.")
   private int threads;
 
-  @Option(names = "--size", defaultValue = "1500000", description = "The largest size of a file.")
+  @Option(names = "--size", defaultValue = "1500000", description = "Maximum file size in bytes.")
   private int size;
 
-  @Option(names = "--no-map", description = "Without shared mappings.")
+  @Option(names = "--no-map", description = "Do not use shared mappings.")
   private boolean withoutMaps;
 
   private final LongAdder operations = new LongAdder();

@@ -1,2 +1,2 @@
-/** Exercises any directory as programs do, and compares what it holds with a model in memory. */
+/** Runs random file operations in a directory and compares the results with an in-memory model. */
 package io.polarj.bench.files;

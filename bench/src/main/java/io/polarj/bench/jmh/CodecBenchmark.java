@@ -1,4 +1,3 @@
-// Encoding and decoding without any I/O: keys, rows, page checksums, statement digests.
 package io.polarj.bench.jmh;
 
 import io.polarj.engine.api.Row;
@@ -32,7 +31,9 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** Codecs on a row of sysbench's table. */
+/**
+ * Encodes and decodes keys, rows, page checksums and statement digests for a sysbench row, without I/O.
+ */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

@@ -1,4 +1,3 @@
-// The kernel below SQL: a tree in a warm buffer pool, and mini-transactions into the redo log.
 package io.polarj.bench.jmh;
 
 import io.polarj.engine.btree.BTree;
@@ -23,7 +22,9 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** A tree of 100 000 rows of 200 bytes, all of its pages in the pool. */
+/**
+ * Measures the kernel below SQL: a fully cached B+tree of 100,000 rows of 200 bytes, and mini-transaction commits.
+ */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -85,7 +86,9 @@ public class EngineBenchmark {
     return bytes;
   }
 
-  /** Eight bytes changed in one page: latch, redo group, publishing; not waiting for the disk. */
+  /**
+   * Changes eight bytes of a page: latches it and publishes a redo group, without waiting for the disk.
+   */
   @Benchmark
   public long mtrCommit() {
     Mtr mtr = kernel.begin();

@@ -1,4 +1,3 @@
-// `polarj bench jmh [PATTERN]`: runs the micro-benchmarks in this process' JVM settings, in forks.
 package io.polarj.bench.jmh;
 
 import java.util.concurrent.Callable;
@@ -10,17 +9,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The micro-benchmarks. */
+/** {@code polarj bench jmh}: runs the micro-benchmarks in forks with this JVM's options. */
 @Command(
     name = "jmh",
     mixinStandardHelpOptions = true,
-    description = "Micro-benchmarks of the pieces that every statement or commit passes through.")
+    description = "Run micro-benchmarks of the statement and commit paths.")
 public final class JmhCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "PATTERN",
       defaultValue = "io.polarj.bench.jmh",
-      description = "A regular expression; benchmarks it finds are run (default: all).")
+      description = "A regular expression that selects benchmarks (default: all).")
   private String pattern;
 
   @Option(names = "--forks", defaultValue = "1", description = "JVMs to fork (default: 1).")

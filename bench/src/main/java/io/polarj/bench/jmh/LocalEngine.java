@@ -1,5 +1,3 @@
-// An engine over a directory of its own, deleted at the end; what the benchmarks of engine and SQL
-// share.
 package io.polarj.bench.jmh;
 
 import io.polarj.engine.instance.EngineConfig;
@@ -12,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A primary engine on local files. */
+/** A primary engine in a temporary directory, which is deleted on close. */
 final class LocalEngine implements AutoCloseable {
   private final Path directory;
   private final LocalFileSystem files;

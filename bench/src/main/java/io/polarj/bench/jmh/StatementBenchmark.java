@@ -1,4 +1,3 @@
-// Statements through the SQL engine without protocol and network: what a cached plan costs.
 package io.polarj.bench.jmh;
 
 import io.polarj.engine.instance.PrimaryEngine;
@@ -27,7 +26,9 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.infra.Blackhole;
 
-/** Cached selects on a table like sysbench's, with autocommit. */
+/**
+ * Measures cached plans in the SQL engine, without protocol or network: autocommit SELECTs on a sysbench-like table.
+ */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -35,7 +36,7 @@ public class StatementBenchmark {
   private static final int ROWS = 10_000;
   private static final int RANGE = 100;
 
-  /** Takes rows and forgets them. */
+  /** Discards all rows. */
   private static final class Sink implements ResultSink {
     private final Blackhole blackhole;
 
@@ -55,7 +56,7 @@ public class StatementBenchmark {
 
     @Override
     public void end() {
-      // Nothing is held.
+      // Nothing is buffered.
     }
 
     @Override
@@ -70,11 +71,11 @@ public class StatementBenchmark {
   private SqlEngine sql;
   private PreparedPlan point;
   private PreparedPlan distinct;
-  private Sink nowhere;
+  private Sink sink;
 
   @Setup(Level.Trial)
   public void setUp(Blackhole blackhole) throws IOException {
-    nowhere = new Sink(blackhole);
+    sink = new Sink(blackhole);
     local = new LocalEngine();
     PrimaryEngine engine = local.engine();
     engine.createSchema("sbtest");
@@ -114,13 +115,13 @@ public class StatementBenchmark {
 
   private void run(String statement) {
     session.beginStatement(statement, false);
-    sql.execute(session, statement, nowhere);
+    sql.execute(session, statement, sink);
     session.endStatement(false);
   }
 
   private void run(PreparedPlan plan, Object... parameters) {
     session.beginStatement(plan.sql(), false);
-    sql.execute(session, plan, parameters, nowhere);
+    sql.execute(session, plan, parameters, sink);
     session.endStatement(false);
   }
 

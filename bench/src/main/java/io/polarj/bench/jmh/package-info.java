@@ -1,6 +1,4 @@
 /**
- * Micro-benchmarks (JMH) of the pieces that every statement or commit passes through. They run the
- * production classes over a local directory, without network and replication; {@code polarj bench
- * jmh} runs them.
+ * JMH micro-benchmarks of the statement and commit paths, run by {@code polarj bench jmh}. They use the production classes on a local directory, without network or replication.
  */
 package io.polarj.bench.jmh;

@@ -1,10 +1,9 @@
-// A range of a volume as the one file that there is.
 package io.polarj.bench.storage;
 
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 
-/** Transfers alone. */
+/** Presents a range of a volume as a single file. Supports only reads and writes. */
 abstract class BareVolume implements FileTarget, FileTarget.OpenFile {
   @Override
   public OpenFile open(String path, boolean writable) {
@@ -13,31 +12,31 @@ abstract class BareVolume implements FileTarget, FileTarget.OpenFile {
 
   @Override
   public void append(MemorySegment source) throws IOException {
-    throw new IOException("a volume does not grow by writing");
+    throw new IOException("a raw volume does not support append");
   }
 
   @Override
   public void directory(String path) throws IOException {
-    throw noNames();
+    throw noDirectories();
   }
 
   @Override
   public void create(String path) throws IOException {
-    throw noNames();
+    throw noDirectories();
   }
 
   @Override
   public void rename(String from, String to) throws IOException {
-    throw noNames();
+    throw noDirectories();
   }
 
   @Override
   public void unlink(String path) throws IOException {
-    throw noNames();
+    throw noDirectories();
   }
 
-  private static IOException noNames() {
-    return new IOException("a volume has no names");
+  private static IOException noDirectories() {
+    return new IOException("a raw volume has no directories");
   }
 
   @Override

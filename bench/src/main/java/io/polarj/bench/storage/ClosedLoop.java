@@ -6,7 +6,7 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import org.HdrHistogram.Histogram;
 
-/** So many requests under way all the time, at random places of a span; none overlap. */
+/** Keeps a fixed number of non-overlapping requests in flight, at random offsets within a span. */
 final class ClosedLoop {
   private final long spanBytes;
   private final int size;
@@ -16,7 +16,9 @@ final class ClosedLoop {
   private IOException failure;
   private long end;
 
-  /** One request; {@code slot} is below the depth and has one at a time. */
+  /**
+   * Starts one request. {@code slot} is less than the depth, and each slot has one request in flight.
+   */
   interface Operation {
     void start(long offset, int slot, IoCallback done);
   }
@@ -28,7 +30,9 @@ final class ClosedLoop {
     this.operation = operation;
   }
 
-  /** Latencies in nanoseconds of what ended; the histogram is used again by the next run. */
+  /**
+   * Returns the latencies of completed requests in nanoseconds. The next run reuses the histogram.
+   */
   Histogram run(long nanos) throws Exception {
     histogram.reset();
     CountDownLatch done = new CountDownLatch(depth);

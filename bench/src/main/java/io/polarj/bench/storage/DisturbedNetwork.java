@@ -18,14 +18,11 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * A node's network in which some messages are late, as on lossy or congested ways: over so many
- * connections to each peer, chosen as the product does ({@link ConnectionChoice}). Everything
- * behind a late message on its connection is late with it, unless messages may overtake. If asked,
- * every log entry travels as a message of its own, as it would on RDMA.
+ * A network that delays some messages, as a lossy or congested link does. It opens several connections to each peer and chooses among them as production does ({@link ConnectionChoice}). A delayed message blocks later ones on its connection, unless overtaking is enabled. Optionally, each log entry is sent as a separate message, as it would be over RDMA.
  */
 final class DisturbedNetwork implements Network {
-  /** Three round trips of wires as fast as RDMA. */
-  private static final long PATIENCE_NANOS = 30_000;
+  /** Three round trips at RDMA latency. */
+  private static final long STALL_THRESHOLD_NANOS = 30_000;
 
   private final Network real;
   private final EventLoop loop;
@@ -33,11 +30,11 @@ final class DisturbedNetwork implements Network {
   private final RandomStream random;
 
   /**
-   * @param connections to each peer
-   * @param latePerMille of all messages
-   * @param lateNanos how late
-   * @param overtaking whether only the late message is late, and none behind it
-   * @param single whether bundles are taken apart
+   * @param connections the number of connections to each peer
+   * @param latePerMille the number of delayed messages per thousand
+   * @param lateNanos the delay
+   * @param overtaking whether later messages may overtake a delayed one
+   * @param single whether bundles are split into single messages
    */
   record Disturbance(
       int connections, int latePerMille, long lateNanos, boolean overtaking, boolean single) {}
@@ -76,7 +73,7 @@ final class DisturbedNetwork implements Network {
       choice =
           new ConnectionChoice(
               connections.stream().<LongSupplier>map(each -> () -> each.waitingBytes).toList(),
-              PATIENCE_NANOS);
+              STALL_THRESHOLD_NANOS);
     }
 
     @Override
@@ -105,7 +102,7 @@ final class DisturbedNetwork implements Network {
     }
   }
 
-  /** First in, first out. */
+  /** Delivers messages in FIFO order. */
   private final class Connection {
     private final Link link;
     private final ArrayDeque<Late> queue = new ArrayDeque<>();

@@ -1,4 +1,3 @@
-// The operations that PfsBench measures, each by some threads for a while.
 package io.polarj.bench.storage;
 
 import io.polarj.bench.storage.FileTarget.OpenFile;
@@ -14,8 +13,7 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /**
- * Every thread has a part of the file, or a directory, of its own. It changes what it writes, and
- * looks at what it has read, as programs do.
+ * The timed operations of {@link PfsBench}. Each thread has its own part of the file, or its own directory. Like a real program, it modifies the buffers that it writes and inspects the data that it reads.
  */
 final class FileLoad {
   static final long FILE_BYTES = 128L << 20;
@@ -23,7 +21,7 @@ final class FileLoad {
   private static final int PAGE = 4096;
   private static final int CACHE_LINE = 64;
 
-  /** {@code perSecond}: of all threads together; {@code median}, {@code p99}: of one, in us. */
+  /** The throughput of all threads together, and the latency of one operation in microseconds. */
   record Figure(double perSecond, double median, double p99) {}
 
   @FunctionalInterface
@@ -34,16 +32,16 @@ final class FileLoad {
   private final FileTarget target;
   private final String name;
   private final long nanos;
-  private int directoriesMade;
+  private int directoriesCreated;
 
-  /** {@code name}: of its files, so that loads do not meet. */
+  /** {@code name} prefixes the file names, so that loads do not collide. */
   FileLoad(FileTarget target, String name, long nanos) {
     this.target = target;
     this.name = name;
     this.nanos = nanos;
   }
 
-  /** Writes the file that the overwrites and reads go to. */
+  /** Writes the file that {@link #transfer} uses. */
   void prepare() throws IOException {
     try (OpenFile file = target.open("/" + name, true);
         Arena arena = Arena.ofShared()) {
@@ -54,7 +52,7 @@ final class FileLoad {
     }
   }
 
-  /** Random pages of the file that {@link #prepare} wrote, or the same in the file's order. */
+  /** Reads or overwrites pages of the prepared file, randomly or sequentially. */
   Figure transfer(boolean write, int size, int threads, boolean inOrder) throws IOException {
     try (OpenFile file = target.open("/" + name, write);
         Arena arena = Arena.ofShared()) {
@@ -75,22 +73,22 @@ final class FileLoad {
               file.write((place * threads + thread) * size, mine.fill((byte) number));
             } else {
               file.read((place * threads + thread) * size, mine);
-              lookAt(mine);
+              verifyPages(mine);
             }
           });
     }
   }
 
-  /** Every page was written as one byte again and again. */
-  private static void lookAt(MemorySegment read) throws IOException {
+  /** Checks that each page consists of one repeated byte, as it was written. */
+  private static void verifyPages(MemorySegment read) throws IOException {
     for (long at = 0; at < read.byteSize(); at += CACHE_LINE) {
       if (read.get(ValueLayout.JAVA_BYTE, at) != read.get(ValueLayout.JAVA_BYTE, at & -PAGE)) {
-        throw new IOException("a page was read that nobody has written");
+        throw new IOException("a read returned a page that was never written");
       }
     }
   }
 
-  /** Grows a new file. */
+  /** Appends to a new file. */
   Figure append(int size) throws IOException {
     String path = "/" + name + "-grows";
     Figure figure;
@@ -103,14 +101,14 @@ final class FileLoad {
     return figure;
   }
 
-  /** Creates as many files as there is time for, renames them all, and removes them all. */
+  /** Creates files until the time is up, then renames them, then unlinks them. */
   List<Figure> names(int threads) throws IOException {
     String[] directories = new String[threads];
     for (int i = 0; i < threads; i++) {
-      directories[i] = "/" + name + "-" + directoriesMade++;
+      directories[i] = "/" + name + "-" + directoriesCreated++;
       target.directory(directories[i]);
     }
-    long[] made = new long[threads];
+    long[] created = new long[threads];
     Figure create =
         run(
             threads,
@@ -118,10 +116,10 @@ final class FileLoad {
             Long.MAX_VALUE,
             (thread, number) -> {
               target.create(directories[thread] + "/f" + number);
-              made[thread]++;
+              created[thread]++;
             });
     long common = Long.MAX_VALUE;
-    for (long count : made) {
+    for (long count : created) {
       common = Math.min(common, count);
     }
     Figure rename =
@@ -141,7 +139,7 @@ final class FileLoad {
     return List.of(create, rename, unlink);
   }
 
-  private static Figure run(int threads, long nanos, long most, Step step) throws IOException {
+  private static Figure run(int threads, long nanos, long maxSteps, Step step) throws IOException {
     Histogram histogram = new ConcurrentHistogram(3);
     AtomicReference<Exception> failure = new AtomicReference<>();
     long begun = System.nanoTime();
@@ -153,7 +151,7 @@ final class FileLoad {
               .start(() -> {
                 try {
                   long before = System.nanoTime();
-                  for (long n = 0; n < most && before - begun < nanos; n++) {
+                  for (long n = 0; n < maxSteps && before - begun < nanos; n++) {
                     step.run(thread, n);
                     long now = System.nanoTime();
                     histogram.recordValue(now - before);

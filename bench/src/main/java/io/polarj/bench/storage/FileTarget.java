@@ -1,5 +1,3 @@
-// What a program does with files, so that one measurement runs on PolarFS, through FUSE and on a
-// local file system alike. Everything is durable when it returns.
 package io.polarj.bench.storage;
 
 import io.polarj.pfs.file.FileSystem;
@@ -17,9 +15,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Any thread. Memory and offsets are whole pages. */
+/**
+ * File operations behind one interface, so that the same benchmark runs on PolarFS, through FUSE and on a local file system. Every operation is durable when it returns. Buffers and offsets must be page-aligned. Thread-safe.
+ */
 interface FileTarget {
-  /** One file. */
+  /** An open file. */
   interface OpenFile extends AutoCloseable {
     void write(long offset, MemorySegment source) throws IOException;
 
@@ -31,7 +31,7 @@ interface FileTarget {
     void close() throws IOException;
   }
 
-  /** Makes the file when there is none, unless it is for reading. */
+  /** Opens a file. If {@code writable}, a missing file is created. */
   OpenFile open(String path, boolean writable) throws IOException;
 
   void directory(String path) throws IOException;
@@ -42,7 +42,7 @@ interface FileTarget {
 
   void unlink(String path) throws IOException;
 
-  /** A mounted volume, called in this process. */
+  /** A volume mounted in this process. */
   static FileTarget library(FileSystem files) {
     return new FileTarget() {
       @Override
@@ -99,8 +99,7 @@ interface FileTarget {
   }
 
   /**
-   * A directory of the host, with O_DIRECT. {@code synced}: its file system holds changes back, so
-   * every one is followed by fdatasync, and names by fsync of their directory.
+   * A host directory, accessed with O_DIRECT. Set {@code synced} if its file system buffers changes: each write is then followed by fdatasync, and each namespace change by an fsync of the directory.
    */
   static FileTarget directory(Path root, boolean synced) {
     return new FileTarget() {
@@ -114,7 +113,7 @@ interface FileTarget {
         return FileChannel.open(at(path), options);
       }
 
-      private void syncNames(String path) throws IOException {
+      private void syncParent(String path) throws IOException {
         if (synced) {
           try (FileChannel parent = FileChannel.open(at(path).getParent())) {
             parent.force(true);
@@ -158,7 +157,7 @@ interface FileTarget {
           public void read(long offset, MemorySegment target) throws IOException {
             ByteBuffer bytes = target.asByteBuffer();
             while (bytes.hasRemaining() && file.read(bytes, offset + bytes.position()) > 0) {
-              continue; // until all is there
+              continue; // until the buffer is full
             }
           }
 
@@ -180,25 +179,25 @@ interface FileTarget {
       @Override
       public void directory(String path) throws IOException {
         Files.createDirectory(at(path));
-        syncNames(path);
+        syncParent(path);
       }
 
       @Override
       public void create(String path) throws IOException {
         Files.createFile(at(path));
-        syncNames(path);
+        syncParent(path);
       }
 
       @Override
       public void rename(String from, String to) throws IOException {
         Files.move(at(from), at(to), StandardCopyOption.ATOMIC_MOVE);
-        syncNames(to);
+        syncParent(to);
       }
 
       @Override
       public void unlink(String path) throws IOException {
         Files.delete(at(path));
-        syncNames(path);
+        syncParent(path);
       }
     };
   }

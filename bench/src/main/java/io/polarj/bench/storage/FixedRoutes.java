@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** A volume whose chunks all have the same members, as a PolarSwitch asks PolarCtrl for it. */
+/** Static routes that stand in for PolarCtrl: all chunks of the volume have the same members. */
 record FixedRoutes(long volume, List<GroupMember> members, int chunks, long chunkBytes) {
   ChunkId chunk(int index) {
     return new ChunkId(volume, index);

@@ -16,9 +16,7 @@ import io.polarj.polarctrl.protocol.VolumeReply;
 import java.nio.file.Path;
 
 /**
- * The PolarSwitch daemon of a host before the ChunkServers of a {@link StorageStack}, and a volume
- * opened through its shared memory. The daemon has a thread of this JVM instead of a process. What
- * it asks PolarCtrl for is answered by hand.
+ * A PolarSwitch daemon in front of a {@link StorageStack}, and a volume opened through its shared memory. The daemon runs on a thread of this JVM, and a stub answers its PolarCtrl requests.
  */
 final class HostSwitch implements AutoCloseable {
   private static final Address POLAR_CTRL = new Address("bench", 99);
@@ -32,7 +30,7 @@ final class HostSwitch implements AutoCloseable {
   HostSwitch(StorageStack stack, Path directory) throws Exception {
     FixedRoutes routes = stack.newVolume(2);
     network = stack.network(daemonLoop);
-    playPolarCtrl(routes);
+    stubPolarCtrl(routes);
     PolarCtrlClient ctrl =
         new PolarCtrlClient(daemonLoop, network, POLAR_CTRL, System.nanoTime() << 20);
     Path socket = directory.resolve("polarswitch").resolve("socket");
@@ -47,17 +45,17 @@ final class HostSwitch implements AutoCloseable {
             .join();
   }
 
-  private void playPolarCtrl(FixedRoutes routes) {
+  private void stubPolarCtrl(FixedRoutes routes) {
     network.listen(
         POLAR_CTRL,
         (from, message) -> {
-          if (message instanceof FindVolume asked) {
-            from.send(new VolumeReply(asked.requestId(), routes.info()));
-          } else if (message instanceof RouteRequest asked) {
+          if (message instanceof FindVolume request) {
+            from.send(new VolumeReply(request.requestId(), routes.info()));
+          } else if (message instanceof RouteRequest request) {
             routes
-                .routes(asked.volume(), asked.firstChunk(), asked.count())
+                .routes(request.volume(), request.firstChunk(), request.count())
                 .thenAccept(known ->
-                    from.send(new RouteReply(asked.requestId(), known.volume(), known.routes())));
+                    from.send(new RouteReply(request.requestId(), known.volume(), known.routes())));
           }
         });
   }

@@ -12,15 +12,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A disk that costs next to nothing, for measurements of what stands before it: a mapped file of a
- * file system in memory. What was written is durable at once, as far as such a measurement goes.
+ * A disk of negligible cost, for measuring the layers above it: a mapped file on an in-memory file system. Writes count as durable immediately.
  */
 final class MemoryDisk implements BlockDevice {
   private final Arena arena = Arena.ofShared();
   private final EventLoop loop;
   private final MemorySegment content;
 
-  /** {@code file}: made, and sparse. */
+  /** Creates {@code file} as a sparse file. */
   MemoryDisk(Path file, long bytes, EventLoop loop) throws IOException {
     this.loop = loop;
     try (FileChannel channel =
@@ -57,7 +56,7 @@ final class MemoryDisk implements BlockDevice {
     write(offset, source, done);
   }
 
-  /** On the loop, or after its end. */
+  /** Must be called on the loop, or after the loop has stopped. */
   @Override
   public void close() {
     arena.close();

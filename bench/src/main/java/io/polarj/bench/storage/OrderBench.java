@@ -26,14 +26,11 @@ import java.util.regex.Pattern;
 import org.HdrHistogram.Histogram;
 
 /**
- * ParallelRaft against the same code in strict order, writes of 4 KiB to one chunk of three
- * replicas over TCP: one connection between two servers, four, and 1 % of the messages 5 ms late,
- * with what is behind them on their connection or alone. {@code OrderBench DIRECTORY ROUNDS SECONDS
- * PORT file|uring|memory WAYS}; port 0: not over TCP but by calls within the process, which take
- * less of the processor and so let more messages be on their way, as does {@code memory}: disks
- * that cost no system calls ({@link MemoryDisk}); WAYS: an expression for the rows. Both modes run
- * in every round in turn, on disks of their own, once the compiler is done with them; each cell is
- * the median of the rounds.
+ * Compares ParallelRaft with the same code in strict order, using 4 KiB writes to one chunk with three replicas. The scenarios use one or four connections between servers, and may delay 1 % of the messages by 5 ms, with or without head-of-line blocking.
+ *
+ * <p>Usage: {@code OrderBench DIRECTORY ROUNDS SECONDS PORT file|uring|memory SCENARIOS}. Port 0 replaces TCP with in-process calls, and {@code memory} uses disks without system calls ({@link MemoryDisk}). Both save CPU and so allow more messages in flight. SCENARIOS is a regular expression that selects rows.
+ *
+ * <p>After JIT warm-up, the two modes alternate in every round, on separate disks. Each cell is the median of the rounds.
  */
 public final class OrderBench {
   private static final long CLUSTER = 5;
@@ -44,27 +41,27 @@ public final class OrderBench {
   private static final int IN_PROCESS = 1024;
   private static final long WARM_UP_NANOS = 300_000_000L;
 
-  /** The first cells of a fresh JVM would show the compiler at work. */
+  /** Keeps JIT compilation out of the first measurements. */
   private static final long COMPILE_NANOS = 5_000_000_000L;
 
-  record Way(String name, Disturbance disturbance) {}
+  record Scenario(String name, Disturbance disturbance) {}
 
-  static final List<Way> WAYS =
+  static final List<Scenario> SCENARIOS =
       List.of(
-          new Way("one connection", new Disturbance(1, 0, 0, false, false)),
-          new Way("4 connections", new Disturbance(4, 0, 0, false, false)),
-          new Way(
+          new Scenario("one connection", new Disturbance(1, 0, 0, false, false)),
+          new Scenario("4 connections", new Disturbance(4, 0, 0, false, false)),
+          new Scenario(
               "one connection, 1 % late and all behind them",
               new Disturbance(1, 10, LATE_NANOS, false, false)),
-          new Way(
+          new Scenario(
               "4 connections, 1 % late and all behind them",
               new Disturbance(4, 10, LATE_NANOS, false, false)),
-          new Way("1 % late, and no others", new Disturbance(1, 10, LATE_NANOS, true, false)),
-          new Way(
+          new Scenario("1 % late, and no others", new Disturbance(1, 10, LATE_NANOS, true, false)),
+          new Scenario(
               "an entry a message, 1 % late, and no others",
               new Disturbance(1, 10, LATE_NANOS, true, true)));
 
-  /** Servers whose messages to each other are disturbed; the client's are not. */
+  /** Delays messages between servers, but not those of the client. */
   private record Disturbed(StorageStack.Wiring real, Disturbance disturbance)
       implements StorageStack.Wiring {
     @Override
@@ -95,7 +92,7 @@ public final class OrderBench {
 
   private OrderBench() {}
 
-  /** See the class. */
+  /** See the class comment for the arguments. */
   public static void main(String[] arguments) throws Exception {
     Path directory = Files.createTempDirectory(Path.of(arguments[0]), "order-bench");
     int rounds = Integer.parseInt(arguments[1]);
@@ -108,9 +105,9 @@ public final class OrderBench {
     Predicate<String> wanted = Pattern.compile(arguments[5]).asPredicate();
     printHead();
     try {
-      for (Way way : WAYS) {
-        if (wanted.test(way.name)) {
-          compare(way, directory, rounds, nanos, port, disks);
+      for (Scenario scenario : SCENARIOS) {
+        if (wanted.test(scenario.name)) {
+          compare(scenario, directory, rounds, nanos, port, disks);
         }
       }
     } finally {
@@ -130,16 +127,16 @@ public final class OrderBench {
   }
 
   private static void compare(
-      Way way, Path directory, int rounds, long nanos, int port, StorageStack.Disks disks)
+      Scenario scenario, Path directory, int rounds, long nanos, int port, StorageStack.Disks disks)
       throws Exception {
-    RaftSettings parallel = RaftSettings.DEFAULT.withElectionMillis(4000); // nobody is killed here
+    RaftSettings parallel = RaftSettings.DEFAULT.withElectionMillis(4000); // no server fails here
     RaftSettings strict = parallel.with(builder -> builder.inOrder = true);
     Path one = Files.createTempDirectory(directory, "parallel");
     Path two = Files.createTempDirectory(directory, "strict");
     try (StorageStack first =
-            new StorageStack(one, disks, Loops.ALL_APART, 1, wiring(way, port), parallel);
+            new StorageStack(one, disks, Loops.ALL_APART, 1, wiring(scenario, port), parallel);
         StorageStack second =
-            new StorageStack(two, disks, Loops.ALL_APART, 1, wiring(way, port + 10), strict)) {
+            new StorageStack(two, disks, Loops.ALL_APART, 1, wiring(scenario, port + 10), strict)) {
       measure(first.volume(), DEPTHS[DEPTHS.length - 1], COMPILE_NANOS);
       measure(second.volume(), DEPTHS[DEPTHS.length - 1], COMPILE_NANOS);
       for (int depth : DEPTHS) {
@@ -149,16 +146,16 @@ public final class OrderBench {
           inParallel.add(measure(first.volume(), depth, nanos));
           inOrder.add(measure(second.volume(), depth, nanos));
         }
-        print(way.name, depth, median(inParallel), median(inOrder));
+        print(scenario.name, depth, median(inParallel), median(inOrder));
       }
     }
     StackBench.delete(one);
     StackBench.delete(two);
   }
 
-  private static StorageStack.Wiring wiring(Way way, int port) {
+  private static StorageStack.Wiring wiring(Scenario scenario, int port) {
     StorageStack.Wiring real = port < IN_PROCESS ? StorageStack.inProcess() : new Tcp(port);
-    return new Disturbed(real, way.disturbance);
+    return new Disturbed(real, scenario.disturbance);
   }
 
   private static long[] measure(PolarSwitch volume, int depth, long nanos) throws Exception {
@@ -176,7 +173,7 @@ public final class OrderBench {
     }
   }
 
-  /** Writes a second, median and 99th percentile in microseconds. */
+  /** Returns writes per second, and the median and 99th percentile latency in microseconds. */
   static long[] figures(Histogram latency, long nanos) {
     return new long[] {
       latency.getTotalCount() * 1_000_000_000L / nanos,
@@ -191,10 +188,10 @@ public final class OrderBench {
     return sorted.get(sorted.size() / 2);
   }
 
-  static void print(String way, int depth, long[] parallel, long[] strict) {
+  static void print(String scenario, int depth, long[] parallel, long[] strict) {
     System.out.printf(
         "| %s | %d | %d | %d | %d | %d | %d | %d | %.2f |%n",
-        way,
+        scenario,
         depth,
         parallel[0],
         parallel[1],

@@ -35,17 +35,9 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * What the file system costs: the same operations on the bare volume (three ChunkServers of this
- * JVM), through the library on that volume, through the library and the shared memory of a
- * PolarSwitch daemon, through a read-only mount, through FUSE, and on the host's file system on the
- * same disk with fdatasync. All take turns for every line of the table in every round, in an order
- * drawn anew each time, so that none always comes after the same other. The first table has the
- * medians over the rounds; the second one the medians of what each way took more than the one it is
- * built on, a moment before or after.
+ * Measures the overhead of the file system. The same operations run on these targets: the raw volume (three ChunkServers in this JVM), the library, the library through the shared memory of a PolarSwitch daemon, a read-only mount, FUSE, and the host's file system on the same disk with fdatasync. The order of the targets is shuffled for every row and round. The first table has the medians over the rounds. The second has the median overhead of each target over the layer below it, measured in the same round.
  *
- * <p>Arguments: directory, rounds, milliseconds per measurement, device mode ({@code file} or
- * {@code uring}), and regular expressions for the lines of the table and for the ways to measure,
- * so that a few can have many rounds. Another way to the volume is one more {@link #column}.
+ * <p>Arguments: directory, rounds, milliseconds per measurement, device mode ({@code file} or {@code uring}), and two regular expressions that select rows and targets. To add a target, add a {@link #column}.
  */
 public final class PfsBench {
   private static final int CHUNK_COUNT = 4;
@@ -57,23 +49,23 @@ public final class PfsBench {
 
   private final long nanos;
   private final Predicate<String> wanted;
-  private final Predicate<String> wantedWays;
+  private final Predicate<String> wantedTargets;
   private final Map<String, FileLoad> columns = new LinkedHashMap<>();
   private final Map<String, Map<String, List<Figure>>> figures = new LinkedHashMap<>();
 
   private record Transfer(String what, boolean write, int size, int threads, boolean inOrder) {}
 
-  private PfsBench(long millis, Pattern lines, Pattern ways) {
+  private PfsBench(long millis, Pattern lines, Pattern targets) {
     nanos = millis * 1_000_000;
     wanted = lines.asPredicate();
-    wantedWays = ways.asPredicate();
+    wantedTargets = targets.asPredicate();
   }
 
-  /** See the class comment. */
+  /** See the class comment for the arguments. */
   public static void main(String[] args) throws Exception {
     if (args.length != 6) {
       throw new IllegalArgumentException(
-          "say: directory rounds milliseconds file|uring lines ways");
+          "usage: directory rounds milliseconds file|uring rows targets");
     }
     Path directory = Files.createTempDirectory(Path.of(args[0]), "pfs-bench");
     try {
@@ -119,7 +111,7 @@ public final class PfsBench {
     return mount(device, loop);
   }
 
-  /** As the only writer that there is. */
+  /** Mounts the volume as its only writer. */
   static PfsVolume mount(VolumeDevice device, ThreadLoop loop) throws IOException {
     return PfsVolume.mountReadWrite(
         device,
@@ -132,10 +124,10 @@ public final class PfsBench {
         SystemClock.INSTANCE);
   }
 
-  /** The volume without the file system, where the library's file is. */
+  /** Accesses the extent of the library's file directly, bypassing the file system. */
   private static FileTarget bare(VolumeDevice device, List<FileExtent> file) throws IOException {
     if (file.size() != 1) {
-      throw new IOException("the file should lie in one piece: " + file);
+      throw new IOException("the file must be a single extent: " + file);
     }
     DeviceIo io = new DeviceIo(device);
     long base = file.getFirst().volumeOffset();
@@ -158,13 +150,13 @@ public final class PfsBench {
 
   private void measure(Path local, PfsVolume reader, int rounds) throws IOException {
     column("ext4", FileTarget.directory(local, true));
-    columns.keySet().removeIf(wantedWays.negate());
+    columns.keySet().removeIf(wantedTargets.negate());
     for (FileLoad load : columns.values()) {
       load.prepare();
     }
     FileLoad readOnly = new FileLoad(FileTarget.library(reader), "bench-library", nanos);
     List<Map.Entry<String, FileLoad>> turns = new ArrayList<>(columns.entrySet());
-    if (wantedWays.test(READ_ONLY)) {
+    if (wantedTargets.test(READ_ONLY)) {
       turns.add(Map.entry(READ_ONLY, readOnly));
     }
     for (int round = 0; round < rounds; round++) {
@@ -209,9 +201,9 @@ public final class PfsBench {
   }
 
   private void transfer(Transfer it, String column, FileLoad load) throws IOException {
-    note(it.what(), column, load.transfer(it.write(), it.size(), it.threads(), it.inOrder()));
+    addFigure(it.what(), column, load.transfer(it.write(), it.size(), it.threads(), it.inOrder()));
     if (it.what().equals(OVERWRITE) && !column.equals(CHUNKS)) {
-      note("append 4 KiB", column, load.append(4096)); // at once, to be compared with it
+      addFigure("append 4 KiB", column, load.append(4096)); // right after the overwrite, its baseline
     }
   }
 
@@ -219,13 +211,13 @@ public final class PfsBench {
     for (int threads : new int[] {1, 8}) {
       List<Figure> measured = load.names(threads);
       String by = ", " + by(threads);
-      note("create" + by, column, measured.get(0));
-      note("rename" + by, column, measured.get(1));
-      note("unlink" + by, column, measured.get(2));
+      addFigure("create" + by, column, measured.get(0));
+      addFigure("rename" + by, column, measured.get(1));
+      addFigure("unlink" + by, column, measured.get(2));
     }
   }
 
-  private void note(String what, String column, Figure figure) {
+  private void addFigure(String what, String column, Figure figure) {
     figures
         .computeIfAbsent(what, key -> new LinkedHashMap<>())
         .computeIfAbsent(column, key -> new ArrayList<>())
@@ -266,9 +258,9 @@ public final class PfsBench {
       out.println();
       figures
           .get("append 4 KiB")
-          .forEach((way, appends) ->
+          .forEach((target, appends) ->
               out.printf(
-                  "append in overwrites of 4 KiB, %s: %.2f%n", way, inOverwrites(way, appends)));
+                  "append in overwrites of 4 KiB, %s: %.2f%n", target, inOverwrites(target, appends)));
     }
   }
 
@@ -280,9 +272,9 @@ public final class PfsBench {
         .withInterval();
   }
 
-  private double inOverwrites(String way, List<Figure> appends) {
+  private double inOverwrites(String target, List<Figure> appends) {
     return Sample.of(
-            figures.get(OVERWRITE).get(way),
+            figures.get(OVERWRITE).get(target),
             appends,
             Figure::median,
             (overwrite, append) -> append / overwrite)

@@ -16,9 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * How long a ChunkServer with many chunks takes to come back: {@code RestartBench DIRECTORY CHUNKS
- * MIB file|uring}. Three servers, each with a replica of every chunk; so many MiB of random 16 KiB
- * writes; then one of them is killed and started again, five times, and at last all three.
+ * Measures the restart time of a ChunkServer with many chunks: {@code RestartBench DIRECTORY CHUNKS MIB file|uring}. Each of three servers holds a replica of every chunk. After MIB MiB of random 16 KiB writes, one server at a time is killed and restarted, five times. Finally all three restart together.
  */
 public final class RestartBench {
   private static final int NODES = 3;
@@ -26,7 +24,7 @@ public final class RestartBench {
   private static final int DEPTH = 64;
   private static final int ROUNDS = 5;
   private static final int POLL_MILLIS = 5;
-  private static final int PATIENCE_MINUTES = 5;
+  private static final int TIMEOUT_MINUTES = 5;
 
   private final StorageStack stack;
   private final int chunks;
@@ -36,7 +34,7 @@ public final class RestartBench {
     this.chunks = chunks;
   }
 
-  /** See the class. */
+  /** See the class comment for the arguments. */
   public static void main(String[] arguments) throws Exception {
     Path directory = Path.of(arguments[0]);
     int chunks = Integer.parseInt(arguments[1]);
@@ -49,10 +47,10 @@ public final class RestartBench {
       System.out.println("| what | listens | all replicas applied their log and follow |");
       System.out.println("|---|---|---|");
       for (int round = 0; round < ROUNDS; round++) {
-        bench.one(1 + round % NODES);
+        bench.restartOne(1 + round % NODES);
         bench.fill(mib / 10);
       }
-      bench.all();
+      bench.restartAll();
     }
   }
 
@@ -60,12 +58,12 @@ public final class RestartBench {
     PolarSwitch volume = stack.volume();
     int writes = mib * (1 << 20) / WRITE_BYTES;
     Random random = new Random(mib);
-    Semaphore room = new Semaphore(DEPTH);
+    Semaphore permits = new Semaphore(DEPTH);
     AtomicInteger failed = new AtomicInteger();
     CountDownLatch ended = new CountDownLatch(writes);
     MemorySegment bytes = Arena.global().allocate(WRITE_BYTES, 4096);
     for (int i = 0; i < writes; i++) {
-      room.acquire();
+      permits.acquire();
       long place = random.nextLong(stack.bytes() / WRITE_BYTES) % 512;
       long offset = random.nextInt(chunks) * StorageStack.CHUNK_BYTES + place * WRITE_BYTES;
       volume.write(
@@ -75,16 +73,16 @@ public final class RestartBench {
             if (error != null) {
               failed.incrementAndGet();
             }
-            room.release();
+            permits.release();
             ended.countDown();
           });
     }
-    if (!ended.await(PATIENCE_MINUTES, TimeUnit.MINUTES) || failed.get() > 0) {
-      throw new IllegalStateException(failed.get() + " writes failed, " + ended + " are open");
+    if (!ended.await(TIMEOUT_MINUTES, TimeUnit.MINUTES) || failed.get() > 0) {
+      throw new IllegalStateException(failed.get() + " writes failed, " + ended + " are pending");
     }
   }
 
-  private void one(int node) throws Exception {
+  private void restartOne(int node) throws Exception {
     stack.kill(node);
     long begun = System.nanoTime();
     stack.restart(node);
@@ -93,7 +91,7 @@ public final class RestartBench {
     print("one restarted, node " + node, listens, System.nanoTime() - begun);
   }
 
-  private void all() throws Exception {
+  private void restartAll() throws Exception {
     for (int node = 1; node <= NODES; node++) {
       stack.kill(node);
     }
@@ -110,12 +108,12 @@ public final class RestartBench {
     for (int chunk = 0; chunk < chunks; chunk++) {
       RaftReplica replica = server.replica(stack.chunk(chunk));
       ReplicaStatus status = replica.status();
-      boolean there =
+      boolean caughtUp =
           replica.replayed()
               && status.leaderHint() != 0
               && status.barrierTerm() == status.term()
               && status.applied() >= status.last();
-      if (!there) {
+      if (!caughtUp) {
         return false;
       }
     }

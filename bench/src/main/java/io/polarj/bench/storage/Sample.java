@@ -1,4 +1,3 @@
-// The figure of many rounds, and how sure it is: what benchmarks of two ways print.
 package io.polarj.bench.storage;
 
 import java.util.Arrays;
@@ -8,7 +7,7 @@ import java.util.function.DoubleBinaryOperator;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
-/** One value for every round. Immutable. */
+/** One measurement per round, summarized as a median with a confidence interval. Immutable. */
 public final class Sample {
   private final double[] sorted;
 
@@ -17,15 +16,15 @@ public final class Sample {
     Arrays.sort(sorted);
   }
 
-  /** {@code values}: at least one. */
+  /** Requires at least one value. */
   public static Sample of(double... values) {
     if (values.length == 0) {
-      throw new IllegalArgumentException("without a round there is no figure");
+      throw new IllegalArgumentException("a sample needs at least one value");
     }
     return new Sample(values);
   }
 
-  /** {@code relation} of what two ways took in the same round, for every round. */
+  /** Applies {@code relation} to the paired measurements of each round. */
   public static <F> Sample of(
       List<F> first, List<F> second, ToDoubleFunction<F> taken, DoubleBinaryOperator relation) {
     return of(
@@ -41,8 +40,7 @@ public final class Sample {
   }
 
   /**
-   * The median, and between which values it lies with 95 % certainty whatever the spread is (sign
-   * test); with few rounds that is all that was seen.
+   * Formats the median with its distribution-free 95 % confidence interval (sign test). With few rounds, the interval spans all values.
    */
   public String withInterval() {
     int reach = (int) Math.ceil(0.98 * Math.sqrt(sorted.length));

@@ -18,8 +18,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * A volume with very many files: how fast they are made by several threads at once, what they take
- * in memory, and how long it takes to mount them, with a full journal and with an empty one.
+ * Measures a volume with many files: the rate of concurrent creation, the heap per file, and the mount time.
  *
  * <p>Arguments: directory, files, threads, {@code file} or {@code uring}.
  */
@@ -29,10 +28,10 @@ public final class ScaleBench {
 
   private ScaleBench() {}
 
-  /** See the class comment. */
+  /** See the class comment for the arguments. */
   public static void main(String[] args) throws Exception {
     if (args.length != 4) {
-      throw new IllegalArgumentException("say: directory files threads file|uring");
+      throw new IllegalArgumentException("usage: directory files threads file|uring");
     }
     Path directory = Files.createTempDirectory(Path.of(args[0]), "scale-bench");
     int files = Integer.parseInt(args[1]);
@@ -54,15 +53,15 @@ public final class ScaleBench {
       create(volume, files, threads);
       double seconds = secondsSince(begun);
       System.out.printf(
-          "%d files made by %d threads in %.1f s, %.0f per second%n",
+          "%d files created by %d threads in %.1f s, %.0f per second%n",
           files, threads, seconds, files / seconds);
       System.out.printf("heap of the writer: %d bytes per file%n", (usedMemory() - before) / files);
-      mountReadOnly(stack, "read-only, beside the writer with its journal", files);
+      mountReadOnly(stack, "read-only, replaying the active writer's journal", files);
       begun = System.nanoTime();
       volume.readdir("/d0");
       System.out.printf("list of %d names: %.1f ms%n", PER_DIRECTORY, secondsSince(begun) * 1000);
       begun = System.nanoTime();
-      volume.grow(); // nothing to grow: the time of a call under the lock
+      volume.grow(); // a no-op that measures a call under the lock
       System.out.printf("a call that changes nothing: %.2f ms%n", secondsSince(begun) * 1000);
     }
   }
@@ -101,9 +100,9 @@ public final class ScaleBench {
     long begun = System.nanoTime();
     try (PfsVolume reader = PfsVolume.mountReadOnly(stack.reader(), SystemClock.INSTANCE)) {
       double seconds = secondsSince(begun);
-      long there = reader.space().files();
-      if (there < files) {
-        throw new IOException("the reader sees " + there + " files");
+      long visible = reader.space().files();
+      if (visible < files) {
+        throw new IOException("the reader sees " + visible + " files");
       }
       System.out.printf("mounted %s: %.2f s%n", how, seconds);
     }

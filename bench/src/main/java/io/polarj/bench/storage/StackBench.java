@@ -22,12 +22,9 @@ import java.util.concurrent.CountDownLatch;
 import org.HdrHistogram.Histogram;
 
 /**
- * Latency and throughput of the storage stack: random writes and reads through a PolarSwitch to
- * three ChunkServers of this JVM, next to local O_DIRECT write + fdatasync on the same file system,
- * measured in the same run; and what idle ChunkServers cost.
+ * Measures the latency and throughput of the storage stack: random reads and writes through a PolarSwitch to three ChunkServers in this JVM. The same run measures local O_DIRECT writes with fdatasync as a baseline, and the CPU use of idle ChunkServers.
  *
- * <p>Arguments: directory, seconds per measurement, device mode ({@code file} or {@code uring}),
- * {@code shared} or {@code own} loops. Every line of output is one row of a Markdown table.
+ * <p>Arguments: directory, seconds per measurement, device mode ({@code file} or {@code uring}), and {@code shared} or {@code own} loops. The output is a Markdown table.
  */
 public final class StackBench {
   private static final int CHUNKS = 16;
@@ -43,10 +40,10 @@ public final class StackBench {
     this.seconds = seconds;
   }
 
-  /** See the class comment. */
+  /** See the class comment for the arguments. */
   public static void main(String[] args) throws Exception {
     if (args.length != 4) {
-      throw new IllegalArgumentException("say: directory seconds file|uring shared|own");
+      throw new IllegalArgumentException("usage: directory seconds file|uring shared|own");
     }
     Path directory = Files.createTempDirectory(Path.of(args[0]), "stack-bench");
     DeviceMode mode = DeviceMode.parse(args[2]);
@@ -106,7 +103,7 @@ public final class StackBench {
     }
   }
 
-  /** Waits for every chunk's leader and makes every block of the span, so that neither counts. */
+  /** Writes every block of the span, so that leader election and allocation are not measured. */
   private static void touchEveryBlock(PolarSwitch volume, MemorySegment page) throws Exception {
     int blocks = (int) (SPAN_BYTES / 65536);
     CountDownLatch done = new CountDownLatch(blocks);

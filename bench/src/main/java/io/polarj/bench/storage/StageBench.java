@@ -1,6 +1,6 @@
 package io.polarj.bench.storage;
 
-import io.polarj.bench.storage.StageCluster.Seen;
+import io.polarj.bench.storage.StageCluster.NodeTrace;
 import io.polarj.platform.disk.AlignedBuffers;
 import io.polarj.platform.disk.BlockDevice;
 import io.polarj.platform.disk.BlockDevices;
@@ -24,14 +24,9 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
 /**
- * Where the time of a durable write and of a read goes, with three ChunkServers in processes of
- * their own: {@code StageBench DIRECTORY ROUNDS SECONDS PORT file|uring lease|quorum CONNECTIONS}.
- * Medians over the rounds. At depth 1 the time is split by what was seen at the borders of each
- * process.
+ * Breaks down the latency of durable writes and of reads, with three ChunkServer processes: {@code StageBench DIRECTORY ROUNDS SECONDS PORT file|uring lease|quorum CONNECTIONS}. Reports medians over the rounds. At depth 1, events traced at the process boundaries split the latency into stages.
  *
- * <p>First all rounds at depth 1, then those at depth 8 and 32: after these the servers write
- * blocks back for a while, beside whatever is measured next. So local O_DIRECT I/O on the same disk
- * comes after reads, too.
+ * <p>All rounds at depth 1 run before those at depths 8 and 32, because the servers keep writing blocks back after a heavy load and would disturb the next measurement. For the same reason, the local O_DIRECT baseline runs after the reads.
  */
 public final class StageBench {
   private static final int[] SIZES = {4096, 16384};
@@ -40,11 +35,11 @@ public final class StageBench {
   private static final long SPAN_BYTES = 128L << 20;
   private static final long WARM_UP_NANOS = 400_000_000L;
 
-  /** Until the processes run compiled code; before that a write takes twice as long. */
+  /** JIT warm-up. A write takes twice as long until the code is compiled. */
   private static final long COMPILING_NANOS = 20_000_000_000L;
 
-  /** One I/O as the client saw it. */
-  private record Client(long began, long sent, long heard, long ended) {}
+  /** The client's timestamps of one I/O. */
+  private record Client(long began, long sent, long received, long ended) {}
 
   private record Cell(String what, int size, int depth) {
     @Override
@@ -63,7 +58,7 @@ public final class StageBench {
     this.nanos = nanos;
   }
 
-  /** See the class. */
+  /** See the class comment for the arguments. */
   public static void main(String[] arguments) throws Exception {
     Path directory = Files.createTempDirectory(Path.of(arguments[0]), "stage-bench");
     int rounds = Integer.parseInt(arguments[1]);
@@ -108,7 +103,7 @@ public final class StageBench {
     System.exit(0);
   }
 
-  /** Every block is made before anything is measured. */
+  /** Allocates every block and warms up the JIT before the measurements. */
   private void touch(StageCluster cluster, BlockDevice local, ThreadLoop loop, MemorySegment page)
       throws Exception {
     ByteBuffer buffer = AlignedBuffers.allocate(65536);
@@ -181,7 +176,7 @@ public final class StageBench {
     };
   }
 
-  /** Returns how many there were, warm-up included. */
+  /** Returns the number of operations, including the warm-up. */
   private long measure(Cell cell, ClosedLoop.Operation operation) throws Exception {
     ClosedLoop load = new ClosedLoop(SPAN_BYTES, cell.size, cell.depth, operation);
     long warm = load.run(WARM_UP_NANOS).getTotalCount();
@@ -209,9 +204,9 @@ public final class StageBench {
         long began = System.nanoTime();
         await(done -> operation.start(offset, 0, done));
         long ended = System.nanoTime();
-        seen.add(new Client(began, cluster.clock().sent, cluster.clock().heard, ended));
+        seen.add(new Client(began, cluster.clock().sent, cluster.clock().received, ended));
       }
-      List<Seen> traces = cluster.traces();
+      List<NodeTrace> traces = cluster.traces();
       StageCpu used =
           stageCpu.computeIfAbsent((write ? "write " : "read ") + size, s -> new StageCpu());
       traces.forEach(used::add);
@@ -219,8 +214,8 @@ public final class StageBench {
       for (Client io : seen) {
         double[] parts =
             write
-                ? split.write(io.began, io.sent, io.heard, io.ended)
-                : split.read(io.began, io.sent, io.heard, io.ended);
+                ? split.write(io.began, io.sent, io.received, io.ended)
+                : split.read(io.began, io.sent, io.received, io.ended);
         if (parts != null) {
           stages
               .computeIfAbsent((write ? "write " : "read ") + size, s -> new ArrayList<>())

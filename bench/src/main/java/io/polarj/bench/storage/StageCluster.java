@@ -37,11 +37,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Three processes with a ChunkServer each, and a PolarSwitch to them in this one. */
+/** Three ChunkServer processes, and a PolarSwitch in this process. */
 final class StageCluster implements AutoCloseable {
   static final int NODES = 3;
   private static final long VOLUME = 1;
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
   private static final int TICKS_PER_SECOND = 100;
 
   private final Path directory;
@@ -54,14 +54,16 @@ final class StageCluster implements AutoCloseable {
   private final Clock clock = new Clock();
   private final int chunks;
 
-  /** When the client's messages left and came, on the loop; read when nothing is under way. */
+  /** When the client last sent and received a message. Written on the loop; read only when idle. */
   static final class Clock {
     volatile long sent;
-    volatile long heard;
+    volatile long received;
   }
 
-  /** What a node saw, in order of time; {@code cpu} is what its loop had used by then, in ns. */
-  record Seen(long[] times, long[] cpu, Event[] events) {}
+  /**
+   * A node's events in time order. {@code cpu} is its loop's cumulative CPU time in nanoseconds.
+   */
+  record NodeTrace(long[] times, long[] cpu, Event[] events) {}
 
   StageCluster(Path directory, int port, String engine, String reads, int connections, int chunks)
       throws Exception {
@@ -94,7 +96,7 @@ final class StageCluster implements AutoCloseable {
                 1,
                 System.nanoTime() | 1,
                 SwitchSettings.DEFAULT)
-            .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   private void start(List<String> arguments) throws IOException {
@@ -122,7 +124,7 @@ final class StageCluster implements AutoCloseable {
   private static void expect(BufferedReader answer, String word) throws IOException {
     for (String line = answer.readLine(); !word.equals(line); line = answer.readLine()) {
       if (line == null) {
-        throw new IOException("a ChunkServer's process has ended");
+        throw new IOException("a ChunkServer process has exited");
       }
     }
   }
@@ -141,19 +143,19 @@ final class StageCluster implements AutoCloseable {
 
   void beginTraces() throws IOException {
     for (int i = 0; i < NODES; i++) {
-      say(i, "begin");
+      sendCommand(i, "begin");
     }
   }
 
-  List<Seen> traces() throws IOException {
-    List<Seen> traces = new ArrayList<>();
+  List<NodeTrace> traces() throws IOException {
+    List<NodeTrace> traces = new ArrayList<>();
     for (int i = 0; i < NODES; i++) {
       Path file = directory.resolve("trace-" + i);
-      say(i, "dump " + file);
+      sendCommand(i, "dump " + file);
       try (DataInputStream in =
           new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
         int count = in.readInt();
-        Seen seen = new Seen(new long[count], new long[count], new Event[count]);
+        NodeTrace seen = new NodeTrace(new long[count], new long[count], new Event[count]);
         for (int at = 0; at < count; at++) {
           seen.times[at] = in.readLong();
           seen.cpu[at] = in.readLong();
@@ -165,14 +167,14 @@ final class StageCluster implements AutoCloseable {
     return traces;
   }
 
-  private void say(int process, String command) throws IOException {
+  private void sendCommand(int process, String command) throws IOException {
     PrintStream out =
         new PrintStream(processes.get(process).getOutputStream(), true, StandardCharsets.UTF_8);
     out.println(command);
     expect(answers.get(process), "done");
   }
 
-  /** CPU time by kind of thread so far, in nanoseconds; of this process only the client's. */
+  /** Returns the cumulative CPU nanoseconds of the servers and the client, by thread kind. */
   Map<String, Long> cpu() throws IOException {
     Map<String, Long> used = new TreeMap<>();
     for (Process process : processes) {
@@ -182,7 +184,7 @@ final class StageCluster implements AutoCloseable {
     return used;
   }
 
-  private static void addThreads(long pid, String who, Map<String, Long> used) throws IOException {
+  private static void addThreads(long pid, String role, Map<String, Long> used) throws IOException {
     List<Path> threads;
     try (Stream<Path> all = Files.list(Path.of("/proc", String.valueOf(pid), "task"))) {
       threads = all.toList();
@@ -192,12 +194,12 @@ final class StageCluster implements AutoCloseable {
       try {
         stat = Files.readString(thread.resolve("stat"));
       } catch (IOException e) {
-        continue; // it has ended between the two
+        continue; // the thread exited after the listing
       }
       String name = stat.substring(stat.indexOf('(') + 1, stat.lastIndexOf(')'));
       String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
       long ticks = Long.parseLong(fields[11]) + Long.parseLong(fields[12]);
-      used.merge(who + " " + kind(name), ticks * (1_000_000_000L / TICKS_PER_SECOND), Long::sum);
+      used.merge(role + " " + kind(name), ticks * (1_000_000_000L / TICKS_PER_SECOND), Long::sum);
     }
   }
 
@@ -228,7 +230,7 @@ final class StageCluster implements AutoCloseable {
                 peer,
                 (from, message) -> {
                   if (message instanceof WriteReply || message instanceof ReadReply) {
-                    clock.heard = System.nanoTime();
+                    clock.received = System.nanoTime();
                   }
                   handler.onMessage(from, message);
                 });
@@ -274,7 +276,7 @@ final class StageCluster implements AutoCloseable {
             new CreateChunk(chunk, new ChunkId(VOLUME, chunk), StageNode.CHUNK_BYTES, 1, members));
       }
     });
-    all.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    all.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   private VolumeInfo info() {
@@ -302,7 +304,7 @@ final class StageCluster implements AutoCloseable {
     end();
   }
 
-  /** Ends the processes, whatever else happens. */
+  /** Kills the server processes. */
   void end() {
     processes.forEach(Process::destroyForcibly);
   }

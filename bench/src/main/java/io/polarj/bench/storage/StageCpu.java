@@ -1,23 +1,20 @@
 package io.polarj.bench.storage;
 
-import io.polarj.bench.storage.StageCluster.Seen;
+import io.polarj.bench.storage.StageCluster.NodeTrace;
 import io.polarj.bench.storage.StageTrace.Event;
 import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * The CPU that the ChunkServers' loops spend on requests that come one after the other, by stage.
- * What a loop used between two events counts for the later one, so nothing is left out: upkeep,
- * waking up and polling are in the stage that they fall into. Work that the kernel does elsewhere
- * is not seen.
+ * The CPU time of the ChunkServers' loops for sequential requests, by stage. The time between two events is charged to the later one, so housekeeping, wake-ups and polling are included. Kernel work on other threads is not.
  */
 final class StageCpu {
   private final Map<Event, Long> leader = new EnumMap<>(Event.class);
   private final Map<Event, Long> followers = new EnumMap<>(Event.class);
   private long requests;
 
-  /** What one node saw while so many requests were answered by it or by others. */
-  void add(Seen seen) {
+  /** Adds the trace of one node, which may change roles within the trace. */
+  void add(NodeTrace seen) {
     boolean leads = false;
     for (int at = 0; at < seen.events().length; at++) {
       Event event = seen.events()[at];
@@ -25,7 +22,7 @@ final class StageCpu {
           switch (event) {
             case REQUEST_IN, APPEND_OUT, ACK_IN, REPLY_OUT -> true;
             case APPEND_IN, ACK_OUT -> false;
-            case LOG_WRITE, LOG_DURABLE -> leads; // everybody has a log
+            case LOG_WRITE, LOG_DURABLE -> leads; // both roles write a log
           };
       requests += event == Event.REQUEST_IN ? 1 : 0;
       if (at > 0) {
@@ -39,7 +36,7 @@ final class StageCpu {
     return micros(leader, event);
   }
 
-  /** Microseconds per request, of all followers together. */
+  /** Microseconds per request, summed over all followers. */
   double followers(Event event) {
     return micros(followers, event);
   }
@@ -56,7 +53,7 @@ final class StageCpu {
     double ofFollowers = 0;
     for (Event event : Event.values()) {
       if (leader(event) + followers(event) >= 0.5) {
-        System.out.printf("| %s | %.0f | %.0f |%n", words(event), leader(event), followers(event));
+        System.out.printf("| %s | %.0f | %.0f |%n", describe(event), leader(event), followers(event));
       }
       ofLeader += leader(event);
       ofFollowers += followers(event);
@@ -64,7 +61,7 @@ final class StageCpu {
     System.out.printf("| all | %.0f | %.0f |%n", ofLeader, ofFollowers);
   }
 
-  private static String words(Event event) {
+  private static String describe(Event event) {
     return switch (event) {
       case REQUEST_IN -> "a request is read from its socket";
       case APPEND_OUT -> "the entry is sent to a follower";

@@ -34,15 +34,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * One ChunkServer of {@link StageBench} in a process of its own, with a {@link StageTrace}. On its
- * input: {@code begin}, or {@code dump FILE}; it ends with its input.
+ * A ChunkServer process of {@link StageBench}, with a {@link StageTrace}. Reads the commands {@code begin} and {@code dump FILE} from standard input, and exits at end of input.
  */
 public final class StageNode {
   static final long CLUSTER = 5;
   static final long DEVICE_BYTES = 4L << 30;
   static final long CHUNK_BYTES = 1L << 30;
   private static final int WAL_BYTES = 256 << 20;
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
 
   private StageNode() {}
 
@@ -84,11 +83,11 @@ public final class StageNode {
             config, loop, network, trace.watch(device), new RandomStream(System.nanoTime()));
     StageNode.<ChunkServer>await(loop, server::start);
     System.out.println("ready");
-    obey(loop, trace);
+    runCommands(loop, trace);
     System.exit(0);
   }
 
-  private static void obey(ThreadLoop loop, StageTrace trace) throws Exception {
+  private static void runCommands(ThreadLoop loop, StageTrace trace) throws Exception {
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = in.readLine(); line != null; line = in.readLine()) {
@@ -102,7 +101,7 @@ public final class StageNode {
         }
         done.complete(null);
       });
-      done.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      done.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       System.out.println("done");
     }
   }
@@ -126,6 +125,6 @@ public final class StageNode {
             future.complete(value);
           }
         }));
-    future.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 }

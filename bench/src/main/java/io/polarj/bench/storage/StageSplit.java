@@ -1,13 +1,11 @@
 package io.polarj.bench.storage;
 
-import io.polarj.bench.storage.StageCluster.Seen;
+import io.polarj.bench.storage.StageCluster.NodeTrace;
 import io.polarj.bench.storage.StageTrace.Event;
 import java.util.List;
 
 /**
- * Cuts the time of one request, the only one under way, into stages that add up to it. The durable
- * way of a write is the later of the leader's log and the faster follower; the latter is cut
- * further. Requests of which not all was seen are left out. To be asked in order of time.
+ * Splits the latency of a request into consecutive stages. Only one request may be in flight. A write is durable once both the leader's log and the faster follower have it; the follower's path is split further. Requests with an incomplete trace are skipped. Requests must be passed in time order.
  */
 final class StageSplit {
   static final String[] WRITE = {
@@ -33,15 +31,15 @@ final class StageSplit {
     "client: until the caller knows"
   };
 
-  private final List<Seen> nodes;
+  private final List<NodeTrace> nodes;
   private final int[] from;
 
-  StageSplit(List<Seen> nodes) {
+  StageSplit(List<NodeTrace> nodes) {
     this.nodes = nodes;
     this.from = new int[nodes.size()];
   }
 
-  double[] read(long began, long sent, long heard, long ended) {
+  double[] read(long began, long sent, long received, long ended) {
     skipTo(began);
     int leader = leader(ended);
     if (leader < 0) {
@@ -49,10 +47,10 @@ final class StageSplit {
     }
     long in = first(leader, Event.REQUEST_IN, began, ended);
     long out = first(leader, Event.REPLY_OUT, in, ended);
-    return out == 0 ? null : parts(began, sent, in, out, heard, ended);
+    return out == 0 ? null : parts(began, sent, in, out, received, ended);
   }
 
-  double[] write(long began, long sent, long heard, long ended) {
+  double[] write(long began, long sent, long received, long ended) {
     skipTo(began);
     int leader = leader(ended);
     if (leader < 0) {
@@ -90,7 +88,7 @@ final class StageSplit {
         ackIn,
         own,
         out,
-        heard,
+        received,
         ended);
   }
 
@@ -126,9 +124,9 @@ final class StageSplit {
     return fast;
   }
 
-  /** When that happened first after a moment, 0 when not until the other. */
+  /** Returns the time of the first such event within the interval, or 0 if there is none. */
   private long first(int node, Event event, long after, long until) {
-    Seen seen = nodes.get(node);
+    NodeTrace seen = nodes.get(node);
     for (int at = from[node]; at < seen.times().length && seen.times()[at] <= until; at++) {
       if (seen.events()[at] == event && seen.times()[at] >= after) {
         return seen.times()[at];

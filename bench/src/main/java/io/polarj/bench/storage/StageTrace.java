@@ -21,15 +21,12 @@ import java.lang.management.ThreadMXBean;
 import java.nio.ByteBuffer;
 
 /**
- * When a ChunkServer heard, sent, and wrote its log, and what CPU its loop had used by then: seen
- * at the borders of its sans-I/O classes, its network and its device, so that nothing in them is
- * changed. {@code System.nanoTime} counts from the same moment in all processes of a machine. On
- * the server's loop alone.
+ * Records when a ChunkServer receives, sends and writes its log, with the CPU time of its loop. Wraps the network and the device, so the server's classes need no instrumentation. {@code System.nanoTime} has the same origin in all processes of a machine. Confined to the server's loop.
  */
 final class StageTrace {
-  private static final int MOST = 1 << 20;
+  private static final int MAX_EVENTS = 1 << 20;
 
-  /** What can be seen of a request. */
+  /** The traced events of a request. */
   enum Event {
     REQUEST_IN,
     APPEND_OUT,
@@ -42,13 +39,13 @@ final class StageTrace {
   }
 
   private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-  private final long[] times = new long[MOST];
-  private final long[] cpu = new long[MOST];
-  private final byte[] events = new byte[MOST];
+  private final long[] times = new long[MAX_EVENTS];
+  private final long[] cpu = new long[MAX_EVENTS];
+  private final byte[] events = new byte[MAX_EVENTS];
   private int count;
   private boolean running;
 
-  /** From now until {@link #writeTo}; what is measured without a trace must not pay for it. */
+  /** Starts tracing until {@link #writeTo}, so that other measurements do not pay for it. */
   void begin() {
     count = 0;
     running = true;
@@ -64,8 +61,8 @@ final class StageTrace {
     }
   }
 
-  private void note(Event event) {
-    if (running && count < MOST) {
+  private void addEvent(Event event) {
+    if (running && count < MAX_EVENTS) {
       times[count] = System.nanoTime();
       cpu[count] = threads.getCurrentThreadCpuTime();
       events[count++] = (byte) event.ordinal();
@@ -94,14 +91,14 @@ final class StageTrace {
   private MessageHandler watch(MessageHandler handler) {
     return (from, message) -> {
       switch (message) {
-        case WriteRequest request -> note(Event.REQUEST_IN);
-        case ReadRequest request -> note(Event.REQUEST_IN);
+        case WriteRequest request -> addEvent(Event.REQUEST_IN);
+        case ReadRequest request -> addEvent(Event.REQUEST_IN);
         case PeerBundle bundle -> {
           if (has(bundle, RaftMessage.Append.class)) {
-            note(Event.APPEND_IN);
+            addEvent(Event.APPEND_IN);
           }
           if (has(bundle, RaftMessage.AppendAck.class)) {
-            note(Event.ACK_IN);
+            addEvent(Event.ACK_IN);
           }
         }
         default -> {}
@@ -120,14 +117,14 @@ final class StageTrace {
       @Override
       public void send(Message message) {
         switch (message) {
-          case WriteReply reply -> note(Event.REPLY_OUT);
-          case ReadReply reply -> note(Event.REPLY_OUT);
+          case WriteReply reply -> addEvent(Event.REPLY_OUT);
+          case ReadReply reply -> addEvent(Event.REPLY_OUT);
           case PeerBundle bundle -> {
             if (has(bundle, RaftMessage.Append.class)) {
-              note(Event.APPEND_OUT);
+              addEvent(Event.APPEND_OUT);
             }
             if (has(bundle, RaftMessage.AppendAck.class)) {
-              note(Event.ACK_OUT);
+              addEvent(Event.ACK_OUT);
             }
           }
           default -> {}
@@ -158,15 +155,15 @@ final class StageTrace {
         device.write(offset, source, done);
       }
 
-      /** Only the log writes so. */
+      /** Only the log uses durable writes. */
       @Override
       public void writeDurably(long offset, ByteBuffer source, IoCallback done) {
-        note(Event.LOG_WRITE);
+        addEvent(Event.LOG_WRITE);
         device.writeDurably(
             offset,
             source,
             error -> {
-              note(Event.LOG_DURABLE);
+              addEvent(Event.LOG_DURABLE);
               done.completed(error);
             });
       }

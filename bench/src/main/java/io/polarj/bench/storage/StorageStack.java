@@ -33,8 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Three ChunkServers on files of one directory and a PolarSwitch in this JVM, the volume's routes
- * made by hand: PolarCtrl is not in the path of reads and writes.
+ * Three ChunkServers on files in one directory and a PolarSwitch, all in this JVM. The routes are static, since PolarCtrl is not on the I/O path.
  */
 final class StorageStack implements AutoCloseable {
   static final long CHUNK_BYTES = 1L << 30;
@@ -42,7 +41,7 @@ final class StorageStack implements AutoCloseable {
   private static final long CLUSTER = 5;
   private static final long DEVICE_BYTES = 24L << 30;
   private static final int WAL_BYTES = 256 << 20;
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
 
   private final ThreadLoop clientLoop = ThreadLoop.start("client");
   private final List<ThreadLoop> loops = new ArrayList<>();
@@ -65,28 +64,28 @@ final class StorageStack implements AutoCloseable {
     Network network(int node, ThreadLoop loop);
   }
 
-  /** Whose loop serves whom. */
+  /** How event loops are shared. */
   enum Loops {
-    /** One for the client and all servers. */
+    /** One loop for the client and all servers. */
     ONE,
-    /** One for the client, and one for all servers. */
+    /** One loop for the client, and one for all servers. */
     SERVERS_APART,
-    /** One for each. */
+    /** A separate loop for the client and for each server. */
     ALL_APART
   }
 
-  /** What the servers' disks are: files that are to be made, of that size. */
+  /** Creates a server's disk in a new file of the given size. */
   @FunctionalInterface
   interface Disks {
     BlockDevice open(Path file, long bytes, ThreadLoop loop) throws IOException;
 
-    /** As ChunkServers have them. */
+    /** The production block devices. */
     static Disks of(DeviceMode mode) {
       return (file, bytes, loop) -> BlockDevices.open(file, bytes, loop, mode);
     }
   }
 
-  /** By calls within this JVM. */
+  /** Connects the nodes by calls within this JVM. */
   static Wiring inProcess() {
     InProcessHub hub = new InProcessHub();
     return new Wiring() {
@@ -131,28 +130,28 @@ final class StorageStack implements AutoCloseable {
                 1,
                 System.nanoTime() | 1,
                 SwitchSettings.DEFAULT)
-            .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   PolarSwitch volume() {
     return volume;
   }
 
-  /** Another volume of the same size, which nobody has opened. Number 1 is there already. */
+  /** Creates another volume of the same size without opening it. Volume 1 already exists. */
   FixedRoutes newVolume(long number) throws Exception {
-    FixedRoutes made = new FixedRoutes(number, List.copyOf(members), chunks, CHUNK_BYTES);
+    FixedRoutes layout = new FixedRoutes(number, List.copyOf(members), chunks, CHUNK_BYTES);
     for (GroupMember member : members) {
-      createChunks(member, made);
+      createChunks(member, layout);
     }
-    return made;
+    return layout;
   }
 
-  /** For another client. */
+  /** Creates a network for another client. */
   Network network(ThreadLoop loop) {
     return wiring.network(0, loop);
   }
 
-  /** The same volume for reading, as another host would open it. */
+  /** Opens the volume read-only, as another host would. */
   PolarSwitch reader() throws Exception {
     return PolarSwitch.openReadOnly(
             clientLoop,
@@ -161,7 +160,7 @@ final class StorageStack implements AutoCloseable {
             routes.info(),
             System.nanoTime() | 1,
             SwitchSettings.DEFAULT)
-        .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   long bytes() {
@@ -200,7 +199,7 @@ final class StorageStack implements AutoCloseable {
     return server;
   }
 
-  /** Ends a node as a crash would; its disk stays open. */
+  /** Simulates a crash of a node. Its disk stays open. */
   void kill(int node) throws Exception {
     CompletableFuture<Void> closed = new CompletableFuture<>();
     loops
@@ -210,26 +209,26 @@ final class StorageStack implements AutoCloseable {
           networks.get(node - 1).close();
           closed.complete(null);
         });
-    closed.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    closed.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
-  /** Recovers the disk of a killed node and begins to serve; returns when it listens. */
+  /** Recovers a killed node from its disk, and returns when the node is listening. */
   void restart(int node) throws Exception {
     await(loops.get(node - 1), newServer(node)::start);
   }
 
-  /** Asks a node's server something on its loop. */
+  /** Runs a query on the loop of a node's server. */
   <T> T ask(int node, Function<ChunkServer, T> question) throws Exception {
     CompletableFuture<T> answer = new CompletableFuture<>();
     loops.get(node - 1).execute(() -> answer.complete(question.apply(servers.get(node - 1))));
-    return answer.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    return answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   ChunkId chunk(int index) {
     return routes.chunk(index);
   }
 
-  private void createChunks(GroupMember member, FixedRoutes made) throws Exception {
+  private void createChunks(GroupMember member, FixedRoutes layout) throws Exception {
     CompletableFuture<Void> all = new CompletableFuture<>();
     int[] open = {chunks};
     clientLoop.execute(() -> {
@@ -244,10 +243,10 @@ final class StorageStack implements AutoCloseable {
                 }
               });
       for (int chunk = 0; chunk < chunks; chunk++) {
-        link.send(new CreateChunk(chunk, made.chunk(chunk), CHUNK_BYTES, 1, members));
+        link.send(new CreateChunk(chunk, layout.chunk(chunk), CHUNK_BYTES, 1, members));
       }
     });
-    all.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    all.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   private static <T> void await(ThreadLoop loop, Start<T> start) throws Exception {
@@ -260,7 +259,7 @@ final class StorageStack implements AutoCloseable {
             future.complete(value);
           }
         }));
-    future.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   @FunctionalInterface
@@ -279,7 +278,7 @@ final class StorageStack implements AutoCloseable {
             server.close();
             closed.complete(null);
           });
-      closed.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      closed.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       networks.get(node).close();
       devices.get(node).close();
     }

@@ -30,9 +30,7 @@ import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
 /**
- * The production ChunkServers and a PolarSwitch in virtual time, on disks and wires as fast as NVMe
- * and RDMA, and with processors that cost nothing: what the protocol alone makes of them. The same
- * every time.
+ * The production ChunkServers and a PolarSwitch in virtual time, with NVMe and RDMA latencies and no CPU cost, which isolates the effect of the protocol. Deterministic.
  */
 final class VirtualStack {
   private static final long CLUSTER = 5;
@@ -103,7 +101,7 @@ final class VirtualStack {
                 node,
                 geometry,
                 false,
-                (made, failure) ->
+                (formatted, failure) ->
                     server.start(
                         (self, error) -> end(started, failure == null ? error : failure))));
     await(started);
@@ -116,9 +114,9 @@ final class VirtualStack {
             .connect(
                 member.address(),
                 (from, message) -> {
-                  boolean made =
+                  boolean ok =
                       message instanceof ControlReply reply && reply.status() == Status.OK;
-                  end(created, made ? null : new IOException("create: " + message));
+                  end(created, ok ? null : new IOException("create: " + message));
                 })
             .send(new CreateChunk(1, routes.chunk(0), CHUNK_BYTES, 1, routes.members())));
     await(created);
@@ -135,15 +133,17 @@ final class VirtualStack {
   private <T> T await(CompletableFuture<T> future) {
     long deadline = scheduler.nowNanos() + START_NANOS;
     while (!future.isDone() && scheduler.nowNanos() < deadline && scheduler.step()) {
-      // virtual time passes
+      // each step advances virtual time
     }
     if (!future.isDone()) {
-      throw new IllegalStateException("nothing came of it in " + START_NANOS + " virtual ns");
+      throw new IllegalStateException("timed out after " + START_NANOS + " virtual ns");
     }
     return future.join();
   }
 
-  /** Latencies of writes that ended within that virtual time, so many under way all the time. */
+  /**
+   * Keeps {@code depth} writes in flight, and returns the latencies of those within the interval.
+   */
   Histogram write(int depth, long warmUpNanos, long nanos) {
     Histogram latency = new Histogram(3);
     long from = scheduler.nowNanos() + warmUpNanos;
@@ -155,7 +155,7 @@ final class VirtualStack {
     return latency;
   }
 
-  /** One write after the other, at places that no other lane has. */
+  /** Issues sequential writes at offsets that no other lane uses. */
   private final class Lane {
     private final int slot;
     private final int depth;

@@ -1,2 +1,2 @@
-/** The storage stack under load, layer by layer, beside plain writes to a local file. */
+/** Benchmarks of each layer of the storage stack, with local file I/O as the baseline. */
 package io.polarj.bench.storage;

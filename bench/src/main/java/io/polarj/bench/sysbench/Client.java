@@ -1,6 +1,3 @@
-// One simulated user: a connection, its prepared statements, and the running of transactions with
-// their retries. Used by one
-// thread.
 package io.polarj.bench.sysbench;
 
 import io.polarj.bench.jdbc.Endpoint;
@@ -16,7 +13,9 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
-/** A client of the server under test. */
+/**
+ * One simulated user: a connection and its prepared statements. Runs and retries transactions. Not thread-safe.
+ */
 final class Client implements TimedRun.Client {
   private final SysbenchWorkload workload;
   private final Tables tables;
@@ -26,7 +25,7 @@ final class Client implements TimedRun.Client {
   private final Statement text;
   private final PreparedStatement begin;
   private final PreparedStatement commit;
-  private final Map<SqlOf, PreparedStatement[]> statements = new EnumMap<>(SqlOf.class);
+  private final Map<OltpStatement, PreparedStatement[]> statements = new EnumMap<>(OltpStatement.class);
 
   Client(SysbenchWorkload workload, Endpoint endpoint, SplittableRandom random, Counts counts)
       throws SQLException {
@@ -38,7 +37,7 @@ final class Client implements TimedRun.Client {
     text = connection.createStatement();
     begin = connection.prepareStatement("BEGIN");
     commit = connection.prepareStatement("COMMIT");
-    for (SqlOf sql : SqlOf.values()) {
+    for (OltpStatement sql : OltpStatement.values()) {
       statements.put(sql, new PreparedStatement[tables.count()]);
     }
   }
@@ -46,14 +45,14 @@ final class Client implements TimedRun.Client {
   @Override
   public void runTransaction() throws SQLException {
     long start = System.nanoTime();
-    while (!tried(workload.test())) {
+    while (!tryTransaction(workload.test())) {
       counts.retried.increment();
     }
     counts.latencyMicros.recordValue(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - start));
     counts.transactions.increment();
   }
 
-  private boolean tried(OltpTest test) throws SQLException {
+  private boolean tryTransaction(OltpTest test) throws SQLException {
     try {
       test.transaction(this);
       return true;
@@ -76,21 +75,21 @@ final class Client implements TimedRun.Client {
 
   void begin() throws SQLException {
     begin.execute();
-    counts.statement(SqlOf.Kind.OTHER);
+    counts.statement(OltpStatement.Kind.OTHER);
   }
 
   void commit() throws SQLException {
     commit.execute();
-    counts.statement(SqlOf.Kind.OTHER);
+    counts.statement(OltpStatement.Kind.OTHER);
   }
 
   void point(int table) throws SQLException {
-    PreparedStatement statement = statement(SqlOf.POINT, table);
+    PreparedStatement statement = statement(OltpStatement.POINT, table);
     statement.setInt(1, anyId());
-    read(SqlOf.POINT, statement);
+    read(OltpStatement.POINT, statement);
   }
 
-  void range(SqlOf sql, int table) throws SQLException {
+  void range(OltpStatement sql, int table) throws SQLException {
     PreparedStatement statement = statement(sql, table);
     int from = anyId();
     statement.setInt(1, from);
@@ -99,37 +98,34 @@ final class Client implements TimedRun.Client {
   }
 
   void updateIndexed(int table) throws SQLException {
-    PreparedStatement statement = statement(SqlOf.INDEX_UPDATE, table);
+    PreparedStatement statement = statement(OltpStatement.INDEX_UPDATE, table);
     statement.setInt(1, anyId());
-    write(SqlOf.INDEX_UPDATE, statement);
+    write(OltpStatement.INDEX_UPDATE, statement);
   }
 
   void updateNotIndexed(int table) throws SQLException {
-    PreparedStatement statement = statement(SqlOf.NON_INDEX_UPDATE, table);
+    PreparedStatement statement = statement(OltpStatement.NON_INDEX_UPDATE, table);
     statement.setString(1, DigitText.c(random));
     statement.setInt(2, anyId());
-    write(SqlOf.NON_INDEX_UPDATE, statement);
+    write(OltpStatement.NON_INDEX_UPDATE, statement);
   }
 
   void delete(int table, int id) throws SQLException {
-    PreparedStatement statement = statement(SqlOf.DELETE, table);
+    PreparedStatement statement = statement(OltpStatement.DELETE, table);
     statement.setInt(1, id);
-    write(SqlOf.DELETE, statement);
+    write(OltpStatement.DELETE, statement);
   }
 
   void insert(int table, int id) throws SQLException {
-    PreparedStatement statement = statement(SqlOf.INSERT, table);
+    PreparedStatement statement = statement(OltpStatement.INSERT, table);
     statement.setInt(1, id);
     statement.setInt(2, anyId());
     statement.setString(3, DigitText.c(random));
     statement.setString(4, DigitText.pad(random));
-    write(SqlOf.INSERT, statement);
+    write(OltpStatement.INSERT, statement);
   }
 
-  /**
-   * The insert test sends text, and 0 for the id so that the server numbers the row: as sysbench
-   * does.
-   */
+  /** Like sysbench, sends the insert as text, with id 0 so that the server generates the id. */
   void insertText(int table) throws SQLException {
     text.executeUpdate(
         "INSERT INTO sbtest"
@@ -141,10 +137,10 @@ final class Client implements TimedRun.Client {
             + "', '"
             + DigitText.pad(random)
             + "')");
-    counts.statement(SqlOf.Kind.WRITE);
+    counts.statement(OltpStatement.Kind.WRITE);
   }
 
-  private PreparedStatement statement(SqlOf sql, int table) throws SQLException {
+  private PreparedStatement statement(OltpStatement sql, int table) throws SQLException {
     PreparedStatement[] ofTables = statements.get(sql);
     if (ofTables[table] == null) {
       ofTables[table] = connection.prepareStatement(sql.text(table + 1));
@@ -152,16 +148,16 @@ final class Client implements TimedRun.Client {
     return ofTables[table];
   }
 
-  private void read(SqlOf sql, PreparedStatement statement) throws SQLException {
+  private void read(OltpStatement sql, PreparedStatement statement) throws SQLException {
     try (ResultSet rows = statement.executeQuery()) {
       while (rows.next()) {
-        // The driver has decoded the row's bounds; sysbench does not look at the values either.
+        // The driver has parsed the row. Like sysbench, do not read the values.
       }
     }
     counts.statement(sql.kind());
   }
 
-  private void write(SqlOf sql, PreparedStatement statement) throws SQLException {
+  private void write(OltpStatement sql, PreparedStatement statement) throws SQLException {
     statement.executeUpdate();
     counts.statement(sql.kind());
   }

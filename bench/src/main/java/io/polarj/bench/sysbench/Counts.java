@@ -1,12 +1,11 @@
-// What client threads counted. One instance per client, written by its thread alone; the
-// histogram's recorder and the adders
-// may be read by the reporting thread at any time.
 package io.polarj.bench.sysbench;
 
 import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Recorder;
 
-/** Counters of one client. */
+/**
+ * The counters of one client. Only its thread writes them; the reporting thread may read them at any time.
+ */
 final class Counts {
   private static final int DIGITS = 3;
 
@@ -17,7 +16,7 @@ final class Counts {
   final LongAdder retried = new LongAdder();
   final Recorder latencyMicros = new Recorder(DIGITS);
 
-  void statement(SqlOf.Kind kind) {
+  void statement(OltpStatement.Kind kind) {
     switch (kind) {
       case READ -> reads.increment();
       case WRITE -> writes.increment();

@@ -1,10 +1,11 @@
-// The strings of sysbench's tables: groups of eleven random digits with dashes between them.
 package io.polarj.bench.sysbench;
 
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 
-/** Values of the columns {@code c} (10 groups) and {@code pad} (5 groups). */
+/**
+ * Generates the columns {@code c} (10 groups) and {@code pad} (5 groups): groups of eleven random digits, separated by dashes.
+ */
 final class DigitText {
   private static final int GROUP = 11;
 

@@ -1,9 +1,10 @@
-// How row numbers are drawn. Stateless; the caller brings the generator, one per thread.
 package io.polarj.bench.sysbench;
 
 import java.util.SplittableRandom;
 
-/** The distributions of row ids that sysbench offers and this program knows. */
+/**
+ * The supported sysbench distributions of row ids. Stateless: each thread passes its own generator.
+ */
 enum Distribution {
   UNIFORM {
     @Override
@@ -13,8 +14,7 @@ enum Distribution {
   },
 
   /**
-   * Three quarters of the draws fall evenly on the 1 % of rows in the middle of the table, the
-   * others are the mean of twelve even draws: sysbench 1.0's default.
+   * The default of sysbench 1.0. Three quarters of the draws are uniform over the middle 1 % of the rows. The others are the mean of twelve uniform draws.
    */
   SPECIAL {
     @Override

@@ -1,9 +1,8 @@
-// The eight tests and what one transaction of each consists of.
 package io.polarj.bench.sysbench;
 
 import java.sql.SQLException;
 
-/** A test of sysbench's OLTP set. */
+/** The sysbench OLTP tests, each defined by its transaction. */
 enum OltpTest {
   OLTP_POINT_SELECT {
     @Override
@@ -65,16 +64,16 @@ enum OltpTest {
 
   abstract void transaction(Client client) throws SQLException;
 
-  /** Ten point selects in one table, then each kind of range in a table of its own drawing. */
+  /** Runs ten point selects on one table, then each kind of range query on a random table. */
   private static void reads(Client client) throws SQLException {
     int table = client.anyTable();
     for (int i = 0; i < POINT_SELECTS; i++) {
       client.point(table);
     }
-    client.range(SqlOf.SIMPLE_RANGE, client.anyTable());
-    client.range(SqlOf.SUM_RANGE, client.anyTable());
-    client.range(SqlOf.ORDER_RANGE, client.anyTable());
-    client.range(SqlOf.DISTINCT_RANGE, client.anyTable());
+    client.range(OltpStatement.SIMPLE_RANGE, client.anyTable());
+    client.range(OltpStatement.SUM_RANGE, client.anyTable());
+    client.range(OltpStatement.ORDER_RANGE, client.anyTable());
+    client.range(OltpStatement.DISTINCT_RANGE, client.anyTable());
   }
 
   private static void writes(Client client) throws SQLException {

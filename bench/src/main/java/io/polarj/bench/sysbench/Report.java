@@ -1,4 +1,3 @@
-// Sums the clients' counters into the lines that a run prints. Used by the reporting thread alone.
 package io.polarj.bench.sysbench;
 
 import io.polarj.bench.jdbc.TimedRun;
@@ -10,12 +9,14 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import org.HdrHistogram.Histogram;
 
-/** The figures of a run, in intervals and in total. */
+/**
+ * Aggregates the clients' counters, per interval and in total. Confined to the reporting thread.
+ */
 final class Report implements TimedRun.Meter {
   private static final int DIGITS = 3;
   private static final double MICROS_PER_SECOND = 1e6;
 
-  /** Sums of the counters at a moment. */
+  /** A snapshot of the summed counters. */
   private record Sums(long transactions, long reads, long writes, long others, long retried) {
     static final Sums NONE = new Sums(0, 0, 0, 0, 0);
 
@@ -33,7 +34,7 @@ final class Report implements TimedRun.Meter {
     }
   }
 
-  /** What happened in one interval. */
+  /** The results of one interval. */
   record Sample(
       double seconds, long transactions, long queries, long retried, long latency95Micros) {
     String line(int second, int threads) {
@@ -82,7 +83,7 @@ final class Report implements TimedRun.Meter {
         latest.minus(origin).retried);
   }
 
-  /** The interval since the last call, which also goes into the total. */
+  /** Returns the interval since the previous call, and adds it to the total. */
   Sample sample(long sinceStartMicros) {
     Sums now = sums();
     Sums step = now.minus(latest);
@@ -123,7 +124,7 @@ final class Report implements TimedRun.Meter {
     return latest.minus(origin).transactions * MICROS_PER_SECOND / latestMicros;
   }
 
-  /** The summary, in the order and wording of sysbench's. */
+  /** Prints the summary in sysbench's format. */
   void print(PrintStream out) {
     Sums sums = latest.minus(origin);
     double seconds = latestMicros / MICROS_PER_SECOND;

@@ -1,4 +1,3 @@
-// `polarj bench sysbench TEST prepare|run|cleanup`.
 package io.polarj.bench.sysbench;
 
 import io.polarj.bench.jdbc.Arguments;
@@ -15,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The OLTP tests of sysbench 1.0 over JDBC. */
+/** {@code polarj bench sysbench}: the OLTP tests of sysbench 1.0 over JDBC. */
 @Command(
     name = "sysbench",
     mixinStandardHelpOptions = true,

@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The exerciser agrees with the file system of this machine, and notices one wrong byte. */
+/** The exerciser passes on the local file system, and detects a single corrupt byte. */
 final class FileExerciserTest {
   @TempDir private Path directory;
 
   @Test
-  void localFilesAreWhatTheModelSays() throws IOException {
+  void localFilesMatchTheModel() throws IOException {
     try (FileExerciser file = new FileExerciser(directory, "f", 5, 300_000, true)) {
       for (int i = 0; i < 2000; i++) {
         file.step();
@@ -25,7 +25,7 @@ final class FileExerciserTest {
   }
 
   @Test
-  void oneWrongByteIsNoticed() throws IOException {
+  void detectsOneCorruptByte() throws IOException {
     try (FileExerciser file = new FileExerciser(directory, "f", 6, 300_000, true)) {
       while (file.model().size() < 1000) {
         file.step();
@@ -38,7 +38,7 @@ final class FileExerciserTest {
       bytes[999] ^= 1;
       Files.write(path, bytes);
       assertThatThrownBy(file::verify)
-          .isInstanceOf(FileExerciser.WrongContent.class)
+          .isInstanceOf(FileExerciser.ContentMismatch.class)
           .hasMessageContaining("byte 999");
       assertThat(file.model().history()).isNotEmpty();
     }

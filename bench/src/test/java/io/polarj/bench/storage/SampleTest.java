@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class SampleTest {
   @Test
-  void comparesWhatWasMeasuredInTheSameRound() {
+  void pairsMeasurementsOfTheSameRound() {
     Sample added =
         Sample.of(
             List.of(100, 900, 300),
@@ -21,7 +21,7 @@ class SampleTest {
   }
 
   @Test
-  void theIntervalHoldsTheTruthAboutNineteenTimesInTwenty() {
+  void intervalHasAbout95PercentCoverage() {
     Random random = new Random(5);
     int held = 0;
     for (int trial = 0; trial < 1000; trial++) {
@@ -33,7 +33,7 @@ class SampleTest {
   }
 
   @Test
-  void refusesToTellSomethingWithoutARound() {
+  void rejectsAnEmptySample() {
     assertThatThrownBy(Sample::of).isInstanceOf(IllegalArgumentException.class);
   }
 }

@@ -14,20 +14,22 @@ import io.polarj.bench.storage.StageTrace.Event;
 import org.junit.jupiter.api.Test;
 
 final class StageCpuTest {
-  /** A node whose loop used 1 us until the first event, 2 more until the second, and so on. */
-  private static StageCluster.Seen seen(Event... events) {
+  /**
+   * A trace whose loop uses 1 us before the first event, 2 us more before the second, and so on.
+   */
+  private static StageCluster.NodeTrace trace(Event... events) {
     long[] cpu = new long[events.length];
     for (int at = 0; at < cpu.length; at++) {
       cpu[at] = 1_000 * (at + 1) + (at > 0 ? cpu[at - 1] : 0);
     }
-    return new StageCluster.Seen(new long[events.length], cpu, events);
+    return new StageCluster.NodeTrace(new long[events.length], cpu, events);
   }
 
   @Test
-  void logsCountForTheRoleThatTheirNodeHas() {
+  void logWritesAreChargedToTheCurrentRole() {
     StageCpu cpu = new StageCpu();
-    cpu.add(seen(REQUEST_IN, LOG_WRITE, APPEND_OUT, ACK_IN, LOG_DURABLE, REPLY_OUT));
-    cpu.add(seen(APPEND_IN, LOG_WRITE, LOG_DURABLE, ACK_OUT, REQUEST_IN, REPLY_OUT));
+    cpu.add(trace(REQUEST_IN, LOG_WRITE, APPEND_OUT, ACK_IN, LOG_DURABLE, REPLY_OUT));
+    cpu.add(trace(APPEND_IN, LOG_WRITE, LOG_DURABLE, ACK_OUT, REQUEST_IN, REPLY_OUT));
     assertThat(cpu.leader(LOG_WRITE)).isEqualTo(2.0 / 2); // two requests
     assertThat(cpu.leader(LOG_DURABLE)).isEqualTo(5.0 / 2);
     assertThat(cpu.leader(REPLY_OUT)).isEqualTo((6.0 + 6) / 2);

@@ -6,13 +6,12 @@ import io.polarj.bench.storage.DisturbedNetwork.Disturbance;
 import io.polarj.storage.raft.RaftSettings;
 import org.junit.jupiter.api.Test;
 
-/** In virtual time, so the same figures come on every machine. */
+/** Runs in virtual time, so the results are the same on every machine. */
 class VirtualStackTest {
   private static final long MILLI = 1_000_000L;
 
   /**
-   * What overtakes a late entry comes too early for a narrow window. A follower that asked for it
-   * with the next heartbeat only held the chunk up for so long, and nothing ended here.
+   * Entries that overtake a delayed one fall outside a narrow window. If the follower requested them again only at the next heartbeat, the chunk would stall and no write would complete.
    */
   @Test
   void lateMessagesDoNotStopAChunk() {
@@ -25,12 +24,12 @@ class VirtualStackTest {
     assertThat(stack.write(32, 20 * MILLI, 50 * MILLI).getTotalCount()).isGreaterThan(1000);
   }
 
-  /** What is late holds up all that is sent behind it; new entries have other ways to go. */
+  /** A delayed message blocks its connection, so new entries must use the others. */
   @Test
-  void newMessagesKeepOffAConnectionThatIsHeldUp() {
+  void newMessagesAvoidAStalledConnection() {
     Disturbance late = new Disturbance(4, 10, 5 * MILLI, false, false);
     VirtualStack stack = new VirtualStack(late, RaftSettings.DEFAULT);
     long writes = stack.write(8, 20 * MILLI, 50 * MILLI).getTotalCount();
-    assertThat(writes).as("of 5,900 if nothing were late").isGreaterThan(4_600);
+    assertThat(writes).as("of 5,900 without delays").isGreaterThan(4_600);
   }
 }

@@ -8,16 +8,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Sums over clients, intervals and the warm-up that does not count. */
+/** Aggregation over clients and intervals, and exclusion of the warm-up. */
 class ReportTest {
   private final Counts first = new Counts();
   private final Counts second = new Counts();
   private final Report report = new Report(List.of(first, second));
 
   private static void transaction(Counts counts, long micros) {
-    counts.statement(SqlOf.Kind.READ);
-    counts.statement(SqlOf.Kind.WRITE);
-    counts.statement(SqlOf.Kind.OTHER);
+    counts.statement(OltpStatement.Kind.READ);
+    counts.statement(OltpStatement.Kind.WRITE);
+    counts.statement(OltpStatement.Kind.OTHER);
     counts.transactions.increment();
     counts.latencyMicros.recordValue(micros);
   }

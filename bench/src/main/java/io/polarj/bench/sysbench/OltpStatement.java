@@ -1,8 +1,9 @@
-// The statements of the tests that carry parameters, prepared once per client and table.
 package io.polarj.bench.sysbench;
 
-/** One statement of the OLTP tests; {@code text} has the table's number as %d. */
-enum SqlOf {
+/**
+ * A parameterized statement of the OLTP tests, prepared once per client and table. In {@code text}, %d is the table number.
+ */
+enum OltpStatement {
   POINT("SELECT c FROM sbtest%d WHERE id=?", Kind.READ),
   SIMPLE_RANGE("SELECT c FROM sbtest%d WHERE id BETWEEN ? AND ?", Kind.READ),
   SUM_RANGE("SELECT SUM(k) FROM sbtest%d WHERE id BETWEEN ? AND ?", Kind.READ),
@@ -13,7 +14,7 @@ enum SqlOf {
   DELETE("DELETE FROM sbtest%d WHERE id=?", Kind.WRITE),
   INSERT("INSERT INTO sbtest%d (id, k, c, pad) VALUES (?, ?, ?, ?)", Kind.WRITE);
 
-  /** What the summary counts a statement as. */
+  /** The category of a statement in the summary. */
   enum Kind {
     READ,
     WRITE,
@@ -23,7 +24,7 @@ enum SqlOf {
   private final String text;
   private final Kind kind;
 
-  SqlOf(String text, Kind kind) {
+  OltpStatement(String text, Kind kind) {
     this.text = text;
     this.kind = kind;
   }
