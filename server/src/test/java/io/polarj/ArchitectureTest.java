@@ -20,10 +20,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * The rules of the house, checked on the compiled production classes of all modules: which module
- * may use which, no cycle of packages, nothing but the event loop's clock and seeded random numbers
- * in sans-I/O code, and libraries only where they belong. A module or package that is new belongs
- * into the tables here.
+ * Checks the architecture on the compiled production classes of all modules: allowed module dependencies, no package cycles, only the loop's clock and seeded randomness in sans-I/O code, and libraries confined to their packages. Add new modules and packages to the tables below.
  */
 class ArchitectureTest {
   private static final JavaClasses CLASSES =
@@ -31,7 +28,7 @@ class ArchitectureTest {
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
           .importPackages("io.polarj");
 
-  /** From the ground floor up: what each module may use besides itself. */
+  /** The modules that each module may depend on, from the lowest layer up. */
   private static final Map<String, List<String>> MODULES = new LinkedHashMap<>();
 
   static {
@@ -64,7 +61,7 @@ class ArchitectureTest {
             "platform"));
   }
 
-  /** The packages of the engine as in its README: a package uses only those before it. */
+  /** The engine's packages in the order of its README. A package may use only earlier ones. */
   private static final List<String> ENGINE_ORDER =
       List.of(
           "schema",
@@ -94,8 +91,7 @@ class ArchitectureTest {
           "instance");
 
   /**
-   * Packages whose every class is sans-I/O: driven by one event loop, time and random numbers from
-   * outside.
+   * Packages that are entirely sans-I/O: driven by one event loop, with injected time and randomness.
    */
   private static final String[] SANS_IO_PACKAGES = {
     "io.polarj.storage..",
@@ -108,7 +104,7 @@ class ArchitectureTest {
     "io.polarj.replication.shipping.."
   };
 
-  /** Sans-I/O classes that live beside the threads that drive them. */
+  /** Sans-I/O classes that share a package with the threads that drive them. */
   private static final Set<String> SANS_IO_CLASSES =
       Set.of(
           "io.polarj.pfs.polarswitch.SwitchCore",
@@ -140,8 +136,8 @@ class ArchitectureTest {
   }
 
   @Test
-  void everyModuleIsSeenHere() {
-    // A rule over classes that were not found would hold of nothing.
+  void everyModuleIsImportedAndListed() {
+    // A rule would pass vacuously if its classes were not imported.
     for (String module : MODULES.keySet()) {
       assertThat(CLASSES.stream().filter(type -> in(type, module)).count())
           .as("classes of module %s", module)
@@ -251,7 +247,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void sansIoCodeHasNoClockAndNoRandomNumbersOfItsOwn() {
+  void sansIoCodeUsesNoSystemClockOrRandomness() {
     noClasses()
         .that(SANS_IO)
         .should()
@@ -281,7 +277,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void nettyIsUsedOnlyWhereBytesMeetTheNetwork() {
+  void nettyIsUsedOnlyInNetworkPackages() {
     noClasses()
         .that()
         .resideOutsideOfPackages(
@@ -296,7 +292,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void rdmaLibraryIsNamedByOneClassAlone() {
+  void rdmaLibraryIsUsedByOneClassOnly() {
     noClasses()
         .that()
         .haveNameNotMatching("io\\.polarj\\.platform\\.net\\.rdma\\.DisniVerbs(\\$.*)?")

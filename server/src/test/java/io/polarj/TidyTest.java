@@ -15,19 +15,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/**
- * Rules about source files that need no compiler: reads every Java file and every pom of the
- * repository.
- */
+/** Text checks on every Java file and pom of the repository. */
 class TidyTest {
   private static final int MAX_LINES = 800;
 
-  /** Tests that may sleep, as module/path: none. Await the event instead. */
-  private static final Set<String> SLEEPERS = Set.of();
+  /** Tests that may sleep, as module/path. Keep this empty: await the event instead. */
+  private static final Set<String> ALLOWED_TO_SLEEP = Set.of();
 
   private static final Pattern SLEEP =
       Pattern.compile("Thread\\.sleep\\(|TimeUnit\\.[A-Z]+\\.sleep\\(");
-  private static final Pattern LEFT_OVER = Pattern.compile("\\b(TO" + "DO|FIX" + "ME|XX" + "X)\\b");
+  private static final Pattern UNFINISHED_MARKER = Pattern.compile("\\b(TO" + "DO|FIX" + "ME|XX" + "X)\\b");
   private static final Pattern EMPTY_CATCH = Pattern.compile("catch\\s*\\([^)]*\\)\\s*\\{\\s*\\}");
 
   private record Source(String path, String text) {}
@@ -85,14 +82,14 @@ class TidyTest {
   void noTestSleeps() {
     assertThat(matching(SLEEP))
         .filteredOn(found -> found.contains("/src/test/"))
-        .filteredOn(found -> SLEEPERS.stream().noneMatch(found::startsWith))
+        .filteredOn(found -> ALLOWED_TO_SLEEP.stream().noneMatch(found::startsWith))
         .as("sleeps in tests: await the event")
         .isEmpty();
   }
 
   @Test
-  void nothingIsLeftForLater() {
-    assertThat(matching(LEFT_OVER)).isEmpty();
+  void noUnfinishedWorkMarkers() {
+    assertThat(matching(UNFINISHED_MARKER)).isEmpty();
   }
 
   @Test
@@ -106,7 +103,7 @@ class TidyTest {
   }
 
   @Test
-  void everyPackageSaysWhatItIs() {
+  void everyPackageHasPackageInfo() {
     Set<String> packages = new TreeSet<>();
     Set<String> described = new TreeSet<>();
     for (Source source : sources) {

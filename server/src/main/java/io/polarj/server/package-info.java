@@ -1,2 +1,2 @@
-/** The {@code server} module of PolarJ; see the module's README for its place in the data path. */
+/** The entry point of the {@code polarj} program. */
 package io.polarj.server;

@@ -18,7 +18,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code polarj ctl} against a running cluster: volumes that go, and disks that are refused. */
+/** Runs {@code polarj ctl} against a cluster: volume deletion, clones and refused disks. */
 final class CtlToolsTest {
   private static final String TEXT = "what the clone keeps\n";
   @TempDir Path data;
@@ -38,11 +38,11 @@ final class CtlToolsTest {
     try (Cluster cluster = up()) {
       assertThat(cluster.endpoints()).isNotEmpty();
       cloneIsDetachedAndItsParentDeleted();
-      volumeIsMadeAndGrown();
-      soundChunkLosesNothing();
-      diskIsVerifiedWhenAsked();
-      replicaIsMadeAnewWithoutASpareChunkServer();
-      nodeThatCanNotBeEmptiedSaysWhy();
+      volumeIsCreatedAndGrown();
+      acceptLossLeavesAHealthyChunkIntact();
+      diskIsScrubbedOnRequest();
+      replicaIsRebuiltWithoutASpareChunkServer();
+      blockedDecommissionReportsTheReason();
     }
     assertThat(tool("ctl", "summary").err()).contains("nothing runs in " + data);
     Path disk = ChunkServerRole.diskFile(data, 2);
@@ -57,28 +57,28 @@ final class CtlToolsTest {
           .contains("FAILED")
           .contains("! node 2: disk " + disk + " is refused")
           .contains("move the file away");
-      copyShows();
+      assertCloneIsReadable();
     }
     Files.move(disk, local.resolve("damaged.img"));
     try (Cluster cluster = up()) {
       assertThat(cluster.endpoints()).noneMatch(line -> line.contains("FAILED"));
       tool("ctl", "summary", "--watch").done();
-      copyShows();
+      assertCloneIsReadable();
     }
   }
 
-  private void soundChunkLosesNothing() {
+  private void acceptLossLeavesAHealthyChunkIntact() {
     assertThat(tool("ctl", "accept-loss", "1.0").code()).as("without the warning").isEqualTo(2);
     assertThat(tool("ctl", "accept-loss", "1.0", "--yes-lose-data").done().out())
         .contains("HEALTHY");
   }
 
-  private void diskIsVerifiedWhenAsked() {
+  private void diskIsScrubbedOnRequest() {
     assertThat(tool("ctl", "scrub", "2").done().out()).contains("node 2 [").contains("] 100 %");
     assertThat(tool("ctl", "scrub", "9").err()).contains("no node 9");
   }
 
-  private void replicaIsMadeAnewWithoutASpareChunkServer() {
+  private void replicaIsRebuiltWithoutASpareChunkServer() {
     assertThat(tool("ctl", "remake", "1.0", "2").code()).as("without --yes").isEqualTo(2);
     assertThat(tool("ctl", "remake", "1.0", "2", "--yes").done().out())
         .contains("OPERATOR")
@@ -87,16 +87,16 @@ final class CtlToolsTest {
     tool("ctl", "summary").done();
   }
 
-  private void nodeThatCanNotBeEmptiedSaysWhy() {
-    Awaitility.await("PolarCtrl has looked at it")
+  private void blockedDecommissionReportsTheReason() {
+    Awaitility.await("PolarCtrl has tried to plan the move")
         .atMost(Duration.ofMinutes(1))
         .until(() ->
             tool("ctl", "decommission", "3").done().out().contains("! chunk 1.0: no other Chunk"));
     tool("ctl", "recommission", "3").done();
   }
 
-  /** Where a ChunkServer is missing the tool may say that it does not answer. */
-  private void copyShows() {
+  /** Ignores standard error, which may have a warning about an unreachable ChunkServer. */
+  private void assertCloneIsReadable() {
     Tool cat = tool("pfs", "cat", "--volume", "copy", "/notes");
     assertThat(cat.code()).as(cat.err()).isZero();
     assertThat(cat.out()).isEqualTo(TEXT);
@@ -108,7 +108,7 @@ final class CtlToolsTest {
     tool("pfs", "cp", "--volume", "mine", notes.toString(), "pfs:/notes").done();
     tool("ctl", "snapshot", "create", "mine", "--name", "first").done();
     tool("ctl", "snapshot", "clone", "mine", "1", "copy").done();
-    copyShows();
+    assertCloneIsReadable();
     Tool refused = tool("ctl", "volume", "delete", "mine", "--yes");
     assertThat(refused.code()).isOne();
     assertThat(refused.err()).contains("'copy' was cloned from 'mine'").contains("detach");
@@ -119,10 +119,10 @@ final class CtlToolsTest {
     assertThat(tool("ctl", "volume", "delete", "mine").code()).as("without --yes").isEqualTo(2);
     tool("ctl", "volume", "delete", "mine", "--yes").done();
     assertThat(tool("ctl", "volumes").done().out()).contains("copy").doesNotContain("mine");
-    copyShows();
+    assertCloneIsReadable();
   }
 
-  private void volumeIsMadeAndGrown() {
+  private void volumeIsCreatedAndGrown() {
     assertThat(tool("ctl", "volume", "create", "raw", "--size", "100M").done().out())
         .contains("raw has 128 MiB");
     assertThat(tool("ctl", "volume", "grow", "raw", "192M").done().out())

@@ -37,11 +37,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * {@code polarj pfs mount}: a volume of a running cluster as a directory, until it is unmounted.
- */
+/** Runs {@code polarj pfs mount} against a cluster. */
 final class PfsMountTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir Path data;
   @TempDir Path directory;
@@ -49,9 +47,9 @@ final class PfsMountTest {
 
   private final Set<Path> mounted = new HashSet<>();
 
-  /** A mount that a failure left would keep its directory and its cluster busy. */
+  /** A mount left by a failed test would keep its directory and its cluster busy. */
   @AfterEach
-  void unmountWhatIsLeft() throws Exception {
+  void unmountRemaining() throws Exception {
     for (Path left : mounted) {
       new ProcessBuilder("umount", "--lazy", left.toString()).start().waitFor();
     }
@@ -80,7 +78,7 @@ final class PfsMountTest {
             task -> Thread.ofPlatform().daemon().name("mount").start(task));
     mounted.add(on);
     Awaitility.await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> ended.isDone() || !Files.getFileStore(on).name().equals(before));
     assertThat(ended).as("the mount is there").isNotDone();
     return ended;
@@ -90,7 +88,7 @@ final class PfsMountTest {
     Process umount = new ProcessBuilder("umount", from.toString()).inheritIO().start();
     assertThat(umount.waitFor()).isZero();
     mounted.remove(from);
-    assertThat(mount.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isZero();
+    assertThat(mount.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isZero();
   }
 
   private Role startDaemon() {
@@ -99,7 +97,7 @@ final class PfsMountTest {
     return PolarSwitchRole.start(data, cluster, settings, Networks.separate(cluster, settings));
   }
 
-  /** Also with chunks that are reached through the host's PolarSwitch daemon. */
+  /** Runs with and without the host's PolarSwitch daemon. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aVolumeIsADirectoryUntilItIsUnmounted(boolean daemon) throws Exception {
@@ -122,17 +120,17 @@ final class PfsMountTest {
       assertThat(Files.isWritable(seen)).isFalse();
       if (polarSwitch != null) {
         Awaitility.await()
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .until(() ->
                 Tool.run("status", "--data", data.toString())
                     .out()
                     .contains("serving 2 clients of files,"));
       }
       Files.writeString(f, " and more", StandardOpenOption.APPEND);
-      Awaitility.await().atMost(PATIENCE).until(() -> Files.size(seen) == 21);
+      Awaitility.await().atMost(TIMEOUT).until(() -> Files.size(seen) == 21);
       assertThat(seen).hasContent("by a program and more");
       Files.delete(f);
-      Awaitility.await().atMost(PATIENCE).until(() -> !Files.exists(seen));
+      Awaitility.await().atMost(TIMEOUT).until(() -> !Files.exists(seen));
       unmount(second, reading);
       CompletableFuture<Integer> successor = mount(second, "--rw", "--take-over");
       Files.writeString(second.resolve("mine"), "now");
@@ -146,7 +144,7 @@ final class PfsMountTest {
   }
 
   @Test
-  void mountForReadingBecomesTheWriterInPlace() throws Exception {
+  void readOnlyMountIsPromotedInPlace() throws Exception {
     String missing = FuseDevice.missing();
     assumeTrue(missing == null, missing);
     Files.writeString(data.resolve(Settings.FILE), Tool.SMALL);

@@ -21,7 +21,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code polarj pfs} against a running cluster: what it prints, and its exit codes. */
+/** Checks the output and exit codes of {@code polarj pfs} against a running cluster. */
 final class PfsToolsTest {
   @TempDir Path data;
   @TempDir Path local;
@@ -39,29 +39,29 @@ final class PfsToolsTest {
   }
 
   @Test
-  void theToolsWorkOnTheirOwnVolumesAndLeaveTheDatabasesAlone() throws IOException {
+  void toolsModifyUserVolumesButNotTheDatabaseVolume() throws IOException {
     Files.writeString(data.resolve(Settings.FILE), Tool.SMALL);
     try (Cluster cluster = new ClusterStart(data, 0, TestPorts.freeBase(), false).run(step -> {})) {
       assertThat(cluster.endpoints()).isNotEmpty();
-      theDatabasesVolumeIsForReading();
-      aVolumeIsMadeOnce();
-      byte[] content = filesGoInAndOut();
-      treesGoInAndOut();
+      databaseVolumeIsReadOnly();
+      volumeIsCreatedOnce();
+      byte[] content = copiesFilesInAndOut();
+      copiesTreesInAndOut();
       scriptsStayExecutable();
-      mistakesAreToldInOneLineWithTheWayOut();
-      namesChange();
-      itsInsidesAreShown();
-      programsMountIt(content);
+      errorsAreOneLineWithARemedy();
+      renamesAndRemoves();
+      showsVolumeInternals();
+      mountsThroughNio(content);
       snapshotsAreTakenAndCloned();
-      aVolumeOfOnesOwnIsVerifiedAndGrows();
+      userVolumeIsCheckedAndGrown();
     }
-    aStoppedClustersVolumesAreVerifiedByName();
+    volumesOfAStoppedClusterAreCheckedByName();
     Tool stopped = pfs("ls");
     assertThat(stopped.code()).isOne();
     assertThat(stopped.err()).contains("not running");
   }
 
-  private void theDatabasesVolumeIsForReading() {
+  private void databaseVolumeIsReadOnly() {
     Tool listed = pfs("ls", "-l", "/");
     listed.done();
     assertThat(listed.out()).contains("redo");
@@ -74,7 +74,7 @@ final class PfsToolsTest {
     assertThat(pfs("frobnicate").code()).isEqualTo(2);
   }
 
-  private void aVolumeIsMadeOnce() {
+  private void volumeIsCreatedOnce() {
     assertThat(data("ls").err()).contains("data");
     assertThat(data("mkfs", "--size", "128M", "--block-size", "48K").err())
         .contains("power of two");
@@ -86,7 +86,7 @@ final class PfsToolsTest {
     assertThat(data("mkfs", "--size", "many").err()).contains("many");
   }
 
-  private byte[] filesGoInAndOut() throws IOException {
+  private byte[] copiesFilesInAndOut() throws IOException {
     byte[] content = new byte[3_000_123];
     new Random(3).nextBytes(content);
     Path file = Files.write(local.resolve("f"), content);
@@ -103,7 +103,7 @@ final class PfsToolsTest {
     return content;
   }
 
-  private void treesGoInAndOut() throws IOException {
+  private void copiesTreesInAndOut() throws IOException {
     Path tree = Files.createDirectories(local.resolve("tree/deep")).getParent();
     Files.writeString(tree.resolve("deep/f"), "in a tree");
     Files.createSymbolicLink(tree.resolve("link"), Path.of("deep/f"));
@@ -141,17 +141,17 @@ final class PfsToolsTest {
     Path again = local.resolve("scripts-again");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(again)))
         .isEqualTo("r-x------");
-    for (Path closed : List.of(directory, again)) { // the test's own cleaning up needs it
+    for (Path closed : List.of(directory, again)) { // so that the temporary directory can be deleted
       Files.setPosixFilePermissions(closed, PosixFilePermissions.fromString("rwx------"));
     }
     data("rm", "-r", "/scripts", "/run").done();
   }
 
-  private void mistakesAreToldInOneLineWithTheWayOut() throws IOException {
+  private void errorsAreOneLineWithARemedy() throws IOException {
     Path large = Files.write(local.resolve("large"), new byte[6 << 20]);
     pfs("mkfs", "--volume", "tiny", "--size", "8M", "--chunk-size", "4M");
     refused("full: ", "growfs", pfs("cp", "--volume", "tiny", large.toString(), "pfs:/"));
-    assertThat(pfs("ls", "--volume", "tiny").out()).as("no half of a file").isEmpty();
+    assertThat(pfs("ls", "--volume", "tiny").out()).as("no partial file").isEmpty();
     refused("no volume none;", "mkfs", pfs("cp", "--volume", "none", large.toString(), "pfs:/"));
     refused("/none: ", "No such file", data("cp", "/none", "pfs:/"));
     refused("large: ", "with pfs:", data("cp", large.toString(), "/"));
@@ -161,12 +161,12 @@ final class PfsToolsTest {
         "4 replicas", "there are 3", pfs("mkfs", "--volume", "x", "--size=64M", "--replicas=4"));
   }
 
-  private static void refused(String what, String wayOut, Tool tool) {
+  private static void refused(String cause, String remedy, Tool tool) {
     assertThat(tool.code()).isOne();
-    assertThat(tool.err()).startsWith("polarj: ").contains(what, wayOut).hasLineCount(1);
+    assertThat(tool.err()).startsWith("polarj: ").contains(cause, remedy).hasLineCount(1);
   }
 
-  private void namesChange() {
+  private void renamesAndRemoves() {
     assertThat(data("ls", "-R").out()).contains("/a:").contains("/a/b:").contains("g");
     assertThat(data("tree").out()).contains("├── b/").contains("│   └── g");
     assertThat(data("rm", "/a").err()).contains("Is a directory");
@@ -178,11 +178,11 @@ final class PfsToolsTest {
     data("mv", "/moved/", "/into/").done();
     assertThat(data("ls", "/into").out()).isEqualTo("moved/\n");
     data("rm", "-r", "/a/b", "/into/").done();
-    refused("root directory", "name what is in it", data("rm", "-r", "/a", "/"));
+    refused("root directory", "name its entries", data("rm", "-r", "/a", "/"));
     assertThat(data("ls", "/a").out()).isEqualTo("f\n");
   }
 
-  private void itsInsidesAreShown() {
+  private void showsVolumeInternals() {
     assertThat(data("map", "/h").out().lines()).isNotEmpty();
     assertThat(data("du", "/").out()).endsWith("\t/\n").contains("\t/a\n");
     assertThat(data("df").out()).contains("4 files");
@@ -207,7 +207,7 @@ final class PfsToolsTest {
     assertThat(data("clone", "--snapshot", "9", "other").code()).isOne();
   }
 
-  private void aVolumeOfOnesOwnIsVerifiedAndGrows() {
+  private void userVolumeIsCheckedAndGrown() {
     assertThat(data("fsck").out()).contains("2 files").contains("0 findings");
     assertThat(pfs("fsck", "--volume", "none").err()).contains("none");
     assertThat(data("fsck", "--repair").out()).contains("2 files").contains("0 findings");
@@ -215,7 +215,7 @@ final class PfsToolsTest {
     Tool grown = data("growfs", "192M");
     grown.done();
     assertThat(grown.out()).contains("data has 192 MiB").contains("its file system has 1");
-    assertThat(data("growfs", "192M").err()).contains("only become larger");
+    assertThat(data("growfs", "192M").err()).contains("can only grow");
     assertThat(pfs("growfs", "320M").out()).contains("db has 320 MiB").contains("free");
     Tool large = pfs("mkfs", "--volume", "large", "--size", "1G");
     assertThat(large.code()).isZero();
@@ -224,7 +224,7 @@ final class PfsToolsTest {
         .startsWith("growfs: volume large may grow to 1536 MiB");
   }
 
-  private void aStoppedClustersVolumesAreVerifiedByName() {
+  private void volumesOfAStoppedClusterAreCheckedByName() {
     Tool repaired = data("fsck", "--repair", "--read-data");
     repaired.done();
     assertThat(repaired.out()).contains("2 files").contains("0 findings");
@@ -237,7 +237,7 @@ final class PfsToolsTest {
         .contains("all is well");
   }
 
-  private void programsMountIt(byte[] content) throws IOException {
+  private void mountsThroughNio(byte[] content) throws IOException {
     URI uri = URI.create("pfs://data/");
     Map<String, String> writing = Map.of("data", data.toString(), "mode", "rw", "owner", "test");
     try (FileSystem mounted = FileSystems.newFileSystem(uri, writing)) {

@@ -11,9 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.slf4j.LoggerFactory;
 
-/** What {@code polarj} did with a command line, in this process; its log goes elsewhere. */
+/** The result of running a {@code polarj} command line in this process, without its log output. */
 record Tool(int code, String out, String err) {
-  /** Settings of a cluster that is small and quickly made. */
+  /** The settings of a small cluster that starts quickly. */
   static final String SMALL =
       """
       volume.size = 256M
@@ -26,7 +26,7 @@ record Tool(int code, String out, String err) {
       """;
 
   static {
-    // The cluster of a test logs from this process too: what it warns of is no word of the tool.
+    // The test's cluster logs from this process too. Keep its warnings out of the captured output.
     Logger root = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     ((ConsoleAppender<ILoggingEvent>) root.getAppender("STDERR")).setOutputStream(System.err);
   }
@@ -56,14 +56,14 @@ record Tool(int code, String out, String err) {
         .toArray(String[]::new);
   }
 
-  /** The line with more behind it. */
+  /** Runs the command line with additional arguments. */
   static Tool run(String[] line, String... more) {
     String[] all = Arrays.copyOf(line, line.length + more.length);
     System.arraycopy(more, 0, all, line.length, more.length);
     return run(all);
   }
 
-  /** Fails the test unless it did what it was told, silently. */
+  /** Asserts that the command succeeded and printed nothing to standard error. */
   Tool done() {
     assertThat(err).isEmpty();
     assertThat(code).isZero();

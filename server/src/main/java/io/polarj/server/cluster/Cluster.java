@@ -4,7 +4,7 @@ import java.util.List;
 
 /** A running cluster, in one process or many. */
 public interface Cluster extends AutoCloseable {
-  /** A line per role: what it is, and its address. */
+  /** One line per role, with its name and address. */
   List<String> endpoints();
 
   @Override

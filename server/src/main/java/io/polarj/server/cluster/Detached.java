@@ -10,14 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** Starts a cluster in a process of its own, which outlives this one, and waits until it serves. */
+/** Starts a cluster in a background process that outlives this one, and waits until it serves. */
 public final class Detached {
   private static final long LIMIT_NANOS = TimeUnit.MINUTES.toNanos(10);
   private static final String READY = "ready;";
 
   private Detached() {}
 
-  /** Returns the exit code: 0 when the cluster serves. What it printed so far is printed here. */
+  /** Relays the background process's output. Returns the exit code, which is 0 once it serves. */
   public static int start(ClusterStart start) {
     DataDirectory.requireFree(start.data());
     try {
@@ -37,7 +37,7 @@ public final class Detached {
         }
       }
     } catch (IOException e) {
-      throw new StartException("can't start in the background: " + e, e);
+      throw new StartException("cannot start in the background: " + e, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new StartException("interrupted while the cluster was starting", e);

@@ -6,9 +6,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The command line of another JVM that runs this program. */
+/** Builds the command line of a child JVM that runs this program. */
 public final class JavaCommand {
-  /** Names the directory with what {@code bin/class-caches} has made, if it has. */
+  /**
+   * The system property that names the directory of the {@code bin/class-caches} output, if any.
+   */
   private static final String CACHES = "polarj.caches";
 
   private JavaCommand() {}
@@ -26,8 +28,7 @@ public final class JavaCommand {
   }
 
   /**
-   * {@code jvmOptions} before, {@code arguments} after the main class; JDK and class path are this
-   * process's.
+   * Uses this process's JDK and class path. {@code jvmOptions} precede the main class, and {@code arguments} follow it.
    */
   public static List<String> of(List<String> jvmOptions, List<String> arguments) {
     List<String> command = new ArrayList<>();
@@ -39,8 +40,8 @@ public final class JavaCommand {
             "java.base/jdk.internal.misc=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow",
             "-XX:-UsePerfData",
-            // Both spare a start a tenth of its time: methods called by reflection get no compiled
-            // handles, and Netty makes no events for recordings.
+            // These two save a tenth of the startup time: reflection generates no method handles,
+            // and Netty creates no JFR events.
             "-Djdk.reflect.useNativeAccessorOnly=true",
             "-Dio.netty.jfr.enabled=false",
             "-Dio.netty.leakDetection.level=disabled"));
@@ -57,7 +58,7 @@ public final class JavaCommand {
     return command;
   }
 
-  /** A JVM that the cache does not fit goes without and, so told, says nothing of it. */
+  /** A JVM that cannot use the cache runs without it. The log option suppresses its warning. */
   private static List<String> classCache(String name) {
     String caches = System.getProperty(CACHES, "");
     Path cache = Path.of(caches, name + ".aot");

@@ -10,7 +10,9 @@ import io.polarj.server.role.PolarCtrlRole;
 import java.nio.file.Path;
 import java.util.function.Function;
 
-/** The control plane and the ChunkServers of a stopped cluster, run in this process for a tool. */
+/**
+ * Runs the control plane and the ChunkServers of a stopped cluster in this process, for offline tools.
+ */
 public final class OfflineCtrl implements AutoCloseable {
   private final ThreadLauncher launcher;
   private final RunningRoles roles;

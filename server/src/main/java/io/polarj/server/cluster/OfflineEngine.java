@@ -32,7 +32,7 @@ public final class OfflineEngine {
 
   private OfflineEngine() {}
 
-  /** Recovers the database if it needs that, and walks it; returns the findings. */
+  /** Recovers the database if needed, checks it, and returns the findings. */
   public static List<String> check(Path data, ClusterIdentity cluster, Settings settings) {
     return check(data, cluster, settings, () -> {}, catalog -> {});
   }

@@ -12,10 +12,9 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
- * The MySQL ports of a cluster: the primary's, then one per replica, then the primary's read-only
- * one.
+ * The MySQL ports of a cluster: the primary's, one per replica, then the primary's read-only port.
  *
- * @param readers how many replicas
+ * @param readers the number of replicas
  */
 public record Ports(String host, int primary, int readers) {
   public Ports {
@@ -80,12 +79,12 @@ public record Ports(String host, int primary, int readers) {
     }
   }
 
-  static void checkFree(String host, int port, String wayOut) {
+  static void checkFree(String host, int port, String remedy) {
     try {
       bind(host, port);
     } catch (IOException e) {
       throw new StartException(
-          "port " + port + " on " + host + " is taken (" + e.getMessage() + "); " + wayOut, e);
+          "port " + port + " on " + host + " is taken (" + e.getMessage() + "); " + remedy, e);
     }
   }
 }

@@ -51,7 +51,7 @@ final class ProcessLauncher implements Launcher {
       throw e;
     }
     return spec instanceof RoleSpec.PolarSwitch
-        ? HangWatch.start(
+        ? Watchdog.start(
             spec.name(), process, () -> SwitchDaemon.alive(settings.switchSocket(data)))
         : process;
   }

@@ -21,8 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One role's process, kept running: when it dies without being told to, it is started again, after
- * what {@link RestartPause} says. What it prints goes to its log file.
+ * Supervises one role's process. After an unexpected exit, restarts it with the delay from {@link RestartBackoff}. Copies its output to its log file.
  */
 final class RoleProcess implements Role {
   private static final Logger LOG = LoggerFactory.getLogger(RoleProcess.class);
@@ -37,8 +36,8 @@ final class RoleProcess implements Role {
   private final List<String> command;
   private final Path log;
   private final CompletableFuture<String> firstReady = new CompletableFuture<>();
-  private final RestartPause pause = new RestartPause();
-  private final Thread keeper;
+  private final RestartBackoff pause = new RestartBackoff();
+  private final Thread supervisor;
   private final LongConsumer onExit;
   private boolean becameReady;
   private volatile Process process;
@@ -56,10 +55,10 @@ final class RoleProcess implements Role {
     this.name = name;
     this.command = command;
     this.log = logDirectory.resolve(name + ".log");
-    this.keeper = Thread.ofPlatform().name("keeper-" + name).daemon(true).start(this::keep);
+    this.supervisor = Thread.ofPlatform().name("keeper-" + name).daemon(true).start(this::supervise);
   }
 
-  /** What the role says of itself once it serves for the first time. */
+  /** Waits until the role first serves, and returns its description. */
   String awaitReady() {
     try {
       return firstReady.get(READY_LIMIT_SECONDS, TimeUnit.SECONDS);
@@ -78,12 +77,12 @@ final class RoleProcess implements Role {
     return awaitReady();
   }
 
-  /** Whether its process runs and has said that it is ready. */
+  /** Whether the process is running and has reported that it is ready. */
   boolean serving() {
     return serving;
   }
 
-  /** Ends the process as a crash does; the next one follows. */
+  /** Kills the process. The supervisor then restarts it. */
   void kill() {
     Process running = process;
     if (running != null) {
@@ -91,7 +90,7 @@ final class RoleProcess implements Role {
     }
   }
 
-  private void keep() {
+  private void supervise() {
     try {
       while (!closing) {
         long began = System.nanoTime();
@@ -109,16 +108,16 @@ final class RoleProcess implements Role {
           onExit.accept(process.pid());
         }
         LOG.warn("{} ended: {}; it is started again", name, end);
-        long livedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
+        long uptimeMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
         TimeUnit.MILLISECONDS.sleep(
-            onExit != null && becameReady ? FAILOVER_PAUSE_MILLIS : pause.millisAfter(livedMillis));
+            onExit != null && becameReady ? FAILOVER_PAUSE_MILLIS : pause.millisAfter(uptimeMillis));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  /** Returns why the process ended, or why there was none. */
+  /** Runs the process once, and returns why it exited or failed to start. */
   private String runOnce() throws InterruptedException {
     try {
       Process started = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -133,7 +132,7 @@ final class RoleProcess implements Role {
         return "exit code " + started.waitFor();
       } finally {
         serving = false;
-        started.destroyForcibly(); // one that nobody listens to would not be missed
+        started.destroyForcibly(); // never leave it running unsupervised
       }
     } catch (IOException e) {
       return e.toString();
@@ -154,7 +153,9 @@ final class RoleProcess implements Role {
     }
   }
 
-  /** In order: {@link Process#destroy} would end its input too, which is how it sees a crash. */
+  /**
+   * Requests a clean shutdown. {@link Process#destroy} would also close the role's input, which the role treats as a crash.
+   */
   private static void stop(Process role) {
     role.toHandle().destroy();
   }
@@ -176,7 +177,7 @@ final class RoleProcess implements Role {
             STOP_STALL_LIMIT.toSeconds());
         running.destroyForcibly();
       }
-      keeper.join(TimeUnit.SECONDS.toMillis(5));
+      supervisor.join(TimeUnit.SECONDS.toMillis(5));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

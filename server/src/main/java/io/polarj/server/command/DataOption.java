@@ -3,7 +3,7 @@ package io.polarj.server.command;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** {@code --data}. */
+/** The {@code --data} option. */
 public final class DataOption {
   @Option(
       names = "--data",

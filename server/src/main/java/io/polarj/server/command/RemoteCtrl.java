@@ -31,7 +31,7 @@ public final class RemoteCtrl implements AutoCloseable {
                 loop, network, cluster.polarCtrl(), new SecureRandom().nextLong() >>> 1));
   }
 
-  /** Connects to the cluster of a data directory; says so when none runs there. */
+  /** Connects to the cluster of a data directory. Fails if it is not running. */
   public static RemoteCtrl open(Path data) {
     return new RemoteCtrl(running(data), Settings.read(data));
   }

@@ -20,10 +20,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code polarj role}: one role in this process, as {@code up --processes} starts them. It prints
- * {@code ready} when it serves, and ends when its standard input does, as in a crash: roles do not
- * outlive the process that keeps them, and none can rely on the others then. SIGTERM ends it in
- * order.
+ * {@code polarj role}: runs one role in this process, as {@code up --processes} does. Prints {@code ready} once it serves. SIGTERM shuts it down cleanly.
+ *
+ * <p>When standard input closes, the process halts as in a crash. Roles must not outlive their supervisor, and without it no role can rely on the others for a clean shutdown.
  */
 @Command(
     name = "role",
@@ -71,20 +70,18 @@ public final class RoleCommand implements Callable<Integer> {
   private Path wal;
 
   /**
-   * The command of these words when they are what this program gives to the roles that it starts: a
-   * name, then options and values in turn. Null when they are anything else, which takes the parser
-   * of command lines; that costs a fifth of the time until a killed role serves again.
+   * Parses the arguments that the supervisor passes: a role name, then option and value pairs. Returns null for anything else, which needs the full parser. Skipping that parser saves a fifth of a role's restart time.
    */
-  public static RoleCommand ofPlain(String... words) {
-    if (words.length % 2 == 0) {
+  public static RoleCommand ofPlain(String... arguments) {
+    if (arguments.length % 2 == 0) {
       return null;
     }
     RoleCommand command = new RoleCommand();
     try {
-      command.name = Name.valueOf(words[0]);
-      for (int i = 1; i < words.length; i += 2) {
-        String value = words[i + 1];
-        switch (words[i]) {
+      command.name = Name.valueOf(arguments[0]);
+      for (int i = 1; i < arguments.length; i += 2) {
+        String value = arguments[i + 1];
+        switch (arguments[i]) {
           case "--data" -> command.data.set(Path.of(value));
           case "--node" -> command.node = Integer.parseInt(value);
           case "--port" -> command.port = Integer.parseInt(value);
@@ -98,13 +95,13 @@ public final class RoleCommand implements Callable<Integer> {
       }
       return command;
     } catch (IllegalArgumentException e) {
-      return null; // the parser says what is wrong
+      return null; // the full parser reports the error
     }
   }
 
   @Override
   public Integer call() throws InterruptedException {
-    Thread input = Thread.ofPlatform().name("input").daemon().start(RoleCommand::endWithInput);
+    Thread input = Thread.ofPlatform().name("input").daemon().start(RoleCommand::haltAtEndOfInput);
     ClusterIdentity cluster = ClusterIdentity.read(data.path());
     if (cluster == null) {
       throw new StartException(
@@ -151,14 +148,14 @@ public final class RoleCommand implements Callable<Integer> {
     };
   }
 
-  private static void endWithInput() {
+  private static void haltAtEndOfInput() {
     try {
       while (System.in.read() >= 0) {
-        continue; // nothing is said on it; only its end counts
+        continue; // only end of input matters
       }
-      LOG.warn("standard input has ended, and this role with it");
+      LOG.warn("standard input was closed; this role exits");
     } catch (IOException e) {
-      LOG.error("standard input broke, and this role ends with it", e);
+      LOG.error("reading standard input failed; this role exits", e);
     }
     Runtime.getRuntime().halt(0);
   }

@@ -4,7 +4,7 @@ import io.polarj.platform.disk.ByteSize;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Bytes on a command line, as 512M or 4G. */
+/** Parses a size argument such as 512M or 4G. */
 public final class SizeArgument implements ITypeConverter<Long> {
   @Override
   public Long convert(String text) {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code polarj up}: starts a cluster and stays until it is told to stop. */
+/** {@code polarj up}: starts a cluster and runs until it is stopped. */
 @Command(
     name = "up",
     mixinStandardHelpOptions = true,
@@ -164,7 +164,7 @@ public final class UpCommand implements Callable<Integer> {
     }
   }
 
-  /** A start under way is interrupted, and then closes itself what it had started. */
+  /** On shutdown, interrupts a start in progress, which then closes the roles it has started. */
   private static void stopAtShutdown(
       CompletableFuture<Cluster> running, Thread starter, CountDownLatch stopped) {
     Runnable stop =

@@ -60,7 +60,7 @@ public record ClusterIdentity(long clusterId, int basePort, String volume, Hosts
     return !volume.equals(VOLUME);
   }
 
-  /** The identity in the directory, or null when no cluster was made there yet. */
+  /** Returns the identity stored in the directory, or null if it has no cluster yet. */
   public static ClusterIdentity read(Path dataDirectory) {
     Properties stored = load(dataDirectory);
     if (stored.containsKey(HOST_NAME)) {

@@ -14,9 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * A data directory in use: its lock is held as long as this is open, so that a second program can
- * not harm it. The lock goes with the process, however that ends; the file with its pid may stay,
- * and means nothing then.
+ * An open data directory, locked against other processes until it is closed. The lock is released however the process exits. The pid file may remain, and is then stale.
  */
 public final class DataDirectory implements AutoCloseable {
   public static final String PID_FILE = "polarj.pid";
@@ -37,12 +35,12 @@ public final class DataDirectory implements AutoCloseable {
     this.lock = lock;
   }
 
-  /** Makes the directory if needed and locks it. */
+  /** Creates the directory if needed, and locks it. */
   public static synchronized DataDirectory open(Path path) {
     try {
       PrivateFiles.createDirectories(path);
       if (openInThisProcess(path)) {
-        throw taken(path);
+        throw inUseError(path);
       }
       FileChannel channel =
           FileChannel.open(
@@ -52,15 +50,15 @@ public final class DataDirectory implements AutoCloseable {
       FileLock lock = tryLock(channel);
       if (lock == null) {
         channel.close();
-        throw taken(path);
+        throw inUseError(path);
       }
-      // At once: whoever sees the lock takes the pid for its holder's, and may end that process.
+      // Write the pid immediately: a process that sees the lock may signal the pid in this file.
       writePid(path, channel);
       DataDirectory directory = new DataDirectory(path, channel, lock);
       OPEN.add(directory);
       return directory;
     } catch (IOException e) {
-      throw new StartException("can't use the data directory " + path + ": " + e, e);
+      throw new StartException("cannot use the data directory " + path + ": " + e, e);
     }
   }
 
@@ -97,14 +95,14 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** Refuses a directory that some process holds, before anything in it is touched. */
+  /** Fails if a process holds the directory. Changes nothing in it. */
   public static void requireFree(Path path) {
     if (inUse(path)) {
-      throw taken(path);
+      throw inUseError(path);
     }
   }
 
-  private static StartException taken(Path path) {
+  private static StartException inUseError(Path path) {
     return new StartException(
         "the data directory "
             + path
@@ -120,7 +118,7 @@ public final class DataDirectory implements AutoCloseable {
     return pid == null ? "" : " (pid " + pid + ")";
   }
 
-  /** The pid that stands in the directory, or null. */
+  /** Returns the pid stored in the directory, or null. */
   public static Long readPid(Path path) {
     try {
       return Long.valueOf(Files.readString(path.resolve(PID_FILE)).strip());
@@ -184,7 +182,7 @@ public final class DataDirectory implements AutoCloseable {
       channel.close();
       OPEN.remove(this);
     } catch (IOException e) {
-      throw new StartException("can't leave " + path + ": " + e, e);
+      throw new StartException("cannot release " + path + ": " + e, e);
     }
   }
 }

@@ -201,7 +201,7 @@ public final class Settings {
     return get(Keys.DISK_ENGINE);
   }
 
-  /** The file of a node's separate log, or null when its disk keeps its log in itself. */
+  /** Returns a node's separate WAL file, or null if the WAL is on the node's disk. */
   public Path walFile(int node) {
     String directory = get(Keys.DISK_WAL_DIRECTORY);
     return directory.isEmpty() ? null : Path.of(directory, "chunkserver-" + node + ".wal");
@@ -213,21 +213,21 @@ public final class Settings {
         .withIdleMillis(millis(Keys.DISK_IDLE));
   }
 
-  /** How the replicas of a chunk agree; the same on all ChunkServers. */
+  /** The consensus settings, which must be the same on all ChunkServers. */
   public RaftSettings raft() {
     boolean strict = get(Keys.RAFT_ORDER).equals("strict");
     boolean lease = get(Keys.RAFT_READS).equals("lease");
     return RaftSettings.DEFAULT
         .withElectionMillis(millis(Keys.RAFT_ELECTION))
-        .with(draft -> {
-          draft.lookBehind = get(Keys.RAFT_LOOK_BEHIND);
-          draft.inOrder = strict;
-          draft.leaseReads = lease;
-          draft.clockDriftPercent = get(Keys.RAFT_CLOCK_DRIFT);
+        .with(builder -> {
+          builder.lookBehind = get(Keys.RAFT_LOOK_BEHIND);
+          builder.inOrder = strict;
+          builder.leaseReads = lease;
+          builder.clockDriftPercent = get(Keys.RAFT_CLOCK_DRIFT);
         });
   }
 
-  /** Bytes per second of all full copies that leave a ChunkServer, or 0. */
+  /** The limit on a ChunkServer's outgoing state transfers in bytes per second, or 0 for none. */
   public long copyRate() {
     return get(Keys.COPY_RATE);
   }
@@ -236,7 +236,7 @@ public final class Settings {
     return new ScrubSettings(get(Keys.SCRUB_PERIOD).toMillis(), get(Keys.SCRUB_RATE));
   }
 
-  /** Whether the database nodes of a host share one PolarSwitch, when they are processes. */
+  /** Whether the database processes of a host share a PolarSwitch daemon. */
   public boolean switchDaemon() {
     return get(Keys.POLARSWITCH).equals("daemon");
   }

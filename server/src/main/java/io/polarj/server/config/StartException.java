@@ -1,8 +1,7 @@
 package io.polarj.server.config;
 
 /**
- * A reason not to start, or not to do what was asked for, told to the user as it stands and without
- * a stack trace.
+ * A failure to start or to run a command. Its message is shown to the user without a stack trace.
  */
 public sealed class StartException extends RuntimeException permits ConfigurationException {
   private static final long serialVersionUID = 1L;

@@ -1,8 +1,8 @@
 package io.polarj.server.config;
 
-/** What carries the messages between processes. */
+/** The transport between processes. */
 public enum Transport {
   TCP,
-  /** On machines that have it; see the README of module platform. */
+  /** Requires RDMA hardware; see the README of the platform module. */
   RDMA
 }

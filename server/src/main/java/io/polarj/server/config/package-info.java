@@ -1,2 +1,2 @@
-/** Settings, the data directory, and what identifies a cluster. */
+/** Settings, the data directory and the cluster's identity. */
 package io.polarj.server.config;

@@ -8,8 +8,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code polarj ctl accept-loss}: a chunk whose majority is lost for good goes on with the replica
- * that is left. The only command that gives up acknowledged writes.
+ * {@code polarj ctl accept-loss}: forces a chunk that has permanently lost its majority to continue with its surviving replica. This is the only command that can lose acknowledged writes.
  */
 @Command(
     name = "accept-loss",
@@ -39,11 +38,11 @@ final class CtlAcceptLoss extends CtlCommand.Base {
                 .createArrayNode()
                 .add(ctrl.post("/v1/chunks/" + chunk + "/accept-loss", Map.of())),
         CtlViews::chunks,
-        CtlAcceptLoss::led);
+        CtlAcceptLoss::hasLeader);
     return 0;
   }
 
-  private static boolean led(JsonNode chunks) {
+  private static boolean hasLeader(JsonNode chunks) {
     return chunks.path(0).path("leader").asInt() > 0;
   }
 }

@@ -12,7 +12,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code polarj ctl}: nodes, volumes, chunks and plans of the control plane, and orders to it. */
+/**
+ * {@code polarj ctl}: inspects and manages the control plane's nodes, volumes, chunks and plans.
+ */
 @Command(
     name = "ctl",
     mixinStandardHelpOptions = true,
@@ -31,7 +33,7 @@ import picocli.CommandLine.Parameters;
       CtlCommand.Cancel.class,
       CtlRecover.class,
       CtlAcceptLoss.class,
-      CtlRemake.class,
+      CtlRebuild.class,
       CtlScrub.class,
       CtlVolume.class,
       CtlSnapshot.class,
@@ -39,7 +41,7 @@ import picocli.CommandLine.Parameters;
       CtlCommand.Metrics.class
     })
 public final class CtlCommand {
-  /** What all of them have: where PolarCtrl is, and how to print. */
+  /** The base of all subcommands: connects to PolarCtrl and selects the output format. */
   abstract static class Base implements Callable<Integer> {
     @Mixin CtlTarget target;
 
@@ -53,7 +55,6 @@ public final class CtlCommand {
     abstract int run(CtlClient ctrl, CtlScreen screen);
   }
 
-  /** The cluster in a few lines. */
   @Command(
       name = "summary",
       mixinStandardHelpOptions = true,
@@ -75,7 +76,7 @@ public final class CtlCommand {
     }
   }
 
-  /** A list, shown once or again and again. */
+  /** A listing that is printed once, or refreshed with {@code --watch}. */
   abstract static class Listing extends Base {
     @Option(names = "--watch", description = "Refresh until interrupted.")
     private boolean watch;
@@ -91,7 +92,6 @@ public final class CtlCommand {
     abstract String text(JsonNode answer);
   }
 
-  /** The ChunkServers. */
   @Command(
       name = "nodes",
       mixinStandardHelpOptions = true,
@@ -108,7 +108,6 @@ public final class CtlCommand {
     }
   }
 
-  /** The disks of the ChunkServers. */
   @Command(
       name = "disks",
       mixinStandardHelpOptions = true,
@@ -125,7 +124,6 @@ public final class CtlCommand {
     }
   }
 
-  /** The volumes. */
   @Command(
       name = "volumes",
       mixinStandardHelpOptions = true,
@@ -142,7 +140,6 @@ public final class CtlCommand {
     }
   }
 
-  /** The chunks. */
   @Command(
       name = "chunks",
       mixinStandardHelpOptions = true,
@@ -164,7 +161,6 @@ public final class CtlCommand {
     }
   }
 
-  /** The plans. */
   @Command(
       name = "plans",
       mixinStandardHelpOptions = true,
@@ -192,16 +188,16 @@ public final class CtlCommand {
     }
   }
 
-  /** Orders about a node. */
-  abstract static class NodeOrder extends Base {
+  /** The base of subcommands that act on one ChunkServer. */
+  abstract static class NodeCommand extends Base {
     @Parameters(paramLabel = "NODE", description = "Number of the ChunkServer.")
     int node;
 
-    JsonNode order(CtlClient ctrl, String what, Map<String, ?> body) {
-      return ctrl.post("/v1/nodes/" + node + "/" + what, body);
+    JsonNode post(CtlClient ctrl, String action, Map<String, ?> body) {
+      return ctrl.post("/v1/nodes/" + node + "/" + action, body);
     }
 
-    JsonNode self(JsonNode nodes) {
+    JsonNode findNode(JsonNode nodes) {
       for (JsonNode found : nodes) {
         if (found.path("node").asInt() == node) {
           return found;
@@ -211,20 +207,19 @@ public final class CtlCommand {
     }
   }
 
-  /** Moves everything off a node. */
   @Command(
       name = "decommission",
       mixinStandardHelpOptions = true,
       description = "Move all replicas off a ChunkServer; it gets no new ones.")
-  static final class Decommission extends NodeOrder {
+  static final class Decommission extends NodeCommand {
     @Option(names = "--watch", description = "Wait until it is empty.")
     private boolean watch;
 
     @Override
     int run(CtlClient ctrl, CtlScreen screen) {
-      JsonNode nodes = order(ctrl, "decommission", Map.of());
+      JsonNode nodes = post(ctrl, "decommission", Map.of());
       Function<JsonNode, String> text =
-          n -> progress(n) + (left(n) == 0 ? "" : CtlViews.hindrance(ctrl.get("/v1/cluster")));
+          n -> progress(n) + (left(n) == 0 ? "" : CtlViews.moveBlocker(ctrl.get("/v1/cluster")));
       if (watch) {
         screen.watch(() -> ctrl.get("/v1/nodes"), text, n -> left(n) == 0);
       } else {
@@ -234,12 +229,12 @@ public final class CtlCommand {
     }
 
     private int left(JsonNode nodes) {
-      JsonNode self = self(nodes);
+      JsonNode self = findNode(nodes);
       return self.path("replicas").asInt() + self.path("leftovers").asInt();
     }
 
     private String progress(JsonNode nodes) {
-      JsonNode self = self(nodes);
+      JsonNode self = findNode(nodes);
       int left = self.path("replicas").asInt();
       return "node "
           + node
@@ -251,36 +246,33 @@ public final class CtlCommand {
     }
   }
 
-  /** Takes back what was decided about a node. */
   @Command(
       name = "recommission",
       mixinStandardHelpOptions = true,
       description = "Return a decommissioned or lost ChunkServer to service.")
-  static final class Recommission extends NodeOrder {
+  static final class Recommission extends NodeCommand {
     @Override
     int run(CtlClient ctrl, CtlScreen screen) {
-      screen.show(order(ctrl, "recommission", Map.of()), CtlViews::nodes);
+      screen.show(post(ctrl, "recommission", Map.of()), CtlViews::nodes);
       return 0;
     }
   }
 
-  /** A node that will not come back. */
   @Command(
       name = "lost",
       mixinStandardHelpOptions = true,
       description = "Declare a ChunkServer lost and rebuild its replicas elsewhere.")
-  static final class Lost extends NodeOrder {
+  static final class Lost extends NodeCommand {
     @Option(names = "--force", description = "Proceed even if the ChunkServer is up.")
     private boolean force;
 
     @Override
     int run(CtlClient ctrl, CtlScreen screen) {
-      screen.show(order(ctrl, "lost", Map.of("force", force)), CtlViews::nodes);
+      screen.show(post(ctrl, "lost", Map.of("force", force)), CtlViews::nodes);
       return 0;
     }
   }
 
-  /** Moves one replica. */
   @Command(
       name = "move",
       mixinStandardHelpOptions = true,
@@ -332,7 +324,6 @@ public final class CtlCommand {
     }
   }
 
-  /** Undoes a plan. */
   @Command(
       name = "cancel",
       mixinStandardHelpOptions = true,
@@ -350,7 +341,6 @@ public final class CtlCommand {
     }
   }
 
-  /** The metrics. */
   @Command(
       name = "metrics",
       mixinStandardHelpOptions = true,

@@ -21,8 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code polarj ctl recover}: rebuilds PolarCtrl's database from what the ChunkServers hold. Works
- * on a running cluster, and on a stopped one, which can not start without its database.
+ * {@code polarj ctl recover}: rebuilds PolarCtrl's database from the ChunkServers' reports. Also works on a stopped cluster, which cannot start without that database.
  */
 @Command(
     name = "recover",
@@ -87,24 +86,24 @@ final class CtlRecover implements Callable<Integer> {
     Settings settings = Settings.read(target.data());
     try (DataDirectory directory = DataDirectory.open(target.data());
         OfflineCtrl offline = OfflineCtrl.start(directory.path(), cluster, settings)) {
-      RecoveryView found = settled(offline, cluster.chunkServers());
-      return CtlClient.JSON.valueToTree(yes ? offline.ask(this::order) : found);
+      RecoveryView found = awaitPreview(offline, cluster.chunkServers());
+      return CtlClient.JSON.valueToTree(yes ? offline.ask(this::applyRecovery) : found);
     }
   }
 
-  private RecoveryView order(Operator operator) {
+  private RecoveryView applyRecovery(Operator operator) {
     return forgotten == null
         ? operator.recover(true, names, incomplete)
         : operator.forget(forgotten);
   }
 
-  /** What can be rebuilt once all have reported, or when that takes too long. */
-  private RecoveryView settled(OfflineCtrl offline, int chunkServers) {
-    AtomicInteger asked = new AtomicInteger();
+  /** Returns the recovery preview once all ChunkServers have reported, or after the timeout. */
+  private RecoveryView awaitPreview(OfflineCtrl offline, int chunkServers) {
+    AtomicInteger polls = new AtomicInteger();
     return Repeat.until(
         () -> offline.ask(operator -> operator.recover(false, names, incomplete)),
         found ->
-            asked.incrementAndGet() > OFFLINE_SECONDS
+            polls.incrementAndGet() > OFFLINE_SECONDS
                 || (found.problems().isEmpty()
                     && offline.ask(operator -> operator.nodes().size()) == chunkServers));
   }

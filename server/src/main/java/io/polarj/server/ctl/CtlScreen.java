@@ -9,7 +9,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Prints answers, once or again and again; on a terminal the new picture replaces the old one. */
+/**
+ * Prints responses, once or repeatedly. On a terminal, each refresh replaces the previous output.
+ */
 final class CtlScreen {
   private static final String CLEAR = "\u001b[H\u001b[2J";
   private final PrintStream out;
@@ -27,7 +29,7 @@ final class CtlScreen {
       try {
         out.println(CtlClient.JSON.writerWithDefaultPrettyPrinter().writeValueAsString(answer));
       } catch (IOException e) {
-        throw new StartException("can't print the answer: " + e.getMessage(), e);
+        throw new StartException("cannot print the response: " + e.getMessage(), e);
       }
     } else {
       out.print(text.apply(answer));
@@ -35,20 +37,20 @@ final class CtlScreen {
     out.flush();
   }
 
-  /** Shows the answer every second until it is the last one, which is returned. */
+  /** Polls and prints every second until a response satisfies {@code last}, and returns it. */
   JsonNode watch(
-      Supplier<JsonNode> ask, Function<JsonNode, String> text, Predicate<JsonNode> last) {
+      Supplier<JsonNode> poll, Function<JsonNode, String> text, Predicate<JsonNode> last) {
     Shown shown = new Shown();
     return Repeat.until(
         () -> {
-          JsonNode answer = ask.get();
-          picture(answer, text, shown);
+          JsonNode answer = poll.get();
+          refresh(answer, text, shown);
           return answer;
         },
         last);
   }
 
-  private void picture(JsonNode answer, Function<JsonNode, String> text, Shown shown) {
+  private void refresh(JsonNode answer, Function<JsonNode, String> text, Shown shown) {
     String now = text.apply(answer);
     if (terminal && !json) {
       out.print(CLEAR);
@@ -59,7 +61,7 @@ final class CtlScreen {
     }
   }
 
-  /** What stands on the screen. */
+  /** The text that was printed last. */
   private static final class Shown {
     private String text = "";
   }

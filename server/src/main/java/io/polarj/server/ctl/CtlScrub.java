@@ -7,10 +7,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * {@code polarj ctl scrub}: has a ChunkServer read and verify all it holds, without waiting for the
- * next time that it would do so by itself.
- */
+/** {@code polarj ctl scrub}: starts a scrub of a ChunkServer now, ahead of its schedule. */
 @Command(
     name = "scrub",
     mixinStandardHelpOptions = true,
@@ -18,7 +15,7 @@ import picocli.CommandLine.Option;
       "Verify everything on a ChunkServer now, and repair what is damaged.",
       "Exit code 1 when something is still damaged at the end."
     })
-final class CtlScrub extends CtlCommand.NodeOrder {
+final class CtlScrub extends CtlCommand.NodeCommand {
   /** Polls, one per second, after which the remaining damage is reported as not repaired. */
   private static final int MAX_POLLS_WITHOUT_REPAIR = 10;
 
@@ -32,7 +29,7 @@ final class CtlScrub extends CtlCommand.NodeOrder {
   @Override
   int run(CtlClient ctrl, CtlScreen screen) {
     passesBefore = passes(ctrl.get("/v1/nodes"));
-    order(ctrl, "scrub", Map.of());
+    post(ctrl, "scrub", Map.of());
     JsonNode last =
         screen.watch(
             () -> ctrl.get("/v1/nodes"),
@@ -42,7 +39,7 @@ final class CtlScrub extends CtlCommand.NodeOrder {
   }
 
   private JsonNode metrics(JsonNode nodes) {
-    return self(nodes).path("metrics");
+    return findNode(nodes).path("metrics");
   }
 
   private long passes(JsonNode nodes) {
@@ -69,7 +66,7 @@ final class CtlScrub extends CtlCommand.NodeOrder {
     JsonNode metrics = metrics(nodes);
     int percent = metrics.path("scrubPermille").asInt() / 10;
     if (!ended(nodes) && percent == 100) {
-      percent = 0; // that is still the pass before
+      percent = 0; // the figure is from the previous pass
     }
     return "node %d %s, %d sectors damaged since its start, %d repaired, %d to be repaired%n"
         .formatted(

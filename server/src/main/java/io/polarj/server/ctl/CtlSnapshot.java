@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code polarj ctl snapshot}: takes, lists, deletes, restores and clones snapshots of volumes. */
+/** {@code polarj ctl snapshot}: creates, lists, deletes, restores and clones volume snapshots. */
 @Command(
     name = "snapshot",
     mixinStandardHelpOptions = true,
@@ -20,14 +20,16 @@ import picocli.CommandLine.Parameters;
       CtlSnapshot.Clone.class
     })
 final class CtlSnapshot {
-  /** Something about a volume's snapshots. */
-  abstract static class OfSnapshots extends CtlVolume.OfVolume {
+  /** The base of subcommands that act on a volume's snapshots. */
+  abstract static class VolumeSnapshotsCommand extends CtlVolume.VolumeCommand {
     @Override
     String path() {
       return super.path() + "/snapshots";
     }
 
-    /** Shows the snapshots until that one is in the state, or listed no more when that is empty. */
+    /**
+     * Lists the snapshots until the given one reaches {@code state}. An empty state means deleted.
+     */
     void await(CtlClient ctrl, CtlScreen screen, int number, String state) {
       screen.watch(
           () -> ctrl.get(path()),
@@ -45,22 +47,21 @@ final class CtlSnapshot {
     }
   }
 
-  /** Something about one snapshot. */
-  abstract static class OfSnapshot extends OfSnapshots {
+  /** The base of subcommands that act on one snapshot. */
+  abstract static class SnapshotCommand extends VolumeSnapshotsCommand {
     @Parameters(index = "1", paramLabel = "NUMBER", description = "Number of the snapshot.")
     int number;
 
-    JsonNode order(CtlClient ctrl, String what, Map<String, ?> body) {
-      return ctrl.post(path() + "/" + number + "/" + what, body);
+    JsonNode post(CtlClient ctrl, String action, Map<String, ?> body) {
+      return ctrl.post(path() + "/" + number + "/" + action, body);
     }
   }
 
-  /** Takes one. */
   @Command(
       name = "create",
       mixinStandardHelpOptions = true,
       description = "Take a crash-consistent snapshot without pausing the writer.")
-  static final class Create extends OfSnapshots {
+  static final class Create extends VolumeSnapshotsCommand {
     @Option(names = "--name", defaultValue = "", description = "A label for the snapshot.")
     private String name;
 
@@ -72,12 +73,11 @@ final class CtlSnapshot {
     }
   }
 
-  /** Lists them. */
   @Command(
       name = "list",
       mixinStandardHelpOptions = true,
       description = "The snapshots of a volume.")
-  static final class Show extends OfSnapshots {
+  static final class Show extends VolumeSnapshotsCommand {
     @Override
     int run(CtlClient ctrl, CtlScreen screen) {
       screen.show(ctrl.get(path()), CtlViews::snapshots);
@@ -85,47 +85,44 @@ final class CtlSnapshot {
     }
   }
 
-  /** Deletes one. */
   @Command(
       name = "delete",
       mixinStandardHelpOptions = true,
       description = "Delete a snapshot that no clone reads; its space is free soon after.")
-  static final class Delete extends OfSnapshot {
+  static final class Delete extends SnapshotCommand {
     @Override
     int run(CtlClient ctrl, CtlScreen screen) {
-      order(ctrl, "delete", Map.of());
+      post(ctrl, "delete", Map.of());
       await(ctrl, screen, number, "");
       return 0;
     }
   }
 
-  /** Goes back to one. */
   @Command(
       name = "restore",
       mixinStandardHelpOptions = true,
       description =
           "Replace a volume's contents with a snapshot. It must not be mounted read-write.")
-  static final class Restore extends OfSnapshot {
+  static final class Restore extends SnapshotCommand {
     @Override
     int run(CtlClient ctrl, CtlScreen screen) {
-      order(ctrl, "restore", Map.of());
+      post(ctrl, "restore", Map.of());
       await(ctrl, screen, number, "READY");
       return 0;
     }
   }
 
-  /** Makes a volume of one. */
   @Command(
       name = "clone",
       mixinStandardHelpOptions = true,
       description = "Create a copy-on-write volume from a snapshot.")
-  static final class Clone extends OfSnapshot {
+  static final class Clone extends SnapshotCommand {
     @Parameters(index = "2", paramLabel = "NAME", description = "Name of the new volume.")
     private String name;
 
     @Override
     int run(CtlClient ctrl, CtlScreen screen) {
-      order(ctrl, "clone", Map.of("name", name));
+      post(ctrl, "clone", Map.of("name", name));
       screen.watch(
           () -> find(ctrl, name),
           CtlViews::volumes,

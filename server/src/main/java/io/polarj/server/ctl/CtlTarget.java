@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Which PolarCtrl is meant, and how its answers are shown. */
+/** The options that select a PolarCtrl and the output format. */
 final class CtlTarget {
   @Option(
       names = "--data",
@@ -41,7 +41,7 @@ final class CtlTarget {
     return data.toAbsolutePath().normalize();
   }
 
-  /** Whether the address was given, so that the data directory does not matter. */
+  /** Whether {@code --ctrl} was given, in which case the data directory is not used. */
   boolean remote() {
     return address != null;
   }

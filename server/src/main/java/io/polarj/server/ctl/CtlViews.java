@@ -7,19 +7,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** What the admin API answers, as text for people. */
+/** Formats admin API responses as human-readable text. */
 final class CtlViews {
-  private static final String NOBODY_ODD =
+  private static final String DIVERGENT_REPLICA_UNKNOWN =
       """
       ! chunk %1$s: replicas differ in %2$d blocks, though each is intact.
-        The log of node %3$d names blocks and nodes; which replica is wrong you must find out.
-        Have that one made anew from the others: polarj ctl remake %1$s NODE --yes
+        The log of node %3$d
+        lists the blocks and nodes. Determine which replica is wrong, then rebuild it
+        from the others: polarj ctl remake %1$s NODE --yes
       """;
-  private static final String ONE_ODD =
+  private static final String DIVERGENT_REPLICA_KNOWN =
       """
       ! chunk %1$s: the replica on node %4$d differs in %2$d blocks from all others, which agree.
-        It is made anew from them once these are well, at most once a day, unless ctrl.remake = off.
-        To have it done now: polarj ctl remake %1$s %4$d --yes
+        It is rebuilt from them once they are healthy, at most once a day, unless
+        ctrl.remake = off. To rebuild it now: polarj ctl remake %1$s %4$d --yes
       """;
 
   private CtlViews() {}
@@ -31,8 +32,8 @@ final class CtlViews {
             Locale.ROOT,
             "nodes   %d up, %d suspect, %d lost%n"
                 + "chunks  %d: %d healthy, %d degraded, %d under-replicated, %d unavailable%n"
-                + "disks   %s, %s used, %s promised to volumes%n"
-                + "plans   %d open of at most %d at work; %d replicas wait to be moved%n",
+                + "disks   %s, %s used, %s provisioned for volumes%n"
+                + "plans   %d open, at most %d run at once; %d replicas wait to be moved%n",
             c.path("up").asInt(),
             c.path("suspect").asInt(),
             c.path("lost").asInt(),
@@ -48,20 +49,20 @@ final class CtlViews {
             c.path("mostMoves").asInt(),
             c.path("waiting").asInt()));
     if (c.path("promisedBytes").asLong() > c.path("diskBytes").asLong()) {
-      text.append("! the volumes may grow to more than the disks hold; add ChunkServers before\n");
+      text.append("! the volumes can outgrow the disks; add ChunkServers before they fill up\n");
     }
     if (c.path("leftovers").asInt() > 0) {
-      text.append(c.path("leftovers").asInt()).append(" old replicas are to be deleted\n");
+      text.append(c.path("leftovers").asInt()).append(" orphaned replicas await deletion\n");
     }
     if (c.path("differing").asInt() > 0) {
       text.append("! replicas of ").append(c.path("differing").asInt());
       text.append(" chunks differ though each is intact; see `polarj ctl chunks`\n");
     }
-    return text + hindrance(c);
+    return text + moveBlocker(c);
   }
 
-  /** Why replicas that are to be moved stay where they are, or nothing. */
-  static String hindrance(JsonNode cluster) {
+  /** Returns a line that explains why pending moves cannot start, or an empty string. */
+  static String moveBlocker(JsonNode cluster) {
     String message = cluster.path("message").asText("");
     return message.isEmpty() ? "" : "! " + message + "\n";
   }
@@ -106,7 +107,7 @@ final class CtlViews {
     return table + diskMessages(nodes);
   }
 
-  /** What the servers measure on their disks; latencies are the 99th percentiles. */
+  /** Formats the ChunkServers' disk metrics. Latencies are 99th percentiles. */
   static String disks(JsonNode nodes) {
     TextTable table =
         new TextTable(
@@ -177,7 +178,7 @@ final class CtlViews {
     return table.toString();
   }
 
-  /** How far the chunks are with what is being done to the snapshot. */
+  /** Formats the progress of the snapshot's current operation. */
   private static String chunksDone(JsonNode snapshot) {
     int chunks = snapshot.path("chunks").asInt();
     int left = snapshot.path("chunksLeft").asInt();
@@ -228,31 +229,31 @@ final class CtlViews {
     return table.toString();
   }
 
-  /** Volumes that are being made or grown. */
+  /** Formats the progress of volumes that are being created or grown. */
   static String sizes(JsonNode volumes) {
     StringBuilder text = new StringBuilder();
     for (JsonNode v : volumes) {
       long size = v.path("sizeBytes").asLong();
       long target = v.path("targetBytes").asLong();
       text.append(v.path("name").asText()).append(" has ").append(ByteSize.format(size));
-      text.append(target > size ? making(v, target - size) : "").append('\n');
+      text.append(target > size ? growthProgress(v, target - size) : "").append('\n');
     }
     return text.toString();
   }
 
-  private static String making(JsonNode volume, long bytes) {
+  private static String growthProgress(JsonNode volume, long bytes) {
     long chunks = bytes / Math.max(1, volume.path("chunkBytes").asLong());
     int left = volume.path("toMake").asInt();
-    String trouble = volume.path("trouble").asText();
-    return ", of %s %s, %d replicas are to be made%s"
+    String problem = volume.path("trouble").asText();
+    return ", of %s %s, %d replicas left to create%s"
         .formatted(
             ByteSize.format(volume.path("targetBytes").asLong()),
             TextTable.bar(drained((int) (chunks * volume.path("replicas").asInt()), left)),
             left,
-            trouble.isEmpty() ? "" : ": " + trouble);
+            problem.isEmpty() ? "" : ": " + problem);
   }
 
-  /** How far a clone is with copying what it reads of its parent. */
+  /** Formats a clone's progress in copying the blocks that it shares with its parent. */
   static String detaching(JsonNode volumes) {
     StringBuilder text = new StringBuilder();
     for (JsonNode v : volumes) {
@@ -317,19 +318,19 @@ final class CtlViews {
     return text.toString();
   }
 
-  /** What the leader found when it compared the others with itself, and the way out. */
+  /** Formats the divergence that the leader found between replicas, and the remedy. */
   private static String differences(JsonNode chunk) {
     StringBuilder text = new StringBuilder();
     for (JsonNode replica : chunk.path("replicas")) {
-      int odd = replica.path("oddNode").asInt();
+      int divergentNode = replica.path("oddNode").asInt();
       if (replica.path("divergentBlocks").asLong() > 0) {
         text.append(
-            (odd == 0 ? NOBODY_ODD : ONE_ODD)
+            (divergentNode == 0 ? DIVERGENT_REPLICA_UNKNOWN : DIVERGENT_REPLICA_KNOWN)
                 .formatted(
                     chunk.path("chunk").asText(),
                     replica.path("divergentBlocks").asLong(),
                     replica.path("node").asInt(),
-                    odd));
+                    divergentNode));
       }
     }
     return text.toString();

@@ -12,8 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code polarj ctl volume}: makes, grows and deletes volumes, and detaches clones from what they
- * were cloned from.
+ * {@code polarj ctl volume}: creates, grows and deletes volumes, and detaches clones from their parents.
  */
 @Command(
     name = "volume",
@@ -27,21 +26,21 @@ import picocli.CommandLine.Parameters;
       CtlVolume.Detach.class
     })
 final class CtlVolume {
-  /** Something about one volume. */
-  abstract static class OfVolume extends CtlCommand.Base {
+  /** The base of subcommands that act on one volume. */
+  abstract static class VolumeCommand extends CtlCommand.Base {
     @Parameters(index = "0", paramLabel = "VOLUME", description = "Name of the volume.")
     String volume;
 
     @Option(names = "--no-wait", description = "Do not wait until it is done.")
     boolean noWait;
 
-    /** What the API calls it. */
+    /** The volume's path in the admin API. */
     String path() {
       String name = URLEncoder.encode(volume, StandardCharsets.UTF_8).replace("+", "%20");
       return "/v1/volumes/" + name;
     }
 
-    /** Until it has the size that was asked for; then warns of disks that this may fill. */
+    /** Waits until the volume has its target size, then prints any disk space warning. */
     void awaitSize(CtlClient ctrl, CtlScreen screen) {
       screen.watch(
           () -> find(ctrl, volume),
@@ -54,7 +53,7 @@ final class CtlVolume {
       }
     }
 
-    /** The volume of that name alone, or nothing. */
+    /** Returns an array with the named volume, or an empty array. */
     static JsonNode find(CtlClient ctrl, String name) {
       for (JsonNode found : ctrl.get("/v1/volumes")) {
         if (found.path("name").asText().equals(name)) {
@@ -65,12 +64,11 @@ final class CtlVolume {
     }
   }
 
-  /** Makes one. */
   @Command(
       name = "create",
       mixinStandardHelpOptions = true,
       description = "Create a volume without a file system; `pfs mkfs` also formats it.")
-  static final class Create extends OfVolume {
+  static final class Create extends VolumeCommand {
     @Option(
         names = "--size",
         required = true,
@@ -101,12 +99,11 @@ final class CtlVolume {
     }
   }
 
-  /** Makes one larger. */
   @Command(
       name = "grow",
       mixinStandardHelpOptions = true,
       description = "Grow a volume. Its writer adds the space to the file system.")
-  static final class Grow extends OfVolume {
+  static final class Grow extends VolumeCommand {
     @Parameters(
         index = "1",
         paramLabel = "SIZE",
@@ -122,13 +119,12 @@ final class CtlVolume {
     }
   }
 
-  /** Deletes one. */
   @Command(
       name = "delete",
       mixinStandardHelpOptions = true,
       description =
           "Delete a volume with all its data and snapshots; its space is free soon after.")
-  static final class Delete extends OfVolume {
+  static final class Delete extends VolumeCommand {
     @Option(
         names = "--yes",
         required = true,
@@ -138,7 +134,7 @@ final class CtlVolume {
     @Option(names = "--force", description = "Proceed even if the volume is mounted read-write.")
     private boolean force;
 
-    private int most;
+    private int total;
 
     @Override
     int run(CtlClient ctrl, CtlScreen screen) {
@@ -150,22 +146,21 @@ final class CtlVolume {
       return 0;
     }
 
-    /** Replicas on silent ChunkServers are deleted when these are back. */
+    /** Replicas on unreachable ChunkServers are deleted when those servers return. */
     String progress(JsonNode cluster) {
       int left = cluster.path("leftovers").asInt();
-      most = Math.max(most, left);
-      return "%s, %d replicas are to be deleted%n"
-          .formatted(TextTable.bar(CtlViews.drained(most, left)), left);
+      total = Math.max(total, left);
+      return "%s, %d replicas left to delete%n"
+          .formatted(TextTable.bar(CtlViews.drained(total, left)), left);
     }
   }
 
-  /** Makes a clone independent. */
   @Command(
       name = "detach",
       mixinStandardHelpOptions = true,
       description =
           "Copy the blocks that a clone shares with its parent, so the parent can be deleted.")
-  static final class Detach extends OfVolume {
+  static final class Detach extends VolumeCommand {
     @Override
     int run(CtlClient ctrl, CtlScreen screen) {
       ctrl.post(path() + "/detach", Map.of());

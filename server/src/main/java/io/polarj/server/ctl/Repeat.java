@@ -9,23 +9,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Does something every second until its result is the last one. */
+/** Polls once a second until a condition holds. */
 final class Repeat {
-  private static final long EVERY_MILLIS = 1_000;
+  private static final long INTERVAL_MILLIS = 1_000;
 
   private Repeat() {}
 
   /**
-   * Calls {@code step} at once and then a second after each end of it, on a thread of its own,
-   * until a result passes {@code last}; returns that one. What {@code step} throws ends it and
-   * comes out here.
+   * Calls {@code step} on a separate thread, immediately and then one second after each call ends. Returns the first result that satisfies {@code last}. An exception from {@code step} stops the polling and is rethrown.
    */
   static <T> T until(Supplier<T> step, Predicate<T> last) {
     CompletableFuture<T> result = new CompletableFuture<>();
     try (ScheduledExecutorService clock =
         Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory())) {
       clock.scheduleWithFixedDelay(
-          () -> once(step, last, result), 0, EVERY_MILLIS, TimeUnit.MILLISECONDS);
+          () -> once(step, last, result), 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
       try {
         return result.get();
       } finally {

@@ -3,7 +3,7 @@ package io.polarj.server.ctl;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Rows under headings, as wide as they need to be. Columns of numbers stand at the right. */
+/** A text table whose columns fit their contents. Numeric columns are right-aligned. */
 public final class TextTable {
   private final List<List<String>> rows = new ArrayList<>();
 
@@ -46,7 +46,7 @@ public final class TextTable {
     return text.toString();
   }
 
-  /** A bar of twenty signs with its number. */
+  /** Formats a progress bar of twenty characters, followed by the percentage. */
   static String bar(int percent) {
     int full = Math.max(0, Math.min(20, percent / 5));
     return "[" + "#".repeat(full) + "-".repeat(20 - full) + "] " + percent + " %";

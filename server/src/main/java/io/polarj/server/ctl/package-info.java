@@ -1,5 +1,4 @@
 /**
- * {@code polarj ctl}: the operator's tool for the control plane. It speaks to PolarCtrl's admin API
- * alone, so that it runs anywhere; only {@code recover} can also work on a stopped cluster.
+ * {@code polarj ctl}: the operator's tool for the control plane. It uses only PolarCtrl's admin API, so it runs on any host. {@code recover} also works on a stopped cluster.
  */
 package io.polarj.server.ctl;

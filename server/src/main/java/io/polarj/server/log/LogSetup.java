@@ -12,13 +12,12 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 import java.util.List;
 
 /**
- * Where the program's log goes, found by Logback as a service: to standard error, which {@code up}
- * redirects to DIR/log when it runs in the background, from the level that {@code POLARJ_LOG_LEVEL}
- * names (WARN). Written in Java because reading the same from XML takes a tenth of the time until a
- * killed role serves again. {@code -Dlogback.configurationFile=FILE} is preferred to it.
+ * Configures Logback, which loads this class as a service. Logs go to standard error, which a detached {@code up} redirects to DIR/log. {@code POLARJ_LOG_LEVEL} sets the level (default WARN). {@code -Dlogback.configurationFile=FILE} takes precedence.
+ *
+ * <p>The configuration is in Java because parsing XML would take a tenth of a role's restart time.
  */
 public final class LogSetup extends ContextAwareBase implements Configurator {
-  /** An environment variable, or a system property. */
+  /** The name of an environment variable or a system property. */
   private static final String LEVEL = "POLARJ_LOG_LEVEL";
 
   private static final String LINE =

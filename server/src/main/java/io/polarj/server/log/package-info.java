@@ -1,2 +1,2 @@
-/** Where log lines go. */
+/** Logging configuration. */
 package io.polarj.server.log;

@@ -1,4 +1,4 @@
-// The tools that change a volume: they become its writer for as long as they run.
+// The commands that modify a volume. Each is the volume's writer while it runs.
 package io.polarj.server.pfs;
 
 import io.polarj.pfs.file.Errno;
@@ -21,7 +21,6 @@ import picocli.CommandLine.Parameters;
 final class ChangeCommands {
   private ChangeCommands() {}
 
-  /** Makes a volume. */
   @Command(
       name = "mkfs",
       mixinStandardHelpOptions = true,
@@ -78,9 +77,9 @@ final class ChangeCommands {
                 + " is reserved for the database; name another one with --volume");
       }
       int block = blockSize == null ? 0 : (int) Math.clamp(bytes(blockSize), 1, Integer.MAX_VALUE);
-      long whole = bytes(size);
-      long chunk = chunkSize == null ? ChunkSize.of(whole) : bytes(chunkSize);
-      return target.make(new RemoteVolume.NewVolume(whole, chunk, replicas, block, files));
+      long volumeBytes = bytes(size);
+      long chunk = chunkSize == null ? ChunkSize.of(volumeBytes) : bytes(chunkSize);
+      return target.create(new RemoteVolume.NewVolume(volumeBytes, chunk, replicas, block, files));
     }
 
     private static long bytes(String text) {
@@ -92,7 +91,6 @@ final class ChangeCommands {
     }
   }
 
-  /** Makes directories. */
   @Command(name = "mkdir", mixinStandardHelpOptions = true, description = "Create directories.")
   static final class Mkdir implements Callable<Integer> {
     @Mixin private PfsTarget target;
@@ -108,7 +106,7 @@ final class ChangeCommands {
       return target.writing(files -> {
         for (String path : paths) {
           if (parents) {
-            makeAll(files, path);
+            createWithParents(files, path);
           } else {
             files.mkdir(path);
           }
@@ -116,7 +114,7 @@ final class ChangeCommands {
       });
     }
 
-    private static void makeAll(FileSystem files, String path) throws IOException {
+    private static void createWithParents(FileSystem files, String path) throws IOException {
       for (int end = path.indexOf('/', 1); ; end = path.indexOf('/', end + 1)) {
         String part = end < 0 ? path : path.substring(0, end);
         if (!files.exists(part)) {
@@ -131,7 +129,6 @@ final class ChangeCommands {
     }
   }
 
-  /** Removes files. */
   @Command(name = "rm", mixinStandardHelpOptions = true, description = "Remove files.")
   static final class Rm implements Callable<Integer> {
     @Mixin private PfsTarget target;
@@ -149,7 +146,7 @@ final class ChangeCommands {
     public Integer call() {
       return target.writing(files -> {
         for (String path : paths) {
-          mustNotBeTheRoot(path);
+          rejectRoot(path);
         }
         for (String path : paths) {
           if (!force || files.exists(path)) {
@@ -159,10 +156,10 @@ final class ChangeCommands {
       });
     }
 
-    /** It can't be removed, which would show only when all that is in it is gone. */
-    private static void mustNotBeTheRoot(String path) throws PfsException {
-      if (path.startsWith("/") && LookCommands.name(path).isEmpty()) {
-        throw new PfsException(Errno.EBUSY, path + " is the root directory; name what is in it");
+    /** Checked up front: otherwise the removal would fail only after deleting every file. */
+    private static void rejectRoot(String path) throws PfsException {
+      if (path.startsWith("/") && ReadCommands.name(path).isEmpty()) {
+        throw new PfsException(Errno.EBUSY, path + " is the root directory; name its entries instead");
       }
     }
 
@@ -175,13 +172,12 @@ final class ChangeCommands {
         throw new PfsException(Errno.EISDIR, path);
       }
       for (FileStat entry : files.readdir(path)) {
-        remove(files, LookCommands.child(path, entry.name()), entry.directory());
+        remove(files, ReadCommands.child(path, entry.name()), entry.directory());
       }
       files.rmdir(path);
     }
   }
 
-  /** Renames a file. */
   @Command(
       name = "mv",
       mixinStandardHelpOptions = true,
@@ -199,7 +195,7 @@ final class ChangeCommands {
     public Integer call() {
       return target.writing(files -> {
         boolean into = files.exists(to) && files.stat(to).directory();
-        files.rename(from, into ? LookCommands.child(to, LookCommands.name(from)) : to);
+        files.rename(from, into ? ReadCommands.child(to, ReadCommands.name(from)) : to);
       });
     }
   }

@@ -1,5 +1,5 @@
-// polarj pfs cp: out of a volume, into one, or within one. What is on the volume is marked with
-// "pfs:"; when nothing is marked, the first path is the one on the volume.
+// polarj pfs cp: copies out of, into or within a volume. Paths on the volume have the prefix
+// "pfs:". If neither path has it, the source is on the volume.
 package io.polarj.server.pfs;
 
 import io.polarj.pfs.nio.PolarFileSystemProvider;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
       "Without a pfs: prefix, the first path is the one on the volume."
     })
 final class CopyCommand implements Callable<Integer> {
-  private static final String MARK = "pfs:";
+  private static final String PREFIX = "pfs:";
 
   @Mixin private PfsTarget target;
   @Mixin private ViewOptions view;
@@ -47,46 +47,44 @@ final class CopyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (!to.startsWith(MARK)) {
+    if (!to.startsWith(PREFIX)) {
       return target.reading(view, this::copy);
     }
-    target.mustBeNow(view);
+    target.requireWritable(view);
     return target.writing(this::copy);
   }
 
   private void copy(PfsVolume volume) throws IOException {
-    // under a name of its own: the program around it may have mounted the volume as well
+    // Use a unique name: the enclosing program may have mounted the volume too.
     String name = "cp-" + UUID.randomUUID();
     try (FileSystem files = PolarFileSystemProvider.mounted(name, volume)) {
       Path source =
-          from.startsWith(MARK) || !to.startsWith(MARK) ? onVolume(files, from) : Path.of(from);
-      Path wanted = to.startsWith(MARK) ? onVolume(files, to) : Path.of(to);
+          from.startsWith(PREFIX) || !to.startsWith(PREFIX) ? onVolume(files, from) : Path.of(from);
+      Path wanted = to.startsWith(PREFIX) ? onVolume(files, to) : Path.of(to);
       if (to.endsWith("/") && !Files.isDirectory(wanted) && Files.isRegularFile(source)) {
         throw new FileSystemException(to, null, "there is no such directory");
       }
       TreeCopy copy = new TreeCopy(recursive, replace, new CopyProgress(progress));
-      (view.damaged() ? copy.passingOverDamage() : copy).copy(source, wanted);
+      (view.damaged() ? copy.skippingDamagedFiles() : copy).copy(source, wanted);
     } catch (NoSuchFileException e) {
-      boolean marked = from.startsWith(MARK) || to.startsWith(MARK);
-      throw marked || !e.getFile().equals(from) ? e : notMarked(e);
+      boolean prefixed = from.startsWith(PREFIX) || to.startsWith(PREFIX);
+      throw prefixed || !e.getFile().equals(from) ? e : missingPrefix(e);
     }
   }
 
   private static Path onVolume(FileSystem files, String path) {
-    return files.getPath(path.startsWith(MARK) ? path.substring(MARK.length()) : path);
+    return files.getPath(path.startsWith(PREFIX) ? path.substring(PREFIX.length()) : path);
   }
 
-  private FileSystemException notMarked(NoSuchFileException cause) {
-    FileSystemException told =
+  private FileSystemException missingPrefix(NoSuchFileException cause) {
+    FileSystemException error =
         new FileSystemException(
             from,
             null,
             "is not on volume "
                 + target.volume()
-                + "; mark what is there with "
-                + MARK
-                + " to copy something to it");
-    told.initCause(cause);
-    return told;
+                + "; prefix the target with " + PREFIX + " to copy to the volume");
+    error.initCause(cause);
+    return error;
   }
 }

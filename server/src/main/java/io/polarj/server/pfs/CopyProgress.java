@@ -1,4 +1,4 @@
-// How far a copy is, in one line on standard error that is written over and over.
+// Shows the progress of a copy in a single, repeatedly overwritten line on standard error.
 package io.polarj.server.pfs;
 
 import io.polarj.platform.disk.ByteSize;
@@ -19,18 +19,17 @@ final class CopyProgress {
 
   void copied(int bytes) {
     done += bytes;
-    tell(total == 0 ? 100 : Math.min(100, done * 100 / total));
+    report(total == 0 ? 100 : Math.min(100, done * 100 / total));
   }
 
-  /** Everything is copied. */
   void end() {
-    tell(100);
+    report(100);
     if (shown) {
       System.err.println();
     }
   }
 
-  private void tell(long percent) {
+  private void report(long percent) {
     String now = ByteSize.format(done) + " " + percent + " %";
     if (shown && !now.equals(last)) {
       System.err.print("\r" + now);

@@ -15,9 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code polarj pfs fsck}: verifies the file system of a volume, and repairs one that nobody
- * writes: the database's only when the cluster is stopped. Exit codes: 0 nothing found, 1 found and
- * repaired (or not asked to), 2 something is beyond repair.
+ * {@code polarj pfs fsck}: checks a volume's file system, and repairs it if it has no writer. The database volume can be repaired only while the cluster is stopped. Exit codes: 0 clean, 1 damage found (and repaired, if requested), 2 unrepairable damage.
  */
 @Command(
     name = "fsck",
@@ -40,7 +38,7 @@ final class FsckCommand implements Callable<Integer> {
     Path data = target.dataDirectory();
     boolean running = DataDirectory.inUse(data);
     if (repair || !running) {
-      target.mustBeNow(snapshot);
+      target.requireWritable(snapshot);
     }
     if (!running) {
       report = offline(data);
@@ -75,7 +73,7 @@ final class FsckCommand implements Callable<Integer> {
         report.usedBlocks(),
         report.blocks(),
         report.findings().size(),
-        repair && !report.clean() ? ", repaired where it says nothing else" : "");
+        repair && !report.clean() ? ", repaired unless noted otherwise" : "");
     return report.clean() ? 0 : report.hopeless() ? 2 : 1;
   }
 }

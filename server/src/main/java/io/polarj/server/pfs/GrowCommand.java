@@ -17,17 +17,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code polarj pfs growfs}: has PolarCtrl make a volume of a running cluster larger. Its writer
- * hears of it and takes the new chunks into the file system, and read-only mounts follow; when
- * nobody writes the volume this tool is its writer for that moment.
+ * {@code polarj pfs growfs}: asks PolarCtrl to grow a volume of a running cluster. The writer is notified and adds the new chunks to the file system, and read-only mounts follow. If the volume has no writer, this command mounts it read-write briefly.
  */
 @Command(
     name = "growfs",
     mixinStandardHelpOptions = true,
     description = "Grow a volume of a running cluster. Volumes cannot shrink.")
 final class GrowCommand implements Callable<Integer> {
-  private static final long PATIENCE_NANOS = Duration.ofSeconds(30).toNanos();
-  private static final long LOOK_NANOS = Duration.ofMillis(100).toNanos();
+  private static final long TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
+  private static final long POLL_NANOS = Duration.ofMillis(100).toNanos();
 
   @Mixin private PfsTarget target;
 
@@ -42,7 +40,7 @@ final class GrowCommand implements Callable<Integer> {
     VolumeInfo grown = grow();
     System.out.println(grown.name() + " has " + ByteSize.format(grown.sizeBytes()));
     return grown.writer().isEmpty()
-        ? target.writing(GrowCommand::tell)
+        ? target.writing(GrowCommand::printSpace)
         : target.reading(files -> await(files, grown));
   }
 
@@ -56,7 +54,7 @@ final class GrowCommand implements Callable<Integer> {
                 + before.name()
                 + " has "
                 + ByteSize.format(before.sizeBytes())
-                + " already; it can only become larger");
+                + " already; volumes can only grow");
       }
       VolumeReply grown = ctrl.growVolume(before.name(), bytes);
       target.warn(grown.warning());
@@ -69,19 +67,19 @@ final class GrowCommand implements Callable<Integer> {
   private static void await(PfsVolume files, VolumeInfo grown) throws IOException {
     long begun = System.nanoTime();
     while (files.volumeBytes() < grown.sizeBytes()) {
-      if (System.nanoTime() - begun > PATIENCE_NANOS) {
+      if (System.nanoTime() - begun > TIMEOUT_NANOS) {
         throw new IOException(
             "its writer, '"
                 + grown.writer()
                 + "', has not added the new space yet, and will when it needs it");
       }
-      LockSupport.parkNanos(LOOK_NANOS);
+      LockSupport.parkNanos(POLL_NANOS);
       files.refresh();
     }
-    tell(files);
+    printSpace(files);
   }
 
-  private static void tell(PfsVolume files) throws IOException {
+  private static void printSpace(PfsVolume files) throws IOException {
     System.out.println(
         "its file system has "
             + ByteSize.format(files.space().totalBytes())

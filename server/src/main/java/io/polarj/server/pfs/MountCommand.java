@@ -1,4 +1,4 @@
-// polarj pfs mount: a volume as a directory of the host, until it is unmounted or the program ends.
+// polarj pfs mount: mounts a volume on a host directory until it is unmounted or the process exits.
 package io.polarj.server.pfs;
 
 import io.polarj.pfs.fuse.FuseMount;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     })
 final class MountCommand implements Callable<Integer> {
   private static final Logger LOG = LoggerFactory.getLogger(MountCommand.class);
-  private static final long PATIENCE_SECONDS = 30;
+  private static final long RELEASE_TIMEOUT_SECONDS = 30;
 
   @Mixin private PfsTarget target;
   @Mixin private ViewOptions view;
@@ -74,10 +74,10 @@ final class MountCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (writable) {
-      target.mustBeNow(view);
+      target.requireWritable(view);
     } else if (cached) {
       throw new StartException(
-          "mount: --cached goes with --rw; a read-only mount shows what others write");
+          "mount: --cached requires --rw; a read-only mount must see the writer's changes");
     }
     CountDownLatch done = new CountDownLatch(1);
     try {
@@ -101,8 +101,8 @@ final class MountCommand implements Callable<Integer> {
             name,
             directory,
             new MountOptions(owner, group, cached))) {
-      mount.promoteBy(anyway -> volume.promote(PfsTarget.owner(), anyway));
-      Runtime.getRuntime().addShutdownHook(new Thread(() -> end(volume, mount, done), "unmount"));
+      mount.promoteBy(force -> volume.promote(PfsTarget.owner(), force));
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> shutDown(volume, mount, done), "unmount"));
       System.out.println(target.volume() + " is mounted on " + directory);
       mount.awaitEnd();
     } catch (InterruptedException e) {
@@ -111,12 +111,12 @@ final class MountCommand implements Callable<Integer> {
     }
   }
 
-  /** The program ends: the mount goes first, then the volume is given back. */
-  private static void end(RemoteVolume volume, FuseMount mount, CountDownLatch done) {
+  /** The shutdown hook: unmounts, then waits for the volume to be released. */
+  private static void shutDown(RemoteVolume volume, FuseMount mount, CountDownLatch done) {
     volume.device().waitNoLonger();
     try {
       mount.unmount();
-      if (!done.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      if (!done.await(RELEASE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         LOG.warn("the volume was not released in time; its lease will expire");
       }
     } catch (IOException e) {

@@ -2,7 +2,7 @@ package io.polarj.server.pfs;
 
 import picocli.CommandLine.Command;
 
-/** {@code polarj pfs}: the tools for the files on a running cluster's volumes. */
+/** {@code polarj pfs}: file tools for the volumes of a running cluster. */
 @Command(
     name = "pfs",
     mixinStandardHelpOptions = true,
@@ -13,14 +13,14 @@ import picocli.CommandLine.Command;
       "Exit code: 0 done, 1 an error, 2 a wrong command line."
     },
     subcommands = {
-      LookCommands.Ls.class,
-      LookCommands.Tree.class,
-      LookCommands.Cat.class,
-      LookCommands.Stat.class,
-      LookCommands.Du.class,
-      LookCommands.Df.class,
-      LookCommands.MapExtents.class,
-      LookCommands.Dump.class,
+      ReadCommands.Ls.class,
+      ReadCommands.Tree.class,
+      ReadCommands.Cat.class,
+      ReadCommands.Stat.class,
+      ReadCommands.Du.class,
+      ReadCommands.Df.class,
+      ReadCommands.MapExtents.class,
+      ReadCommands.Dump.class,
       CopyCommand.class,
       MountCommand.class,
       PromoteCommand.class,

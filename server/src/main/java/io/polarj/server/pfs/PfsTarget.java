@@ -1,5 +1,5 @@
-// Which volume a tool works on, and how it gets at its files. Reading tools mount it read-only
-// beside its writer; writing ones become its writer, or are told who is.
+// Selects and opens the volume of a pfs command. Read commands mount it read-only, concurrently
+// with its writer. Write commands become the writer, or fail with the current writer's name.
 package io.polarj.server.pfs;
 
 import io.polarj.pfs.file.PfsException;
@@ -62,7 +62,7 @@ final class PfsTarget {
     return data.toAbsolutePath().normalize();
   }
 
-  /** The name that others are told while a tool holds a volume. */
+  /** The writer name that other clients see while a command holds the volume. */
   static String owner() {
     return "pfs tool, process " + ProcessHandle.current().pid();
   }
@@ -73,7 +73,7 @@ final class PfsTarget {
   }
 
   private int with(Opener<RemoteVolume> opener, Body<RemoteVolume> body) {
-    try (RemoteVolume opened = reach(opener)) {
+    try (RemoteVolume opened = connect(opener)) {
       body.on(opened);
       return 0;
     } catch (IOException e) {
@@ -81,7 +81,7 @@ final class PfsTarget {
     }
   }
 
-  private <T> T reach(Opener<T> opener) throws IOException {
+  private <T> T connect(Opener<T> opener) throws IOException {
     Path directory = dataDirectory();
     ClusterIdentity cluster = RemoteCtrl.running(directory);
     Settings settings = Settings.read(directory);
@@ -93,7 +93,7 @@ final class PfsTarget {
         networks::forNode);
   }
 
-  /** As it is now. */
+  /** Reads the live volume. */
   int reading(Body<PfsVolume> body) {
     return reading(new ViewOptions(), body);
   }
@@ -112,10 +112,10 @@ final class PfsTarget {
         body);
   }
 
-  /** On standard error; nothing when it is empty. */
-  void warn(String what) {
-    if (!what.isEmpty()) {
-      System.err.println(tool.name() + ": " + what);
+  /** Prints a warning to standard error, unless it is empty. */
+  void warn(String warning) {
+    if (!warning.isEmpty()) {
+      System.err.println(tool.name() + ": " + warning);
     }
   }
 
@@ -123,24 +123,24 @@ final class PfsTarget {
     return mountedForWriting(false, opened -> body.on(opened.fileSystem()));
   }
 
-  /** Before a volume is written to: what a snapshot shows never changes. */
-  void mustBeNow(SnapshotOption snapshot) {
+  /** Rejects a write to a snapshot, which is immutable. */
+  void requireWritable(SnapshotOption snapshot) {
     if (snapshot.number() != 0) {
       throw new StartException(
           tool.name() + ": snapshot " + snapshot.number() + ": Read-only file system");
     }
   }
 
-  /** The same for tools that can also read what is damaged. */
-  void mustBeNow(ViewOptions view) {
-    mustBeNow(view.snapshot());
+  /** Rejects a write to a snapshot or with {@code --damaged}. */
+  void requireWritable(ViewOptions view) {
+    requireWritable(view.snapshot());
     if (view.damaged()) {
       throw new StartException(
           tool.name() + ": --damaged is read-only; run `polarj pfs fsck --repair` before writing");
     }
   }
 
-  /** {@code takeOver}: also from a writer that lives; what it writes is refused from then on. */
+  /** With {@code takeOver}, fences a live writer: its later writes are rejected. */
   int mountedForWriting(boolean takeOver, Body<RemoteVolume> body) {
     return with(
         (cluster, networks) -> RemoteVolume.readWrite(volume, cluster, networks, owner(), takeOver),
@@ -153,17 +153,17 @@ final class PfsTarget {
         body);
   }
 
-  /** Of a volume that nobody writes, in a running cluster. */
+  /** Repairs a volume of a running cluster. The volume must have no writer. */
   FsckReport repair(boolean readData) {
     try {
-      return reach(
+      return connect(
           (cluster, networks) -> RemoteVolume.repair(volume, cluster, networks, owner(), readData));
     } catch (IOException e) {
       throw refused(e);
     }
   }
 
-  int make(RemoteVolume.NewVolume size) {
+  int create(RemoteVolume.NewVolume size) {
     return with(
         (cluster, networks) -> {
           warn(RemoteVolume.make(volume, cluster, networks, owner(), size));
@@ -171,12 +171,12 @@ final class PfsTarget {
         },
         opened -> {
           SpaceStat space = opened.fileSystem().space();
-          String room = ByteSize.format(space.totalBytes());
-          System.out.println(volume + " has room for " + room + " of files");
+          String capacity = ByteSize.format(space.totalBytes());
+          System.out.println(volume + " has room for " + capacity + " of files");
         });
   }
 
-  /** The tool, what it was about, and the POSIX error in words. */
+  /** Converts an I/O error to a message with the command, the path and the POSIX error text. */
   StartException refused(IOException error) {
     return refused(tool.name(), error);
   }
@@ -184,7 +184,7 @@ final class PfsTarget {
   static StartException refused(String tool, IOException error) {
     String text =
         switch (error) {
-          case PfsException e -> words(e);
+          case PfsException e -> describe(e);
           case FileSystemException e -> e.getFile() + ": " + reason(e);
           default -> String.valueOf(error.getMessage());
         };
@@ -201,9 +201,9 @@ final class PfsTarget {
     };
   }
 
-  private static String words(PfsException error) {
+  private static String describe(PfsException error) {
     if (error.reason().contains("`polarj ")) {
-      return error.reason(); // it tells the way out: the error's name would only blur that
+      return error.reason(); // it already gives the remedy
     }
     String text =
         switch (error.errno()) {

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code polarj pfs promote}: a directory on which a volume is mounted becomes writable. */
+/** {@code polarj pfs promote}: makes a read-only mount writable. */
 @Command(
     name = "promote",
     mixinStandardHelpOptions = true,

@@ -1,4 +1,4 @@
-// polarj pfs snapshot and clone: what `polarj ctl snapshot` does, for those who think of files.
+// polarj pfs snapshot and clone: shortcuts for the `polarj ctl snapshot` commands.
 package io.polarj.server.pfs;
 
 import io.polarj.server.config.StartException;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 final class SnapshotCommands {
   private SnapshotCommands() {}
 
-  private static int order(CommandSpec tool, PfsTarget target, String... arguments) {
+  private static int runCtlSnapshot(CommandSpec tool, PfsTarget target, String... arguments) {
     CommandLine ctl = new CommandLine(new CtlCommand());
     ctl.setExecutionExceptionHandler(tool.commandLine().getExecutionExceptionHandler());
     String[] all = new String[arguments.length + 3];
@@ -26,7 +26,6 @@ final class SnapshotCommands {
     return ctl.execute(all);
   }
 
-  /** Takes one. */
   @Command(
       name = "snapshot",
       mixinStandardHelpOptions = true,
@@ -43,11 +42,10 @@ final class SnapshotCommands {
 
     @Override
     public Integer call() {
-      return order(tool, target, "create", target.volume(), "--name", name);
+      return runCtlSnapshot(tool, target, "create", target.volume(), "--name", name);
     }
   }
 
-  /** Makes a volume of one. */
   @Command(
       name = "clone",
       mixinStandardHelpOptions = true,
@@ -66,7 +64,7 @@ final class SnapshotCommands {
         throw new StartException(
             "clone: name the snapshot with --snapshot N; `polarj pfs snapshot` takes one");
       }
-      return order(tool, target, "clone", target.volume(), String.valueOf(snapshot.number()), name);
+      return runCtlSnapshot(tool, target, "clone", target.volume(), String.valueOf(snapshot.number()), name);
     }
   }
 }

@@ -2,7 +2,7 @@ package io.polarj.server.pfs;
 
 import picocli.CommandLine.Option;
 
-/** For tools that look at a volume as it is, or as a snapshot of it shows. */
+/** The option that selects a snapshot instead of the live volume. */
 final class SnapshotOption {
   @Option(
       names = "--snapshot",
@@ -11,7 +11,7 @@ final class SnapshotOption {
       description = "Read this snapshot of the volume (see `polarj ctl snapshot list`).")
   private int number;
 
-  /** 0: the volume as it is. */
+  /** The snapshot number, or 0 for the live volume. */
   int number() {
     return number;
   }

@@ -7,7 +7,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code polarj pfs stats}: what a mounted volume is asked, and how long it takes. */
+/** {@code polarj pfs stats}: request counts and latencies of a mounted volume. */
 @Command(
     name = "stats",
     mixinStandardHelpOptions = true,

@@ -1,8 +1,7 @@
-// Copies a file, or a directory with all that is in it, from one java.nio file system to another or
-// within one: the host's and that of a volume look alike from here. As with cp, -r copies symbolic
-// links as links; without it what a link leads to is copied. What is made by the copy has the
-// permissions of what it is copied from; what was there keeps its own. A file that could not be
-// copied whole is removed again; what was copied before it stays. One thread.
+// Copies a file or a directory tree within or between java.nio file systems, on the host or on a
+// volume. As with cp, -r copies symbolic links as links; without it they are followed. New files
+// get the permissions of their source, and existing files keep their own. A partially copied file
+// is removed; files copied before it remain. Not thread-safe.
 package io.polarj.server.pfs;
 
 import io.polarj.pfs.file.Errno;
@@ -32,7 +31,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 final class TreeCopy {
-  private static final int PIECE_BYTES = 1 << 20;
+  private static final int BUFFER_BYTES = 1 << 20;
   private static final int ALIGNMENT = 4096;
   private static final Set<OpenOption> NEW =
       Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW);
@@ -42,8 +41,8 @@ final class TreeCopy {
           StandardOpenOption.CREATE,
           StandardOpenOption.TRUNCATE_EXISTING);
 
-  /** What it takes to make files in a directory of one's own. */
-  private static final Set<PosixFilePermission> FILLING =
+  /** The permissions that the owner needs to create files in a directory. */
+  private static final Set<PosixFilePermission> OWNER_ACCESS =
       Set.of(
           PosixFilePermission.OWNER_READ,
           PosixFilePermission.OWNER_WRITE,
@@ -53,27 +52,27 @@ final class TreeCopy {
   private final boolean replace;
   private final CopyProgress progress;
 
-  /** Pipes, sockets and devices met on the way. */
-  private final List<Path> leftOut = new ArrayList<>();
+  /** The pipes, sockets and devices that were skipped. */
+  private final List<Path> skippedSpecialFiles = new ArrayList<>();
 
-  /** Directories made wider than what they are copied from, to be filled. */
+  /** Directories that have more permissions than their source until they are filled. */
   private final Set<Path> widened = new HashSet<>();
 
-  private boolean passesOverDamage;
-  private int passedOver;
-  private final ByteBuffer piece =
-      ByteBuffer.allocateDirect(PIECE_BYTES + ALIGNMENT).alignedSlice(ALIGNMENT).limit(PIECE_BYTES);
+  private boolean skipsDamagedFiles;
+  private int damagedFiles;
+  private final ByteBuffer buffer =
+      ByteBuffer.allocateDirect(BUFFER_BYTES + ALIGNMENT).alignedSlice(ALIGNMENT).limit(BUFFER_BYTES);
 
-  /** {@code replace}: files that are there already; else they are refused. */
+  /** With {@code replace}, existing files are overwritten. Otherwise they are an error. */
   TreeCopy(boolean recursive, boolean replace, CopyProgress progress) {
     this.recursive = recursive;
     this.replace = replace;
     this.progress = progress;
   }
 
-  /** A damaged file in a tree does not end the copy; in the end it is said how many there were. */
-  TreeCopy passingOverDamage() {
-    passesOverDamage = true;
+  /** Skips damaged files in a tree, and reports their number at the end. */
+  TreeCopy skippingDamagedFiles() {
+    skipsDamagedFiles = true;
     return this;
   }
 
@@ -87,21 +86,23 @@ final class TreeCopy {
     void of(Path directory) throws IOException;
   }
 
-  /** {@code wanted}: a directory that is there takes the source in under its name. */
+  /**
+   * If {@code wanted} is an existing directory, the source is copied into it under its own name.
+   */
   void copy(Path source, Path wanted) throws IOException {
     LinkOption[] links =
         recursive ? new LinkOption[] {LinkOption.NOFOLLOW_LINKS} : new LinkOption[0];
-    BasicFileAttributes what = Files.readAttributes(source, BasicFileAttributes.class, links);
+    BasicFileAttributes sourceAttributes = Files.readAttributes(source, BasicFileAttributes.class, links);
     Path from = source.toAbsolutePath().normalize();
     Path name = from.getFileName();
     Path to =
         (name != null && Files.isDirectory(wanted) ? wanted.resolve(name.toString()) : wanted)
             .toAbsolutePath()
             .normalize();
-    if (what.isDirectory() && !recursive) {
-      throw refused(source, "Is a directory; -r copies it with what is in it");
+    if (sourceAttributes.isDirectory() && !recursive) {
+      throw refused(source, "Is a directory; -r copies it with its contents");
     }
-    if (what.isDirectory() && to.startsWith(from)) {
+    if (sourceAttributes.isDirectory() && to.startsWith(from)) {
       throw refused(source, "a directory cannot be copied into itself, to " + to);
     }
     long[] bytes = new long[1];
@@ -110,25 +111,25 @@ final class TreeCopy {
         (directory, _) -> {},
         (_, attributes) -> bytes[0] += attributes.isRegularFile() ? attributes.size() : 0,
         _ -> {});
-    leftOut.clear();
+    skippedSpecialFiles.clear();
     progress.begin(bytes[0]);
     walk(
         from,
-        (directory, _) -> makeDirectory(directory, below(to, from, directory)),
+        (directory, _) -> createDirectory(directory, below(to, from, directory)),
         (file, attributes) -> {
-          if (passesOverDamage && !file.equals(from) && damaged(file)) {
-            passedOver++;
+          if (skipsDamagedFiles && !file.equals(from) && damaged(file)) {
+            damagedFiles++;
           } else {
             copyFile(file, attributes, below(to, from, file));
           }
         },
-        directory -> narrow(directory, below(to, from, directory)));
+        directory -> restorePermissions(directory, below(to, from, directory)));
     progress.end();
-    String damaged = passedOver == 0 ? "" : "all is copied but damaged files: " + passedOver;
-    if (!leftOut.isEmpty()) {
-      String others = leftOut.size() == 1 ? "" : ", as are " + (leftOut.size() - 1) + " more";
+    String damaged = damagedFiles == 0 ? "" : "all is copied but damaged files: " + damagedFiles;
+    if (!skippedSpecialFiles.isEmpty()) {
+      String others = skippedSpecialFiles.size() == 1 ? "" : ", as are " + (skippedSpecialFiles.size() - 1) + " more";
       throw refused(
-          leftOut.getFirst(),
+          skippedSpecialFiles.getFirst(),
           "is a pipe, a socket or a device"
               + others
               + ": left out; "
@@ -181,13 +182,13 @@ final class TreeCopy {
       return false;
     } catch (FileSystemException e) {
       if (e.getCause() instanceof PfsException known && known.errno() == Errno.EIO) {
-        return true; // the mount has told which, and why
+        return true; // the mount has already reported the file and the cause
       }
       throw e;
     }
   }
 
-  private void makeDirectory(Path directory, Path target) throws IOException {
+  private void createDirectory(Path directory, Path target) throws IOException {
     if (Files.isDirectory(target)) {
       return;
     }
@@ -196,17 +197,17 @@ final class TreeCopy {
       return;
     }
     Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(directory);
-    Set<PosixFilePermission> wide = EnumSet.copyOf(FILLING);
+    Set<PosixFilePermission> wide = EnumSet.copyOf(OWNER_ACCESS);
     wide.addAll(permissions);
     Files.createDirectory(target, PosixFilePermissions.asFileAttribute(wide));
-    if (!permissions.containsAll(FILLING)) {
+    if (!permissions.containsAll(OWNER_ACCESS)) {
       widened.add(target);
     }
   }
 
-  private void narrow(Path directory, Path target) throws IOException {
+  private void restorePermissions(Path directory, Path target) throws IOException {
     if (widened.remove(target)) {
-      // what the target has is less than was asked for, by the umask
+      // Intersect with the current permissions, which the umask may have reduced.
       Set<PosixFilePermission> permissions = new HashSet<>(Files.getPosixFilePermissions(target));
       permissions.retainAll(Files.getPosixFilePermissions(directory));
       Files.setPosixFilePermissions(target, permissions);
@@ -232,19 +233,19 @@ final class TreeCopy {
     } else if (attributes.isRegularFile()) {
       copyContent(file, target);
     } else if (recursive) {
-      leftOut.add(file);
+      skippedSpecialFiles.add(file);
     } else {
       throw refused(file, "is neither a file nor a directory");
     }
   }
 
   private void copyLink(Path link, Path target) throws IOException {
-    String leadsTo = Files.readSymbolicLink(link).toString();
+    String linkTarget = Files.readSymbolicLink(link).toString();
     if (replace && !Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS)) {
       Files.deleteIfExists(target);
     }
     try {
-      Files.createSymbolicLink(target, target.getFileSystem().getPath(leadsTo));
+      Files.createSymbolicLink(target, target.getFileSystem().getPath(linkTarget));
     } catch (FileAlreadyExistsException e) {
       throw refused(target, replace ? "Is a directory" : "File exists; -f replaces it");
     }
@@ -253,24 +254,24 @@ final class TreeCopy {
   private void copyContent(Path file, Path target) throws IOException {
     if (Files.exists(target)) {
       if (Files.isSameFile(file, target)) {
-        throw refused(target, "is the file that it would be copied from");
+        throw refused(target, "is the same file as the source");
       }
     }
     try (FileChannel in = FileChannel.open(file, StandardOpenOption.READ);
         FileChannel out =
             FileChannel.open(target, replace ? REPLACING : NEW, permissionsOf(file, target))) {
-      pour(file, in, target, out);
+      copyBytes(file, in, target, out);
     } catch (FileAlreadyExistsException e) {
       throw refused(target, "File exists; -f replaces it");
     }
   }
 
-  private void pour(Path file, FileChannel in, Path target, FileChannel out) throws IOException {
+  private void copyBytes(Path file, FileChannel in, Path target, FileChannel out) throws IOException {
     try {
-      while (naming(file, () -> in.read(piece.clear())) >= 0) {
-        progress.copied(piece.flip().remaining());
-        while (piece.hasRemaining()) {
-          naming(target, () -> out.write(piece));
+      while (withFileName(file, () -> in.read(buffer.clear())) >= 0) {
+        progress.copied(buffer.flip().remaining());
+        while (buffer.hasRemaining()) {
+          withFileName(target, () -> out.write(buffer));
         }
       }
     } catch (IOException e) {
@@ -288,8 +289,8 @@ final class TreeCopy {
     int run() throws IOException;
   }
 
-  /** Errors of channels do not say which file they are about. */
-  private static int naming(Path file, Transfer transfer) throws IOException {
+  /** Adds the file name to a channel's error. */
+  private static int withFileName(Path file, Transfer transfer) throws IOException {
     try {
       return transfer.run();
     } catch (IOException e) {
@@ -300,7 +301,7 @@ final class TreeCopy {
     }
   }
 
-  private static FileSystemException refused(Path file, String why) {
-    return new FileSystemException(file.toString(), null, why);
+  private static FileSystemException refused(Path file, String reason) {
+    return new FileSystemException(file.toString(), null, reason);
   }
 }

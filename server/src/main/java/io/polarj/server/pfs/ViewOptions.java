@@ -3,7 +3,7 @@ package io.polarj.server.pfs;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** For tools that read the files of a volume, be they whole or not. */
+/** The options of commands that read files from a snapshot or a damaged volume. */
 final class ViewOptions {
   @Mixin private final SnapshotOption snapshot = new SnapshotOption();
 
@@ -19,7 +19,7 @@ final class ViewOptions {
     return snapshot;
   }
 
-  /** Whether what can't be read is to be expected. */
+  /** Whether unreadable files are expected. */
   boolean damaged() {
     return damaged;
   }

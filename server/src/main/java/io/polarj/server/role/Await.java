@@ -8,7 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Waiting for what a loop does, with errors that say what was waited for. */
+/** Waits for an event loop's result. Errors name the operation that failed. */
 public final class Await {
   private Await() {}
 

@@ -41,13 +41,13 @@ import org.slf4j.LoggerFactory;
 public final class ChunkServerRole implements Role {
   private static final Logger LOG = LoggerFactory.getLogger(ChunkServerRole.class);
 
-  /** What a checkpoint has to keep of a replica. */
+  /** The size of one replica's state in a checkpoint. */
   private static final long CHUNK_STATE_BYTES = 4 << 10;
 
-  /** Chunks are larger as a rule; a small disk may be filled with small ones. */
+  /** The chunk size assumed when sizing the checkpoint area. Most chunks are larger. */
   private static final long SMALL_CHUNK_BYTES = 256 << 20;
 
-  private static final long LEAST_CHUNKS = 1024;
+  private static final long MIN_CHUNKS = 1024;
   private static final Duration RELEASE_LIMIT = Duration.ofSeconds(15);
   private static final Duration START_LIMIT = Duration.ofMinutes(5);
 
@@ -55,7 +55,7 @@ public final class ChunkServerRole implements Role {
   private final boolean ownsLoop;
   private final Network network;
   private final ChunkServerConfig config;
-  private final ArrayDeque<Runnable> ends = new ArrayDeque<>();
+  private final ArrayDeque<Runnable> closers = new ArrayDeque<>();
   private volatile String refusal = "";
   private DiskReplacement replacement;
   private ChunkServer serving;
@@ -66,15 +66,14 @@ public final class ChunkServerRole implements Role {
     this.ownsLoop = ownsLoop;
     this.network = network;
     this.config = config;
-    ends.push(network::close);
+    closers.push(network::close);
   }
 
-  /** The disk file of a node. */
   public static Path diskFile(Path dataDirectory, int node) {
     return KnownDisks.diskFile(dataDirectory, node);
   }
 
-  /** The disk and, when its log stands on another one, that. */
+  /** The data disk, and the separate WAL device or null. */
   private record Disks(BlockDevice device, BlockDevice wal) {
     void close() {
       device.close();
@@ -84,7 +83,7 @@ public final class ChunkServerRole implements Role {
     }
   }
 
-  /** A disk that is there and can not be used. */
+  /** The disk exists but cannot be used. */
   private static final class DiskRefused extends IOException {
     private static final long serialVersionUID = 1;
 
@@ -94,9 +93,9 @@ public final class ChunkServerRole implements Role {
   }
 
   /**
-   * Starts it in a process that has other roles too.
+   * Starts a ChunkServer in a process that it shares with other roles.
    *
-   * @param shared the loop to run on, or null for one of its own
+   * @param shared the loop to run on, or null to start a new one
    */
   public static ChunkServerRole start(
       Path dataDirectory,
@@ -111,9 +110,9 @@ public final class ChunkServerRole implements Role {
   }
 
   /**
-   * Starts it in a process of its own.
+   * Starts a ChunkServer that has this process to itself.
    *
-   * @param wal a device or file for the log, or null when the disk keeps its log in itself
+   * @param wal a separate device or file for the WAL, or null to keep the WAL on the disk
    */
   public static ChunkServerRole start(
       Path dataDirectory,
@@ -122,7 +121,7 @@ public final class ChunkServerRole implements Role {
       int node,
       Settings settings,
       Networks networks) {
-    long heap = Runtime.getRuntime().maxMemory(); // a survivor space less than it was given
+    long heap = Runtime.getRuntime().maxMemory(); // -Xmx minus one survivor space
     long memory = Math.max(heap - settings.processHeap() / 4 * 3, heap / 4);
     return start(dataDirectory, wal, cluster, node, settings, memory, networks, null);
   }
@@ -146,11 +145,11 @@ public final class ChunkServerRole implements Role {
                 cluster.chunkServer(node),
                 settings.failureDomain(node),
                 List.of(cluster.polarCtrl()))
-            .with(draft -> {
-              draft.raft = settings.raft();
-              draft.disk = settings.diskOptions().withBlockMemory(blockMemory);
-              draft.scrub = settings.scrub();
-              draft.copyBytesPerSecond = settings.copyRate();
+            .with(builder -> {
+              builder.raft = settings.raft();
+              builder.disk = settings.diskOptions().withBlockMemory(blockMemory);
+              builder.scrub = settings.scrub();
+              builder.copyBytesPerSecond = settings.copyRate();
             });
     ChunkServerRole role = new ChunkServerRole(loop, shared == null, network, config);
     Path file = diskFile(cluster.diskDirectory(dataDirectory, node), node);
@@ -209,9 +208,9 @@ public final class ChunkServerRole implements Role {
   }
 
   private void serve(Disks disks) throws DiskRefused {
-    List<Runnable> reporters = takeEnds(1); // those of an earlier refusal
+    List<Runnable> reporters = takeClosers(1); // those of an earlier refusal
     loop.execute(() -> reporters.forEach(Runnable::run));
-    ends.push(disks::close);
+    closers.push(disks::close);
     ChunkServer server =
         new ChunkServer(
             config,
@@ -220,7 +219,7 @@ public final class ChunkServerRole implements Role {
             disks.device(),
             disks.wal(),
             new RandomStream(new SecureRandom().nextLong()));
-    ends.push(server::close);
+    closers.push(server::close);
     CompletableFuture<IOException> started = new CompletableFuture<>();
     loop.execute(() -> {
       try {
@@ -247,9 +246,9 @@ public final class ChunkServerRole implements Role {
   }
 
   /** Its replicas are on other nodes too, so the remedy is an empty disk in its place. */
-  private static String replacementAdvice(Path file, int node, DiskRefused why) {
+  private static String replacementAdvice(Path file, int node, DiskRefused cause) {
     return "disk %s is refused: %s. If that cannot be fixed, move the file away and start chunkserver %d again: it creates a new disk, and gets its replicas from the others"
-        .formatted(file, why.getMessage(), node);
+        .formatted(file, cause.getMessage(), node);
   }
 
   private void refuse(String reason, Throwable cause) {
@@ -258,11 +257,11 @@ public final class ChunkServerRole implements Role {
     RefusedDisk reporter =
         new RefusedDisk(config, loop, network, new SecureRandom().nextLong(), refusal);
     stop(1);
-    ends.push(reporter::close);
+    closers.push(reporter::close);
     loop.execute(reporter::start);
   }
 
-  /** Why it serves nothing, or empty. */
+  /** Why the ChunkServer is not serving, or an empty string. */
   public String refusal() {
     return refusal;
   }
@@ -273,13 +272,13 @@ public final class ChunkServerRole implements Role {
     boolean known = Files.exists(file);
     try {
       if (!known) {
-        make(file, wal, cluster, node, settings, loop);
+        createDisks(file, wal, cluster, node, settings, loop);
       }
       if (wal != null && !Files.exists(wal)) {
-        if (!Files.exists(unnamed(wal))) {
+        if (!Files.exists(temporary(wal))) {
           throw new IOException("its log device " + wal + " is missing");
         }
-        name(wal);
+        publish(wal);
       }
       return open(file, wal, settings, loop);
     } catch (IOException e) {
@@ -298,37 +297,36 @@ public final class ChunkServerRole implements Role {
   }
 
   /**
-   * The disk file, and the file of its log if there is none yet. They get their names once both are
-   * formatted, the disk first: what a start that was cut short leaves has none, and is made anew.
+   * Creates the disk file, and the WAL file if it is missing. Both have temporary names until they are formatted, and the disk is renamed first. The next start therefore recreates the files of an interrupted one.
    */
-  private static void make(
+  private static void createDisks(
       Path file, Path wal, ClusterIdentity cluster, int node, Settings settings, ThreadLoop loop)
       throws IOException {
-    Files.deleteIfExists(unnamed(file));
-    create(unnamed(file), settings);
+    Files.deleteIfExists(temporary(file));
+    create(temporary(file), settings);
     Path log = wal;
     if (wal != null && !Files.exists(wal)) {
-      log = unnamed(wal);
+      log = temporary(wal);
       PrivateFiles.createDirectories(wal.toAbsolutePath().getParent());
       Files.deleteIfExists(log);
       BlockDevices.createSparse(log, settings.walBytes() + WalHeader.AREA_OFFSET);
     }
-    Disks disks = open(unnamed(file), log, settings, loop);
+    Disks disks = open(temporary(file), log, settings, loop);
     try {
       format(disks, file, cluster, node, settings, loop);
     } finally {
       disks.close();
     }
-    name(file);
+    publish(file);
   }
 
-  private static Path unnamed(Path file) {
+  private static Path temporary(Path file) {
     return file.resolveSibling(file.getFileName() + ".new");
   }
 
-  /** Durable on return. */
-  private static void name(Path file) throws IOException {
-    PrivateFiles.rename(unnamed(file), file);
+  /** Durably renames the temporary file to its final name. */
+  private static void publish(Path file) throws IOException {
+    PrivateFiles.rename(temporary(file), file);
   }
 
   private static void create(Path file, Settings settings) throws IOException {
@@ -342,7 +340,7 @@ public final class ChunkServerRole implements Role {
               + ByteSize.format(usable)
               + " free, "
               + ByteSize.format(settings.walBytes() + (64 << 20))
-              + " needed to begin with");
+              + " needed initially");
     }
     BlockDevices.createSparse(file, settings.diskBytes());
   }
@@ -372,9 +370,9 @@ public final class ChunkServerRole implements Role {
     Await.done("formatting " + file, formatted, Duration.ofMinutes(2));
   }
 
-  /** Room for the state of as many replicas as the disk may be filled with. */
+  /** The space for the state of as many replicas as the disk can hold. */
   static long chunkStateBytes(long diskBytes) {
-    return Math.max(LEAST_CHUNKS, diskBytes / SMALL_CHUNK_BYTES) * CHUNK_STATE_BYTES;
+    return Math.max(MIN_CHUNKS, diskBytes / SMALL_CHUNK_BYTES) * CHUNK_STATE_BYTES;
   }
 
   private static <T> void finish(CompletableFuture<T> future, T value, IOException error) {
@@ -418,17 +416,17 @@ public final class ChunkServerRole implements Role {
     }
   }
 
-  private List<Runnable> takeEnds(int left) {
+  private List<Runnable> takeClosers(int left) {
     List<Runnable> newest = new ArrayList<>();
-    while (ends.size() > left) {
-      newest.add(ends.pop());
+    while (closers.size() > left) {
+      newest.add(closers.pop());
     }
     return newest;
   }
 
-  /** Ends the newest parts on their loop, until so many are left. */
+  /** Closes components on their loop, newest first, until {@code left} remain. */
   private void stop(int left) {
-    List<Runnable> last = takeEnds(left);
+    List<Runnable> last = takeClosers(left);
     CompletableFuture<Void> closed = new CompletableFuture<>();
     loop.execute(() -> {
       last.forEach(Runnable::run);

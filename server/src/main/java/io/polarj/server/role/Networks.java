@@ -40,8 +40,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Makes the network of each node: TCP or RDMA alone, or with direct calls among the nodes of this
- * process. RDMA is refused at once where it cannot be had.
+ * Creates each node's network: TCP or RDMA, optionally with direct calls between the nodes of this process. Fails immediately if RDMA is configured but unavailable.
  */
 public final class Networks {
   private final ClusterIdentity cluster;
@@ -75,7 +74,7 @@ public final class Networks {
     return new Networks(cluster, settings, null, null);
   }
 
-  /** For a process with one role whose volumes the host's PolarSwitch daemon serves. */
+  /** For a process with one role that accesses volumes through the host's PolarSwitch daemon. */
   public static Networks throughDaemon(ClusterIdentity cluster, Settings settings, Path socket) {
     return new Networks(cluster, settings, null, socket);
   }
@@ -111,12 +110,12 @@ public final class Networks {
     return tls.map(MutualTls::expiry);
   }
 
-  /** A loop that waits as the settings say. */
+  /** Starts a loop with the configured idle mode. */
   ThreadLoop startLoop(String name) {
     return ThreadLoop.start(name, settings.idleMode());
   }
 
-  /** How a node opens volumes: by its own PolarSwitch, or by the host's. */
+  /** Opens volumes through the node's own PolarSwitch, or through the host's daemon. */
   public VolumeOpener volumes(
       ThreadLoop loop, Network network, PolarCtrlClient client, String owner) {
     return switchSocket == null

@@ -10,9 +10,7 @@ import io.polarj.platform.net.Network;
 import java.util.Set;
 
 /**
- * The network of a node in an all-in-one process: peers of the same process are called directly,
- * and the node listens on its transport as well, so that tools reach it just as in a cluster of
- * processes.
+ * The network of a node in a single-process cluster. Peers in the same process are called directly. The node also listens on its transport, so that tools can reach it.
  */
 final class NodeNetwork implements Network {
   private final InProcessNetwork inside;

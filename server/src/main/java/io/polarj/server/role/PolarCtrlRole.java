@@ -37,10 +37,10 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The control plane on a loop of its own, because its store makes it wait, and its admin API. */
+/** The control plane and its admin API. It has its own loop, because calls to its store block. */
 public final class PolarCtrlRole implements Role {
   private static final Logger LOG = LoggerFactory.getLogger(PolarCtrlRole.class);
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private final ClusterIdentity cluster;
   private final ArrayDeque<AutoCloseable> running = new ArrayDeque<>();
   private PolarCtrlServer server;
@@ -50,7 +50,7 @@ public final class PolarCtrlRole implements Role {
     this.cluster = cluster;
   }
 
-  /** With its admin API, unless the settings have it off. */
+  /** Starts PolarCtrl with its admin API, unless the settings disable the API. */
   public static PolarCtrlRole start(
       Path dataDirectory,
       ClusterIdentity cluster,
@@ -60,7 +60,7 @@ public final class PolarCtrlRole implements Role {
     return start(dataDirectory, cluster, settings, networks, console, settings.adminApi());
   }
 
-  /** Without its admin API, for tools that run a cluster for a moment. */
+  /** Starts PolarCtrl without its admin API, for offline tools. */
   public static PolarCtrlRole startAlone(
       Path dataDirectory, ClusterIdentity cluster, Settings settings, Networks networks) {
     return start(dataDirectory, cluster, settings, networks, AdminExtension.NONE, false);
@@ -157,7 +157,7 @@ public final class PolarCtrlRole implements Role {
         Await.done(
             "polarctrl's store at " + settings.instances().get(settings.host()),
             ReplicatedStore.start(loop, network, settings),
-            PATIENCE);
+            TIMEOUT);
     running.push(store);
     return store;
   }
@@ -165,7 +165,7 @@ public final class PolarCtrlRole implements Role {
   /** An older release cannot read the built-in store. */
   private void requireFinalized() {
     FormatLevel level =
-        Await.done("polarctrl", server.formatLevel(ClusterIdentity.VOLUME), PATIENCE)
+        Await.done("polarctrl", server.formatLevel(ClusterIdentity.VOLUME), TIMEOUT)
             .orElseThrow(() ->
                 new RefusedException(
                     CtrlStatus.INVALID,
@@ -187,7 +187,7 @@ public final class PolarCtrlRole implements Role {
     running.push(network);
     server =
         Await.done(
-            "polarctrl at " + cluster.localPolarCtrl(), start.apply(loop, network), PATIENCE);
+            "polarctrl at " + cluster.localPolarCtrl(), start.apply(loop, network), TIMEOUT);
   }
 
   private CtrlSettings ctrlSettings(Settings settings) {
@@ -216,7 +216,7 @@ public final class PolarCtrlRole implements Role {
                   cluster.multiHost() ? cluster.host() : host, cluster.adminPort(), settings);
     } catch (IOException e) {
       throw new StartException(
-          "polarctrl: the admin API can't listen at "
+          "polarctrl: the admin API cannot listen at "
               + address
               + " ("
               + e.getMessage()
@@ -225,9 +225,9 @@ public final class PolarCtrlRole implements Role {
     }
   }
 
-  /** What an operator asks, answered by the control plane in this process. */
-  public <T> T ask(Function<Operator, T> question) {
-    return Await.done("polarctrl", server.ask(question), PATIENCE);
+  /** Runs an operator request on the control plane in this process. */
+  public <T> T ask(Function<Operator, T> request) {
+    return Await.done("polarctrl", server.ask(request), TIMEOUT);
   }
 
   @Override

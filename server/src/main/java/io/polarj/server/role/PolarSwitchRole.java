@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 
-/** The PolarSwitch daemon of a host: the way to the volumes for all processes on it. */
+/** The PolarSwitch daemon, through which all processes of a host access volumes. */
 public final class PolarSwitchRole implements Role {
   private final ThreadLoop loop;
   private final Network network;
@@ -47,7 +47,7 @@ public final class PolarSwitchRole implements Role {
       network.close();
       loop.close();
       throw new StartException(
-          "polarswitch can't serve: " + e.getMessage() + " (setting polarswitch.socket)", e);
+          "polarswitch cannot serve: " + e.getMessage() + " (setting polarswitch.socket)", e);
     }
     long incarnation = System.currentTimeMillis();
     Reporter reporter =

@@ -15,15 +15,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells PolarCtrl regularly how a database node is, for {@code polarj status}. Silence of PolarCtrl
- * changes nothing for the node.
+ * Periodically reports a node's state to PolarCtrl, for {@code polarj status}. An unreachable PolarCtrl does not affect the node.
  */
 public final class Reporter implements AutoCloseable {
   /** The detail with the code of the highest {@link FormatLevel} that a service reads. */
   public static final String MAX_FORMAT_LEVEL = "max_format_level";
 
   private static final Logger LOG = LoggerFactory.getLogger(Reporter.class);
-  private static final long EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+  private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
   private final EventLoop loop;
   private final PolarCtrlClient client;
   private final long clusterId;
@@ -37,10 +36,10 @@ public final class Reporter implements AutoCloseable {
     this.client = client;
     this.clusterId = clusterId;
     this.state = state;
-    again(0);
+    schedule(0);
   }
 
-  /** Off the loop: some states are asked of the loop itself. */
+  /** Must run off the loop, because collecting some states waits for the loop. */
   private void report() {
     if (closed) {
       return;
@@ -51,10 +50,10 @@ public final class Reporter implements AutoCloseable {
                   state.get().stream()
                       .map(service -> client.heartbeat(clusterId, withFormatLevel(service)))
                       .toArray(CompletableFuture<?>[]::new))
-              .whenComplete((reply, error) -> again(EVERY_NANOS));
-    } catch (Throwable e) { // a node that can't tell its state now may be able to later
+              .whenComplete((reply, error) -> schedule(INTERVAL_NANOS));
+    } catch (Throwable e) { // the failure may be transient, so keep reporting
       LOG.warn("cannot report this node's state to PolarCtrl: {}", e.toString());
-      again(EVERY_NANOS);
+      schedule(INTERVAL_NANOS);
     }
   }
 
@@ -81,7 +80,7 @@ public final class Reporter implements AutoCloseable {
     return FormatLevel.ofPeer(Integer.parseInt(details.getOrDefault(MAX_FORMAT_LEVEL, "0")));
   }
 
-  private void again(long delayNanos) {
+  private void schedule(long delayNanos) {
     if (!closed) {
       timer = loop.schedule(delayNanos, () -> Thread.startVirtualThread(this::report));
     }

@@ -1,11 +1,13 @@
 package io.polarj.server.role;
 
-/** A running role. Closing stops it in order; what it acknowledged is durable already. */
+/**
+ * A running role. Closing shuts it down cleanly. Acknowledged writes are durable even without that.
+ */
 public interface Role extends AutoCloseable {
   /** Precedes the reason in the description of a role that cannot serve. */
   String FAILED = "  FAILED: ";
 
-  /** One line for the user: what it is and where it can be reached. */
+  /** Describes the role and its address in one line for the user. */
   String describe();
 
   /** Whether it has started, but cannot serve. Its description then gives the reason. */

@@ -30,8 +30,7 @@ import java.time.Duration;
 import java.util.function.Function;
 
 /**
- * A node's way to the shared volume: PolarSwitch, its own or the host's, a loop, the writer's lease
- * if it is the writer, and the mount. The parts close in order.
+ * A node's access to the shared volume: a PolarSwitch (its own or the host's), a loop, the mount and, on the writer, the lease. Closing releases them in order.
  */
 public final class VolumeAccess implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -66,7 +65,7 @@ public final class VolumeAccess implements AutoCloseable {
     this.mount = mount;
   }
 
-  /** The cluster's volume mounted for reading alone. */
+  /** Mounts the cluster's volume read-only. */
   public static VolumeAccess readOnly(
       String name, ClusterIdentity cluster, Networks networks, ThreadLoop shared) {
     return open(
@@ -80,8 +79,7 @@ public final class VolumeAccess implements AutoCloseable {
   }
 
   /**
-   * The volume mounted read-write under a new epoch, made (and formatted) if there is none yet.
-   * {@code onLost}: somebody else became the writer.
+   * Mounts the volume read-write under a new epoch, creating and formatting it if needed. {@code onLost} runs when another node becomes the writer.
    */
   public static VolumeAccess readWrite(
       String name,
@@ -169,8 +167,7 @@ public final class VolumeAccess implements AutoCloseable {
   }
 
   /**
-   * The epoch was granted to this process alone, so whoever held the volume's lock under an older
-   * one can not write any more, and the lease that it may have left is not waited for.
+   * Does not wait for the previous lock holder's lease: only this process has the new epoch, so a writer with an older one is already fenced.
    */
   private static PfsVolume mountReadWrite(
       String name,
@@ -194,7 +191,7 @@ public final class VolumeAccess implements AutoCloseable {
     return mount;
   }
 
-  /** {@code lease}: of the writer, or null for reading alone. */
+  /** Opens the device. {@code lease} is the writer's lease, or null for read-only access. */
   static FencedDevice openDevice(
       String name,
       Networks networks,
@@ -265,7 +262,7 @@ public final class VolumeAccess implements AutoCloseable {
     return lease == null ? 0 : lease.epoch();
   }
 
-  /** For who is about to end; until then storage is waited for, however long it is away. */
+  /** Stops waiting for unavailable storage, before shutdown. Until then, I/O waits indefinitely. */
   public void waitNoLonger() {
     device.waitNoLonger();
   }

@@ -24,11 +24,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Fsck of volumes, which are not mounted for it: {@link #live} beside a writer, the others while
- * the cluster's storage alone runs.
+ * Runs fsck on volumes without mounting them: {@link #live} concurrently with a writer, and {@link #offline} while only the cluster's storage is running.
  */
 public final class VolumeCheck implements AutoCloseable {
-  private static final int LIVE_LOOKS = 4;
+  private static final int LIVE_CHECKS = 4;
   private static final Duration LIMIT = Duration.ofSeconds(90);
   private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -37,7 +36,7 @@ public final class VolumeCheck implements AutoCloseable {
   private final Network network;
   private final PolarCtrlClient client;
 
-  /** {@code loop}: of the storage, which runs in this process. */
+  /** {@code loop} is the loop of the storage roles in this process. */
   public VolumeCheck(ClusterIdentity cluster, Networks networks, ThreadLoop loop) {
     this.networks = networks;
     this.loop = loop;
@@ -46,12 +45,11 @@ public final class VolumeCheck implements AutoCloseable {
   }
 
   /**
-   * Looks at a volume that its owner may be writing: what only one of several looks in a row finds
-   * is an owner at work, not damage.
+   * Checks a volume that may have an active writer. A metadata finding counts as damage only if it appears in several consecutive checks; otherwise a concurrent write caused it.
    */
   public static FsckReport live(VolumeDevice device, boolean data) throws IOException {
     FsckReport report = Fsck.verify(device, data);
-    for (int look = 1; look < LIVE_LOOKS && !report.clean(); look++) {
+    for (int check = 1; check < LIVE_CHECKS && !report.clean(); check++) {
       FsckReport again = Fsck.verify(device, false);
       List<FsckReport.Finding> both = new ArrayList<>(report.findings());
       both.removeIf(f -> !f.what().startsWith("data of") && !again.findings().contains(f));
@@ -69,7 +67,7 @@ public final class VolumeCheck implements AutoCloseable {
         .toList();
   }
 
-  /** Looks at a volume that nobody else uses and, if told to, repairs it. */
+  /** Checks a volume that is not in use, and optionally repairs it. */
   public FsckReport offline(String name, boolean repair, boolean data) throws IOException {
     VolumeInfo volume = Await.done("volume " + name, client.findVolume(name), LIMIT);
     WriterLease lease =
@@ -94,10 +92,10 @@ public final class VolumeCheck implements AutoCloseable {
       try {
         return Fsck.repair(device, lock, data);
       } finally {
-        Await.done("giving the volume's lock back", lock.release(), LIMIT);
+        Await.done("releasing the volume's lock", lock.release(), LIMIT);
       }
     } finally {
-      Await.done("giving the volume back", lease.release(), LIMIT);
+      Await.done("releasing the volume", lease.release(), LIMIT);
     }
   }
 

@@ -1,5 +1,3 @@
-// What PolarCtrl says of the cluster: whether all chunks are whole, who leads, what scrubbing
-// found.
 package io.polarj.server.trial;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,7 +9,9 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the admin API. PolarCtrl may be down: then nothing is known, which is not an error. */
+/**
+ * Queries PolarCtrl's admin API for chunk health, leaders and scrub results. If PolarCtrl is down, the state is unknown, which is not an error.
+ */
 final class ClusterState implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterState.class);
   private final CtlClient client;
@@ -20,9 +20,9 @@ final class ClusterState implements AutoCloseable {
     client = new CtlClient(cluster.host() + ":" + cluster.adminPort());
   }
 
-  /** Whether every chunk has all its replicas on live nodes and nothing is being moved. */
-  boolean whole() {
-    JsonNode now = ask("/v1/cluster");
+  /** Whether every chunk has all its replicas on live nodes and no move is pending. */
+  boolean healthy() {
+    JsonNode now = query("/v1/cluster");
     return now != null
         && now.path("chunks").asInt() > 0
         && now.path("healthy").asInt() == now.path("chunks").asInt()
@@ -31,9 +31,9 @@ final class ClusterState implements AutoCloseable {
         && now.path("waiting").asInt() == 0;
   }
 
-  /** Whether PolarCtrl has seen that replicas are lost. */
+  /** Whether PolarCtrl has detected lost replicas. */
   boolean repairing() {
-    JsonNode now = ask("/v1/cluster");
+    JsonNode now = query("/v1/cluster");
     return now != null
         && now.path("underReplicated").asInt()
                 + now.path("openPlans").asInt()
@@ -41,15 +41,15 @@ final class ClusterState implements AutoCloseable {
             > 0;
   }
 
-  /** Repairs and moves under way, 0 when unknown. */
+  /** The number of repairs and moves in progress, or 0 if unknown. */
   int plans() {
-    JsonNode now = ask("/v1/cluster");
+    JsonNode now = query("/v1/cluster");
     return now == null ? 0 : now.path("openPlans").asInt();
   }
 
-  /** In words, for the report of a trial that waited in vain. */
+  /** Describes the cluster for a timeout report. */
   String describe() {
-    return String.valueOf(ask("/v1/cluster"));
+    return String.valueOf(query("/v1/cluster"));
   }
 
   /** How many chunks each node leads; empty when unknown. */
@@ -57,32 +57,32 @@ final class ClusterState implements AutoCloseable {
     return perNode(node -> node.path("leads").asInt());
   }
 
-  /** How many replicas each node is to have; empty when unknown. */
+  /** How many replicas are assigned to each node; empty when unknown. */
   Map<Integer, Integer> replicas() {
     return perNode(node -> node.path("replicas").asInt());
   }
 
-  /** Replicas of a node that are to go and have not gone yet; -1 when unknown. */
+  /** How many replicas remain on a node, including orphaned ones; -1 when unknown. */
   int left(int node) {
     return perNode(found -> found.path("replicas").asInt() + found.path("leftovers").asInt())
         .getOrDefault(node, -1);
   }
 
-  /** Passes of background verification since each node's start. */
+  /** Completed scrub passes since each node started. */
   Map<Integer, Integer> scrubPasses() {
     return perNode(node -> node.path("metrics").path("scrubPasses").asInt());
   }
 
-  /** Blocks that differ between replicas, and sectors that are damaged now. */
+  /** Divergent blocks plus currently damaged sectors, per node. */
   Map<Integer, Integer> wrongBlocks() {
     return perNode(node ->
         node.path("metrics").path("divergentBlocks").asInt()
             + node.path("metrics").path("openDamage").asInt());
   }
 
-  /** Replicas that have not applied what their leader has applied; -1 when unknown. */
+  /** How many replicas lag behind their leader; -1 when unknown. */
   int behind() {
-    JsonNode chunks = ask("/v1/chunks");
+    JsonNode chunks = query("/v1/chunks");
     if (chunks == null) {
       return -1;
     }
@@ -95,20 +95,20 @@ final class ClusterState implements AutoCloseable {
     return behind;
   }
 
-  private interface Figure {
+  private interface NodeMetric {
     int of(JsonNode node);
   }
 
-  private Map<Integer, Integer> perNode(Figure figure) {
+  private Map<Integer, Integer> perNode(NodeMetric figure) {
     TreeMap<Integer, Integer> figures = new TreeMap<>();
-    JsonNode nodes = ask("/v1/nodes");
+    JsonNode nodes = query("/v1/nodes");
     if (nodes != null) {
       nodes.forEach(node -> figures.put(node.path("node").asInt(), figure.of(node)));
     }
     return figures;
   }
 
-  private JsonNode ask(String path) {
+  private JsonNode query(String path) {
     try {
       return client.get(path);
     } catch (StartException e) {

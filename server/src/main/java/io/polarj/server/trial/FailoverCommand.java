@@ -12,8 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code polarj bench failover}: how long requests wait when the process that leads most chunks is
- * killed or stopped, on default settings.
+ * {@code polarj bench failover}: measures how long requests stall, with default settings, when the process that leads the most chunks is killed or paused.
  */
 @Command(
     name = "failover",
@@ -78,13 +77,13 @@ public final class FailoverCommand implements Callable<Integer> {
   }
 
   private static RoleJvm victim(StorageProcesses processes, ClusterState state, VerifiedIo io) {
-    await("whole", () -> state.whole() && state.behind() == 0);
-    Pause.millis(1_500); // what the fault before delayed has ended, and reports are new
+    await("healthy", () -> state.healthy() && state.behind() == 0);
+    Pause.millis(1_500); // let delayed requests finish and reports refresh
     await("led", () -> state.leads().values().stream().anyMatch(leads -> leads > 0));
     int node =
         state.leads().entrySet().stream().max(Map.Entry.comparingByValue()).orElseThrow().getKey();
-    io.writes().newSpan();
-    io.reads().newSpan();
+    io.writes().startInterval();
+    io.reads().startInterval();
     return processes.server(node);
   }
 

@@ -1,6 +1,6 @@
 package io.polarj.server.trial;
 
-/** What a trial does to its processes. */
+/** The faults that a run injects. */
 enum Fault {
   KILL_SERVER("kill -9", false),
   KILL_TWO_SERVERS("kill -9", true),
@@ -11,13 +11,13 @@ enum Fault {
   WIPE_DISK("kill -9, disk destroyed", false),
   DECOMMISSION("emptied, used again", false);
 
-  final String what;
+  final String label;
 
-  /** Chunks may be without a majority for as long as the processes take to start. */
-  final boolean majorityGone;
+  /** Whether chunks may lack a majority until the processes have restarted. */
+  final boolean losesMajority;
 
-  Fault(String what, boolean majorityGone) {
-    this.what = what;
-    this.majorityGone = majorityGone;
+  Fault(String label, boolean losesMajority) {
+    this.label = label;
+    this.losesMajority = losesMajority;
   }
 }

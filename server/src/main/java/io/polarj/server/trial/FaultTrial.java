@@ -1,5 +1,3 @@
-// The trial by faults: verified I/O against real processes that are killed, stopped and robbed of
-// their disks.
 package io.polarj.server.trial;
 
 import io.polarj.server.ctl.CtlCommand;
@@ -17,20 +15,17 @@ import java.util.function.Consumer;
 import picocli.CommandLine;
 
 /**
- * Faults come one after another, every kind once before any comes again. After each the trial waits
- * until every chunk takes writes again; a disk is destroyed only when all chunks are whole, for two
- * lost disks are more than three replicas promise to survive. At the end everything runs, every
- * page is read, and the replicas are compared by background verification.
+ * A fault-injection run: verified I/O against real processes that are killed, paused and lose their disks. Faults are injected one at a time, and every kind occurs once before any repeats. After each fault, the run waits until every chunk accepts writes. A disk is destroyed only when all chunks are healthy, because three replicas are not guaranteed to survive two lost disks. At the end, with all processes running, every page is read and a scrub compares the replicas.
  */
 final class FaultTrial {
   private static final long PROGRESS_MILLIS = 60_000;
-  private static final long WHOLE_MILLIS = 240_000;
+  private static final long HEALTHY_MILLIS = 240_000;
   private static final int PASSES = 2;
 
-  /** Longer than PolarCtrl takes to see that a node came back without what it had. */
-  private static final long NOTICE_MILLIS = 15_000;
+  /** Longer than PolarCtrl needs to detect that a node has returned without its replicas. */
+  private static final long DETECTION_MILLIS = 15_000;
 
-  /** What a run is made of. */
+  /** The parameters of a run. */
   record Plan(
       Path data, int servers, int port, long millis, long seed, int pages, List<Fault> faults) {}
 
@@ -61,18 +56,18 @@ final class FaultTrial {
     return settings;
   }
 
-  /** Runs all of it; the result is what is wrong. */
+  /** Runs the test and returns the violations found. */
   List<String> run() throws InterruptedException {
     List<String> jvm = List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:MaxDirectMemorySize=512m");
     try (StorageProcesses started =
             StorageProcesses.start(plan.data(), plan.servers(), plan.port(), settings(), jvm);
         TrialVolume volume = TrialVolume.create(started, 128L << 20, 16L << 20);
-        ClusterState asked = new ClusterState(started.cluster())) {
+        ClusterState clusterState = new ClusterState(started.cluster())) {
       processes = started;
-      state = asked;
+      state = clusterState;
       io = new VerifiedIo(volume, plan.pages(), 4, 4, 0);
       beganNanos = System.nanoTime();
-      tell(
+      report(
           "%d ChunkServers, 8 chunks of 16 MiB, %d pages of 16 KiB, 4 writers, 4 readers, seed %d",
           plan.servers(), plan.pages(), plan.seed());
       io.start(plan.seed());
@@ -82,7 +77,7 @@ final class FaultTrial {
       } finally {
         io.stop();
       }
-      judge(volume);
+      verify(volume);
     }
     return List.copyOf(findings);
   }
@@ -93,37 +88,37 @@ final class FaultTrial {
       if (deck.isEmpty()) {
         deck.addAll(plan.faults());
       }
-      commit(deck.remove(random.nextInt(deck.size())));
+      runFault(deck.remove(random.nextInt(deck.size())));
       Pause.millis(200 + random.nextInt(1_000));
     } while (elapsedMillis() < plan.millis() && findings.isEmpty() && io.findings().isEmpty());
   }
 
-  private void commit(Fault fault) {
-    boolean wantsWhole = fault == Fault.WIPE_DISK || fault == Fault.DECOMMISSION;
-    if (wantsWhole && !await(WHOLE_MILLIS, state::whole)) {
-      finding("chunks are not whole after " + WHOLE_MILLIS / 1000 + " s: " + state.describe());
+  private void runFault(Fault fault) {
+    boolean needsHealthyChunks = fault == Fault.WIPE_DISK || fault == Fault.DECOMMISSION;
+    if (needsHealthyChunks && !await(HEALTHY_MILLIS, state::healthy)) {
+      finding("chunks are not healthy after " + HEALTHY_MILLIS / 1000 + " s: " + state.describe());
       return;
     }
-    io.writes().newSpan();
-    io.reads().newSpan();
+    io.writes().startInterval();
+    io.reads().startInterval();
     Map<Integer, Integer> leads = state.leads();
     Map<Integer, Integer> replicas = state.replicas();
     List<RoleJvm> victims = victims(fault);
     long failedBefore = io.writes().failed() + io.reads().failed();
     long began = System.nanoTime();
     long[] before = io.writtenPerChunk();
-    long lastedMillis = inflict(fault, victims);
+    long lastedMillis = inject(fault, victims);
     victims.forEach(RoleJvm::awaitReady);
     boolean served = waitForWrites(before, "after " + fault);
     long servedMillis = (System.nanoTime() - began) / 1_000_000;
     long servedNanos = System.nanoTime();
-    await(PROGRESS_MILLIS, () -> settled(servedNanos)); // what this fault made wait has ended
+    await(PROGRESS_MILLIS, () -> settled(servedNanos)); // wait for the requests that the fault delayed
     long write = io.writes().longestNanos() / 1_000_000;
     long read = io.reads().longestNanos() / 1_000_000;
     stalls.computeIfAbsent(fault, f -> new ArrayList<>()).add(Math.max(write, read));
-    tell(
+    report(
         "%-24s %-34s %5d ms; longest write %5d ms, read %5d ms; every chunk written after %5d ms%s",
-        fault.what,
+        fault.label,
         names(victims, leads),
         lastedMillis,
         write,
@@ -131,17 +126,17 @@ final class FaultTrial {
         servedMillis,
         served ? "" : " NOT");
     long failed = io.writes().failed() + io.reads().failed() - failedBefore;
-    if (failed > 0 && !fault.majorityGone) {
-      finding(failed + " requests failed though a majority was there: " + io.lastError());
+    if (failed > 0 && !fault.losesMajority) {
+      finding(failed + " requests failed although a majority was available: " + io.lastError());
     }
     if (fault == Fault.WIPE_DISK) {
       if (replicas.getOrDefault(node(victims.getFirst()), 0) > 0) {
-        await(NOTICE_MILLIS, state::repairing);
+        await(DETECTION_MILLIS, state::repairing);
       }
-      boolean whole = await(WHOLE_MILLIS, state::whole);
-      tell("  all chunks whole again %d ms after the loss", sinceMillis(began));
-      if (!whole) {
-        finding("a destroyed disk was not made up for: " + state.describe());
+      boolean healthy = await(HEALTHY_MILLIS, state::healthy);
+      report("  all chunks healthy again %d ms after the loss", sinceMillis(began));
+      if (!healthy) {
+        finding("the replicas of a destroyed disk were not rebuilt: " + state.describe());
       }
     }
   }
@@ -181,8 +176,8 @@ final class FaultTrial {
     };
   }
 
-  /** Returns how long it lasted. */
-  private long inflict(Fault fault, List<RoleJvm> victims) {
+  /** Injects the fault and returns its duration in milliseconds. */
+  private long inject(Fault fault, List<RoleJvm> victims) {
     long began = System.nanoTime();
     switch (fault) {
       case STOP_SHORTLY, STOP_LONG -> {
@@ -191,7 +186,7 @@ final class FaultTrial {
         Pause.millis(millis);
         victims.forEach(RoleJvm::resume);
       }
-      case DECOMMISSION -> empty(node(victims.getFirst()));
+      case DECOMMISSION -> drain(node(victims.getFirst()));
       case WIPE_DISK -> {
         for (RoleJvm victim : victims) {
           victim.kill();
@@ -208,18 +203,18 @@ final class FaultTrial {
     return sinceMillis(began);
   }
 
-  /** As an operator does it; afterwards the node is used again. */
-  private void empty(int node) {
+  /** Decommissions the node with the operator's command, then recommissions it. */
+  private void drain(int node) {
     String number = String.valueOf(node);
     int before = state.replicas().getOrDefault(node, 0);
-    boolean told = ctl("decommission", number);
-    boolean empty = told && await(WHOLE_MILLIS, () -> state.left(node) == 0);
+    boolean accepted = ctl("decommission", number);
+    boolean empty = accepted && await(HEALTHY_MILLIS, () -> state.left(node) == 0);
     if (!empty || !ctl("decommission", number, "--watch")) {
       finding("node " + node + " was decommissioned and is not empty: " + state.describe());
     }
-    tell("  node %d had %d replicas, %d are left", node, before, state.left(node));
+    report("  node %d had %d replicas, %d are left", node, before, state.left(node));
     if (!ctl("recommission", number)) {
-      finding("node " + node + " cannot be used again");
+      finding("node " + node + " could not be recommissioned");
     }
   }
 
@@ -244,7 +239,7 @@ final class FaultTrial {
             });
     if (!all) {
       finding(
-          "a chunk takes no writes "
+          "a chunk accepted no writes "
               + when
               + " within "
               + PROGRESS_MILLIS / 1000
@@ -254,10 +249,10 @@ final class FaultTrial {
     return all;
   }
 
-  private void judge(TrialVolume volume) {
+  private void verify(TrialVolume volume) {
     findings.addAll(io.findings());
     int unread = io.sweep();
-    tell("read every page: %d could not be read", unread);
+    report("read every page: %d could not be read", unread);
     if (unread > 0) {
       finding(unread + " pages could not be read: " + io.lastError());
     }
@@ -269,29 +264,29 @@ final class FaultTrial {
     searchLogs();
     stalls.forEach((fault, millis) -> {
       List<Long> sorted = millis.stream().sorted().toList();
-      tell(
-          "%-18s %3d times; longest I/O: median %d ms, most %d ms",
+      report(
+          "%-18s %3d times; longest I/O: median %d ms, max %d ms",
           fault, sorted.size(), sorted.get(sorted.size() / 2), sorted.getLast());
     });
-    tell(
-        "%d writes and %d reads checked in %d s; %d and %d ended with EIO, no majority being there",
+    report(
+        "%d writes and %d reads checked in %d s; %d and %d failed with EIO for lack of a majority",
         io.writes().done(),
         io.reads().done(),
         elapsedMillis() / 1000,
         io.writes().failed(),
         io.reads().failed());
-    findings.forEach(finding -> tell("WRONG: %s", finding));
-    tell(findings.isEmpty() ? "PASS" : "FAIL");
+    findings.forEach(finding -> report("WRONG: %s", finding));
+    report(findings.isEmpty() ? "PASS" : "FAIL");
   }
 
-  /** Every block of every replica is read and compared with the leader's, twice. */
+  /** Waits for two full scrub passes, which compare every block with the leader's copy. */
   private void compareReplicas() {
-    boolean whole = await(WHOLE_MILLIS, () -> state.whole() && state.behind() == 0);
+    boolean healthy = await(HEALTHY_MILLIS, () -> state.healthy() && state.behind() == 0);
     Map<Integer, Integer> before = state.scrubPasses();
     boolean compared =
-        whole
+        healthy
             && await(
-                WHOLE_MILLIS,
+                HEALTHY_MILLIS,
                 () -> {
                   Map<Integer, Integer> now = state.scrubPasses();
                   return !now.isEmpty()
@@ -299,7 +294,7 @@ final class FaultTrial {
                           .allMatch(e -> now.getOrDefault(e.getKey(), 0) > e.getValue() + PASSES);
                 });
     Map<Integer, Integer> wrong = state.wrongBlocks();
-    tell("replicas compared: wrong blocks per node %s", wrong);
+    report("replicas compared: wrong blocks per node %s", wrong);
     if (!compared) {
       finding("the replicas could not be compared: " + state.describe());
     }
@@ -316,7 +311,7 @@ final class FaultTrial {
             .limit(3)
             .forEach(line -> finding(role.name() + " logged: " + line));
       } catch (IOException e) {
-        finding("the log of " + role.name() + " can't be read: " + e);
+        finding("the log of " + role.name() + " cannot be read: " + e);
       }
     }
   }
@@ -344,7 +339,7 @@ final class FaultTrial {
     findings.add(text);
   }
 
-  private void tell(String format, Object... values) {
+  private void report(String format, Object... values) {
     long seconds = elapsedMillis() / 1000;
     out.accept(
         String.format("%02d:%02d  ", seconds / 60, seconds % 60) + String.format(format, values));

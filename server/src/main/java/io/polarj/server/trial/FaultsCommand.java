@@ -41,7 +41,7 @@ public final class FaultsCommand implements Callable<Integer> {
       description = "A new directory, kept afterwards; else a temporary one, kept after a failure.")
   private Path data;
 
-  /** With three servers there is no place for the replicas of one that is emptied. */
+  /** With three servers, a decommissioned server's replicas have nowhere to go. */
   private List<Fault> faults() {
     List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
     if (servers == Trials.SERVERS) {

@@ -27,11 +27,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code polarj bench hop}: what the shared memory of the PolarSwitch daemon adds to a request,
- * beside a PolarSwitch in the process that asks. Both ways lead to the same volume on the same
- * ChunkServers, and take turns. The threads that ask do what a database's do: they wait for each
- * request, write what they have just made, and look at what they read, so that both ways have data
- * to carry from core to core.
+ * {@code polarj bench hop}: measures the latency that the PolarSwitch daemon's shared memory adds, compared with an in-process PolarSwitch. Both paths lead to the same volume and are measured alternately. Like database threads, the clients wait for each request, write freshly modified buffers and inspect the data they read, so both paths must move data between cores.
  */
 @Command(
     name = "hop",
@@ -66,17 +62,16 @@ public final class HopCommand implements Callable<Integer> {
               + " the CPUs (default: 0).")
   private int pauseMicros;
 
-  private final LongAdder askersSleeps = new LongAdder();
+  private final LongAdder clientSleeps = new LongAdder();
   private StorageProcesses processes;
 
   /**
-   * {@code p10}: what a busy machine disturbs least. {@code sleeps}: how often threads of client
-   * and daemon went to sleep for one request.
+   * {@code p10} is the percentile that machine load affects least. {@code sleeps} is the number of voluntary context switches per request, in client and daemon.
    */
   private record Figure(
       long p10, long p50, long p99, double perSecond, double cpuMicros, double sleeps) {}
 
-  /** One row: what is measured, and its figures both ways, round by round. */
+  /** One row: the workload and its results on both paths, per round. */
   private record Cell(
       boolean write, int bytes, int depth, List<Figure> direct, List<Figure> daemon) {}
 
@@ -120,13 +115,13 @@ public final class HopCommand implements Callable<Integer> {
     print(cells);
   }
 
-  /** The span lies at the beginnings of all chunks. */
+  /** Spreads the span over the start of every chunk. */
   private static long place(long at) {
     return at / SPAN_BYTES * CHUNK_BYTES + at % SPAN_BYTES;
   }
 
   private Figure measure(DeviceIo io, Cell cell) throws IOException, InterruptedException {
-    if (cell.daemon().isEmpty() || cell.direct().isEmpty()) { // later rounds may be short
+    if (cell.daemon().isEmpty() || cell.direct().isEmpty()) { // warm up only in the first round
       load(io, cell, WARM_UP_NANOS);
     }
     long cpu = cpuNanos();
@@ -143,9 +138,11 @@ public final class HopCommand implements Callable<Integer> {
         (double) (sleeps() - sleeps) / times.getTotalCount());
   }
 
-  /** Of all threads of both processes that live, and of those that asked. */
+  /**
+   * Counts the voluntary context switches of both processes' live threads and of finished clients.
+   */
   private long sleeps() throws IOException {
-    long all = askersSleeps.sum();
+    long all = clientSleeps.sum();
     for (long pid : new long[] {ProcessHandle.current().pid(), processes.polarSwitch().pid()}) {
       try (Stream<Path> threads = Files.list(Path.of("/proc/" + pid + "/task"))) {
         for (Path thread : threads.toList()) {
@@ -169,7 +166,7 @@ public final class HopCommand implements Callable<Integer> {
         throw e;
       }
     }
-    return 0; // it has ended
+    return 0; // the thread has exited
   }
 
   private long cpuNanos() {
@@ -188,8 +185,8 @@ public final class HopCommand implements Callable<Integer> {
           Thread.ofPlatform()
               .start(() -> {
                 try {
-                  ask(io, cell, own, end, times);
-                  askersSleeps.add(sleeps(Path.of("/proc/thread-self")));
+                  runClient(io, cell, own, end, times);
+                  clientSleeps.add(sleeps(Path.of("/proc/thread-self")));
                 } catch (IOException e) {
                   failures.add(e);
                 }
@@ -204,8 +201,8 @@ public final class HopCommand implements Callable<Integer> {
     return times;
   }
 
-  /** Threads keep to pages of their own: writes under way do not overlap. */
-  private void ask(DeviceIo io, Cell cell, int own, long end, Histogram times) throws IOException {
+  /** Each thread uses its own pages, so concurrent writes do not overlap. */
+  private void runClient(DeviceIo io, Cell cell, int own, long end, Histogram times) throws IOException {
     MemorySegment page = Arena.ofAuto().allocate(cell.bytes(), 4096).fill((byte) own);
     Random random = new Random(own + 7);
     int pages = 4 * SPAN_BYTES / cell.bytes() / cell.depth();
@@ -218,7 +215,7 @@ public final class HopCommand implements Callable<Integer> {
       } else {
         begun = System.nanoTime();
         io.read(offset, page);
-        lookAt(page);
+        verifyPage(page);
       }
       times.recordValue(System.nanoTime() - begun);
       if (pauseMicros > 0) {
@@ -227,12 +224,12 @@ public final class HopCommand implements Callable<Integer> {
     }
   }
 
-  /** Whatever wrote it, there is only one byte in each 4 KiB. */
-  private static void lookAt(MemorySegment page) throws IOException {
+  /** Checks that each 4 KiB block consists of one repeated byte, as every write does. */
+  private static void verifyPage(MemorySegment page) throws IOException {
     for (long at = 0; at < page.byteSize(); at += CACHE_LINE_BYTES) {
       byte first = page.get(ValueLayout.JAVA_BYTE, at / 4096 * 4096);
       if (page.get(ValueLayout.JAVA_BYTE, at) != first) {
-        throw new IOException("a page was read that nobody has written");
+        throw new IOException("a read returned a page that was never written");
       }
     }
   }

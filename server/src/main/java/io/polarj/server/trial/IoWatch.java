@@ -1,10 +1,11 @@
-// How long I/O stood still: the longest request of a span of time, finished or still under way.
 package io.polarj.server.trial;
 
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** One lane per client thread; a lane has at most one request under way. Any thread may ask. */
+/**
+ * Measures I/O stalls: the longest request in an interval, whether completed or in flight. Each client thread has a lane with at most one request in flight. Thread-safe.
+ */
 final class IoWatch {
   private static final long IDLE = Long.MIN_VALUE;
   private final AtomicLongArray began;
@@ -23,33 +24,33 @@ final class IoWatch {
     began.set(lane, System.nanoTime());
   }
 
-  void end(int lane, boolean well) {
+  void end(int lane, boolean succeeded) {
     longest.accumulateAndGet(System.nanoTime() - began.get(lane), Math::max);
     began.set(lane, IDLE);
-    (well ? done : failed).incrementAndGet();
+    (succeeded ? done : failed).incrementAndGet();
   }
 
-  /** Forgets what was before; what is under way now still counts. */
-  void newSpan() {
+  /** Starts a new interval. Requests in flight count towards it. */
+  void startInterval() {
     longest.set(0);
   }
 
-  /** Since the span began. */
+  /** The longest request since the interval started. */
   long longestNanos() {
     return Math.max(longest.get(), pendingNanos());
   }
 
-  /** The age of the oldest request under way. */
+  /** The age of the oldest request in flight. */
   long pendingNanos() {
-    long most = 0;
+    long oldest = 0;
     long now = System.nanoTime();
     for (int lane = 0; lane < began.length(); lane++) {
       long since = began.get(lane);
       if (since != IDLE) {
-        most = Math.max(most, now - since);
+        oldest = Math.max(oldest, now - since);
       }
     }
-    return most;
+    return oldest;
   }
 
   long done() {

@@ -1,5 +1,3 @@
-// The content of a verified page: every 4 KiB block says where it belongs, which version it is, and
-// proves it.
 package io.polarj.server.trial;
 
 import java.lang.foreign.MemorySegment;
@@ -8,8 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * A page is written by one request and has one version; its blocks carry magic, volume address,
- * version, a filler that follows from both, and a CRC32C. Zeros are version 0: never written.
+ * The self-verifying contents of a page. A page is written by one request and has one version. Each 4 KiB block holds a magic number, its volume address, the version, filler derived from both, and a CRC32C. An all-zero page is version 0: never written.
  */
 final class Page {
   static final int BLOCK_BYTES = 4096;
@@ -20,7 +17,7 @@ final class Page {
   private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED;
   private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED;
 
-  /** Bytes that nobody wrote, or parts of two writes. */
+  /** The page is corrupt or torn. */
   static final class BadPageException extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -47,7 +44,7 @@ final class Page {
     }
   }
 
-  /** The version of a page that was read, if it is wholly of that version. */
+  /** Returns the page's version, after checking that all blocks are valid and have that version. */
   static long version(MemorySegment page, long address) throws BadPageException {
     long version = blockVersion(page, 0, address);
     for (int block = 1; block < BLOCKS; block++) {

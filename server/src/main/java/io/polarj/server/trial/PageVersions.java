@@ -1,12 +1,9 @@
-// What is known of each page: the newest version that must be there, and the newest that may be.
 package io.polarj.server.trial;
 
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * A page is a register with one writer. A read must not return less than what was acknowledged, or
- * returned by another read, before it began; and not more than was sent before it ended. A write
- * whose outcome is unknown may have happened or not; once a read has seen it, it has. Any thread.
+ * Tracks the oldest and newest version that a read of each page may return. A page is a single-writer register. A read must not return a version older than one that was acknowledged or read before it began, nor newer than the last one sent before it ended. A write with an unknown outcome counts as applied once a read has seen it. Thread-safe.
  */
 final class PageVersions {
   private final AtomicLongArray sent;
@@ -21,7 +18,7 @@ final class PageVersions {
     return sent.length();
   }
 
-  /** The version of a write that is about to be sent. By the page's only writer. */
+  /** Allocates the version of the next write. Only the page's writer may call this. */
   long send(int page) {
     return sent.incrementAndGet(page);
   }
@@ -30,12 +27,12 @@ final class PageVersions {
     floor.accumulateAndGet(page, version, Math::max);
   }
 
-  /** To be asked before a read is sent. */
+  /** The oldest version that a read may return. Call this before sending the read. */
   long floor(int page) {
     return floor.get(page);
   }
 
-  /** Null, or what is wrong with a read that began when the floor was as given. */
+  /** Checks a read that began at {@code floorBefore}. Returns the violation, or null. */
   String judge(int page, long floorBefore, long version) {
     if (version < floorBefore) {
       String what = version == 0 ? "lost" : "stale";

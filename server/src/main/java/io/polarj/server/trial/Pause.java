@@ -3,7 +3,7 @@ package io.polarj.server.trial;
 import io.polarj.server.config.StartException;
 import java.util.concurrent.locks.LockSupport;
 
-/** Waiting on the clock of a trial: a fault lasts so long, a state is looked at so often. */
+/** Sleeps for fault durations and poll intervals. */
 final class Pause {
   private Pause() {}
 

@@ -24,8 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code polarj bench recovery}: a chunk of 1 GiB, full, loses a replica with its disk; how fast it
- * gets another, and what clients notice.
+ * {@code polarj bench recovery}: destroys the disk of one replica of a full 1 GiB chunk, and measures the rebuild time and the effect on clients.
  */
 @Command(
     name = "recovery",
@@ -39,7 +38,7 @@ public final class RecoveryCommand implements Callable<Integer> {
   private static final long LIMIT_MILLIS = 300_000;
   private static final int LANES = 2;
 
-  /** One more than replicas, so that a lost one has a place to go to at once. */
+  /** One spare server, so that the rebuild can start immediately. */
   private static final int SERVERS = 4;
 
   @Mixin private Trials trials;
@@ -57,7 +56,7 @@ public final class RecoveryCommand implements Callable<Integer> {
   private int pauseMillis;
 
   private final AtomicReference<Histogram> latencies = new AtomicReference<>();
-  private volatile boolean over;
+  private volatile boolean stopping;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
@@ -79,7 +78,7 @@ public final class RecoveryCommand implements Callable<Integer> {
             try {
               measure(processes, state);
             } finally {
-              over = true;
+              stopping = true;
               for (Thread client : clients) {
                 client.join();
               }
@@ -89,11 +88,11 @@ public final class RecoveryCommand implements Callable<Integer> {
   }
 
   private void fill(VolumeDevice device) throws InterruptedException {
-    Semaphore room = new Semaphore(FILL_DEPTH);
+    Semaphore permits = new Semaphore(FILL_DEPTH);
     AtomicReference<IOException> failure = new AtomicReference<>();
     MemorySegment page = Arena.global().allocate(FILL_BYTES, 4096).fill((byte) 7);
     for (long at = 0; at < CHUNK_BYTES; at += FILL_BYTES) {
-      room.acquire();
+      permits.acquire();
       device.write(
           at,
           page,
@@ -101,17 +100,17 @@ public final class RecoveryCommand implements Callable<Integer> {
             if (error != null) {
               failure.set(error);
             }
-            room.release();
+            permits.release();
           });
     }
-    room.acquire(FILL_DEPTH);
+    permits.acquire(FILL_DEPTH);
     if (failure.get() != null) {
       throw new StartException("filling the chunk: " + failure.get().getMessage());
     }
   }
 
   private void measure(StorageProcesses processes, ClusterState state) {
-    await("whole", state::whole);
+    await("healthy", state::healthy);
     Pause.millis(3_000);
     Histogram before = next();
     Pause.millis(seconds * 1_000L);
@@ -124,7 +123,7 @@ public final class RecoveryCommand implements Callable<Integer> {
     await("being repaired", () -> state.plans() > 0);
     next();
     long began = System.nanoTime();
-    await("whole", state::whole);
+    await("healthy", state::healthy);
     double took = (System.nanoTime() - began) / 1e9;
     Histogram during = next();
     System.out.printf(
@@ -146,7 +145,7 @@ public final class RecoveryCommand implements Callable<Integer> {
     System.out.println(Trials.load());
   }
 
-  /** What was measured since the last call. */
+  /** Returns the latencies recorded since the previous call. */
   private Histogram next() {
     return latencies.getAndSet(new ConcurrentHistogram(3));
   }
@@ -156,7 +155,7 @@ public final class RecoveryCommand implements Callable<Integer> {
     return state.replicas().entrySet().stream()
         .filter(node -> node.getValue() > 0 && leads.getOrDefault(node.getKey(), 0) == 0)
         .findFirst()
-        .orElseThrow(() -> new StartException("no node follows"))
+        .orElseThrow(() -> new StartException("the chunk has no follower"))
         .getKey();
   }
 
@@ -164,7 +163,7 @@ public final class RecoveryCommand implements Callable<Integer> {
     Random random = new Random(lane);
     try (Arena arena = Arena.ofShared()) {
       MemorySegment page = arena.allocate(PAGE_BYTES, 4096);
-      while (!over) {
+      while (!stopping) {
         long pages = CHUNK_BYTES / PAGE_BYTES / LANES;
         long offset = (random.nextLong(pages) * LANES + lane) * PAGE_BYTES;
         CompletableFuture<IOException> done = new CompletableFuture<>();
@@ -182,7 +181,7 @@ public final class RecoveryCommand implements Callable<Integer> {
         Pause.millis(pauseMillis);
       }
     } catch (ExecutionException | TimeoutException e) {
-      throw new StartException("a request did not end: " + e, e);
+      throw new StartException("a request did not complete: " + e, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -14,8 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code polarj bench restart}: how long a ChunkServer with many chunks is away when its process is
- * killed and started again at once.
+ * {@code polarj bench restart}: measures the downtime of a ChunkServer with many chunks that is killed and restarted immediately.
  */
 @Command(
     name = "restart",
@@ -27,11 +26,11 @@ public final class RestartCommand implements Callable<Integer> {
   private static final int WRITERS = 32;
   private static final long LIMIT_MILLIS = 60_000;
 
-  /** No round begins later than this after the first. */
+  /** No round starts after this much time. */
   private static final long ROUNDS_MILLIS = 110_000;
 
-  private static final String TELL = "-DPOLARJ_LOG_LEVEL=INFO";
-  private static final String BACK = "every replica is back in its group";
+  private static final String INFO_LOGGING = "-DPOLARJ_LOG_LEVEL=INFO";
+  private static final String REJOINED_MESSAGE = "every replica is back in its group";
 
   @Mixin private Trials trials;
 
@@ -47,7 +46,7 @@ public final class RestartCommand implements Callable<Integer> {
   @Option(names = "--jvm", description = "JVM option for every other restart; repeatable.")
   private List<String> jvmOptions = new ArrayList<>();
 
-  /** Milliseconds from the kill; CPU of the new process until it listens. */
+  /** Milliseconds since the kill, and the CPU time that the new process used until it listened. */
   private record Restart(long listens, long serves, long cpu) {}
 
   private final List<Restart> plain = new ArrayList<>();
@@ -70,12 +69,12 @@ public final class RestartCommand implements Callable<Integer> {
             long end = System.nanoTime() + ROUNDS_MILLIS * 1_000_000;
             for (int round = 0; round < rounds && System.nanoTime() < end; round++) {
               RoleJvm victim = processes.server(1 + round % Trials.SERVERS);
-              // the first of two has more to replay, so each kind is first in turn
+              // The first restart has more log to replay, so alternate the order.
               for (int turn = 0; turn < 2; turn++) {
-                boolean asItIs = round % 2 == turn;
-                if (asItIs || !jvmOptions.isEmpty()) {
-                  (asItIs ? plain : other)
-                      .add(restart(victim, state, asItIs ? List.of() : jvmOptions));
+                boolean baseline = round % 2 == turn;
+                if (baseline || !jvmOptions.isEmpty()) {
+                  (baseline ? plain : other)
+                      .add(restart(victim, state, baseline ? List.of() : jvmOptions));
                   write(volume, 500);
                 }
               }
@@ -103,8 +102,8 @@ public final class RestartCommand implements Callable<Integer> {
   private static Restart restart(RoleJvm victim, ClusterState state, List<String> jvmOptions)
       throws IOException {
     List<String> options = new ArrayList<>(jvmOptions);
-    options.add(TELL);
-    await("whole", () -> state.whole() && state.behind() == 0);
+    options.add(INFO_LOGGING);
+    await("healthy", () -> state.healthy() && state.behind() == 0);
     long seen = Files.size(victim.log());
     long began = System.nanoTime();
     victim.kill();
@@ -112,7 +111,7 @@ public final class RestartCommand implements Callable<Integer> {
     victim.awaitReady();
     long cpu = victim.cpuNanos();
     long listens = System.nanoTime() - began;
-    await("served by " + victim.name(), () -> victim.saidSince(seen, BACK));
+    await("served by " + victim.name(), () -> victim.loggedSince(seen, REJOINED_MESSAGE));
     long serves = System.nanoTime() - began;
     return new Restart(listens / 1_000_000, serves / 1_000_000, cpu / 1_000_000);
   }

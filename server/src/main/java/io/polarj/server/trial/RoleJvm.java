@@ -1,4 +1,3 @@
-// One role of a trial as a process of its own that can be killed, stopped and started again.
 package io.polarj.server.trial;
 
 import io.polarj.server.cluster.JavaCommand;
@@ -20,8 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Faults come from one thread. Signals go to the process's id alone; the role ends by itself when
- * this process does, for its standard input ends then.
+ * A role in its own process, which can be killed, paused and restarted. Faults must be injected from one thread. Signals are sent only to the process's pid. The role exits with this process, because its standard input closes.
  */
 final class RoleJvm implements AutoCloseable {
   private static final long READY_SECONDS = 120;
@@ -56,7 +54,7 @@ final class RoleJvm implements AutoCloseable {
     start(List.of());
   }
 
-  /** With these options of the JVM besides those it always has. */
+  /** Starts the process with additional JVM options. */
   void start(List<String> jvmOptions) {
     try {
       CompletableFuture<Void> serves = new CompletableFuture<>();
@@ -67,7 +65,7 @@ final class RoleJvm implements AutoCloseable {
       process = started;
       Thread.ofPlatform().name("log-" + name).daemon(true).start(() -> copyLog(started, serves));
     } catch (IOException e) {
-      throw new StartException(name + " can't be started: " + e.getMessage(), e);
+      throw new StartException(name + " cannot be started: " + e.getMessage(), e);
     }
   }
 
@@ -85,19 +83,19 @@ final class RoleJvm implements AutoCloseable {
           serves.complete(null);
         }
       }
-      serves.completeExceptionally(new IOException("it ended; see " + log));
+      serves.completeExceptionally(new IOException("the process exited; see " + log));
     } catch (IOException e) {
       serves.completeExceptionally(e);
     }
   }
 
-  /** Whether its log has the words behind its first so many bytes. */
-  boolean saidSince(long logBytes, String words) {
+  /** Whether the log contains the text after byte offset {@code logBytes}. */
+  boolean loggedSince(long logBytes, String text) {
     try (InputStream in = Files.newInputStream(log)) {
       in.skipNBytes(logBytes);
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8).contains(words);
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8).contains(text);
     } catch (IOException e) {
-      throw new StartException("can't read " + log + ": " + e, e);
+      throw new StartException("cannot read " + log + ": " + e, e);
     }
   }
 
@@ -114,7 +112,7 @@ final class RoleJvm implements AutoCloseable {
     }
   }
 
-  /** SIGKILL; returns when the process is gone. */
+  /** Sends SIGKILL and waits for the process to exit. */
   void kill() {
     process.destroyForcibly();
     try {
@@ -125,13 +123,13 @@ final class RoleJvm implements AutoCloseable {
     stopped = false;
   }
 
-  /** SIGSTOP: it holds its sockets and does nothing. */
+  /** Sends SIGSTOP. The process keeps its sockets open but does not respond. */
   void stop() {
     signal("STOP");
     stopped = true;
   }
 
-  /** SIGCONT. */
+  /** Sends SIGCONT. */
   void resume() {
     signal("CONT");
     stopped = false;
@@ -144,7 +142,7 @@ final class RoleJvm implements AutoCloseable {
         throw new StartException("SIG" + signal + " did not reach " + name + ", pid " + pid());
       }
     } catch (IOException e) {
-      throw new StartException("the command kill can't be run: " + e.getMessage(), e);
+      throw new StartException("cannot run the kill command: " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new StartException("interrupted", e);

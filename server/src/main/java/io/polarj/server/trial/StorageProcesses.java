@@ -1,4 +1,3 @@
-// PolarCtrl and ChunkServers as processes over real sockets on loopback, without a database on top.
 package io.polarj.server.trial;
 
 import io.polarj.platform.disk.PrivateFiles;
@@ -21,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** All processes end when this is closed, and when this process ends in any other way. */
+/**
+ * PolarCtrl and ChunkServers as processes on loopback sockets, without a database. They exit when this object is closed or this process exits.
+ */
 final class StorageProcesses implements AutoCloseable {
   private static final String HOST = "127.0.0.1";
 
@@ -30,7 +31,7 @@ final class StorageProcesses implements AutoCloseable {
   private final RoleJvm polarCtrl;
   private final TreeMap<Integer, RoleJvm> servers = new TreeMap<>();
   private final RoleJvm polarSwitch;
-  private final Thread lastResort = new Thread(this::endAll, "end-processes");
+  private final Thread shutdownHook = new Thread(this::killAll, "end-processes");
 
   private StorageProcesses(Path data, ClusterIdentity cluster, List<String> jvmOptions)
       throws IOException {
@@ -55,9 +56,9 @@ final class StorageProcesses implements AutoCloseable {
   }
 
   /**
-   * A new cluster in an empty directory.
+   * Starts a new cluster in an empty directory.
    *
-   * @param port PolarCtrl's; the ChunkServers' follow, the admin API is 81 above
+   * @param port PolarCtrl's port. The ChunkServers' ports follow, and the admin API is at port + 81.
    */
   static StorageProcesses start(
       Path data, int servers, int port, Map<String, String> settings, List<String> jvmOptions) {
@@ -69,7 +70,7 @@ final class StorageProcesses implements AutoCloseable {
       StringBuilder text = new StringBuilder("chunkservers = " + servers + "\n");
       settings.forEach((key, value) -> text.append(key).append(" = ").append(value).append('\n'));
       Files.writeString(data.resolve(Settings.FILE), text.toString());
-      Settings.read(data); // refuses what is wrong before anything runs
+      Settings.read(data); // validate before starting any process
       StorageProcesses processes = new StorageProcesses(data, cluster, jvmOptions);
       try {
         processes.startAll();
@@ -79,24 +80,24 @@ final class StorageProcesses implements AutoCloseable {
         throw e;
       }
     } catch (IOException e) {
-      throw new StartException("can't write to " + data + ": " + e.getMessage(), e);
+      throw new StartException("cannot write to " + data + ": " + e.getMessage(), e);
     }
   }
 
   private void startAll() {
-    Runtime.getRuntime().addShutdownHook(lastResort);
+    Runtime.getRuntime().addShutdownHook(shutdownHook);
     polarCtrl.start();
     servers.values().forEach(RoleJvm::start);
     polarCtrl.awaitReady();
     servers.values().forEach(RoleJvm::awaitReady);
   }
 
-  /** For a client in this process, connected like the roles among themselves. */
+  /** The networks for a client in this process, with the transport that the roles use. */
   Networks networks() {
     return Networks.separate(cluster, Settings.read(data));
   }
 
-  /** The same through the PolarSwitch daemon, if it runs. */
+  /** Like {@link #networks}, but through the PolarSwitch daemon, which must be running. */
   Networks networksThroughDaemon() {
     Settings settings = Settings.read(data);
     return Networks.throughDaemon(cluster, settings, settings.switchSocket(data));
@@ -110,7 +111,7 @@ final class StorageProcesses implements AutoCloseable {
     return polarCtrl;
   }
 
-  /** Not running until it is started. */
+  /** The daemon's process. The caller must start it. */
   RoleJvm polarSwitch() {
     return polarSwitch;
   }
@@ -140,18 +141,18 @@ final class StorageProcesses implements AutoCloseable {
     }
   }
 
-  private void endAll() {
+  private void killAll() {
     polarSwitch.close();
     all().forEach(RoleJvm::close);
   }
 
   @Override
   public void close() {
-    endAll();
+    killAll();
     try {
-      Runtime.getRuntime().removeShutdownHook(lastResort);
+      Runtime.getRuntime().removeShutdownHook(shutdownHook);
     } catch (IllegalStateException e) {
-      return; // it is running
+      return; // the JVM is already shutting down
     }
   }
 
@@ -175,7 +176,7 @@ final class StorageProcesses implements AutoCloseable {
             }
           });
     } catch (IOException e) {
-      throw new StartException("can't remove " + directory + ": " + e.getMessage(), e);
+      throw new StartException("cannot remove " + directory + ": " + e.getMessage(), e);
     }
   }
 }

@@ -1,5 +1,3 @@
-// A client's way to a volume of a storage cluster: PolarSwitch under a writer's epoch, no file
-// system.
 package io.polarj.server.trial;
 
 import io.polarj.pfs.polarswitch.FencedDevice;
@@ -23,10 +21,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** The parts close in order. Any thread may use the device. */
+/**
+ * A client's raw access to a volume: a PolarSwitch with a writer epoch, and no file system. The device is thread-safe.
+ */
 final class TrialVolume implements AutoCloseable {
   private static final String NAME = "trial";
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
   private static final int REPLICAS = 3;
   private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -50,7 +50,7 @@ final class TrialVolume implements AutoCloseable {
     device = open(processes.networks());
   }
 
-  /** Another device for the same volume and epoch, reached as these networks say. */
+  /** Opens another device for the same volume and epoch, over the given networks. */
   FencedDevice open(Networks networks) {
     long id = (RANDOM.nextLong() >>> 1) | 1;
     return await(
@@ -59,14 +59,14 @@ final class TrialVolume implements AutoCloseable {
             .open(new VolumeOpener.Request(info, lease.epoch(), 0, id)));
   }
 
-  /** Makes the volume and opens it, as soon as all ChunkServers have reported. */
+  /** Creates and opens the volume, once all ChunkServers have reported. */
   static TrialVolume create(StorageProcesses processes, long bytes, long chunkBytes) {
     return new TrialVolume(processes, bytes, chunkBytes);
   }
 
   private static VolumeInfo create(
       BlockingPolarCtrl ctrl, long bytes, long chunkBytes, int servers) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     while (true) {
       try {
         long live = ctrl.status().nodes().stream().filter(node -> node.live()).count();
@@ -99,14 +99,14 @@ final class TrialVolume implements AutoCloseable {
     return loop;
   }
 
-  /** Whether PolarCtrl made somebody else the writer: that must not happen here. */
+  /** Whether PolarCtrl has appointed another writer, which must never happen in these runs. */
   boolean deposed() {
     return deposed.get();
   }
 
   private static <T> T await(CompletableFuture<? extends T> future) {
     try {
-      return future.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      return future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
       throw new StartException("opening the volume: " + e, e);
     } catch (InterruptedException e) {

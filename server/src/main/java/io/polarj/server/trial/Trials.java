@@ -1,5 +1,3 @@
-// The parts that trials by processes have in common: where, with how many servers, and their
-// cleaning up.
 package io.polarj.server.trial;
 
 import io.polarj.server.config.StartException;
@@ -11,7 +9,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import picocli.CommandLine.Option;
 
-/** Options of a trial on default settings, with three ChunkServers unless it wants more. */
+/**
+ * The common options, setup and cleanup of multi-process benchmarks. By default, a benchmark uses three ChunkServers and default settings.
+ */
 public final class Trials {
   static final int SERVERS = 3;
   static final List<String> JVM =
@@ -29,7 +29,7 @@ public final class Trials {
   @Option(names = "--set", description = "KEY=VALUE of the cluster's settings; repeatable.")
   private Map<String, String> set = new TreeMap<>();
 
-  /** What runs between the start of the processes and their end. */
+  /** The code that runs while the processes are up. */
   interface Body {
     void run(StorageProcesses processes, Path data) throws InterruptedException, IOException;
   }
@@ -54,7 +54,7 @@ public final class Trials {
     return 0;
   }
 
-  /** The load average of the last minute: figures say little without it. */
+  /** Formats the one-minute load average, which is needed to interpret the results. */
   static String load() {
     double load =
         java.lang.management.ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();

@@ -1,4 +1,3 @@
-// Clients that write and read a volume and check every byte that comes back.
 package io.polarj.server.trial;
 
 import io.polarj.pfs.device.VolumeDevice;
@@ -18,13 +17,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writers own the pages whose number modulo the writers' count is theirs; readers read any. The
- * pages are spread over all chunks. The first wrong read is a finding and ends nothing: the others
- * go on, and the verdict names all of them.
+ * Clients that write and read a volume and verify every byte read. A page belongs to the writer whose number is the page number modulo the number of writers. Readers read any page. The pages are spread over all chunks. A bad read is recorded as a finding, and the clients continue.
  */
 final class VerifiedIo {
   private static final Logger LOG = LoggerFactory.getLogger(VerifiedIo.class);
-  private static final int MOST_FINDINGS = 20;
+  private static final int MAX_FINDINGS = 20;
   private static final long IO_SECONDS = 120;
 
   private final VolumeDevice device;
@@ -39,12 +36,11 @@ final class VerifiedIo {
   private final IoWatch reads;
   private final ConcurrentLinkedQueue<String> findings = new ConcurrentLinkedQueue<>();
   private final List<Thread> threads = new ArrayList<>();
-  private volatile boolean over;
+  private volatile boolean stopping;
   private volatile String lastError = "";
 
   /**
-   * {@code pauseMillis}: of a client between two requests, so that it is the cluster that is seen
-   * and not a full machine.
+   * Each client pauses for {@code pauseMillis} between requests, so that the run measures the cluster and not a saturated machine.
    */
   VerifiedIo(TrialVolume volume, int pages, int writers, int readers, long pauseMillis) {
     this.pauseMillis = pauseMillis;
@@ -75,9 +71,9 @@ final class VerifiedIo {
     }
   }
 
-  /** Ends the clients; what they are at is finished first. */
+  /** Stops the clients after their current requests. */
   void stop() throws InterruptedException {
-    over = true;
+    stopping = true;
     for (Thread thread : threads) {
       thread.join();
     }
@@ -116,67 +112,67 @@ final class VerifiedIo {
     int own = (versions.pages() - lane + writers - 1) / writers;
     try (Arena arena = Arena.ofShared()) {
       MemorySegment memory = arena.allocate(Page.BYTES, Page.BLOCK_BYTES);
-      while (!over) {
+      while (!stopping) {
         int page = lane + random.nextInt(own) * writers;
         long version = versions.send(page);
         Page.fill(memory, address(page), version);
         CompletableFuture<Void> done = new CompletableFuture<>();
         writes.begin(lane);
         device.write(address(page), memory, error -> complete(done, error));
-        boolean well = await(done);
-        if (well) {
+        boolean succeeded = await(done);
+        if (succeeded) {
           versions.acknowledged(page, version);
           writtenPerChunk.incrementAndGet(page % chunks);
         }
-        writes.end(lane, well);
+        writes.end(lane, succeeded);
         Pause.millis(pauseMillis);
       }
     } catch (RuntimeException e) {
-      broken(e);
+      clientFailed(e);
     }
   }
 
   private void read(int lane, SplittableRandom random) {
     try (Arena arena = Arena.ofShared()) {
       MemorySegment memory = arena.allocate(Page.BYTES, Page.BLOCK_BYTES);
-      while (!over) {
+      while (!stopping) {
         reads.begin(lane);
-        boolean well = readAndJudge(random.nextInt(versions.pages()), memory);
-        reads.end(lane, well);
+        boolean succeeded = readAndVerify(random.nextInt(versions.pages()), memory);
+        reads.end(lane, succeeded);
         Pause.millis(pauseMillis);
       }
     } catch (RuntimeException e) {
-      broken(e);
+      clientFailed(e);
     }
   }
 
-  private boolean readAndJudge(int page, MemorySegment memory) {
+  private boolean readAndVerify(int page, MemorySegment memory) {
     long floor = versions.floor(page);
     CompletableFuture<Void> done = new CompletableFuture<>();
     device.read(address(page), memory, error -> complete(done, error));
     if (!await(done)) {
       return false;
     }
-    String wrong;
+    String violation;
     try {
-      wrong = versions.judge(page, floor, Page.version(memory, address(page)));
+      violation = versions.judge(page, floor, Page.version(memory, address(page)));
     } catch (Page.BadPageException e) {
       LOG.debug("page {}", page, e);
-      wrong = e.getMessage();
+      violation = e.getMessage();
     }
-    if (wrong != null) {
-      found("page " + page + " at " + address(page) + ": " + wrong);
+    if (violation != null) {
+      addFinding("page " + page + " at " + address(page) + ": " + violation);
     }
     return true;
   }
 
-  /** Reads every page once, after the clients have ended; returns how many could not be read. */
+  /** Reads every page once, after the clients have stopped. Returns the number of failed reads. */
   int sweep() {
     int unread = 0;
     try (Arena arena = Arena.ofShared()) {
       MemorySegment memory = arena.allocate(Page.BYTES, Page.BLOCK_BYTES);
       for (int page = 0; page < versions.pages(); page++) {
-        if (!readAndJudge(page, memory)) {
+        if (!readAndVerify(page, memory)) {
           unread++;
         }
       }
@@ -200,22 +196,22 @@ final class VerifiedIo {
       lastError = e.getCause().getMessage();
       return false;
     } catch (TimeoutException e) {
-      // Its memory is still in use: nothing of this run can be trusted any more.
-      throw new IllegalStateException("no end of a request within " + IO_SECONDS + " s", e);
+      // The request still owns its buffer, so the run cannot continue.
+      throw new IllegalStateException("a request did not complete within " + IO_SECONDS + " s", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", e);
     }
   }
 
-  private void broken(RuntimeException e) {
-    LOG.error("a client broke", e);
-    found("a client broke: " + e);
+  private void clientFailed(RuntimeException e) {
+    LOG.error("a client failed", e);
+    addFinding("a client failed: " + e);
   }
 
-  private void found(String finding) {
+  private void addFinding(String finding) {
     LOG.error("{}", finding);
-    if (findings.size() < MOST_FINDINGS) {
+    if (findings.size() < MAX_FINDINGS) {
       findings.add(finding);
     }
   }

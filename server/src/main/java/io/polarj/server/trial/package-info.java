@@ -1,5 +1,4 @@
 /**
- * A storage cluster of real processes under verified I/O: faults by signal and by destroyed disks,
- * and what I/O costs from a client's view. {@code polarj bench faults} and its neighbours.
+ * Benchmarks and fault injection on a multi-process storage cluster under verified I/O, such as {@code polarj bench faults}. Faults are signals and destroyed disks.
  */
 package io.polarj.server.trial;

@@ -22,7 +22,9 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** kill -9 of the whole process under writers, then a start: E2 and E5 over the whole road. */
+/**
+ * Kills the whole process with SIGKILL under writers and restarts it. Checks the guarantees E2 and E5 end to end.
+ */
 final class ClusterCrashTest {
   private static final int WRITERS = 8;
   private static final int ACKED_BEFORE_KILL = 40;
@@ -30,7 +32,7 @@ final class ClusterCrashTest {
   @TempDir Path data;
 
   @Test
-  void everyAcknowledgedCommitIsThereAfterKillAndNoTransactionIsTorn() throws Exception {
+  void acknowledgedCommitsSurviveAKillAndNoTransactionIsTorn() throws Exception {
     Files.writeString(
         data.resolve(Settings.FILE),
         "volume.size = 512M\nchunk.size = 128M\ndisk.size = 1G\ndisk.wal.size = 32M\n"
@@ -99,7 +101,7 @@ final class ClusterCrashTest {
     }
   }
 
-  /** Each transaction adds the same row to both tables. Ends when the server is gone. */
+  /** Each transaction adds the same row to both tables. Returns when the connection is lost. */
   private static void write(int port, int writer, AtomicIntegerArray acked) {
     try (Connection connection = connect(port);
         PreparedStatement a = connection.prepareStatement("INSERT INTO app.a VALUES (?, ?, ?)");
@@ -134,7 +136,7 @@ final class ClusterCrashTest {
       for (int writer = 0; writer < WRITERS; writer++) {
         long inA = rows(statement, "a", writer);
         assertThat(rows(statement, "b", writer))
-            .as("writer %d, whole or absent", writer)
+            .as("writer %d, atomic", writer)
             .isEqualTo(inA);
         assertThat(inA)
             .as("writer %d: acknowledged, and at most one in doubt", writer)

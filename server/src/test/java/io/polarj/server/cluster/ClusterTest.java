@@ -23,9 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The whole road in one process: a JDBC commit on the primary, read through JDBC on the replicas.
- */
+/** End to end in one process: commits through JDBC on the primary, and reads on the replicas. */
 final class ClusterTest {
   private static final String SMALL =
       """
@@ -133,7 +131,7 @@ final class ClusterTest {
   }
 
   @Test
-  void diskWithoutRoomForANewClusterIsRefusedBeforeAnythingIsMade() throws IOException {
+  void insufficientDiskSpaceIsRefusedBeforeAnythingIsCreated() throws IOException {
     Files.writeString(data.resolve(Settings.FILE), "redo.file.size = 1000000G\n");
     assertThatThrownBy(() -> start(0))
         .isInstanceOf(StartException.class)

@@ -22,8 +22,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
 /**
- * A cluster of processes under writers. In the end no acknowledged commit is lost or torn, nothing
- * that nobody sent shows up, all nodes have the same rows, and everything on the disks holds.
+ * A multi-process cluster under a write load. The final check verifies that no acknowledged commit is lost or torn, there are no phantom rows, all nodes have the same rows, and the stored data passes {@code polarj check}.
  */
 final class ClusterUnderWriters implements AutoCloseable {
   private static final int WRITERS = 4;
@@ -49,7 +48,7 @@ final class ClusterUnderWriters implements AutoCloseable {
   private final List<Writer> writers = new ArrayList<>();
   private int readyBefore;
 
-  /** {@code settings}: more of them. */
+  /** {@code settings} is appended to the base settings. */
   ClusterUnderWriters(Path data, int replicas, String settings) throws Exception {
     this.data = data;
     this.replicas = replicas;
@@ -75,7 +74,7 @@ final class ClusterUnderWriters implements AutoCloseable {
     }
   }
 
-  /** Ends the writers and compares; the cluster is down afterwards. */
+  /** Stops the writers, verifies the data and shuts the cluster down. */
   void endAndCheck() throws Exception {
     for (Writer writer : writers) {
       writer.end();
@@ -95,11 +94,11 @@ final class ClusterUnderWriters implements AutoCloseable {
     assertThat(run("check")).contains("all is well");
   }
 
-  /** Nothing stays behind, whatever failed. */
+  /** Stops all processes and writers, even after a failure. */
   @Override
   public void close() throws Exception {
     if (up.isAlive()) {
-      up.destroy(); // its roles end with it
+      up.destroy(); // its roles exit with it
       if (!up.waitFor(60, TimeUnit.SECONDS)) {
         up.destroyForcibly();
       }
@@ -130,13 +129,13 @@ final class ClusterUnderWriters implements AutoCloseable {
     return Files.readString(data.resolve(name));
   }
 
-  /** Runs a command to its end; it has to succeed. */
+  /** Runs a command that must succeed, and returns its output. */
   String run(String... command) throws Exception {
     assertThat(exitCode(command)).as(output("command.out")).isZero();
     return output("command.out");
   }
 
-  /** Runs a command that has to be refused, or to give up. */
+  /** Runs a command that must exit with code 1, and returns its output. */
   String fail(String... command) throws Exception {
     assertThat(exitCode(command)).as(output("command.out")).isEqualTo(1);
     return output("command.out");
@@ -155,14 +154,14 @@ final class ClusterUnderWriters implements AutoCloseable {
     await().until(() -> !process.isAlive());
   }
 
-  /** Has the role's process stand still: it keeps its memory, its sockets and its promises. */
+  /** Pauses the role's process with SIGSTOP. It keeps its memory, sockets and leases. */
   void stop(String role) throws Exception {
     readyBefore = timesReady(role);
     signal("-STOP", role);
   }
 
-  /** After {@link #stop}. */
-  void goOn(String role) throws Exception {
+  /** Resumes the role after {@link #stop}. */
+  void resume(String role) throws Exception {
     signal("-CONT", role);
   }
 
@@ -171,7 +170,7 @@ final class ClusterUnderWriters implements AutoCloseable {
     assertThat(new ProcessBuilder("kill", signal, pid).start().waitFor()).isZero();
   }
 
-  /** Of the role that was killed or stopped last. */
+  /** Waits until the most recently killed or paused role is ready again. */
   void awaitReadyAgain(String role) {
     await().until(() -> timesReady(role) > readyBefore);
   }
@@ -196,13 +195,13 @@ final class ClusterUnderWriters implements AutoCloseable {
     return found.getFirst();
   }
 
-  /** From /proc, because the class path is longer than what the JDK reads of it. */
+  /** Reads /proc, because the JDK truncates a command line with such a long class path. */
   private static String arguments(ProcessHandle process) {
     try {
       byte[] line = Files.readAllBytes(Path.of("/proc", "" + process.pid(), "cmdline"));
       return new String(line, StandardCharsets.UTF_8).replace('\0', ' ');
     } catch (IOException e) {
-      return ""; // it has just ended
+      return ""; // the process has just exited
     }
   }
 
@@ -232,7 +231,7 @@ final class ClusterUnderWriters implements AutoCloseable {
     }
   }
 
-  /** Every row of every table, as text in order of the primary key. */
+  /** Returns all rows of every table, as sorted text. */
   private static TreeMap<String, List<String>> contents(int port) throws SQLException {
     TreeMap<String, List<String>> contents = new TreeMap<>();
     try (Connection connection = connect(port);
@@ -258,7 +257,7 @@ final class ClusterUnderWriters implements AutoCloseable {
     return contents;
   }
 
-  /** All writers commit, from now on. */
+  /** Waits until every writer has made further commits. */
   void awaitCommits() {
     for (Writer writer : writers) {
       int before = writer.commits();

@@ -15,7 +15,7 @@ final class DetachedTest {
   @TempDir Path data;
 
   @Test
-  void secondStartLeavesTheLogOfTheRunningClusterAlone() throws IOException {
+  void secondStartDoesNotTouchTheRunningClustersLog() throws IOException {
     Path output = Files.createDirectories(data.resolve("log")).resolve("up.out");
     Files.writeString(output, "ready; and more\n");
     try (DataDirectory _ = DataDirectory.open(data)) {

@@ -10,8 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * One role after another of a cluster under writers is killed with SIGKILL: the others serve on,
- * and the role comes back. Then storage stands still, and the database with it.
+ * Kills each role of a cluster in turn with SIGKILL under a write load. The others keep serving, and the role restarts. Then storage is paused, and the database waits for it.
  */
 final class ProcessCrashTest {
   @TempDir Path data;
@@ -34,7 +33,7 @@ final class ProcessCrashTest {
     }
   }
 
-  /** For longer than tools do. It need not be started again. */
+  /** The database outlasts the tools' storage timeout, and resumes without a restart. */
   private static void databaseWaitsForStorage(ClusterUnderWriters cluster) throws Exception {
     int starts = cluster.timesReady("primary");
     List<String> majority = List.of("chunkserver-1", "chunkserver-2");
@@ -43,7 +42,7 @@ final class ProcessCrashTest {
     }
     assertThat(cluster.fail("pfs", "ls")).contains("check that a majority");
     for (String server : majority) {
-      cluster.goOn(server);
+      cluster.resume(server);
     }
     cluster.awaitCommits();
     assertThat(cluster.timesReady("primary")).isEqualTo(starts);

@@ -13,7 +13,7 @@ final class RoleProcessTest {
   @TempDir Path directory;
 
   @Test
-  void roleWhoseLogCanNotBeWrittenIsKeptRunning() {
+  void roleIsRestartedEvenIfItsLogCannotBeWritten() {
     Path starts = directory.resolve("starts");
     List<String> command = List.of("sh", "-c", "echo >> \"$0\"; echo ready x", starts.toString());
     try (RoleProcess role = new RoleProcess("role", command, directory.resolve("gone"))) {

@@ -16,9 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A database and a mounted volume that reach their chunks through the host's PolarSwitch daemon,
- * which is killed and stopped under them: both wait for the next one, meet no error and lose
- * nothing.
+ * Kills and pauses the PolarSwitch daemon under a database and a mounted volume. Both wait for its replacement, see no error and lose no data.
  */
 final class SwitchDaemonCrashTest {
   private static final int FILES = 10;
@@ -44,7 +42,7 @@ final class SwitchDaemonCrashTest {
         write(files, 2);
         cluster.awaitCommits();
         cluster.awaitReadyAgain("polarswitch");
-        cluster.kill("primary"); // whose successor finds its requests at the daemon still
+        cluster.kill("primary"); // the daemon still has its requests when it restarts
         write(files, 3);
         cluster.awaitCommits();
         assertThat(cluster.run("pfs", "ls", "--volume", "files").lines()).hasSize(4 * FILES);

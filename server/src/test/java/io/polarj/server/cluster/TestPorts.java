@@ -5,8 +5,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 
 /**
- * Free ports for a cluster under test: the block from the base on, and the internal ones a hundred
- * above.
+ * Finds a block of free ports for a test cluster. The internal ports start at the base plus 100.
  */
 public final class TestPorts {
   private static final int[] OFFSETS = {

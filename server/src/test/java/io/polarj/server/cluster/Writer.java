@@ -11,9 +11,7 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * A client that commits numbered transactions, each of which adds the same row to tables a and b
- * and writes its number to table newest, and remembers which were acknowledged. After an error it
- * connects anew and goes on with the next number: the one at hand is in doubt.
+ * A client that commits numbered transactions and records the acknowledged ones. Each adds the same row to tables a and b, and writes its number to table newest. After an error, the client reconnects and continues with the next number; the failed transaction is in doubt.
  */
 final class Writer {
   private static final String PAD = "x".repeat(150);
@@ -21,9 +19,9 @@ final class Writer {
   private final int id;
   private final int port;
   private final Thread thread;
-  private final TreeSet<Integer> acknowledged = new TreeSet<>(); // under its monitor
+  private final TreeSet<Integer> acknowledged = new TreeSet<>(); // guarded by itself
   private volatile int sent;
-  private volatile boolean over;
+  private volatile boolean stopping;
   private volatile String lastError = "";
 
   Writer(int id, int port) {
@@ -47,14 +45,14 @@ final class Writer {
   }
 
   void end() throws InterruptedException {
-    over = true;
+    stopping = true;
     thread.join(120_000);
     assertThat(thread.isAlive()).as(lastError).isFalse();
   }
 
   private void run() {
     String url = "jdbc:mariadb://127.0.0.1:" + port + "/app?connectTimeout=5000";
-    while (!over) {
+    while (!stopping) {
       try (Connection connection =
           DriverManager.getConnection(url + "&socketTimeout=60000", "root", "")) {
         connection.setAutoCommit(false);
@@ -70,7 +68,7 @@ final class Writer {
     try (PreparedStatement a = connection.prepareStatement("INSERT INTO a VALUES (?, ?, ?)");
         PreparedStatement b = connection.prepareStatement("INSERT INTO b VALUES (?, ?, ?)");
         PreparedStatement c = connection.prepareStatement("UPDATE newest SET n = ? WHERE w = ?")) {
-      while (!over) {
+      while (!stopping) {
         int number = sent + 1;
         sent = number;
         for (PreparedStatement insert : List.of(a, b)) {
@@ -90,7 +88,7 @@ final class Writer {
     }
   }
 
-  /** Compares what was acknowledged with the rows that are there. */
+  /** Compares the acknowledged transactions with the stored rows. */
   void check(Map<String, List<String>> contents) {
     TreeSet<Integer> inA = numbers(contents.get("a"));
     assertThat(numbers(contents.get("b"))).as("writer %d: torn", id).isEqualTo(inA);

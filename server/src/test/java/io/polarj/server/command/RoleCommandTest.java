@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** Plain words mean the same with and without the parser of command lines. */
+/** The fast argument parser agrees with the full one. */
 final class RoleCommandTest {
   @ParameterizedTest
   @ValueSource(
@@ -25,7 +25,7 @@ final class RoleCommandTest {
         "primary --port 1 --read-only-port 2 --data x",
         "replica --node 3 --port 1 --own-port 2"
       })
-  void plainWordsMeanWhatTheParserTakesThemFor(String line) {
+  void fastParserMatchesTheFullParser(String line) {
     RoleCommand parsed = new RoleCommand();
     new CommandLine(parsed).parseArgs(line.split(" "));
     RoleCommand plain = RoleCommand.ofPlain(line.split(" "));
@@ -43,7 +43,7 @@ final class RoleCommandTest {
   }
 
   @Test
-  void roleEndsWithItsKeeperWhileItWaitsForTheOthers(@TempDir Path data) throws Exception {
+  void roleExitsWithItsSupervisorDuringStartup(@TempDir Path data) throws Exception {
     new ClusterIdentity(1, "127.0.0.1", TestPorts.freeBase(), 3).write(data);
     List<String> words = List.of("role", "primary", "--data", data.toString());
     Process role =

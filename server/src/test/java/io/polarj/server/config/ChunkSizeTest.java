@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 final class ChunkSizeTest {
   @Test
-  void largeVolumesHaveLargeChunksAndNeverManyThousands() {
+  void chunkSizeGrowsToBoundTheChunkCount() {
     assertThat(ChunkSize.of(1L << 30)).isEqualTo(64L << 20);
     assertThat(ChunkSize.of(64L << 30)).isEqualTo(64L << 20);
     assertThat(ChunkSize.of(100L << 30)).isEqualTo(128L << 20);

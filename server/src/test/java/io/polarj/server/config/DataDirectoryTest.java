@@ -12,7 +12,7 @@ final class DataDirectoryTest {
   @TempDir Path data;
 
   @Test
-  void pidIsTheHoldersAndNotThatOfOneThatWasKilled() throws IOException {
+  void openReplacesAStalePid() throws IOException {
     Files.writeString(data.resolve(DataDirectory.PID_FILE), "1\n");
     try (DataDirectory _ = DataDirectory.open(data)) {
       assertThat(DataDirectory.readPid(data)).isEqualTo(ProcessHandle.current().pid());

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.polarj.server.admin.CtlClient;
 import org.junit.jupiter.api.Test;
 
-/** What people read of the admin API's answers. */
+/** The text formatting of admin API responses. */
 final class CtlViewsTest {
   private static ObjectNode snapshot(String state, int chunks, int left) {
     return CtlClient.JSON
@@ -19,7 +19,7 @@ final class CtlViewsTest {
   }
 
   @Test
-  void snapshotThatIsRestoredShowsHowFarItIs() {
+  void showsSnapshotRestoreProgress() {
     assertThat(
             CtlViews.snapshots(CtlClient.JSON.createArrayNode().add(snapshot("RESTORING", 8, 2))))
         .contains("RESTORING  [###############-----] 75 %, 2 of 8 chunks left");
@@ -28,7 +28,7 @@ final class CtlViewsTest {
   }
 
   @Test
-  void cloneThatIsDetachedShowsHowFarItIs() {
+  void showsDetachProgress() {
     ObjectNode clone = CtlClient.JSON.createObjectNode().put("name", "copy").put("chunks", 4);
     clone.put("replicas", 3).put("attached", 9).put("parent", "mine");
     ArrayNode volumes = CtlClient.JSON.createArrayNode().add(clone);
@@ -39,21 +39,21 @@ final class CtlViewsTest {
   }
 
   @Test
-  void volumeThatIsMadeShowsHowFarItIsAndWhatHoldsItUp() {
+  void showsVolumeCreationProgressAndBlocker() {
     ObjectNode volume = CtlClient.JSON.createObjectNode().put("name", "data").put("replicas", 3);
     volume.put("targetBytes", 4L << 30).put("chunkBytes", 1L << 30).put("toMake", 3);
     ArrayNode volumes = CtlClient.JSON.createArrayNode().add(volume);
     assertThat(CtlViews.sizes(volumes))
         .isEqualTo(
-            "data has 0 B, of 4096 MiB [###############-----] 75 %, 3 replicas are to be made\n");
+            "data has 0 B, of 4096 MiB [###############-----] 75 %, 3 replicas left to create\n");
     volume.put("trouble", "ChunkServer 3 does not answer");
-    assertThat(CtlViews.sizes(volumes)).endsWith("made: ChunkServer 3 does not answer\n");
+    assertThat(CtlViews.sizes(volumes)).endsWith("create: ChunkServer 3 does not answer\n");
     volume.put("sizeBytes", 4L << 30).put("toMake", 0);
     assertThat(CtlViews.sizes(volumes)).isEqualTo("data has 4096 MiB\n");
   }
 
   @Test
-  void volumeThatIsDeletedShowsHowFarItIs() {
+  void showsVolumeDeletionProgress() {
     CtlVolume.Delete delete = new CtlVolume.Delete();
     ObjectNode cluster = CtlClient.JSON.createObjectNode().put("leftovers", 12);
     assertThat(delete.progress(cluster)).startsWith("[--------------------] 0 %, 12 replicas");
@@ -63,19 +63,19 @@ final class CtlViewsTest {
   }
 
   @Test
-  void disksAreShownWithWhatVolumesMayNeedOfThem() {
+  void showsProvisionedSpace() {
     ObjectNode cluster = CtlClient.JSON.createObjectNode();
     cluster.put("diskBytes", 60L << 30).put("usedBytes", 20L << 30).put("promisedBytes", 60L << 30);
     assertThat(CtlViews.cluster(cluster))
-        .contains("disks   60 GiB, 20 GiB used, 60 GiB promised to volumes")
+        .contains("disks   60 GiB, 20 GiB used, 60 GiB provisioned for volumes")
         .doesNotContain("!");
     cluster.put("promisedBytes", 90L << 30);
     assertThat(CtlViews.cluster(cluster))
-        .contains("! the volumes may grow to more than the disks hold");
+        .contains("! the volumes can outgrow the disks");
   }
 
   @Test
-  void disksAreShownWithWhatTheirServersMeasure() {
+  void showsDiskMetrics() {
     ObjectNode node = CtlClient.JSON.createObjectNode().put("node", 3).put("disk", "SLOW");
     node.put("diskMessage", "it is slow").put("freeBytes", 2L << 30);
     ObjectNode metrics = node.putObject("metrics").put("readErrors", 1).put("flushErrors", 2);
@@ -87,7 +87,7 @@ final class CtlViewsTest {
         .endsWith("! node 3: it is slow\n");
   }
 
-  private static ArrayNode chunk(int divergentBlocks, int odd) {
+  private static ArrayNode chunk(int divergentBlocks, int divergentNode) {
     ObjectNode chunk = CtlClient.JSON.createObjectNode().put("chunk", "1.4").put("leader", 2);
     chunk.putArray("replicas").addObject().put("node", 1).put("nodeState", "UP");
     chunk
@@ -96,12 +96,12 @@ final class CtlViewsTest {
         .put("node", 2)
         .put("nodeState", "UP")
         .put("divergentBlocks", divergentBlocks)
-        .put("oddNode", odd);
+        .put("oddNode", divergentNode);
     return CtlClient.JSON.createArrayNode().add(chunk);
   }
 
   @Test
-  void replicasThatDifferAreShownWithTheWayOut() {
+  void showsDivergentReplicasWithARemedy() {
     assertThat(CtlViews.chunks(chunk(0, 0))).doesNotContain("!");
     assertThat(CtlViews.chunks(chunk(3, 0)))
         .contains("! chunk 1.4: replicas differ in 3 blocks")

@@ -15,7 +15,7 @@ import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The log as the program sets it up. */
+/** The program's logging configuration. */
 final class LogSetupTest {
   @Test
   void logbackFindsIt() {
@@ -23,7 +23,7 @@ final class LogSetupTest {
   }
 
   @Test
-  void linesFromTheWantedLevelOnGoToStandardError() {
+  void linesAtOrAboveTheLevelGoToStandardError() {
     assertThat(logged("INFO"))
         .matches(
             "(?s)\\d{4}-\\d\\d-\\d\\dT[\\d:.]{12}\\S+ INFO  \\[.*] io\\.polarj\\.Some - said\\R.*loud\\R");
@@ -62,7 +62,7 @@ final class LogSetupTest {
   }
 
   @Test
-  void chattyLibrariesAreHeldBack() {
+  void verboseLibrariesHaveAHigherThreshold() {
     LoggerContext logging = new LoggerContext();
     LogSetup.setUp(logging, "DEBUG");
     assertThat(logging.getLogger("org.apache.calcite.x").getEffectiveLevel())

@@ -24,20 +24,20 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Trees between the host's file system and PolarFS's, and what is said when it can't be done. */
+/** Copies trees between the host's file system and PolarFS, and checks the error messages. */
 final class TreeCopyTest {
   private static final TreeCopy TREES = new TreeCopy(true, false, new CopyProgress(false));
   private static final TreeCopy FILES = new TreeCopy(false, false, new CopyProgress(false));
 
   @TempDir Path local;
-  @TempDir Path behind;
+  @TempDir Path backing;
   private LocalFileSystem mounted;
   private FileSystem volume;
   private Path tree;
 
   @BeforeEach
-  void make() throws IOException {
-    mounted = new LocalFileSystem(behind, false);
+  void setUp() throws IOException {
+    mounted = new LocalFileSystem(backing, false);
     volume = PolarFileSystemProvider.mounted("tree-copy", mounted);
     tree = Files.createDirectories(local.resolve("tree"));
     Files.createDirectories(tree.resolve("a/empty"));
@@ -53,7 +53,7 @@ final class TreeCopyTest {
     mounted.close();
   }
 
-  /** Names of directories, and of files with a hash of what is in them. */
+  /** Maps each path to a hash of its contents, or to 0 for a directory. */
   private static TreeMap<String, Integer> content(Path root) throws IOException {
     TreeMap<String, Integer> found = new TreeMap<>();
     try (Stream<Path> all = Files.walk(root)) {
@@ -66,7 +66,7 @@ final class TreeCopyTest {
   }
 
   @Test
-  void treeIsTheSameInsideWithinAndOutside() throws IOException {
+  void copiesATreeIntoWithinAndOutOfAVolume() throws IOException {
     TREES.copy(tree, volume.getPath("/"));
     assertThat(content(volume.getPath("/tree"))).hasSize(5).isEqualTo(content(tree));
     TREES.copy(volume.getPath("/tree"), volume.getPath("/other"));
@@ -77,7 +77,7 @@ final class TreeCopyTest {
   }
 
   @Test
-  void damagedFileOfATreeKeepsNoOtherFromBeingCopied() throws IOException {
+  void damagedFileDoesNotStopTheCopy() throws IOException {
     TREES.copy(tree, volume.getPath("/"));
     Object damaged =
         Proxy.newProxyInstance(
@@ -93,14 +93,14 @@ final class TreeCopyTest {
         PolarFileSystemProvider.mounted("damaged", (io.polarj.pfs.file.FileSystem) damaged)) {
       Path from = left.getPath("/tree");
       Path to = local.resolve("left");
-      TreeCopy tolerant = new TreeCopy(true, false, new CopyProgress(false)).passingOverDamage();
+      TreeCopy tolerant = new TreeCopy(true, false, new CopyProgress(false)).skippingDamagedFiles();
       assertThatThrownBy(() -> tolerant.copy(from, to)).hasMessageContaining("damaged files: ");
       assertThat(content(to)).containsKeys("nothing", "a/empty").doesNotContainKey("a/large");
     }
   }
 
   @Test
-  void whatCanNotBeCopiedIsNamedWithTheWayOut() throws IOException {
+  void errorsNameTheFileAndTheRemedy() throws IOException {
     Path root = volume.getPath("/");
     assertThatThrownBy(() -> FILES.copy(tree, root)).hasMessageContaining("-r copies it");
     TREES.copy(tree, root);
@@ -110,14 +110,14 @@ final class TreeCopyTest {
     assertThatThrownBy(() -> TREES.copy(there, there.resolve("a")))
         .hasMessageContaining("into itself, to /tree/a/tree");
     Path file = there.resolve("a/large");
-    assertThatThrownBy(() -> FILES.copy(file, file)).hasMessageContaining("the file that it would");
+    assertThatThrownBy(() -> FILES.copy(file, file)).hasMessageContaining("same file as the source");
     assertThat(Files.size(file)).isEqualTo(2_500_001);
   }
 
   @Test
-  void linksAreCopiedAsLinksWhereverTheyLead() throws IOException {
-    for (String leadsTo : List.of("a/large", "a", "..", "nowhere")) {
-      Files.createSymbolicLink(tree.resolve("to " + leadsTo.replace('/', ' ')), Path.of(leadsTo));
+  void linksAreCopiedAsLinksWhateverTheirTarget() throws IOException {
+    for (String linkTarget : List.of("a/large", "a", "..", "nowhere")) {
+      Files.createSymbolicLink(tree.resolve("to " + linkTarget.replace('/', ' ')), Path.of(linkTarget));
     }
     Path copy = local.resolve("copy");
     TREES.copy(tree, copy);
@@ -132,7 +132,7 @@ final class TreeCopyTest {
   }
 
   @Test
-  void socketIsLeftOutAndNamedWhenTheRestIsCopied() throws IOException {
+  void socketIsSkippedAndReported() throws IOException {
     Path socket = tree.resolve("a/socket");
     try (ServerSocketChannel bound = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
       bound.bind(UnixDomainSocketAddress.of(socket));

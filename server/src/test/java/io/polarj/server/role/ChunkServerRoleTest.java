@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The disk of a ChunkServer whose first start was cut short. */
+/** Recovery from an interrupted first start of a ChunkServer. */
 final class ChunkServerRoleTest {
   @TempDir Path data;
   private Path logs;
@@ -46,7 +46,7 @@ final class ChunkServerRoleTest {
   }
 
   @Test
-  void diskThatCouldNotBeMadeIsMadeAtTheNextStart() throws IOException {
+  void failedDiskCreationIsRetriedAtTheNextStart() throws IOException {
     Files.createFile(logs);
     assertThatThrownBy(this::start).isInstanceOf(StartException.class);
     Files.delete(logs);
@@ -54,14 +54,14 @@ final class ChunkServerRoleTest {
   }
 
   @Test
-  void largeDiskCanBeFilledWithChunksOfTheUsualSize() {
+  void largeDiskCanBeFilledWithDefaultSizeChunks() {
     long disk = 16L << 40;
     long replicas = ChunkServerRole.chunkStateBytes(disk) / DiskGeometry.PAGE_BYTES;
     assertThat(replicas * settings.chunkBytes()).isGreaterThanOrEqualTo(disk);
   }
 
   @Test
-  void logThatHasNoNameYetIsFoundByItsDisk() throws IOException {
+  void walWithATemporaryNameIsAdopted() throws IOException {
     assertServes();
     Path log = settings.walFile(1);
     Files.move(log, log.resolveSibling(log.getFileName() + ".new"));

@@ -24,13 +24,13 @@ final class ReporterTest {
           "replica-1", ServiceKind.REPLICA, 1, new Address("r", 1), 0, 1, 0, 0, 1, "serving");
 
   @Test
-  void nodeThatCouldNotTellItsStateOnceReportsAgain() {
-    CompletableFuture<ServiceInfo> told = new CompletableFuture<>();
-    AtomicBoolean silent = new AtomicBoolean(true);
+  void reportingContinuesAfterAFailure() {
+    CompletableFuture<ServiceInfo> reported = new CompletableFuture<>();
+    AtomicBoolean failNext = new AtomicBoolean(true);
     try (ThreadLoop loop = ThreadLoop.start("node", IdleMode.BLOCK)) {
       InProcessNetwork network = new InProcessNetwork(new InProcessHub(), loop);
       network.listen(
-          CTRL, (from, message) -> told.complete(((ServiceHeartbeat) message).service()));
+          CTRL, (from, message) -> reported.complete(((ServiceHeartbeat) message).service()));
       PolarCtrlClient client = new PolarCtrlClient(loop, network, CTRL, 1);
       try (Reporter _ =
           new Reporter(
@@ -38,12 +38,12 @@ final class ReporterTest {
               client,
               1,
               () -> {
-                if (silent.getAndSet(false)) {
+                if (failNext.getAndSet(false)) {
                   throw new IllegalStateException("the node's loop does not answer");
                 }
                 return List.of(STATE);
               })) {
-        assertThat(told).succeedsWithin(Duration.ofSeconds(60)).isEqualTo(STATE);
+        assertThat(reported).succeedsWithin(Duration.ofSeconds(60)).isEqualTo(STATE);
       }
       network.close();
     }

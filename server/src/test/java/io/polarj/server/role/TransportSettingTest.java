@@ -20,7 +20,7 @@ final class TransportSettingTest {
   }
 
   @Test
-  void tcpIsTheDefaultAndOtherWordsAreRefused() {
+  void tcpIsTheDefaultAndUnknownValuesAreRefused() {
     assertThat(Settings.defaults().transport()).isEqualTo(Transport.TCP);
     assertThat(settings("rdma").transport()).isEqualTo(Transport.RDMA);
     assertThatThrownBy(() -> settings("ucx"))

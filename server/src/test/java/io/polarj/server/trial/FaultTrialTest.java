@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A slice of {@code polarj bench faults}, and whether its checker sees what it is there to see. */
+/** Runs a slice of {@code polarj bench faults}, and tests that its checker detects corruption. */
 final class FaultTrialTest {
   private static final long ADDRESS = 48 << 10;
   @TempDir Path data;
@@ -30,7 +30,7 @@ final class FaultTrialTest {
   @Timeout(600)
   void destroyedDiskIsReplacedInPlaceWhenThereIsNoSpareServer() throws Exception {
     assertThat(run(3, 1, List.of(Fault.WIPE_DISK)))
-        .anyMatch(line -> line.contains("all chunks whole again"));
+        .anyMatch(line -> line.contains("all chunks healthy again"));
   }
 
   @Test
@@ -52,7 +52,7 @@ final class FaultTrialTest {
   }
 
   @Test
-  void everyFlippedBitOfAPageIsSeen() throws Exception {
+  void detectsFlippedBits() throws Exception {
     MemorySegment page = page(7);
     assertThat(Page.version(page, ADDRESS)).isEqualTo(7);
     byte[] bytes = (byte[]) page.heapBase().orElseThrow();
@@ -66,7 +66,7 @@ final class FaultTrialTest {
   }
 
   @Test
-  void tornForeignAndHalfEmptyPagesAreSeen() {
+  void detectsTornMisplacedAndPartlyZeroPages() {
     MemorySegment torn = page(7);
     MemorySegment.copy(page(8), 8192, torn, 8192, 8192);
     assertThatThrownBy(() -> Page.version(torn, ADDRESS)).hasMessageContaining("torn");
@@ -80,7 +80,7 @@ final class FaultTrialTest {
   }
 
   @Test
-  void lostStaleAndMadeUpVersionsAreSeen() {
+  void detectsLostStaleAndUnsentVersions() {
     PageVersions versions = new PageVersions(2);
     versions.acknowledged(0, versions.send(0));
     long inDoubt = versions.send(0);

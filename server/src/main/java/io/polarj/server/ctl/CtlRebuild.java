@@ -9,8 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code polarj ctl remake}: the way out when replicas differ and an operator knows which one is
- * wrong. Needs no spare ChunkServer.
+ * {@code polarj ctl rebuild}: replaces a replica that the operator has identified as divergent. Needs no spare ChunkServer.
  */
 @Command(
     name = "rebuild",
@@ -22,7 +21,7 @@ import picocli.CommandLine.Parameters;
           + " others work and are up to date. Afterwards `ctl scrub` of the chunk's leader"
           + " compares them again. Exit code 1 if it was not done."
     })
-final class CtlRemake extends CtlCommand.Base {
+final class CtlRebuild extends CtlCommand.Base {
   @Parameters(
       index = "0",
       paramLabel = "CHUNK",
@@ -46,11 +45,11 @@ final class CtlRemake extends CtlCommand.Base {
     long first =
         ctrl.post("/v1/chunks/" + chunk + "/remake", Map.of("node", node)).path("id").asLong();
     JsonNode last =
-        screen.watch(() -> plans(ctrl, first), CtlViews::plans, plans -> noWait || whole(ctrl));
+        screen.watch(() -> plans(ctrl, first), CtlViews::plans, plans -> noWait || rebuilt(ctrl));
     return noWait || state(last, first).equals("DONE") ? 0 : 1;
   }
 
-  /** The one that takes the replica out, and the one that makes another. */
+  /** Returns the plan that removes the replica and the plan that creates its replacement. */
   private JsonNode plans(CtlClient ctrl, long first) {
     ArrayNode found = CtlClient.JSON.createArrayNode();
     for (JsonNode plan : ctrl.get("/v1/plans?all=true")) {
@@ -61,7 +60,7 @@ final class CtlRemake extends CtlCommand.Base {
     return found;
   }
 
-  private boolean whole(CtlClient ctrl) {
+  private boolean rebuilt(CtlClient ctrl) {
     for (JsonNode found : ctrl.get("/v1/chunks")) {
       if (found.path("chunk").asText().equals(chunk)) {
         return found.path("plan").asLong() == 0 && found.path("state").asText().equals("HEALTHY");

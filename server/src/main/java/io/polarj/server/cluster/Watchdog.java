@@ -7,42 +7,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Kills a role that lives but does not answer, so that its keeper starts it again. One answer that
- * fails to come is not enough: this process may have stood still itself while it waited.
+ * A watchdog that kills an unresponsive role, so that its supervisor restarts it. One missed probe is not enough, because this process may itself have been paused while it waited.
  */
-final class HangWatch implements Role {
-  private static final Logger LOG = LoggerFactory.getLogger(HangWatch.class);
+final class Watchdog implements Role {
+  private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
   private static final long PAUSE_MILLIS = 1_000;
-  private static final int MOST_SILENT = 2;
+  private static final int MAX_MISSED_PROBES = 2;
 
   private final String name;
   private final RoleProcess role;
-  private final BooleanSupplier answers;
+  private final BooleanSupplier responds;
   private final Thread thread;
 
-  private HangWatch(String name, RoleProcess role, BooleanSupplier answers) {
+  private Watchdog(String name, RoleProcess role, BooleanSupplier responds) {
     this.name = name;
     this.role = role;
-    this.answers = answers;
+    this.responds = responds;
     this.thread = Thread.ofPlatform().daemon().name("watch-" + name).unstarted(this::watch);
   }
 
-  /** {@code answers}: asks the role, and waits for its answer within reason. */
-  static HangWatch start(String name, RoleProcess role, BooleanSupplier answers) {
-    HangWatch made = new HangWatch(name, role, answers);
-    made.thread.start();
-    return made;
+  /** {@code responds} probes the role, with a timeout. */
+  static Watchdog start(String name, RoleProcess role, BooleanSupplier responds) {
+    Watchdog watchdog = new Watchdog(name, role, responds);
+    watchdog.thread.start();
+    return watchdog;
   }
 
   private void watch() {
-    int silent = 0;
+    int missed = 0;
     while (!Thread.currentThread().isInterrupted()) {
-      boolean hangs = role.serving() && !answers.getAsBoolean() && role.serving();
-      silent = hangs ? silent + 1 : 0;
-      if (silent == MOST_SILENT) {
-        LOG.error("{} does not answer: it is killed and started again", name);
+      boolean hangs = role.serving() && !responds.getAsBoolean() && role.serving();
+      missed = hangs ? missed + 1 : 0;
+      if (missed == MAX_MISSED_PROBES) {
+        LOG.error("{} does not respond; killing and restarting it", name);
         role.kill();
-        silent = 0;
+        missed = 0;
       }
       try {
         TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);

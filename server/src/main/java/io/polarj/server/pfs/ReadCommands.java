@@ -1,4 +1,4 @@
-// The tools that only look: each mounts the volume read-only beside its writer.
+// The read-only commands. Each mounts the volume read-only, concurrently with its writer.
 package io.polarj.server.pfs;
 
 import io.polarj.pfs.file.FileStat;
@@ -24,14 +24,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-final class LookCommands {
-  private LookCommands() {}
+final class ReadCommands {
+  private ReadCommands() {}
 
   static String child(String directory, String name) {
     return directory.endsWith("/") ? directory + name : directory + "/" + name;
   }
 
-  /** The last name of a path, which may end with slashes; the root's is empty. */
+  /** Returns the last component of a path, ignoring trailing slashes. It is empty for the root. */
   static String name(String path) {
     int end = path.length();
     while (end > 0 && path.charAt(end - 1) == '/') {
@@ -40,7 +40,7 @@ final class LookCommands {
     return path.substring(path.lastIndexOf('/', end - 1) + 1, end);
   }
 
-  /** As `ls` and `stat` of the host tell them apart. */
+  /** The file types, as {@code ls} and {@code stat} distinguish them. */
   private enum Kind {
     DIRECTORY("d", "directory"),
     LINK("l", "symbolic link"),
@@ -79,7 +79,6 @@ final class LookCommands {
     }
   }
 
-  /** Lists a directory. */
   @Command(name = "ls", mixinStandardHelpOptions = true, description = "List files.")
   static final class Ls implements Callable<Integer> {
     @Mixin private PfsTarget target;
@@ -122,7 +121,6 @@ final class LookCommands {
     }
   }
 
-  /** Draws a directory and what is below it. */
   @Command(name = "tree", mixinStandardHelpOptions = true, description = "Draw a tree of files.")
   static final class Tree implements Callable<Integer> {
     @Mixin private PfsTarget target;
@@ -155,10 +153,9 @@ final class LookCommands {
     }
   }
 
-  /** Prints files' bytes. */
   @Command(name = "cat", mixinStandardHelpOptions = true, description = "Print files.")
   static final class Cat implements Callable<Integer> {
-    private static final int PIECE_BYTES = 1 << 20;
+    private static final int BUFFER_BYTES = 1 << 20;
 
     @Mixin private PfsTarget target;
     @Mixin private ViewOptions view;
@@ -181,17 +178,16 @@ final class LookCommands {
       String followed = LinkWalk.follow(files, path, true);
       try (PolarFile file = files.open(followed, Set.of(OpenMode.READ));
           Arena arena = Arena.ofShared()) {
-        MemorySegment piece = arena.allocate(PIECE_BYTES, 4096);
+        MemorySegment buffer = arena.allocate(BUFFER_BYTES, 4096);
         int bytes;
-        for (long at = 0; (bytes = file.read(at, piece)) > 0; at += bytes) {
-          System.out.write(piece.asSlice(0, bytes).toArray(ValueLayout.JAVA_BYTE));
+        for (long at = 0; (bytes = file.read(at, buffer)) > 0; at += bytes) {
+          System.out.write(buffer.asSlice(0, bytes).toArray(ValueLayout.JAVA_BYTE));
         }
         System.out.flush();
       }
     }
   }
 
-  /** Shows what is known of a file. */
   @Command(
       name = "stat",
       mixinStandardHelpOptions = true,
@@ -222,7 +218,6 @@ final class LookCommands {
     }
   }
 
-  /** Sums up the space that files take. */
   @Command(
       name = "du",
       mixinStandardHelpOptions = true,
@@ -237,7 +232,7 @@ final class LookCommands {
     @Parameters(defaultValue = "/", description = "Path on the volume (default: /).")
     private String path;
 
-    /** A file counts once, however many names it has. */
+    /** A file with several hard links is counted once. */
     private final Set<Long> counted = new HashSet<>();
 
     @Override
@@ -263,7 +258,6 @@ final class LookCommands {
     }
   }
 
-  /** Shows the space of the volume. */
   @Command(name = "df", mixinStandardHelpOptions = true, description = "Show the volume's space.")
   static final class Df implements Callable<Integer> {
     @Mixin private PfsTarget target;
@@ -284,7 +278,6 @@ final class LookCommands {
     }
   }
 
-  /** Shows where a file's bytes lie. */
   @Command(
       name = "map",
       mixinStandardHelpOptions = true,
@@ -309,14 +302,13 @@ final class LookCommands {
     }
   }
 
-  /** What a dump is of. */
+  /** The structure to dump. */
   enum Part {
     header,
     journal,
     metadata
   }
 
-  /** Prints what stands on the volume. */
   @Command(
       name = "dump",
       mixinStandardHelpOptions = true,
