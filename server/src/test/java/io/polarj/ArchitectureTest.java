@@ -20,7 +20,9 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks the architecture on the compiled production classes of all modules: allowed module dependencies, no package cycles, only the loop's clock and seeded randomness in sans-I/O code, and libraries confined to their packages. Add new modules and packages to the tables below.
+ * Checks the architecture on the compiled production classes of all modules: allowed module
+ * dependencies, no package cycles, only the loop's clock and seeded randomness in sans-I/O code,
+ * and libraries confined to their packages. Add new modules and packages to the tables below.
  */
 class ArchitectureTest {
   private static final JavaClasses CLASSES =
@@ -91,7 +93,8 @@ class ArchitectureTest {
           "instance");
 
   /**
-   * Packages that are entirely sans-I/O: driven by one event loop, with injected time and randomness.
+   * Packages that are entirely sans-I/O: driven by one event loop, with injected time and
+   * randomness.
    */
   private static final String[] SANS_IO_PACKAGES = {
     "io.polarj.storage..",

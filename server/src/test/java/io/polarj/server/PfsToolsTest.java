@@ -141,7 +141,8 @@ final class PfsToolsTest {
     Path again = local.resolve("scripts-again");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(again)))
         .isEqualTo("r-x------");
-    for (Path closed : List.of(directory, again)) { // so that the temporary directory can be deleted
+    for (Path closed :
+        List.of(directory, again)) { // so that the temporary directory can be deleted
       Files.setPosixFilePermissions(closed, PosixFilePermissions.fromString("rwx------"));
     }
     data("rm", "-r", "/scripts", "/run").done();

@@ -16,7 +16,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.Random;
 
 /**
- * Applies random operations to one file and compares each result with a model: read, write, append, truncate, allocate, punch, map, rename, link, reopen, and I/O after unlink. The same seed produces the same operations. Not thread-safe.
+ * Applies random operations to one file and compares each result with a model: read, write, append,
+ * truncate, allocate, punch, map, rename, link, reopen, and I/O after unlink. The same seed
+ * produces the same operations. Not thread-safe.
  */
 final class FileExerciser implements AutoCloseable {
   /** The file differs from the model. */

@@ -32,7 +32,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Encodes and decodes keys, rows, page checksums and statement digests for a sysbench row, without I/O.
+ * Encodes and decodes keys, rows, page checksums and statement digests for a sysbench row, without
+ * I/O.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)

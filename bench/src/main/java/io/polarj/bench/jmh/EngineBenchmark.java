@@ -23,7 +23,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Measures the kernel below SQL: a fully cached B+tree of 100,000 rows of 200 bytes, and mini-transaction commits.
+ * Measures the kernel below SQL: a fully cached B+tree of 100,000 rows of 200 bytes, and
+ * mini-transaction commits.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
@@ -87,7 +88,8 @@ public class EngineBenchmark {
   }
 
   /**
-   * Changes eight bytes of a page: latches it and publishes a redo group, without waiting for the disk.
+   * Changes eight bytes of a page: latches it and publishes a redo group, without waiting for the
+   * disk.
    */
   @Benchmark
   public long mtrCommit() {

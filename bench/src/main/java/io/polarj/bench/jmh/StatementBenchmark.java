@@ -27,7 +27,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.infra.Blackhole;
 
 /**
- * Measures cached plans in the SQL engine, without protocol or network: autocommit SELECTs on a sysbench-like table.
+ * Measures cached plans in the SQL engine, without protocol or network: autocommit SELECTs on a
+ * sysbench-like table.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)

@@ -17,7 +17,8 @@ final class ClosedLoop {
   private long end;
 
   /**
-   * Starts one request. {@code slot} is less than the depth, and each slot has one request in flight.
+   * Starts one request. {@code slot} is less than the depth, and each slot has one request in
+   * flight.
    */
   interface Operation {
     void start(long offset, int slot, IoCallback done);

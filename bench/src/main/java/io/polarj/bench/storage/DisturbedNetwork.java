@@ -18,7 +18,10 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * A network that delays some messages, as a lossy or congested link does. It opens several connections to each peer and chooses among them as production does ({@link ConnectionChoice}). A delayed message blocks later ones on its connection, unless overtaking is enabled. Optionally, each log entry is sent as a separate message, as it would be over RDMA.
+ * A network that delays some messages, as a lossy or congested link does. It opens several
+ * connections to each peer and chooses among them as production does ({@link ConnectionChoice}). A
+ * delayed message blocks later ones on its connection, unless overtaking is enabled. Optionally,
+ * each log entry is sent as a separate message, as it would be over RDMA.
  */
 final class DisturbedNetwork implements Network {
   /** Three round trips at RDMA latency. */

@@ -13,7 +13,9 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /**
- * The timed operations of {@link PfsBench}. Each thread has its own part of the file, or its own directory. Like a real program, it modifies the buffers that it writes and inspects the data that it reads.
+ * The timed operations of {@link PfsBench}. Each thread has its own part of the file, or its own
+ * directory. Like a real program, it modifies the buffers that it writes and inspects the data that
+ * it reads.
  */
 final class FileLoad {
   static final long FILE_BYTES = 128L << 20;

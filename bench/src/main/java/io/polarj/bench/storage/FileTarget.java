@@ -16,7 +16,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * File operations behind one interface, so that the same benchmark runs on PolarFS, through FUSE and on a local file system. Every operation is durable when it returns. Buffers and offsets must be page-aligned. Thread-safe.
+ * File operations behind one interface, so that the same benchmark runs on PolarFS, through FUSE
+ * and on a local file system. Every operation is durable when it returns. Buffers and offsets must
+ * be page-aligned. Thread-safe.
  */
 interface FileTarget {
   /** An open file. */
@@ -99,7 +101,9 @@ interface FileTarget {
   }
 
   /**
-   * A host directory, accessed with O_DIRECT. Set {@code synced} if its file system buffers changes: each write is then followed by fdatasync, and each namespace change by an fsync of the directory.
+   * A host directory, accessed with O_DIRECT. Set {@code synced} if its file system buffers
+   * changes: each write is then followed by fdatasync, and each namespace change by an fsync of the
+   * directory.
    */
   static FileTarget directory(Path root, boolean synced) {
     return new FileTarget() {

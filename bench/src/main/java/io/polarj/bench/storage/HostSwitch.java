@@ -16,7 +16,8 @@ import io.polarj.polarctrl.protocol.VolumeReply;
 import java.nio.file.Path;
 
 /**
- * A PolarSwitch daemon in front of a {@link StorageStack}, and a volume opened through its shared memory. The daemon runs on a thread of this JVM, and a stub answers its PolarCtrl requests.
+ * A PolarSwitch daemon in front of a {@link StorageStack}, and a volume opened through its shared
+ * memory. The daemon runs on a thread of this JVM, and a stub answers its PolarCtrl requests.
  */
 final class HostSwitch implements AutoCloseable {
   private static final Address POLAR_CTRL = new Address("bench", 99);

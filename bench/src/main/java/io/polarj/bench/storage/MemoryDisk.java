@@ -12,7 +12,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A disk of negligible cost, for measuring the layers above it: a mapped file on an in-memory file system. Writes count as durable immediately.
+ * A disk of negligible cost, for measuring the layers above it: a mapped file on an in-memory file
+ * system. Writes count as durable immediately.
  */
 final class MemoryDisk implements BlockDevice {
   private final Arena arena = Arena.ofShared();

@@ -26,11 +26,17 @@ import java.util.regex.Pattern;
 import org.HdrHistogram.Histogram;
 
 /**
- * Compares ParallelRaft with the same code in strict order, using 4 KiB writes to one chunk with three replicas. The scenarios use one or four connections between servers, and may delay 1 % of the messages by 5 ms, with or without head-of-line blocking.
+ * Compares ParallelRaft with the same code in strict order, using 4 KiB writes to one chunk with
+ * three replicas. The scenarios use one or four connections between servers, and may delay 1 % of
+ * the messages by 5 ms, with or without head-of-line blocking.
  *
- * <p>Usage: {@code OrderBench DIRECTORY ROUNDS SECONDS PORT file|uring|memory SCENARIOS}. Port 0 replaces TCP with in-process calls, and {@code memory} uses disks without system calls ({@link MemoryDisk}). Both save CPU and so allow more messages in flight. SCENARIOS is a regular expression that selects rows.
+ * <p>Usage: {@code OrderBench DIRECTORY ROUNDS SECONDS PORT file|uring|memory SCENARIOS}. Port 0
+ * replaces TCP with in-process calls, and {@code memory} uses disks without system calls ({@link
+ * MemoryDisk}). Both save CPU and so allow more messages in flight. SCENARIOS is a regular
+ * expression that selects rows.
  *
- * <p>After JIT warm-up, the two modes alternate in every round, on separate disks. Each cell is the median of the rounds.
+ * <p>After JIT warm-up, the two modes alternate in every round, on separate disks. Each cell is the
+ * median of the rounds.
  */
 public final class OrderBench {
   private static final long CLUSTER = 5;

@@ -35,9 +35,16 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Measures the overhead of the file system. The same operations run on these targets: the raw volume (three ChunkServers in this JVM), the library, the library through the shared memory of a PolarSwitch daemon, a read-only mount, FUSE, and the host's file system on the same disk with fdatasync. The order of the targets is shuffled for every row and round. The first table has the medians over the rounds. The second has the median overhead of each target over the layer below it, measured in the same round.
+ * Measures the overhead of the file system. The same operations run on these targets: the raw
+ * volume (three ChunkServers in this JVM), the library, the library through the shared memory of a
+ * PolarSwitch daemon, a read-only mount, FUSE, and the host's file system on the same disk with
+ * fdatasync. The order of the targets is shuffled for every row and round. The first table has the
+ * medians over the rounds. The second has the median overhead of each target over the layer below
+ * it, measured in the same round.
  *
- * <p>Arguments: directory, rounds, milliseconds per measurement, device mode ({@code file} or {@code uring}), and two regular expressions that select rows and targets. To add a target, add a {@link #column}.
+ * <p>Arguments: directory, rounds, milliseconds per measurement, device mode ({@code file} or
+ * {@code uring}), and two regular expressions that select rows and targets. To add a target, add a
+ * {@link #column}.
  */
 public final class PfsBench {
   private static final int CHUNK_COUNT = 4;
@@ -203,7 +210,8 @@ public final class PfsBench {
   private void transfer(Transfer it, String column, FileLoad load) throws IOException {
     addFigure(it.what(), column, load.transfer(it.write(), it.size(), it.threads(), it.inOrder()));
     if (it.what().equals(OVERWRITE) && !column.equals(CHUNKS)) {
-      addFigure("append 4 KiB", column, load.append(4096)); // right after the overwrite, its baseline
+      addFigure(
+          "append 4 KiB", column, load.append(4096)); // right after the overwrite, its baseline
     }
   }
 
@@ -260,7 +268,8 @@ public final class PfsBench {
           .get("append 4 KiB")
           .forEach((target, appends) ->
               out.printf(
-                  "append in overwrites of 4 KiB, %s: %.2f%n", target, inOverwrites(target, appends)));
+                  "append in overwrites of 4 KiB, %s: %.2f%n",
+                  target, inOverwrites(target, appends)));
     }
   }
 

@@ -16,7 +16,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Measures the restart time of a ChunkServer with many chunks: {@code RestartBench DIRECTORY CHUNKS MIB file|uring}. Each of three servers holds a replica of every chunk. After MIB MiB of random 16 KiB writes, one server at a time is killed and restarted, five times. Finally all three restart together.
+ * Measures the restart time of a ChunkServer with many chunks: {@code RestartBench DIRECTORY CHUNKS
+ * MIB file|uring}. Each of three servers holds a replica of every chunk. After MIB MiB of random 16
+ * KiB writes, one server at a time is killed and restarted, five times. Finally all three restart
+ * together.
  */
 public final class RestartBench {
   private static final int NODES = 3;

@@ -40,7 +40,8 @@ public final class Sample {
   }
 
   /**
-   * Formats the median with its distribution-free 95 % confidence interval (sign test). With few rounds, the interval spans all values.
+   * Formats the median with its distribution-free 95 % confidence interval (sign test). With few
+   * rounds, the interval spans all values.
    */
   public String withInterval() {
     int reach = (int) Math.ceil(0.98 * Math.sqrt(sorted.length));

@@ -18,7 +18,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Measures a volume with many files: the rate of concurrent creation, the heap per file, and the mount time.
+ * Measures a volume with many files: the rate of concurrent creation, the heap per file, and the
+ * mount time.
  *
  * <p>Arguments: directory, files, threads, {@code file} or {@code uring}.
  */

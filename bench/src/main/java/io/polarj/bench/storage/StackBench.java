@@ -22,9 +22,12 @@ import java.util.concurrent.CountDownLatch;
 import org.HdrHistogram.Histogram;
 
 /**
- * Measures the latency and throughput of the storage stack: random reads and writes through a PolarSwitch to three ChunkServers in this JVM. The same run measures local O_DIRECT writes with fdatasync as a baseline, and the CPU use of idle ChunkServers.
+ * Measures the latency and throughput of the storage stack: random reads and writes through a
+ * PolarSwitch to three ChunkServers in this JVM. The same run measures local O_DIRECT writes with
+ * fdatasync as a baseline, and the CPU use of idle ChunkServers.
  *
- * <p>Arguments: directory, seconds per measurement, device mode ({@code file} or {@code uring}), and {@code shared} or {@code own} loops. The output is a Markdown table.
+ * <p>Arguments: directory, seconds per measurement, device mode ({@code file} or {@code uring}),
+ * and {@code shared} or {@code own} loops. The output is a Markdown table.
  */
 public final class StackBench {
   private static final int CHUNKS = 16;

@@ -24,9 +24,14 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
 /**
- * Breaks down the latency of durable writes and of reads, with three ChunkServer processes: {@code StageBench DIRECTORY ROUNDS SECONDS PORT file|uring lease|quorum CONNECTIONS}. Reports medians over the rounds. At depth 1, events traced at the process boundaries split the latency into stages.
+ * Breaks down the latency of durable writes and of reads, with three ChunkServer processes: {@code
+ * StageBench DIRECTORY ROUNDS SECONDS PORT file|uring lease|quorum CONNECTIONS}. Reports medians
+ * over the rounds. At depth 1, events traced at the process boundaries split the latency into
+ * stages.
  *
- * <p>All rounds at depth 1 run before those at depths 8 and 32, because the servers keep writing blocks back after a heavy load and would disturb the next measurement. For the same reason, the local O_DIRECT baseline runs after the reads.
+ * <p>All rounds at depth 1 run before those at depths 8 and 32, because the servers keep writing
+ * blocks back after a heavy load and would disturb the next measurement. For the same reason, the
+ * local O_DIRECT baseline runs after the reads.
  */
 public final class StageBench {
   private static final int[] SIZES = {4096, 16384};

@@ -6,7 +6,9 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * The CPU time of the ChunkServers' loops for sequential requests, by stage. The time between two events is charged to the later one, so housekeeping, wake-ups and polling are included. Kernel work on other threads is not.
+ * The CPU time of the ChunkServers' loops for sequential requests, by stage. The time between two
+ * events is charged to the later one, so housekeeping, wake-ups and polling are included. Kernel
+ * work on other threads is not.
  */
 final class StageCpu {
   private final Map<Event, Long> leader = new EnumMap<>(Event.class);
@@ -53,7 +55,8 @@ final class StageCpu {
     double ofFollowers = 0;
     for (Event event : Event.values()) {
       if (leader(event) + followers(event) >= 0.5) {
-        System.out.printf("| %s | %.0f | %.0f |%n", describe(event), leader(event), followers(event));
+        System.out.printf(
+            "| %s | %.0f | %.0f |%n", describe(event), leader(event), followers(event));
       }
       ofLeader += leader(event);
       ofFollowers += followers(event);

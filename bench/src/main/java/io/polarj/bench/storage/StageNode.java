@@ -34,7 +34,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A ChunkServer process of {@link StageBench}, with a {@link StageTrace}. Reads the commands {@code begin} and {@code dump FILE} from standard input, and exits at end of input.
+ * A ChunkServer process of {@link StageBench}, with a {@link StageTrace}. Reads the commands {@code
+ * begin} and {@code dump FILE} from standard input, and exits at end of input.
  */
 public final class StageNode {
   static final long CLUSTER = 5;

@@ -5,7 +5,10 @@ import io.polarj.bench.storage.StageTrace.Event;
 import java.util.List;
 
 /**
- * Splits the latency of a request into consecutive stages. Only one request may be in flight. A write is durable once both the leader's log and the faster follower have it; the follower's path is split further. Requests with an incomplete trace are skipped. Requests must be passed in time order.
+ * Splits the latency of a request into consecutive stages. Only one request may be in flight. A
+ * write is durable once both the leader's log and the faster follower have it; the follower's path
+ * is split further. Requests with an incomplete trace are skipped. Requests must be passed in time
+ * order.
  */
 final class StageSplit {
   static final String[] WRITE = {

@@ -21,7 +21,10 @@ import java.lang.management.ThreadMXBean;
 import java.nio.ByteBuffer;
 
 /**
- * Records when a ChunkServer receives, sends and writes its log, with the CPU time of its loop. Wraps the network and the device, so the server's classes need no instrumentation. {@code System.nanoTime} has the same origin in all processes of a machine. Confined to the server's loop.
+ * Records when a ChunkServer receives, sends and writes its log, with the CPU time of its loop.
+ * Wraps the network and the device, so the server's classes need no instrumentation. {@code
+ * System.nanoTime} has the same origin in all processes of a machine. Confined to the server's
+ * loop.
  */
 final class StageTrace {
   private static final int MAX_EVENTS = 1 << 20;
@@ -155,7 +158,7 @@ final class StageTrace {
         device.write(offset, source, done);
       }
 
-      /** Only the log uses durable writes. */
+      // Only the log uses durable writes.
       @Override
       public void writeDurably(long offset, ByteBuffer source, IoCallback done) {
         addEvent(Event.LOG_WRITE);

@@ -33,7 +33,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Three ChunkServers on files in one directory and a PolarSwitch, all in this JVM. The routes are static, since PolarCtrl is not on the I/O path.
+ * Three ChunkServers on files in one directory and a PolarSwitch, all in this JVM. The routes are
+ * static, since PolarCtrl is not on the I/O path.
  */
 final class StorageStack implements AutoCloseable {
   static final long CHUNK_BYTES = 1L << 30;

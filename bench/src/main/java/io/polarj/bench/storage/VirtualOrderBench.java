@@ -5,9 +5,11 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * {@link OrderBench} in virtual time ({@link VirtualStack}): the gain from parallel ordering when the CPU is not the bottleneck. The results are the same on every machine.
+ * {@link OrderBench} in virtual time ({@link VirtualStack}): the gain from parallel ordering when
+ * the CPU is not the bottleneck. The results are the same on every machine.
  *
- * <p>Usage: {@code VirtualOrderBench MILLIS [ONLY]}, with the virtual time per cell and a regular expression that selects rows.
+ * <p>Usage: {@code VirtualOrderBench MILLIS [ONLY]}, with the virtual time per cell and a regular
+ * expression that selects rows.
  */
 public final class VirtualOrderBench {
   private static final long WARM_UP_NANOS = 20_000_000L;
@@ -36,7 +38,8 @@ public final class VirtualOrderBench {
     }
   }
 
-  private static long[] measure(OrderBench.Scenario scenario, RaftSettings raft, int depth, long nanos) {
+  private static long[] measure(
+      OrderBench.Scenario scenario, RaftSettings raft, int depth, long nanos) {
     VirtualStack stack = new VirtualStack(scenario.disturbance(), raft);
     return OrderBench.figures(stack.write(depth, WARM_UP_NANOS, nanos), nanos);
   }

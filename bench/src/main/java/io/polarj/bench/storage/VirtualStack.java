@@ -30,7 +30,8 @@ import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
 /**
- * The production ChunkServers and a PolarSwitch in virtual time, with NVMe and RDMA latencies and no CPU cost, which isolates the effect of the protocol. Deterministic.
+ * The production ChunkServers and a PolarSwitch in virtual time, with NVMe and RDMA latencies and
+ * no CPU cost, which isolates the effect of the protocol. Deterministic.
  */
 final class VirtualStack {
   private static final long CLUSTER = 5;
@@ -114,8 +115,7 @@ final class VirtualStack {
             .connect(
                 member.address(),
                 (from, message) -> {
-                  boolean ok =
-                      message instanceof ControlReply reply && reply.status() == Status.OK;
+                  boolean ok = message instanceof ControlReply reply && reply.status() == Status.OK;
                   end(created, ok ? null : new IOException("create: " + message));
                 })
             .send(new CreateChunk(1, routes.chunk(0), CHUNK_BYTES, 1, routes.members())));

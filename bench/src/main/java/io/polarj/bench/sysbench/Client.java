@@ -14,7 +14,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One simulated user: a connection and its prepared statements. Runs and retries transactions. Not thread-safe.
+ * One simulated user: a connection and its prepared statements. Runs and retries transactions. Not
+ * thread-safe.
  */
 final class Client implements TimedRun.Client {
   private final SysbenchWorkload workload;
@@ -25,7 +26,8 @@ final class Client implements TimedRun.Client {
   private final Statement text;
   private final PreparedStatement begin;
   private final PreparedStatement commit;
-  private final Map<OltpStatement, PreparedStatement[]> statements = new EnumMap<>(OltpStatement.class);
+  private final Map<OltpStatement, PreparedStatement[]> statements =
+      new EnumMap<>(OltpStatement.class);
 
   Client(SysbenchWorkload workload, Endpoint endpoint, SplittableRandom random, Counts counts)
       throws SQLException {

@@ -4,7 +4,8 @@ import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Recorder;
 
 /**
- * The counters of one client. Only its thread writes them; the reporting thread may read them at any time.
+ * The counters of one client. Only its thread writes them; the reporting thread may read them at
+ * any time.
  */
 final class Counts {
   private static final int DIGITS = 3;

@@ -4,7 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 
 /**
- * Generates the columns {@code c} (10 groups) and {@code pad} (5 groups): groups of eleven random digits, separated by dashes.
+ * Generates the columns {@code c} (10 groups) and {@code pad} (5 groups): groups of eleven random
+ * digits, separated by dashes.
  */
 final class DigitText {
   private static final int GROUP = 11;

@@ -14,7 +14,8 @@ enum Distribution {
   },
 
   /**
-   * The default of sysbench 1.0. Three quarters of the draws are uniform over the middle 1 % of the rows. The others are the mean of twelve uniform draws.
+   * The default of sysbench 1.0. Three quarters of the draws are uniform over the middle 1 % of the
+   * rows. The others are the mean of twelve uniform draws.
    */
   SPECIAL {
     @Override

@@ -1,7 +1,8 @@
 package io.polarj.bench.sysbench;
 
 /**
- * A parameterized statement of the OLTP tests, prepared once per client and table. In {@code text}, %d is the table number.
+ * A parameterized statement of the OLTP tests, prepared once per client and table. In {@code text},
+ * %d is the table number.
  */
 enum OltpStatement {
   POINT("SELECT c FROM sbtest%d WHERE id=?", Kind.READ),

@@ -11,7 +11,8 @@ class VirtualStackTest {
   private static final long MILLI = 1_000_000L;
 
   /**
-   * Entries that overtake a delayed one fall outside a narrow window. If the follower requested them again only at the next heartbeat, the chunk would stall and no write would complete.
+   * Entries that overtake a delayed one fall outside a narrow window. If the follower requested
+   * them again only at the next heartbeat, the chunk would stall and no write would complete.
    */
   @Test
   void lateMessagesDoNotStopAChunk() {

@@ -23,10 +23,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
-/** PolarCtrl's admin API as the tools use it; every failure is one sentence for the user. */
+/**
+ * The tools' client of PolarCtrl's admin API. Every failure becomes a one-sentence error for the
+ * user.
+ */
 public final class CtlClient implements AutoCloseable {
   public static final ObjectMapper JSON = new ObjectMapper();
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
   private static final int REDIRECT = 307;
   private static final int NOT_FOUND = 404;
@@ -109,24 +112,23 @@ public final class CtlClient implements AutoCloseable {
   }
 
   public JsonNode get(String path) {
-    return json(send(path, HttpRequest.newBuilder().timeout(PATIENCE).GET()));
+    return json(send(path, HttpRequest.newBuilder().timeout(TIMEOUT).GET()));
   }
 
   /** Empty if the server has no such route. */
   public Optional<JsonNode> find(String path) {
-    HttpResponse<String> response =
-        exchange(path, HttpRequest.newBuilder().timeout(PATIENCE).GET());
+    HttpResponse<String> response = exchange(path, HttpRequest.newBuilder().timeout(TIMEOUT).GET());
     return response.statusCode() == NOT_FOUND
         ? Optional.empty()
         : Optional.of(json(requireSuccess(response)));
   }
 
   public String text(String path) {
-    return send(path, HttpRequest.newBuilder().timeout(PATIENCE).GET()).body();
+    return send(path, HttpRequest.newBuilder().timeout(TIMEOUT).GET()).body();
   }
 
   public JsonNode post(String path, Object body) {
-    return post(path, body, PATIENCE);
+    return post(path, body, TIMEOUT);
   }
 
   public JsonNode post(String path, Object body, Duration timeout) {
@@ -140,7 +142,7 @@ public final class CtlClient implements AutoCloseable {
                   .header("Content-Type", "application/json")
                   .POST(HttpRequest.BodyPublishers.ofString(text))));
     } catch (IOException e) {
-      throw new StartException("can't write the request: " + e.getMessage(), e);
+      throw new StartException("cannot encode the request: " + e.getMessage(), e);
     }
   }
 
@@ -175,7 +177,7 @@ public final class CtlClient implements AutoCloseable {
           "no TLS connection to %s (%s); see docs/SECURITY.md".formatted(base, e.getMessage()), e);
     } catch (IOException e) {
       throw new StartException(
-          "polarctrl can't be reached at "
+          "polarctrl cannot be reached at "
               + base
               + " ("
               + (e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage())
@@ -200,7 +202,7 @@ public final class CtlClient implements AutoCloseable {
    */
   private HttpResponse<String> sendToActive(String path, HttpRequest.Builder builder)
       throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     for (int attempt = 1; ; attempt++) {
       HttpRequest request = builder.uri(uri(path)).build();
       String next = instances.get(attempt % instances.size());

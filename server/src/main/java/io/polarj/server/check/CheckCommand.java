@@ -65,7 +65,7 @@ public final class CheckCommand implements Callable<Integer> {
   @Option(
       names = "--volume",
       paramLabel = "NAME",
-      description = "Of the volumes only this one (default: all).")
+      description = "Check only this volume (default: all).")
   private String volume;
 
   private final Map<ChunkId, Integer> copies = new HashMap<>();
@@ -196,7 +196,7 @@ public final class CheckCommand implements Callable<Integer> {
     }
   }
 
-  /** Of the volumes that are not the database's. */
+  /** Checks the file systems of all volumes except the database's. */
   private int checkFiles(Path path, ClusterIdentity cluster, Settings settings) {
     int wrong = 0;
     try (OfflineCtrl offline = OfflineCtrl.start(path, cluster, settings);

@@ -28,7 +28,8 @@ public final class JavaCommand {
   }
 
   /**
-   * Uses this process's JDK and class path. {@code jvmOptions} precede the main class, and {@code arguments} follow it.
+   * Uses this process's JDK and class path. {@code jvmOptions} precede the main class, and {@code
+   * arguments} follow it.
    */
   public static List<String> of(List<String> jvmOptions, List<String> arguments) {
     List<String> command = new ArrayList<>();

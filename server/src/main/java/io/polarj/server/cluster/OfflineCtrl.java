@@ -11,7 +11,8 @@ import java.nio.file.Path;
 import java.util.function.Function;
 
 /**
- * Runs the control plane and the ChunkServers of a stopped cluster in this process, for offline tools.
+ * Runs the control plane and the ChunkServers of a stopped cluster in this process, for offline
+ * tools.
  */
 public final class OfflineCtrl implements AutoCloseable {
   private final ThreadLauncher launcher;

@@ -1,7 +1,8 @@
 package io.polarj.server.cluster;
 
 /**
- * The delay before a crashed role is restarted. A role that ran for a while restarts immediately. A role that keeps crashing waits exponentially longer, so that it does not starve the others.
+ * The delay before a crashed role is restarted. A role that ran for a while restarts immediately. A
+ * role that keeps crashing waits exponentially longer, so that it does not starve the others.
  */
 final class RestartBackoff {
   private static final long HEALTHY_MILLIS = 60_000;

@@ -21,7 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Supervises one role's process. After an unexpected exit, restarts it with the delay from {@link RestartBackoff}. Copies its output to its log file.
+ * Supervises one role's process. After an unexpected exit, restarts it with the delay from {@link
+ * RestartBackoff}. Copies its output to its log file.
  */
 final class RoleProcess implements Role {
   private static final Logger LOG = LoggerFactory.getLogger(RoleProcess.class);
@@ -55,7 +56,8 @@ final class RoleProcess implements Role {
     this.name = name;
     this.command = command;
     this.log = logDirectory.resolve(name + ".log");
-    this.supervisor = Thread.ofPlatform().name("keeper-" + name).daemon(true).start(this::supervise);
+    this.supervisor =
+        Thread.ofPlatform().name("keeper-" + name).daemon(true).start(this::supervise);
   }
 
   /** Waits until the role first serves, and returns its description. */
@@ -110,7 +112,9 @@ final class RoleProcess implements Role {
         LOG.warn("{} ended: {}; it is started again", name, end);
         long uptimeMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
         TimeUnit.MILLISECONDS.sleep(
-            onExit != null && becameReady ? FAILOVER_PAUSE_MILLIS : pause.millisAfter(uptimeMillis));
+            onExit != null && becameReady
+                ? FAILOVER_PAUSE_MILLIS
+                : pause.millisAfter(uptimeMillis));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -154,7 +158,8 @@ final class RoleProcess implements Role {
   }
 
   /**
-   * Requests a clean shutdown. {@link Process#destroy} would also close the role's input, which the role treats as a crash.
+   * Requests a clean shutdown. {@link Process#destroy} would also close the role's input, which the
+   * role treats as a crash.
    */
   private static void stop(Process role) {
     role.toHandle().destroy();

@@ -90,9 +90,9 @@ public abstract sealed class TopologySource {
       plan.checkPorts(
           choose,
           created
-              ? "it is this cluster's own since it was made ("
+              ? "it was assigned to this cluster at creation ("
                   + data.resolve(ClusterIdentity.FILE)
-                  + "): stop what uses it"
+                  + "): stop the process that uses it"
               : choose);
       if (!created) {
         RestoredDatabase restored = new RestoredDatabase(data);
@@ -114,7 +114,7 @@ public abstract sealed class TopologySource {
                   .formatted(data, free >> 20, needed >> 20));
         }
       } catch (IOException e) {
-        throw new StartException("can't tell how much disk is free for " + data + ": " + e, e);
+        throw new StartException("cannot determine the free disk space for " + data + ": " + e, e);
       }
     }
   }

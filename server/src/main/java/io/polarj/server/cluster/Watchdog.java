@@ -7,7 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A watchdog that kills an unresponsive role, so that its supervisor restarts it. One missed probe is not enough, because this process may itself have been paused while it waited.
+ * A watchdog that kills an unresponsive role, so that its supervisor restarts it. One missed probe
+ * is not enough, because this process may itself have been paused while it waited.
  */
 final class Watchdog implements Role {
   private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
@@ -39,7 +40,7 @@ final class Watchdog implements Role {
       boolean hangs = role.serving() && !responds.getAsBoolean() && role.serving();
       missed = hangs ? missed + 1 : 0;
       if (missed == MAX_MISSED_PROBES) {
-        LOG.error("{} does not respond; killing and restarting it", name);
+        LOG.error("{} does not respond, so it is killed and started again", name);
         role.kill();
         missed = 0;
       }

@@ -20,9 +20,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code polarj role}: runs one role in this process, as {@code up --processes} does. Prints {@code ready} once it serves. SIGTERM shuts it down cleanly.
+ * {@code polarj role}: runs one role in this process, as {@code up --processes} does. Prints {@code
+ * ready} once it serves. SIGTERM shuts it down cleanly.
  *
- * <p>When standard input closes, the process halts as in a crash. Roles must not outlive their supervisor, and without it no role can rely on the others for a clean shutdown.
+ * <p>When standard input closes, the process halts as in a crash. Roles must not outlive their
+ * supervisor, and without it no role can rely on the others for a clean shutdown.
  */
 @Command(
     name = "role",
@@ -70,7 +72,9 @@ public final class RoleCommand implements Callable<Integer> {
   private Path wal;
 
   /**
-   * Parses the arguments that the supervisor passes: a role name, then option and value pairs. Returns null for anything else, which needs the full parser. Skipping that parser saves a fifth of a role's restart time.
+   * Parses the arguments that the supervisor passes: a role name, then option and value pairs.
+   * Returns null for anything else, which needs the full parser. Skipping that parser saves a fifth
+   * of a role's restart time.
    */
   public static RoleCommand ofPlain(String... arguments) {
     if (arguments.length % 2 == 0) {

@@ -1,7 +1,8 @@
 package io.polarj.server.config;
 
 /**
- * The default chunk size of a new volume: 64 MiB, doubled until the volume has at most 1,024 chunks. Every chunk has a small constant cost on its servers, even when idle.
+ * The default chunk size of a new volume: 64 MiB, doubled until the volume has at most 1,024
+ * chunks. Every chunk has a small constant cost on its servers, even when idle.
  */
 public final class ChunkSize {
   private static final long MIN_BYTES = 64L << 20;

@@ -14,7 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * An open data directory, locked against other processes until it is closed. The lock is released however the process exits. The pid file may remain, and is then stale.
+ * An open data directory, locked against other processes until it is closed. The lock is released
+ * however the process exits. The pid file may remain, and is then stale.
  */
 public final class DataDirectory implements AutoCloseable {
   public static final String PID_FILE = "polarj.pid";

@@ -8,7 +8,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code polarj ctl accept-loss}: forces a chunk that has permanently lost its majority to continue with its surviving replica. This is the only command that can lose acknowledged writes.
+ * {@code polarj ctl accept-loss}: forces a chunk that has permanently lost its majority to continue
+ * with its surviving replica. This is the only command that can lose acknowledged writes.
  */
 @Command(
     name = "accept-loss",

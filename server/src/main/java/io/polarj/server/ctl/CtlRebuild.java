@@ -9,7 +9,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code polarj ctl rebuild}: replaces a replica that the operator has identified as divergent. Needs no spare ChunkServer.
+ * {@code polarj ctl rebuild}: replaces a replica that the operator has identified as divergent.
+ * Needs no spare ChunkServer.
  */
 @Command(
     name = "rebuild",

@@ -21,7 +21,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code polarj ctl recover}: rebuilds PolarCtrl's database from the ChunkServers' reports. Also works on a stopped cluster, which cannot start without that database.
+ * {@code polarj ctl recover}: rebuilds PolarCtrl's database from the ChunkServers' reports. Also
+ * works on a stopped cluster, which cannot start without that database.
  */
 @Command(
     name = "recover",

@@ -12,9 +12,8 @@ final class CtlViews {
   private static final String DIVERGENT_REPLICA_UNKNOWN =
       """
       ! chunk %1$s: replicas differ in %2$d blocks, though each is intact.
-        The log of node %3$d
-        lists the blocks and nodes. Determine which replica is wrong, then rebuild it
-        from the others: polarj ctl remake %1$s NODE --yes
+        The log of node %3$d lists the blocks and nodes. Determine which replica is wrong,
+        then rebuild it from the others: polarj ctl remake %1$s NODE --yes
       """;
   private static final String DIVERGENT_REPLICA_KNOWN =
       """

@@ -12,7 +12,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code polarj ctl volume}: creates, grows and deletes volumes, and detaches clones from their parents.
+ * {@code polarj ctl volume}: creates, grows and deletes volumes, and detaches clones from their
+ * parents.
  */
 @Command(
     name = "volume",

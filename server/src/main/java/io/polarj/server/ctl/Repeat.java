@@ -16,7 +16,9 @@ final class Repeat {
   private Repeat() {}
 
   /**
-   * Calls {@code step} on a separate thread, immediately and then one second after each call ends. Returns the first result that satisfies {@code last}. An exception from {@code step} stops the polling and is rethrown.
+   * Calls {@code step} on a separate thread, immediately and then one second after each call ends.
+   * Returns the first result that satisfies {@code last}. An exception from {@code step} stops the
+   * polling and is rethrown.
    */
   static <T> T until(Supplier<T> step, Predicate<T> last) {
     CompletableFuture<T> result = new CompletableFuture<>();

@@ -12,7 +12,9 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 import java.util.List;
 
 /**
- * Configures Logback, which loads this class as a service. Logs go to standard error, which a detached {@code up} redirects to DIR/log. {@code POLARJ_LOG_LEVEL} sets the level (default WARN). {@code -Dlogback.configurationFile=FILE} takes precedence.
+ * Configures Logback, which loads this class as a service. Logs go to standard error, which a
+ * detached {@code up} redirects to DIR/log. {@code POLARJ_LOG_LEVEL} sets the level (default WARN).
+ * {@code -Dlogback.configurationFile=FILE} takes precedence.
  *
  * <p>The configuration is in Java because parsing XML would take a tenth of a role's restart time.
  */

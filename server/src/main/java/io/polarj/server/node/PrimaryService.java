@@ -76,7 +76,7 @@ final class PrimaryService implements WriterService {
           ? PrimaryEngine.create(volume, config)
           : PrimaryEngine.openHeld(volume, config, context.replica().warmStart());
     } catch (EngineException e) {
-      throw new StartException("the database can't be opened: " + e.getMessage(), e);
+      throw new StartException("cannot open the database: " + e.getMessage(), e);
     }
   }
 

@@ -68,7 +68,7 @@ final class WriterTerm {
           ? new StandbyService(context, Address.parse(marker.get().source()))
           : new PrimaryService(context);
     } catch (IOException | EngineException e) {
-      throw new StartException("the database can't be opened: " + e.getMessage(), e);
+      throw new StartException("cannot open the database: " + e.getMessage(), e);
     }
   }
 

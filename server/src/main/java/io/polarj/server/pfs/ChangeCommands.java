@@ -159,7 +159,8 @@ final class ChangeCommands {
     /** Checked up front: otherwise the removal would fail only after deleting every file. */
     private static void rejectRoot(String path) throws PfsException {
       if (path.startsWith("/") && ReadCommands.name(path).isEmpty()) {
-        throw new PfsException(Errno.EBUSY, path + " is the root directory; name its entries instead");
+        throw new PfsException(
+            Errno.EBUSY, path + " is the root directory; name its entries instead");
       }
     }
 

@@ -83,7 +83,9 @@ final class CopyCommand implements Callable<Integer> {
             null,
             "is not on volume "
                 + target.volume()
-                + "; prefix the target with " + PREFIX + " to copy to the volume");
+                + "; prefix the target with "
+                + PREFIX
+                + " to copy to the volume");
     error.initCause(cause);
     return error;
   }

@@ -15,7 +15,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code polarj pfs fsck}: checks a volume's file system, and repairs it if it has no writer. The database volume can be repaired only while the cluster is stopped. Exit codes: 0 clean, 1 damage found (and repaired, if requested), 2 unrepairable damage.
+ * {@code polarj pfs fsck}: checks a volume's file system, and repairs it if it has no writer. The
+ * database volume can be repaired only while the cluster is stopped. Exit codes: 0 clean, 1 damage
+ * found (and repaired, if requested), 2 unrepairable damage.
  */
 @Command(
     name = "fsck",

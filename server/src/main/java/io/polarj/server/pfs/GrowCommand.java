@@ -17,7 +17,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code polarj pfs growfs}: asks PolarCtrl to grow a volume of a running cluster. The writer is notified and adds the new chunks to the file system, and read-only mounts follow. If the volume has no writer, this command mounts it read-write briefly.
+ * {@code polarj pfs growfs}: asks PolarCtrl to grow a volume of a running cluster. The writer is
+ * notified and adds the new chunks to the file system, and read-only mounts follow. If the volume
+ * has no writer, this command mounts it read-write briefly.
  */
 @Command(
     name = "growfs",

@@ -102,7 +102,8 @@ final class MountCommand implements Callable<Integer> {
             directory,
             new MountOptions(owner, group, cached))) {
       mount.promoteBy(force -> volume.promote(PfsTarget.owner(), force));
-      Runtime.getRuntime().addShutdownHook(new Thread(() -> shutDown(volume, mount, done), "unmount"));
+      Runtime.getRuntime()
+          .addShutdownHook(new Thread(() -> shutDown(volume, mount, done), "unmount"));
       System.out.println(target.volume() + " is mounted on " + directory);
       mount.awaitEnd();
     } catch (InterruptedException e) {

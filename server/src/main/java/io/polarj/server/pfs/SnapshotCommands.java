@@ -64,7 +64,8 @@ final class SnapshotCommands {
         throw new StartException(
             "clone: name the snapshot with --snapshot N; `polarj pfs snapshot` takes one");
       }
-      return runCtlSnapshot(tool, target, "clone", target.volume(), String.valueOf(snapshot.number()), name);
+      return runCtlSnapshot(
+          tool, target, "clone", target.volume(), String.valueOf(snapshot.number()), name);
     }
   }
 }

@@ -61,7 +61,9 @@ final class TreeCopy {
   private boolean skipsDamagedFiles;
   private int damagedFiles;
   private final ByteBuffer buffer =
-      ByteBuffer.allocateDirect(BUFFER_BYTES + ALIGNMENT).alignedSlice(ALIGNMENT).limit(BUFFER_BYTES);
+      ByteBuffer.allocateDirect(BUFFER_BYTES + ALIGNMENT)
+          .alignedSlice(ALIGNMENT)
+          .limit(BUFFER_BYTES);
 
   /** With {@code replace}, existing files are overwritten. Otherwise they are an error. */
   TreeCopy(boolean recursive, boolean replace, CopyProgress progress) {
@@ -92,7 +94,8 @@ final class TreeCopy {
   void copy(Path source, Path wanted) throws IOException {
     LinkOption[] links =
         recursive ? new LinkOption[] {LinkOption.NOFOLLOW_LINKS} : new LinkOption[0];
-    BasicFileAttributes sourceAttributes = Files.readAttributes(source, BasicFileAttributes.class, links);
+    BasicFileAttributes sourceAttributes =
+        Files.readAttributes(source, BasicFileAttributes.class, links);
     Path from = source.toAbsolutePath().normalize();
     Path name = from.getFileName();
     Path to =
@@ -127,7 +130,10 @@ final class TreeCopy {
     progress.end();
     String damaged = damagedFiles == 0 ? "" : "all is copied but damaged files: " + damagedFiles;
     if (!skippedSpecialFiles.isEmpty()) {
-      String others = skippedSpecialFiles.size() == 1 ? "" : ", as are " + (skippedSpecialFiles.size() - 1) + " more";
+      String others =
+          skippedSpecialFiles.size() == 1
+              ? ""
+              : ", as are " + (skippedSpecialFiles.size() - 1) + " more";
       throw refused(
           skippedSpecialFiles.getFirst(),
           "is a pipe, a socket or a device"
@@ -266,7 +272,8 @@ final class TreeCopy {
     }
   }
 
-  private void copyBytes(Path file, FileChannel in, Path target, FileChannel out) throws IOException {
+  private void copyBytes(Path file, FileChannel in, Path target, FileChannel out)
+      throws IOException {
     try {
       while (withFileName(file, () -> in.read(buffer.clear())) >= 0) {
         progress.copied(buffer.flip().remaining());

@@ -297,7 +297,9 @@ public final class ChunkServerRole implements Role {
   }
 
   /**
-   * Creates the disk file, and the WAL file if it is missing. Both have temporary names until they are formatted, and the disk is renamed first. The next start therefore recreates the files of an interrupted one.
+   * Creates the disk file, and the WAL file if it is missing. Both have temporary names until they
+   * are formatted, and the disk is renamed first. The next start therefore recreates the files of
+   * an interrupted one.
    */
   private static void createDisks(
       Path file, Path wal, ClusterIdentity cluster, int node, Settings settings, ThreadLoop loop)

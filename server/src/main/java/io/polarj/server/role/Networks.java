@@ -40,7 +40,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Creates each node's network: TCP or RDMA, optionally with direct calls between the nodes of this process. Fails immediately if RDMA is configured but unavailable.
+ * Creates each node's network: TCP or RDMA, optionally with direct calls between the nodes of this
+ * process. Fails immediately if RDMA is configured but unavailable.
  */
 public final class Networks {
   private final ClusterIdentity cluster;

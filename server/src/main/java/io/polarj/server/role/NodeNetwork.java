@@ -10,7 +10,8 @@ import io.polarj.platform.net.Network;
 import java.util.Set;
 
 /**
- * The network of a node in a single-process cluster. Peers in the same process are called directly. The node also listens on its transport, so that tools can reach it.
+ * The network of a node in a single-process cluster. Peers in the same process are called directly.
+ * The node also listens on its transport, so that tools can reach it.
  */
 final class NodeNetwork implements Network {
   private final InProcessNetwork inside;

@@ -186,8 +186,7 @@ public final class PolarCtrlRole implements Role {
     Network network = networks.forNode(loop);
     running.push(network);
     server =
-        Await.done(
-            "polarctrl at " + cluster.localPolarCtrl(), start.apply(loop, network), TIMEOUT);
+        Await.done("polarctrl at " + cluster.localPolarCtrl(), start.apply(loop, network), TIMEOUT);
   }
 
   private CtrlSettings ctrlSettings(Settings settings) {

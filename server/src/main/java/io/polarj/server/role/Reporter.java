@@ -15,7 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Periodically reports a node's state to PolarCtrl, for {@code polarj status}. An unreachable PolarCtrl does not affect the node.
+ * Periodically reports a node's state to PolarCtrl, for {@code polarj status}. An unreachable
+ * PolarCtrl does not affect the node.
  */
 public final class Reporter implements AutoCloseable {
   /** The detail with the code of the highest {@link FormatLevel} that a service reads. */

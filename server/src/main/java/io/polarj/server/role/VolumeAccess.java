@@ -30,7 +30,8 @@ import java.time.Duration;
 import java.util.function.Function;
 
 /**
- * A node's access to the shared volume: a PolarSwitch (its own or the host's), a loop, the mount and, on the writer, the lease. Closing releases them in order.
+ * A node's access to the shared volume: a PolarSwitch (its own or the host's), a loop, the mount
+ * and, on the writer, the lease. Closing releases them in order.
  */
 public final class VolumeAccess implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -79,7 +80,8 @@ public final class VolumeAccess implements AutoCloseable {
   }
 
   /**
-   * Mounts the volume read-write under a new epoch, creating and formatting it if needed. {@code onLost} runs when another node becomes the writer.
+   * Mounts the volume read-write under a new epoch, creating and formatting it if needed. {@code
+   * onLost} runs when another node becomes the writer.
    */
   public static VolumeAccess readWrite(
       String name,
@@ -167,7 +169,8 @@ public final class VolumeAccess implements AutoCloseable {
   }
 
   /**
-   * Does not wait for the previous lock holder's lease: only this process has the new epoch, so a writer with an older one is already fenced.
+   * Does not wait for the previous lock holder's lease: only this process has the new epoch, so a
+   * writer with an older one is already fenced.
    */
   private static PfsVolume mountReadWrite(
       String name,

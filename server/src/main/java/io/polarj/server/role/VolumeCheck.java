@@ -24,7 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs fsck on volumes without mounting them: {@link #live} concurrently with a writer, and {@link #offline} while only the cluster's storage is running.
+ * Runs fsck on volumes without mounting them: {@link #live} concurrently with a writer, and {@link
+ * #offline} while only the cluster's storage is running.
  */
 public final class VolumeCheck implements AutoCloseable {
   private static final int LIVE_CHECKS = 4;
@@ -45,7 +46,8 @@ public final class VolumeCheck implements AutoCloseable {
   }
 
   /**
-   * Checks a volume that may have an active writer. A metadata finding counts as damage only if it appears in several consecutive checks; otherwise a concurrent write caused it.
+   * Checks a volume that may have an active writer. A metadata finding counts as damage only if it
+   * appears in several consecutive checks; otherwise a concurrent write caused it.
    */
   public static FsckReport live(VolumeDevice device, boolean data) throws IOException {
     FsckReport report = Fsck.verify(device, data);

@@ -10,7 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Queries PolarCtrl's admin API for chunk health, leaders and scrub results. If PolarCtrl is down, the state is unknown, which is not an error.
+ * Queries PolarCtrl's admin API for chunk health, leaders and scrub results. If PolarCtrl is down,
+ * the state is unknown, which is not an error.
  */
 final class ClusterState implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterState.class);

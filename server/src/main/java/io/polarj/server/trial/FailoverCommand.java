@@ -12,7 +12,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code polarj bench failover}: measures how long requests stall, with default settings, when the process that leads the most chunks is killed or paused.
+ * {@code polarj bench failover}: measures how long requests stall, with default settings, when the
+ * process that leads the most chunks is killed or paused.
  */
 @Command(
     name = "failover",

@@ -15,7 +15,11 @@ import java.util.function.Consumer;
 import picocli.CommandLine;
 
 /**
- * A fault-injection run: verified I/O against real processes that are killed, paused and lose their disks. Faults are injected one at a time, and every kind occurs once before any repeats. After each fault, the run waits until every chunk accepts writes. A disk is destroyed only when all chunks are healthy, because three replicas are not guaranteed to survive two lost disks. At the end, with all processes running, every page is read and a scrub compares the replicas.
+ * A fault-injection run: verified I/O against real processes that are killed, paused and lose their
+ * disks. Faults are injected one at a time, and every kind occurs once before any repeats. After
+ * each fault, the run waits until every chunk accepts writes. A disk is destroyed only when all
+ * chunks are healthy, because three replicas are not guaranteed to survive two lost disks. At the
+ * end, with all processes running, every page is read and a scrub compares the replicas.
  */
 final class FaultTrial {
   private static final long PROGRESS_MILLIS = 60_000;
@@ -112,7 +116,9 @@ final class FaultTrial {
     boolean served = waitForWrites(before, "after " + fault);
     long servedMillis = (System.nanoTime() - began) / 1_000_000;
     long servedNanos = System.nanoTime();
-    await(PROGRESS_MILLIS, () -> settled(servedNanos)); // wait for the requests that the fault delayed
+    await(
+        PROGRESS_MILLIS,
+        () -> settled(servedNanos)); // wait for the requests that the fault delayed
     long write = io.writes().longestNanos() / 1_000_000;
     long read = io.reads().longestNanos() / 1_000_000;
     stalls.computeIfAbsent(fault, f -> new ArrayList<>()).add(Math.max(write, read));

@@ -27,7 +27,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code polarj bench hop}: measures the latency that the PolarSwitch daemon's shared memory adds, compared with an in-process PolarSwitch. Both paths lead to the same volume and are measured alternately. Like database threads, the clients wait for each request, write freshly modified buffers and inspect the data they read, so both paths must move data between cores.
+ * {@code polarj bench hop}: measures the latency that the PolarSwitch daemon's shared memory adds,
+ * compared with an in-process PolarSwitch. Both paths lead to the same volume and are measured
+ * alternately. Like database threads, the clients wait for each request, write freshly modified
+ * buffers and inspect the data they read, so both paths must move data between cores.
  */
 @Command(
     name = "hop",
@@ -66,7 +69,8 @@ public final class HopCommand implements Callable<Integer> {
   private StorageProcesses processes;
 
   /**
-   * {@code p10} is the percentile that machine load affects least. {@code sleeps} is the number of voluntary context switches per request, in client and daemon.
+   * {@code p10} is the percentile that machine load affects least. {@code sleeps} is the number of
+   * voluntary context switches per request, in client and daemon.
    */
   private record Figure(
       long p10, long p50, long p99, double perSecond, double cpuMicros, double sleeps) {}
@@ -202,7 +206,8 @@ public final class HopCommand implements Callable<Integer> {
   }
 
   /** Each thread uses its own pages, so concurrent writes do not overlap. */
-  private void runClient(DeviceIo io, Cell cell, int own, long end, Histogram times) throws IOException {
+  private void runClient(DeviceIo io, Cell cell, int own, long end, Histogram times)
+      throws IOException {
     MemorySegment page = Arena.ofAuto().allocate(cell.bytes(), 4096).fill((byte) own);
     Random random = new Random(own + 7);
     int pages = 4 * SPAN_BYTES / cell.bytes() / cell.depth();

@@ -4,7 +4,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Measures I/O stalls: the longest request in an interval, whether completed or in flight. Each client thread has a lane with at most one request in flight. Thread-safe.
+ * Measures I/O stalls: the longest request in an interval, whether completed or in flight. Each
+ * client thread has a lane with at most one request in flight. Thread-safe.
  */
 final class IoWatch {
   private static final long IDLE = Long.MIN_VALUE;

@@ -6,7 +6,9 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * The self-verifying contents of a page. A page is written by one request and has one version. Each 4 KiB block holds a magic number, its volume address, the version, filler derived from both, and a CRC32C. An all-zero page is version 0: never written.
+ * The self-verifying contents of a page. A page is written by one request and has one version. Each
+ * 4 KiB block holds a magic number, its volume address, the version, filler derived from both, and
+ * a CRC32C. An all-zero page is version 0: never written.
  */
 final class Page {
   static final int BLOCK_BYTES = 4096;

@@ -3,7 +3,10 @@ package io.polarj.server.trial;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Tracks the oldest and newest version that a read of each page may return. A page is a single-writer register. A read must not return a version older than one that was acknowledged or read before it began, nor newer than the last one sent before it ended. A write with an unknown outcome counts as applied once a read has seen it. Thread-safe.
+ * Tracks the oldest and newest version that a read of each page may return. A page is a
+ * single-writer register. A read must not return a version older than one that was acknowledged or
+ * read before it began, nor newer than the last one sent before it ended. A write with an unknown
+ * outcome counts as applied once a read has seen it. Thread-safe.
  */
 final class PageVersions {
   private final AtomicLongArray sent;

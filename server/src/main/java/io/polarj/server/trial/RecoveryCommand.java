@@ -24,7 +24,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code polarj bench recovery}: destroys the disk of one replica of a full 1 GiB chunk, and measures the rebuild time and the effect on clients.
+ * {@code polarj bench recovery}: destroys the disk of one replica of a full 1 GiB chunk, and
+ * measures the rebuild time and the effect on clients.
  */
 @Command(
     name = "recovery",

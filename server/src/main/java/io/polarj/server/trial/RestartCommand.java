@@ -14,7 +14,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code polarj bench restart}: measures the downtime of a ChunkServer with many chunks that is killed and restarted immediately.
+ * {@code polarj bench restart}: measures the downtime of a ChunkServer with many chunks that is
+ * killed and restarted immediately.
  */
 @Command(
     name = "restart",

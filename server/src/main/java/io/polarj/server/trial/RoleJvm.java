@@ -19,7 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A role in its own process, which can be killed, paused and restarted. Faults must be injected from one thread. Signals are sent only to the process's pid. The role exits with this process, because its standard input closes.
+ * A role in its own process, which can be killed, paused and restarted. Faults must be injected
+ * from one thread. Signals are sent only to the process's pid. The role exits with this process,
+ * because its standard input closes.
  */
 final class RoleJvm implements AutoCloseable {
   private static final long READY_SECONDS = 120;

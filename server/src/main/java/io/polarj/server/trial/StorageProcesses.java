@@ -21,7 +21,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * PolarCtrl and ChunkServers as processes on loopback sockets, without a database. They exit when this object is closed or this process exits.
+ * PolarCtrl and ChunkServers as processes on loopback sockets, without a database. They exit when
+ * this object is closed or this process exits.
  */
 final class StorageProcesses implements AutoCloseable {
   private static final String HOST = "127.0.0.1";
@@ -58,7 +59,8 @@ final class StorageProcesses implements AutoCloseable {
   /**
    * Starts a new cluster in an empty directory.
    *
-   * @param port PolarCtrl's port. The ChunkServers' ports follow, and the admin API is at port + 81.
+   * @param port PolarCtrl's port. The ChunkServers' ports follow, and the admin API is at port +
+   *     81.
    */
   static StorageProcesses start(
       Path data, int servers, int port, Map<String, String> settings, List<String> jvmOptions) {

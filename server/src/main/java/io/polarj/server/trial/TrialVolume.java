@@ -22,7 +22,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A client's raw access to a volume: a PolarSwitch with a writer epoch, and no file system. The device is thread-safe.
+ * A client's raw access to a volume: a PolarSwitch with a writer epoch, and no file system. The
+ * device is thread-safe.
  */
 final class TrialVolume implements AutoCloseable {
   private static final String NAME = "trial";

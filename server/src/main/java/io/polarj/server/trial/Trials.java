@@ -10,7 +10,8 @@ import java.util.TreeMap;
 import picocli.CommandLine.Option;
 
 /**
- * The common options, setup and cleanup of multi-process benchmarks. By default, a benchmark uses three ChunkServers and default settings.
+ * The common options, setup and cleanup of multi-process benchmarks. By default, a benchmark uses
+ * three ChunkServers and default settings.
  */
 public final class Trials {
   static final int SERVERS = 3;

@@ -17,7 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Clients that write and read a volume and verify every byte read. A page belongs to the writer whose number is the page number modulo the number of writers. Readers read any page. The pages are spread over all chunks. A bad read is recorded as a finding, and the clients continue.
+ * Clients that write and read a volume and verify every byte read. A page belongs to the writer
+ * whose number is the page number modulo the number of writers. Readers read any page. The pages
+ * are spread over all chunks. A bad read is recorded as a finding, and the clients continue.
  */
 final class VerifiedIo {
   private static final Logger LOG = LoggerFactory.getLogger(VerifiedIo.class);
@@ -40,7 +42,8 @@ final class VerifiedIo {
   private volatile String lastError = "";
 
   /**
-   * Each client pauses for {@code pauseMillis} between requests, so that the run measures the cluster and not a saturated machine.
+   * Each client pauses for {@code pauseMillis} between requests, so that the run measures the
+   * cluster and not a saturated machine.
    */
   VerifiedIo(TrialVolume volume, int pages, int writers, int readers, long pauseMillis) {
     this.pauseMillis = pauseMillis;

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills the whole process with SIGKILL under writers and restarts it. Checks the guarantees E2 and E5 end to end.
+ * Kills the whole process with SIGKILL under writers and restarts it. Checks the guarantees E2 and
+ * E5 end to end.
  */
 final class ClusterCrashTest {
   private static final int WRITERS = 8;
@@ -135,9 +136,7 @@ final class ClusterCrashTest {
         Statement statement = connection.createStatement()) {
       for (int writer = 0; writer < WRITERS; writer++) {
         long inA = rows(statement, "a", writer);
-        assertThat(rows(statement, "b", writer))
-            .as("writer %d, atomic", writer)
-            .isEqualTo(inA);
+        assertThat(rows(statement, "b", writer)).as("writer %d, atomic", writer).isEqualTo(inA);
         assertThat(inA)
             .as("writer %d: acknowledged, and at most one in doubt", writer)
             .isBetween((long) acked.get(writer), acked.get(writer) + 1L);

@@ -22,7 +22,9 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
 /**
- * A multi-process cluster under a write load. The final check verifies that no acknowledged commit is lost or torn, there are no phantom rows, all nodes have the same rows, and the stored data passes {@code polarj check}.
+ * A multi-process cluster under a write load. The final check verifies that no acknowledged commit
+ * is lost or torn, there are no phantom rows, all nodes have the same rows, and the stored data
+ * passes {@code polarj check}.
  */
 final class ClusterUnderWriters implements AutoCloseable {
   private static final int WRITERS = 4;

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills each role of a cluster in turn with SIGKILL under a write load. The others keep serving, and the role restarts. Then storage is paused, and the database waits for it.
+ * Kills each role of a cluster in turn with SIGKILL under a write load. The others keep serving,
+ * and the role restarts. Then storage is paused, and the database waits for it.
  */
 final class ProcessCrashTest {
   @TempDir Path data;

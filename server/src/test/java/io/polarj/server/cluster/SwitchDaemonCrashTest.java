@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills and pauses the PolarSwitch daemon under a database and a mounted volume. Both wait for its replacement, see no error and lose no data.
+ * Kills and pauses the PolarSwitch daemon under a database and a mounted volume. Both wait for its
+ * replacement, see no error and lose no data.
  */
 final class SwitchDaemonCrashTest {
   private static final int FILES = 10;

@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * A client that commits numbered transactions and records the acknowledged ones. Each adds the same row to tables a and b, and writes its number to table newest. After an error, the client reconnects and continues with the next number; the failed transaction is in doubt.
+ * A client that commits numbered transactions and records the acknowledged ones. Each adds the same
+ * row to tables a and b, and writes its number to table newest. After an error, the client
+ * reconnects and continues with the next number; the failed transaction is in doubt.
  */
 final class Writer {
   private static final String PAD = "x".repeat(150);

@@ -70,8 +70,7 @@ final class CtlViewsTest {
         .contains("disks   60 GiB, 20 GiB used, 60 GiB provisioned for volumes")
         .doesNotContain("!");
     cluster.put("promisedBytes", 90L << 30);
-    assertThat(CtlViews.cluster(cluster))
-        .contains("! the volumes can outgrow the disks");
+    assertThat(CtlViews.cluster(cluster)).contains("! the volumes can outgrow the disks");
   }
 
   @Test

@@ -110,14 +110,16 @@ final class TreeCopyTest {
     assertThatThrownBy(() -> TREES.copy(there, there.resolve("a")))
         .hasMessageContaining("into itself, to /tree/a/tree");
     Path file = there.resolve("a/large");
-    assertThatThrownBy(() -> FILES.copy(file, file)).hasMessageContaining("same file as the source");
+    assertThatThrownBy(() -> FILES.copy(file, file))
+        .hasMessageContaining("same file as the source");
     assertThat(Files.size(file)).isEqualTo(2_500_001);
   }
 
   @Test
   void linksAreCopiedAsLinksWhateverTheirTarget() throws IOException {
     for (String linkTarget : List.of("a/large", "a", "..", "nowhere")) {
-      Files.createSymbolicLink(tree.resolve("to " + linkTarget.replace('/', ' ')), Path.of(linkTarget));
+      Files.createSymbolicLink(
+          tree.resolve("to " + linkTarget.replace('/', ' ')), Path.of(linkTarget));
     }
     Path copy = local.resolve("copy");
     TREES.copy(tree, copy);
