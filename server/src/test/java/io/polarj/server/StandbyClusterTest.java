@@ -121,6 +121,9 @@ class StandbyClusterTest {
           .doesNotContain("STANDBY");
       await().atMost(LIMIT).until(() -> east.tool("upgrade", "finalize").code() == 0);
       assertThat(west.tool("upgrade", "finalize").err()).contains("finalize there");
+      await()
+          .atMost(LIMIT)
+          .until(() -> west.tool("upgrade", "status").out().contains("the format level is 0.3"));
 
       east.tool("switchover").done();
       assertFollows(west, east, 3);

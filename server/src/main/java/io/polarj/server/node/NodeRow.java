@@ -122,10 +122,12 @@ public record NodeRow(
         && !details.containsKey(NodeReport.WRITE_ERROR);
   }
 
-  /** The database's level, if this node is its primary. */
+  /** The database's level, if this node writes the volume. */
   public Optional<FormatLevel> formatLevel() {
     int code = Integer.parseInt(details.getOrDefault(NodeReport.FORMAT_LEVEL, "0"));
-    return role.equals(PRIMARY) ? Optional.of(FormatLevel.ofPeer(code)) : Optional.empty();
+    return role.equals(PRIMARY) || details.containsKey(NodeReport.FORMAT_LEVEL)
+        ? Optional.of(FormatLevel.ofPeer(code))
+        : Optional.empty();
   }
 
   /** The highest level that the node is known to read. */

@@ -28,6 +28,7 @@ final class StandbyService implements WriterService {
   private final StandbyNode standby;
   private final StandbyRequests requests;
   private final HostLevels hosts;
+  private final ReplayedLevel replayedLevel = new ReplayedLevel(() -> engine().formatLevel());
 
   /** What this cluster and its own standbys read, and the source may therefore write. */
   private volatile FormatLevel readableLevel = FormatLevel.V0_2;
@@ -104,6 +105,11 @@ final class StandbyService implements WriterService {
     details.put(
         "source_lag_bytes",
         String.valueOf(Math.max(0, state.receiver().sourceLsn() - state.lsn())));
+    if (replica.serving()) {
+      replayedLevel
+          .poll()
+          .ifPresent(level -> details.put(NodeReport.FORMAT_LEVEL, String.valueOf(level.code())));
+    }
     if (state.streaming()) {
       details.put("lag_millis", String.valueOf(state.receiver().lagMillis()));
     }
