@@ -118,15 +118,7 @@ public final class HostCommand {
       requireSpareHosts(host, storage.nodes());
       removeNode(host.node(), topology, Settings.read(data.path()).get(Keys.DRAIN_TIMEOUT));
       disksOf(host, storage).forEach(disk -> storage.decommission(disk.node()));
-      waitFor(
-          () -> {
-            int left = disksOf(host, storage).stream().mapToInt(NodeView::replicas).sum();
-            return left == 0
-                ? ""
-                : left + " chunk replicas are still on " + name + "; see `polarj ctl plans`";
-          },
-          1,
-          seconds);
+      waitFor(() -> remainingReplicas(host, storage), 1, seconds);
       leaveStore(name, storage);
       System.out.printf("%s is drained; stop it, and remove it from the topology%n", name);
     }
@@ -141,6 +133,18 @@ public final class HostCommand {
     if (member) {
       storage.removeStoreMember(host);
       System.out.println("removed " + host + " from PolarCtrl's store");
+    }
+  }
+
+  /** A drain takes long, so it outlasts a takeover of PolarCtrl. */
+  private static String remainingReplicas(Host host, StorageAdmin storage) {
+    try {
+      int left = disksOf(host, storage).stream().mapToInt(NodeView::replicas).sum();
+      return left == 0
+          ? ""
+          : left + " chunk replicas are still on " + host.name() + "; see `polarj ctl plans`";
+    } catch (StartException e) {
+      return e.getMessage();
     }
   }
 
