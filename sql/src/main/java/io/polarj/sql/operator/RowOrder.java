@@ -1,10 +1,11 @@
 package io.polarj.sql.operator;
 
-import java.util.Comparator;
+import io.polarj.sql.spill.PrefixOrder;
+import java.util.List;
 
 /** An ORDER BY comparator: the sort fields, with the ordering and direction of each. */
 public record RowOrder(int[] fields, ValueOrder[] orders, boolean[] descending)
-    implements Comparator<Object[]> {
+    implements PrefixOrder {
   @Override
   public int compare(Object[] a, Object[] b) {
     for (int i = 0; i < fields.length; i++) {
@@ -14,5 +15,10 @@ public record RowOrder(int[] fields, ValueOrder[] orders, boolean[] descending)
       }
     }
     return 0;
+  }
+
+  @Override
+  public long[] prefixes(List<Object[]> rows, int bits) {
+    return SortPrefixes.of(this, rows, bits);
   }
 }

@@ -40,6 +40,15 @@ public final class ValueOrder implements Comparator<Object> {
     return new ValueOrder(MySqlTypes.string(0, comparison.collation()));
   }
 
+  boolean unsigned() {
+    return unsigned;
+  }
+
+  /** The collation that orders strings, or null if they are members of a list or JSON. */
+  Collation textCollation() {
+    return member || type.kind() == TypeKind.JSON ? null : type.collation();
+  }
+
   @Override
   @SuppressWarnings({"unchecked", "rawtypes"})
   public int compare(Object a, Object b) {

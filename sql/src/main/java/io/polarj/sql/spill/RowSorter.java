@@ -3,6 +3,7 @@ package io.polarj.sql.spill;
 import io.polarj.platform.spill.SortedRuns;
 import io.polarj.platform.spill.SpillFile;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -14,6 +15,9 @@ public final class RowSorter implements AutoCloseable, StatementMemory.Resource 
 
   /** The memory that describes one run. */
   private static final int RUN_BYTES = 32;
+
+  /** Fewer rows stay in the CPU's cache, where comparing them is cheap. */
+  private static final int MIN_ROWS_FOR_PREFIXES = 1024;
 
   private static final int INTERRUPT_CHECK_MASK = 0xfff;
 
@@ -62,11 +66,41 @@ public final class RowSorter implements AutoCloseable, StatementMemory.Resource 
   }
 
   private Iterator<Object[]> sortInMemory() {
-    rows.sort((a, b) -> {
+    if (rows.size() >= MIN_ROWS_FOR_PREFIXES && order instanceof PrefixOrder prefixed) {
+      sortByPrefixes(prefixed);
+    } else {
+      sortByComparing(rows);
+    }
+    return rows.iterator();
+  }
+
+  /** Sorts integers that hold a row's prefix and position, and then the rows that tie. */
+  private void sortByPrefixes(PrefixOrder prefixed) {
+    int positionBits = Integer.SIZE - Integer.numberOfLeadingZeros(rows.size());
+    long[] keys = prefixed.prefixes(rows, Long.SIZE - 1 - positionBits);
+    Arrays.setAll(keys, i -> (keys[i] << positionBits) | i);
+    memory.checkInterrupted();
+    Arrays.sort(keys);
+    List<Object[]> sorted = new ArrayList<>(keys.length);
+    for (long key : keys) {
+      sorted.add(rows.get((int) (key & ((1L << positionBits) - 1))));
+    }
+    rows = sorted;
+    for (int start = 0, end = 1; start < keys.length; end++) {
+      if (end == keys.length || keys[end] >>> positionBits != keys[start] >>> positionBits) {
+        if (end - start > 1) {
+          sortByComparing(sorted.subList(start, end));
+        }
+        start = end;
+      }
+    }
+  }
+
+  private void sortByComparing(List<Object[]> part) {
+    part.sort((a, b) -> {
       tick();
       return order.compare(a, b);
     });
-    return rows.iterator();
   }
 
   private void writeRun() {
