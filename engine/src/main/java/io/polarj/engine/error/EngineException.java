@@ -29,6 +29,12 @@ public sealed class EngineException extends RuntimeException {
       this.key = key;
     }
 
+    /** An upsert catches one for each existing row, so the stack trace is not worth its cost. */
+    @Override
+    public synchronized Throwable fillInStackTrace() {
+      return this;
+    }
+
     public String index() {
       return index;
     }
