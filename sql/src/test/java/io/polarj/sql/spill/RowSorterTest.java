@@ -46,7 +46,8 @@ class RowSorterTest {
   @Test
   void generatedRowsSortAsTheComparatorOrdersThem() {
     for (int round = 0; round < 200; round++) {
-      List<Field> fields = IntStream.range(0, 1 + random.nextInt(3)).mapToObj(_ -> field()).toList();
+      List<Field> fields =
+          IntStream.range(0, 1 + random.nextInt(3)).mapToObj(_ -> field()).toList();
       boolean[] descending = new boolean[fields.size()];
       for (int i = 0; i < descending.length; i++) {
         descending[i] = random.nextBoolean();
