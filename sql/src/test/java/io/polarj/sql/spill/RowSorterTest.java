@@ -22,6 +22,13 @@ import org.junit.jupiter.api.Test;
 /** Sorting by prefixes gives the same stable order as comparing the rows. */
 class RowSorterTest {
   private static final String LETTERS = "aAbáß s\t\0z9中";
+  private static final List<Collation> COLLATIONS =
+      List.of(
+          Collation.BINARY,
+          Collation.UTF8MB4_BIN,
+          Collation.UTF8MB4_GENERAL_CI,
+          Collation.UTF8MB4_0900_AS_CS,
+          Collation.UTF8MB4_UNICODE_CI);
 
   private record Field(ColumnType type, Supplier<Object> values) {}
 
@@ -89,7 +96,7 @@ class RowSorterTest {
     Collation collation =
         random.nextBoolean()
             ? Collation.DEFAULT
-            : Collation.values()[random.nextInt(Collation.UTF8MB3_BIN.ordinal())];
+            : COLLATIONS.get(random.nextInt(COLLATIONS.size()));
     return switch (random.nextInt(9)) {
       case 0 -> new Field(MySqlTypes.BIGINT, () -> random.nextLong() >> shift);
       case 1 -> new Field(MySqlTypes.INT, () -> random.nextLong(-2, 3));
