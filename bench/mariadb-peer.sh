@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs a durable MariaDB on loopback for `polarj bench compare`. See docs/BENCHMARKING.md.
+# Runs a durable MariaDB on loopback for `polarj bench compare`. See docs/operators/BENCHMARKING.md.
 set -euo pipefail
 PATH=$PATH:/usr/sbin
 

@@ -1,5 +1,5 @@
 # Prometheus alert rules for one PolarJ cluster: the states that need a person.
-# See docs/MONITORING.md.
+# See docs/operators/MONITORING.md.
 groups:
   - name: polarj
     rules:
@@ -141,7 +141,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "ChunkServer {{ $labels.node }} has damage that was not repaired"
-          description: "Run polarj ctl chunks, and see docs/OPERATING.md."
+          description: "Run polarj ctl chunks, and see docs/operators/OPERATING.md."
 
       - alert: PolarJControlStoreFailing
         expr: polarj_ctrl_store_failing == 1

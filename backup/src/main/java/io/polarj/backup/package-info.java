@@ -1,2 +1,5 @@
-/** Backups, the redo archive and point-in-time restore. docs/BACKUP.md describes the design. */
+/**
+ * Backups, the redo archive and point-in-time restore. docs/operators/BACKUP.md describes the
+ * design.
+ */
 package io.polarj.backup;

@@ -4,7 +4,8 @@ import java.util.function.Supplier;
 
 /**
  * Assertions that stay enabled in production. A violation is a bug, and continuing could damage
- * data. The id names a guarantee in docs/GUARANTEES.md or the class that documents the invariant.
+ * data. The id names a guarantee in docs/internals/GUARANTEES.md or the class that documents the
+ * invariant.
  */
 public final class Invariant {
   private Invariant() {}

@@ -28,7 +28,7 @@ class GeneratedPagesTest {
     String reference = CommandReference.of(PolarJ.everything());
 
     assertThat(reference).contains("### polarj branch list").doesNotContain("branch serve");
-    check("docs/COMMANDS.md", reference);
+    check("docs/operators/COMMANDS.md", reference);
   }
 
   @Test
@@ -43,7 +43,7 @@ class GeneratedPagesTest {
 
     assertThat(BuiltInFunctions.scalar()).contains("IF", "ST_X").doesNotContain("ST_AREA", "DIV");
     check(
-        "docs/FUNCTIONS.md",
+        "docs/users/FUNCTIONS.md",
         String.join(
             "\n",
             "## Scalar functions\n",
@@ -56,7 +56,7 @@ class GeneratedPagesTest {
 
   @Test
   void theSettingsReferenceIsCurrent() throws IOException {
-    check("docs/SETTINGS.md", "```properties\n" + Settings.describe() + "```\n");
+    check("docs/operators/SETTINGS.md", "```properties\n" + Settings.describe() + "```\n");
   }
 
   /** Lists the names, wrapped at 100 columns. */

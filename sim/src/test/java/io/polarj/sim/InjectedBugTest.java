@@ -11,8 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks that simulation detects every injected bug in docs/PLANTED_BUGS.md. The attempt known to
- * detect it is tried first.
+ * Checks that simulation detects every injected bug in docs/internals/INJECTED_BUGS.md. The attempt
+ * known to detect it is tried first.
  */
 class InjectedBugTest {
   private static final int MAX_RUNS = 200;

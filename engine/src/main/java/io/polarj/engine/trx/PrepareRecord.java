@@ -16,7 +16,7 @@ import java.util.List;
 
 /**
  * The undo record that marks a transaction as prepared. Its explicit row locks are stored in the
- * LOCKS records just before it. See docs/DATA_ON_DISK.md for both formats.
+ * LOCKS records just before it. See docs/internals/DATA_ON_DISK.md for both formats.
  *
  * @param read the tables with a SHARED_READ metadata lock
  * @param written the tables with a SHARED_WRITE metadata lock

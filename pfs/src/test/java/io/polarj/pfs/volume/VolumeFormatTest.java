@@ -61,7 +61,7 @@ final class VolumeFormatTest {
             The bytes on a volume no longer match format %d.
             If this is unintended, revert it: existing volumes would become unreadable.
             Otherwise raise SuperBlock.FORMAT, keep reading the older formats, describe the new one
-            in docs/DATA_ON_DISK.md, and add %s, written just now, to src/test/resources.
+            in docs/internals/DATA_ON_DISK.md, and add %s, written just now, to src/test/resources.
             The format may keep its number only if older releases handle the new bytes correctly.
             """,
             SuperBlock.FORMAT, made)

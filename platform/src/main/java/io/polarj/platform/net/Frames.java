@@ -61,7 +61,7 @@ public final class Frames {
     int magic = in.readIntLE();
     if ((magic & 0xFFFF) == TLS_HANDSHAKE) {
       throw new MalformedMessageException(
-          "the peer uses TLS, but this host has no certificate; see docs/SECURITY.md");
+          "the peer uses TLS, but this host has no certificate; see docs/operators/SECURITY.md");
     }
     if (magic != MAGIC) {
       throw new MalformedMessageException(

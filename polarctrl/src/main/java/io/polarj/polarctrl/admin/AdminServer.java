@@ -33,9 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The HTTP server of the admin API; docs/ADMIN_API.md lists its routes. A GET changes nothing. A
- * POST requires {@code Content-Type: application/json}, which a foreign web page cannot send
- * without a preflight request. {@link TokenPolicy} authenticates requests.
+ * The HTTP server of the admin API; docs/operators/ADMIN_API.md lists its routes. A GET changes
+ * nothing. A POST requires {@code Content-Type: application/json}, which a foreign web page cannot
+ * send without a preflight request. {@link TokenPolicy} authenticates requests.
  */
 public final class AdminServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AdminServer.class);

@@ -47,7 +47,7 @@ record StoreRoutes(PolarCtrlServer ctrl) {
         .orElseThrow(() ->
             new RefusedException(
                 CtrlStatus.INVALID,
-                "the built-in store needs several hosts with the role polarctrl; see docs/HOSTS.md"));
+                "the built-in store needs several hosts with the role polarctrl; see docs/operators/HOSTS.md"));
   }
 
   private static String host(JsonNode body) {

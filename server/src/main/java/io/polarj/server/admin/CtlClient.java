@@ -174,7 +174,9 @@ public final class CtlClient implements AutoCloseable {
       return sendToActive(path, request);
     } catch (SSLException e) {
       throw new StartException(
-          "no TLS connection to %s (%s); see docs/SECURITY.md".formatted(base, e.getMessage()), e);
+          "no TLS connection to %s (%s); see docs/operators/SECURITY.md"
+              .formatted(base, e.getMessage()),
+          e);
     } catch (IOException e) {
       throw new StartException(
           "polarctrl cannot be reached at "

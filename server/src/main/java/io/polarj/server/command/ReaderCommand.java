@@ -46,7 +46,7 @@ public final class ReaderCommand {
                 .findFirst()
                 .orElseThrow(() ->
                     new StartException(
-                        "every host with the role database already has its node; add a host as described in docs/HOSTS.md"));
+                        "every host with the role database already has its node; add a host as described in docs/operators/HOSTS.md"));
         topology.execute(TopologyAction.ADD, name, 0);
         Member added =
             topology

@@ -28,7 +28,7 @@ import java.util.Map;
 
 /**
  * Every setting with its type, default and description. Validation, {@code polarj settings} and the
- * reference in docs/SETTINGS.md derive from these declarations.
+ * reference in docs/operators/SETTINGS.md derive from these declarations.
  */
 public final class Keys {
   private static final Map<String, Setting<?>> ALL = new LinkedHashMap<>();

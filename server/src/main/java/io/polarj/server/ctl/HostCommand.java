@@ -110,7 +110,7 @@ public final class HostCommand {
       throws InterruptedException {
     ClusterIdentity cluster = RemoteCtrl.running(data.path());
     if (!cluster.multiHost()) {
-      throw new StartException("this cluster has only one host; see docs/HOSTS.md");
+      throw new StartException("this cluster has only one host; see docs/operators/HOSTS.md");
     }
     Host host = cluster.hosts().named(name);
     try (TopologyConnection topology = RemoteCtrl.topology(data.path());

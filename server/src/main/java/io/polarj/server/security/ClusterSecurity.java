@@ -11,7 +11,7 @@ import java.util.Optional;
 /** The certificates and secrets that a host's settings name. */
 public final class ClusterSecurity {
   private static final String REMEDY =
-      "`polarj certs` creates and renews each host's files; see docs/SECURITY.md";
+      "`polarj certs` creates and renews each host's files; see docs/operators/SECURITY.md";
 
   private ClusterSecurity() {}
 

@@ -56,7 +56,7 @@ class VariableAuditTest {
   @Test
   void everyOtherVariableAndFlagIsDocumented() throws IOException {
     String server = sources(false);
-    String page = Files.readString(Path.of("../docs/COMPATIBILITY.md"));
+    String page = Files.readString(Path.of("../docs/users/COMPATIBILITY.md"));
     Stream<String> unreadFlags =
         Stream.of(SqlMode.values())
             .filter(flag ->
