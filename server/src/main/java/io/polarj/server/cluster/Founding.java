@@ -107,9 +107,7 @@ record Founding(HostPlan plan, Networks networks, TopologyConnection topology, S
   }
 
   private void createVolume() {
-    if (waits.otherHosts()) {
-      waits.until(this::missingStorage);
-    }
+    waits.until(this::missingStorage);
     waits.progress().accept("volume");
     waits.retry(
         "the volume",
@@ -127,7 +125,10 @@ record Founding(HostPlan plan, Networks networks, TopologyConnection topology, S
                     : "the chunks of the volume"));
   }
 
-  /** The first placement should see every disk and rack. */
+  /**
+   * The first placement should see every disk and rack. A ChunkServer is ready before PolarCtrl has
+   * its first heartbeat. A single host does not wait for a failed disk, so that its start fails.
+   */
   private String missingStorage() {
     StatusReply status;
     try {
@@ -137,7 +138,8 @@ record Founding(HostPlan plan, Networks networks, TopologyConnection topology, S
     }
     List<Integer> ready =
         status.nodes().stream()
-            .filter(node -> node.live() && node.disk() == DiskState.HEALTHY)
+            .filter(
+                node -> node.live() && (node.disk() == DiskState.HEALTHY || !waits.otherHosts()))
             .map(NodeStatus::node)
             .toList();
     List<String> missing =
