@@ -82,7 +82,7 @@ final class PfsToolsTest {
     data("mkfs", "--size", "128M", "--block-size", "256K", "--files", "5000").done();
     Tool again = data("mkfs", "--size", "128M");
     assertThat(again.code()).isOne();
-    assertThat(again.err()).contains("data exists already").hasLineCount(1);
+    assertThat(again.err()).contains("data already exists").hasLineCount(1);
     assertThat(data("mkfs", "--size", "many").err()).contains("many");
   }
 

@@ -13,8 +13,8 @@ import picocli.CommandLine.Parameters;
  * Needs no spare ChunkServer.
  */
 @Command(
-    name = "rebuild",
-    aliases = "remake",
+    name = "remake",
+    aliases = "rebuild",
     mixinStandardHelpOptions = true,
     description = {
       "Delete one replica of a chunk and rebuild it from the others.",
