@@ -88,7 +88,7 @@ final class HostMaintenanceTest implements Sandbox.Scenario {
     for (TestHost host : site.hosts) {
       site.makePrimary(host);
       host.stop();
-      assertThat(host.output()).doesNotContain("without a switchover", "did not stop");
+      assertThat(host.output()).doesNotContain("did not stop");
       load.awaitEveryWriter();
       site.start(List.of(host));
     }

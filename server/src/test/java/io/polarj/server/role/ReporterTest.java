@@ -2,6 +2,7 @@ package io.polarj.server.role;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
@@ -43,7 +44,10 @@ final class ReporterTest {
                 }
                 return List.of(STATE);
               })) {
-        assertThat(reported).succeedsWithin(Duration.ofSeconds(60)).isEqualTo(STATE);
+        assertThat(reported).succeedsWithin(Duration.ofSeconds(60));
+        ServiceInfo report = reported.join();
+        assertThat(report).usingRecursiveComparison().ignoringFields("details").isEqualTo(STATE);
+        assertThat(Reporter.maxFormatLevel(report.details())).isEqualTo(FormatLevel.NEWEST);
       }
       network.close();
     }
