@@ -33,10 +33,12 @@ import java.util.TreeMap;
  * The stored form of a table's definition: big-endian, strings as {u32 length, UTF-8}, enums by
  * name, lists as {u16 count, elements}; the first byte is the format's number. Format 1 is still
  * read: it lacks the row layout and the last fields of columns and indexes, and its collations have
- * key version 1.
+ * key version 1. Format 3 appends the extensions ({@link ExtensionFormat}), and is written only for
+ * a table that has some.
  */
 final class TableCodec {
   private static final int FORMAT = 2;
+  private static final int EXTENDED_FORMAT = 3;
   private static final int NULL = -1;
   private static final byte CHECK = 'C';
   private static final byte FOREIGN_KEY = 'F';
@@ -47,7 +49,7 @@ final class TableCodec {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(512);
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       TableDef def = table.def();
-      out.writeByte(FORMAT);
+      out.writeByte(def.extensions().isEmpty() ? FORMAT : EXTENDED_FORMAT);
       out.writeLong(def.id());
       out.writeLong(def.version());
       string(out, def.schema());
@@ -70,6 +72,9 @@ final class TableCodec {
         constraint(out, constraint);
       }
       layout(out, table.layout());
+      if (!def.extensions().isEmpty()) {
+        ExtensionFormat.writeAll(out, def.extensions(), ExtensionFormat.ALL);
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -153,7 +158,7 @@ final class TableCodec {
     out.write(layout.defaults());
   }
 
-  private static void strings(DataOutputStream out, List<String> values) throws IOException {
+  static void strings(DataOutputStream out, List<String> values) throws IOException {
     out.writeShort(values.size());
     for (String value : values) {
       string(out, value);
@@ -173,7 +178,7 @@ final class TableCodec {
   static StoredTable decode(byte[] bytes) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
       int format = in.readByte();
-      if (format < 1 || format > FORMAT) {
+      if (format < 1 || format > EXTENDED_FORMAT) {
         throw new EngineException.Corruption("table definition of unknown format " + format);
       }
       long id = in.readLong();
@@ -197,6 +202,11 @@ final class TableCodec {
       TableDef def =
           new TableDef(id, version, schema, name, columns, indexes, options, constraints);
       RowLayout layout = format == 1 ? RowLayout.initial(columns) : layout(in, columns.size());
+      if (format == EXTENDED_FORMAT) {
+        def =
+            def.withExtensions(
+                ExtensionFormat.readAll(in, schema + "." + name, ExtensionFormat.ALL));
+      }
       return new StoredTable(KeyVersions.upgradeUnindexed(def), stored, layout);
     } catch (IOException | IllegalArgumentException e) {
       throw new EngineException.Corruption("table definition cannot be read: " + e.getMessage());
@@ -324,7 +334,7 @@ final class TableCodec {
     return new RowLayout(version, fields, in.readNBytes(in.readInt()));
   }
 
-  private static List<String> strings(DataInputStream in) throws IOException {
+  static List<String> strings(DataInputStream in) throws IOException {
     List<String> values = new ArrayList<>();
     for (int n = in.readUnsignedShort(); n > 0; n--) {
       values.add(string(in));

@@ -30,6 +30,7 @@ import io.polarj.engine.trx.Purge;
 import io.polarj.engine.trx.Transactions;
 import io.polarj.pfs.file.FileStat;
 import io.polarj.pfs.file.FileSystem;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.spill.SpillSpace;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -194,7 +195,16 @@ final class DataDefinition {
     purge.wake();
   }
 
+  /** Release 0.2 cannot read a definition that has extensions. */
+  private void requireFormat(TableDef def) {
+    if (!def.extensions().isEmpty() && !kernel.formatLevel().atLeast(FormatLevel.V0_3)) {
+      throw new EngineException.UpgradeRequired(
+          def.extensions().getFirst().feature(), FormatLevel.V0_3);
+    }
+  }
+
   TableDef createTable(TableDef given, long waitMillis) {
+    requireFormat(given);
     kernel.awaitSpace();
     return change(
         waitMillis,
@@ -315,6 +325,7 @@ final class DataDefinition {
   }
 
   void alterTables(List<TableChange> changes, Verifier verifier, long waitMillis) {
+    changes.forEach(change -> requireFormat(change.definition()));
     statements.run(
         waitMillis,
         statement -> {

@@ -97,7 +97,8 @@ final class TableDefinitions {
         def.columns(),
         indexes,
         def.options(),
-        def.constraints());
+        def.constraints(),
+        def.extensions());
   }
 
   static TableDef renamed(TableDef def, String schema, String name, long version) {
@@ -109,7 +110,8 @@ final class TableDefinitions {
         def.columns(),
         def.indexes(),
         def.options(),
-        def.constraints());
+        def.constraints(),
+        def.extensions());
   }
 
   /** The table id in a file's name, or -1. */

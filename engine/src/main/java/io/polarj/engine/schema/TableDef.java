@@ -1,5 +1,6 @@
 package io.polarj.engine.schema;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import java.util.Map;
  * @param id unique in the engine, and 0 until the table is created
  * @param options ENGINE, CHARSET, COMMENT and so on, as they were specified
  * @param constraints sorted by name
+ * @param extensions sorted by class name; storing any needs format level 0.3
  */
 public record TableDef(
     long id,
@@ -21,7 +23,8 @@ public record TableDef(
     List<ColumnDef> columns,
     List<IndexDef> indexes,
     Map<String, String> options,
-    List<Constraint> constraints) {
+    List<Constraint> constraints,
+    List<TableExtension> extensions) {
   private static final String NO_DEFAULT = "NO_DEFAULT ";
   private static final Comparator<IndexDef> LOOKUP_PREFERENCE =
       Comparator.comparingInt((IndexDef index) -> index.columns().size())
@@ -35,6 +38,22 @@ public record TableDef(
         constraints.stream()
             .sorted(Comparator.comparing(Constraint::name, String.CASE_INSENSITIVE_ORDER))
             .toList();
+    extensions =
+        extensions.stream()
+            .sorted(Comparator.comparing(each -> each.getClass().getName()))
+            .toList();
+  }
+
+  public TableDef(
+      long id,
+      long version,
+      String schema,
+      String name,
+      List<ColumnDef> columns,
+      List<IndexDef> indexes,
+      Map<String, String> options,
+      List<Constraint> constraints) {
+    this(id, version, schema, name, columns, indexes, options, constraints, List.of());
   }
 
   public TableDef(
@@ -156,23 +175,52 @@ public record TableDef(
         : constraints.stream().filter(kind::isInstance).map(kind::cast).toList();
   }
 
+  /** The extension of that class, or null. */
+  public <T extends TableExtension> T extension(Class<T> type) {
+    for (int i = 0; i < extensions.size(); i++) {
+      if (type.isInstance(extensions.get(i))) {
+        return type.cast(extensions.get(i));
+      }
+    }
+    return null;
+  }
+
+  /** Replaces the extension of that class. Null removes it. */
+  public <T extends TableExtension> TableDef withExtension(Class<T> type, T value) {
+    List<TableExtension> changed = new ArrayList<>(extensions);
+    changed.removeIf(type::isInstance);
+    if (value != null) {
+      changed.add(value);
+    }
+    return withExtensions(changed);
+  }
+
+  public TableDef withExtensions(List<TableExtension> value) {
+    return new TableDef(id, version, schema, name, columns, indexes, options, constraints, value);
+  }
+
   public TableDef withName(String newSchema, String newName) {
-    return new TableDef(id, version, newSchema, newName, columns, indexes, options, constraints);
+    return new TableDef(
+        id, version, newSchema, newName, columns, indexes, options, constraints, extensions);
   }
 
   public TableDef withIndexes(List<IndexDef> value) {
-    return new TableDef(id, version, schema, name, columns, value, options, constraints);
+    return new TableDef(
+        id, version, schema, name, columns, value, options, constraints, extensions);
   }
 
   public TableDef withConstraints(List<? extends Constraint> value) {
-    return new TableDef(id, version, schema, name, columns, indexes, options, List.copyOf(value));
+    return new TableDef(
+        id, version, schema, name, columns, indexes, options, List.copyOf(value), extensions);
   }
 
   public TableDef withColumns(List<ColumnDef> value) {
-    return new TableDef(id, version, schema, name, value, indexes, options, constraints);
+    return new TableDef(
+        id, version, schema, name, value, indexes, options, constraints, extensions);
   }
 
   public TableDef withOptions(Map<String, String> value) {
-    return new TableDef(id, version, schema, name, columns, indexes, value, constraints);
+    return new TableDef(
+        id, version, schema, name, columns, indexes, value, constraints, extensions);
   }
 }

@@ -154,7 +154,8 @@ public final class TemporaryTables implements TableStore, Catalog {
                 given.columns(),
                 indexes,
                 options,
-                given.constraints()),
+                given.constraints(),
+                given.extensions()),
             memory,
             undo);
     table.advanceAutoIncrement(
