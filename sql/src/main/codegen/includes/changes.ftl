@@ -50,7 +50,7 @@ SqlNode SqlInsert() :
     }
 }
 
-/** A parenthesis after the table's name that is not that of a query. */
+/** Whether the parenthesis after the table name opens a column list rather than a query. */
 JAVACODE boolean columnsFollow()
 {
     final int next = getToken(2).kind;
@@ -102,7 +102,7 @@ void AddInsertValue(List<SqlNode> list) :
     final SqlNode e;
 }
 {
-    // Most values are parameters, by the digest: they need no look at the grammar of expressions.
+    // The digest turns most values into parameters, which can skip the expression grammar.
     LOOKAHEAD({ getToken(1).kind == HOOK && (getToken(2).kind == COMMA || getToken(2).kind == RPAREN) })
     e = DynamicParam() { list.add(e); }
 |

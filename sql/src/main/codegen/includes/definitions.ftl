@@ -1,4 +1,4 @@
-// CREATE, ALTER, DROP, RENAME and TRUNCATE. They become records, not trees: nothing validates or binds them.
+// CREATE, ALTER, DROP, RENAME and TRUNCATE. They parse to records, not trees, and skip validation and binding.
 
 Statement Definition() :
 {
@@ -189,7 +189,7 @@ String ConstraintName() :
     <CONSTRAINT> [ LOOKAHEAD({ lexed(1).isName() }) name = Name() ] { return name; }
 }
 
-/** {@code constraint}: the name that it has when it has none of its own. */
+/** {@code constraint}: the name to use if the index is unnamed. */
 void Index(List<AlterAction> elements, String constraint, boolean primary, boolean unique, IndexKind kind) :
 {
     String name = constraint;
@@ -208,7 +208,7 @@ IndexKind SearchIndexKind() :
     <FULLTEXT> { return IndexKind.FULLTEXT; } | <SPATIAL> { return IndexKind.SPATIAL; }
 }
 
-/** As in InnoDB, USING HASH makes a B+tree too. */
+/** As in InnoDB, USING HASH also creates a B+tree. */
 IndexOptions IndexType(IndexOptions options) :
 {
 }
@@ -338,7 +338,7 @@ void AlterCheck(List<AlterAction> actions) :
     { actions.add(new AlterAction.EnforceCheck(name, anyKind ? Constraint.class : CheckConstraint.class, enforced)); }
 }
 
-/** Its text is kept; read again, it is compiled for the table. */
+/** Keeps the text of the condition, which is later parsed again and compiled for the table. */
 void Check(List<AlterAction> elements, String name) :
 {
     final String condition;
@@ -370,7 +370,7 @@ JAVACODE String portableFrom(Token first)
     return io.polarj.sql.lex.PortableText.of(getOriginalSql(), tokens);
 }
 
-/** Adds to {@code elements} what the column says of the table. */
+/** Adds the column's inline keys and constraints to {@code elements}. */
 ColumnBuilder Column(List<AlterAction> elements) :
 {
     final String name;
@@ -431,7 +431,7 @@ void ColumnAttribute(ColumnBuilder column, List<AlterAction> elements) :
 |
     <INVISIBLE> { unsupported("invisible columns"); }
 |
-    // As in MySQL, a REFERENCES of a column alone means nothing.
+    // As in MySQL, an inline REFERENCES clause is parsed and ignored.
     References()
 |
     [ text = ConstraintName() ] Check(elements, text)
@@ -451,7 +451,7 @@ void CurrentTime() :
     ( <CURRENT_TIMESTAMP> | <LOCALTIME> | <LOCALTIMESTAMP> | <NOW> ) [ <LPAREN> [ Size() ] <RPAREN> ]
 }
 
-/** A default value as it is written. */
+/** The source text of a default value. */
 String DefaultText() :
 {
     final String text;
@@ -549,7 +549,7 @@ void OrderedColumn() :
     Name() [ <ASC> | <DESC> ]
 }
 
-/** {@code replaced}: the column in whose place it comes, or null. */
+/** {@code replaced}: the column that the new definition replaces, or null. */
 void PutColumn(List<AlterAction> actions, String replaced) :
 {
     final ColumnBuilder column;

@@ -1,4 +1,4 @@
-// Expressions as MySQL writes them, from its loosest operator to its tightest.
+// MySQL's expressions, from the lowest operator precedence to the highest.
 
 JAVACODE SqlCall function(String name, SqlParserPos pos, SqlNode... arguments)
 {

@@ -1,4 +1,4 @@
-// Queries as MySQL writes them.
+// MySQL's query syntax.
 
 SqlSelect SqlSelect() :
 {
@@ -30,7 +30,7 @@ SqlSelect SqlSelect() :
             }
         }
     |
-        // These ask for what is done anyway, or not at all.
+        // ALL is the default; the other two hints have no effect.
         ( <ALL> | <HIGH_PRIORITY> | <STRAIGHT_JOIN> )
     )*
     AddSelectItem(selectList)
@@ -47,7 +47,7 @@ SqlSelect SqlSelect() :
     }
 }
 
-/** An item with its alias or, when it has none, as it was written. */
+/** A select item, named by its alias or else by its source text. */
 void AddSelectItem(List<SqlNode> list) :
 {
     final SqlNode e;
@@ -69,7 +69,7 @@ void AddSelectItem(List<SqlNode> list) :
     )
 }
 
-/** A string is its own name, without its quotes. */
+/** The column name of a string literal is its unquoted value. */
 JAVACODE String nameOf(SqlNode e, String written)
 {
     if (lexed(0).kind() == TokenKind.STRING && lexed(0).end() - lexed(0).start() == written.length()) {
@@ -168,7 +168,7 @@ void LockingClause(SqlNode query) :
     { new LockClause(new ReadMode(mode, wait), tables).applyTo(query); }
 }
 
-/** Also a query in parentheses, a join, or tables with commas between them. */
+/** Also accepts a parenthesized query, a join or a comma-separated table list. */
 SqlNode ExprOrJoinOrOrderedQuery(ExprContext exprContext) :
 {
     SqlNode e;
@@ -258,7 +258,7 @@ SqlNode JoinTable(SqlNode left) :
     }
 }
 
-/** Whether so many conditions follow that the first one is not that of the join being read. */
+/** Whether the next ON or USING belongs to a nested join rather than the current one. */
 JAVACODE boolean operandIsJoin()
 {
     int open = 1;

@@ -1,4 +1,4 @@
-// What a statement is: its first word says which productions read it.
+// The entry point: the first keyword of a statement selects its production.
 
 /** {@code targets}: filled with the variables of INTO while the tokens are read. */
 Statement StatementEof(List<VariableTarget> targets) :
@@ -11,7 +11,7 @@ Statement StatementEof(List<VariableTarget> targets) :
     { return statement; }
 }
 
-/** What reads or changes rows. */
+/** A query or a DML statement. */
 Statement RowStatement(List<VariableTarget> targets) :
 {
     final SqlNode node;
@@ -85,13 +85,13 @@ Statement ExplainStatement(List<VariableTarget> targets) :
     { return new Statement.Explain(statement, format.toUpperCase(Locale.ROOT), analyze); }
 }
 
-/** What the lexer read: 0 the last token, 1 the next one, and so on. */
+/** The lexer's token at an offset: 0 is the last consumed token, 1 the next one, and so on. */
 JAVACODE io.polarj.sql.lex.Token lexed(int ahead)
 {
     return (io.polarj.sql.lex.Token) getToken(ahead).getValue();
 }
 
-/** Refuses the next token when the condition does not hold. */
+/** Reports a syntax error at the next token unless the condition holds. */
 JAVACODE void require(boolean condition)
 {
     if (!condition) {
@@ -99,7 +99,7 @@ JAVACODE void require(boolean condition)
     }
 }
 
-/** A word that MySQL does not reserve is a name wherever one is wanted, even if it is a keyword in other places. */
+/** An identifier. Any word that MySQL does not reserve qualifies, even if it is a keyword elsewhere. */
 JAVACODE String Name()
 {
     require(lexed(1).isName());

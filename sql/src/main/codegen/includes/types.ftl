@@ -1,6 +1,6 @@
 // Types of columns and casts, character sets.
 
-/** A type with its sizes or members; what each may have is said by WrittenType. */
+/** A type with its sizes or members; WrittenType defines which of them each type accepts. */
 WrittenType MySqlDataType() :
 {
     final String name;
@@ -26,7 +26,7 @@ WrittenType MySqlDataType() :
     }
 }
 
-/** The longest row of words that names a type. */
+/** The longest sequence of words that names a type. */
 JAVACODE String TypeWords()
 {
     String found = null;
@@ -101,7 +101,7 @@ SqlDataTypeSpec CharacterSetType() :
     charset = Word() { return CastType.spec(WrittenType.CHARACTERS.cast(charset), getPos()); }
 }
 
-/** A length; too long ones become the greatest. */
+/** A length. Values of more than nine digits become Integer.MAX_VALUE. */
 int Size() :
 {
 }
