@@ -692,6 +692,8 @@ public enum SqlError {
   COND_ITEM_TRUNCATED(1647, "HY000", "Data truncated for condition item '%s'"),
   COND_ITEM_TOO_LONG(1648, "HY000", "Data too long for condition item '%s'"),
   INVALID_CONDITION_NUMBER(1758, "35000", "Invalid condition number"),
+  MALFORMED_GTID_SET(1772, "HY000", "Malformed GTID set specification '%s'."),
+  MALFORMED_GTID_SET_ENCODING(1773, "HY000", "Malformed GTID set encoding."),
   STACKED_WITHOUT_ACTIVE_HANDLER(3004, "0Z002", "GET STACKED DIAGNOSTICS when handler not active"),
   REFERENCED_TRG_DOES_NOT_EXIST(
       3011,

@@ -18,6 +18,7 @@ public final class FunctionLibrary {
     JsonExtraction.register();
     MiscellaneousFunctions.register();
     NetworkFunctions.register();
+    GtidFunctions.register();
     GeometryFunctions.register();
     registerMatch();
     EncryptionFunctions.register();
