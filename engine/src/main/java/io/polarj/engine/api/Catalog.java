@@ -60,4 +60,9 @@ public interface Catalog {
   default CatalogObjects objects() {
     return CatalogObjects.NONE;
   }
+
+  /** Like {@link #objects}, but needs no lease. Null while a replica has no catalog. */
+  default CatalogObjects knownObjects() {
+    return objects();
+  }
 }

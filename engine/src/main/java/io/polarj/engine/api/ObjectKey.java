@@ -2,7 +2,7 @@ package io.polarj.engine.api;
 
 import java.util.Comparator;
 
-/** Identifies a catalog object that is not a table. Accounts have an empty schema. */
+/** Identifies a catalog object that is not a table. One outside all schemas has an empty schema. */
 public record ObjectKey(Kind kind, String schema, String name) implements Comparable<ObjectKey> {
   /** Stored by name. Views share their namespace with tables; every other kind has its own. */
   public enum Kind {
@@ -10,7 +10,14 @@ public record ObjectKey(Kind kind, String schema, String name) implements Compar
     PROCEDURE,
     FUNCTION,
     TRIGGER,
-    ACCOUNT
+    EVENT,
+    ACCOUNT,
+    VARIABLES;
+
+    /** Whether an object of this kind belongs to a schema, and is dropped with it. */
+    public boolean inSchema() {
+      return this != ACCOUNT && this != VARIABLES;
+    }
   }
 
   private static final Comparator<ObjectKey> ORDER =

@@ -157,7 +157,7 @@ final class DataDefinition {
   }
 
   private void requireValid(ObjectKey key) {
-    if (key.kind() != ObjectKey.Kind.ACCOUNT && !catalog.schemaExists(key.schema())) {
+    if (key.kind().inSchema() && !catalog.schemaExists(key.schema())) {
       throw new EngineException.NoSuchSchema(key.schema());
     }
     if (key.kind() == ObjectKey.Kind.VIEW && catalog.table(key.schema(), key.name()) != null) {

@@ -81,6 +81,12 @@ final class LeasedEngine implements ReadOnlyEngine {
     }
 
     @Override
+    public CatalogObjects knownObjects() {
+      ReplicaInstance now = current.get();
+      return now == null ? null : now.engine().catalog().objects();
+    }
+
+    @Override
     public List<String> schemas() {
       return read(Catalog::schemas);
     }

@@ -64,6 +64,12 @@ public final class Keys {
           duration(SECONDS, "1s", "1h"),
           "30s",
           "Time that a command waits in the proxy for a primary before it fails.");
+  public static final Setting<Boolean> PERSISTED_VARIABLES =
+      declare(
+          "persisted.variables",
+          flag(),
+          "on",
+          "Whether a starting node loads the values of SET PERSIST, which override this file.");
   public static final Setting<Boolean> LOCAL_INFILE =
       declare("local.infile", flag(), "on", "Whether clients may send files with LOAD DATA LOCAL.");
   public static final Setting<String> SECURE_FILE_PRIV =

@@ -51,6 +51,9 @@ final class SqlFront {
     accounts = Accounts.of(settings.users());
     tls = SqlTls.forClients(settings);
     standbyTls = SqlTls.forStandbys(settings);
+    if (!settings.get(Keys.PERSISTED_VARIABLES)) {
+      globals.skipPersisted();
+    }
     globals.define("port", (long) node.spec().port());
     globals.define("server_id", node.serverId(node.spec().number()));
     globals.define("server_uuid", node.serverUuid(node.spec().number()));
@@ -106,6 +109,7 @@ final class SqlFront {
       StandbyEndpoint standbys,
       Address writesGoTo) {
     if (engine instanceof PrimaryEngine primary) {
+      globals.follow(engine.catalog());
       primary.spillSpace(node.spillSpace());
       primary
           .bounds()

@@ -47,6 +47,9 @@ final class LockStatements {
     if (wanted.containsValue(true) && session.refusesWrites()) {
       throw EngineErrors.readOnly(null, "");
     }
+    if (wanted.containsValue(true)) {
+      session.requireWritesAllowed();
+    }
     session.locks().lockTables(wanted);
   }
 

@@ -8,6 +8,7 @@ import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.result.RowCollector;
+import io.polarj.sql.session.GlobalAssignments;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionTransaction;
 import io.polarj.sql.session.UserVariable;
@@ -52,6 +53,8 @@ public final class SessionStatements {
       case SessionCommand.Xa xa -> XaStatements.run(xa, session.xa());
       case SessionCommand.SetVariables set ->
           new SetStatement(session, this::evaluate).run(set.assignments());
+      case SessionCommand.ResetPersist reset ->
+          GlobalAssignments.reset(session, reset.name(), reset.ifExists());
       case SessionCommand.Use use -> session.currentSchema(use.schema());
       case SessionCommand.Kill kill -> kill(kill);
       case SessionCommand.Do effects -> effects.expressions().forEach(this::evaluate);

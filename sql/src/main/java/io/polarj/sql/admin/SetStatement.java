@@ -37,6 +37,11 @@ final class SetStatement {
       case Assignment.ToSystemVariable system ->
           assignments.system(
               VariableCatalog.require(system.name()), system.scope(), value(system.value()));
+      case Assignment.Persist persist ->
+          assignments.persist(
+              VariableCatalog.require(persist.name()),
+              value(persist.value()),
+              persist.atStartOnly());
       case Assignment.Names names ->
           connectionCollation(
               Collations.of(clientCharset(names.charset()), names.collation(), null));

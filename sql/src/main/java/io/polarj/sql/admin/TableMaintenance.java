@@ -96,7 +96,7 @@ final class TableMaintenance {
       if (session.refusesWrites()) {
         throw EngineErrors.readOnly(null, "");
       }
-      session.requireNoReadLock();
+      session.requireWritesAllowed();
       session.implicitCommit();
       rebuild(ObjectName.of(table));
     }

@@ -9,6 +9,9 @@ public sealed interface Assignment {
   /** {@link VariableScope#BOTH} stands for {@code @@name} or SET TRANSACTION without a scope. */
   record ToSystemVariable(String name, VariableScope scope, Value value) implements Assignment {}
 
+  /** SET PERSIST or, with {@code atStartOnly}, SET PERSIST_ONLY. */
+  record Persist(String name, boolean atStartOnly, Value value) implements Assignment {}
+
   /** SET NAMES. Null means DEFAULT. */
   record Names(String charset, String collation) implements Assignment {}
 

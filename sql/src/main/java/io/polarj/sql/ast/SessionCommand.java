@@ -25,6 +25,9 @@ public sealed interface SessionCommand extends Statement.Command {
 
   record SetVariables(List<Assignment> assignments) implements SessionCommand {}
 
+  /** {@code name} is null for all variables. */
+  record ResetPersist(String name, boolean ifExists) implements SessionCommand {}
+
   record Use(String schema) implements SessionCommand {}
 
   record Kill(Expression id, boolean connection) implements SessionCommand {}

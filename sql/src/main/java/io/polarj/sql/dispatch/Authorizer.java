@@ -232,6 +232,7 @@ final class Authorizer {
       case SessionCommand.Use _, SessionCommand.Kill _ -> {}
       case SessionCommand.XaRecover _ -> privileges.requireGlobal(XA_RECOVER_ADMIN);
       case SessionCommand.SetVariables set -> set.assignments().forEach(this::assignment);
+      case SessionCommand.ResetPersist _ -> privileges.requireGlobal(SUPER, SYSTEM_VARIABLES_ADMIN);
       case SessionCommand.LockTables lock -> lock.locks().forEach(each -> lock(each.table()));
       case SessionCommand.Flush flush -> {
         privileges.requireGlobal(RELOAD, FLUSH_TABLES);
@@ -257,8 +258,9 @@ final class Authorizer {
   }
 
   private void assignment(Assignment assignment) {
-    if (assignment instanceof Assignment.ToSystemVariable system
-        && system.scope() == VariableScope.GLOBAL) {
+    if (assignment instanceof Assignment.Persist
+        || (assignment instanceof Assignment.ToSystemVariable system
+            && system.scope() == VariableScope.GLOBAL)) {
       privileges.requireGlobal(SUPER, SYSTEM_VARIABLES_ADMIN);
     }
   }

@@ -215,6 +215,7 @@ public final class StatementExecutor {
       case SessionCommand.Kill _,
           SessionCommand.LockTables _,
           SessionCommand.Flush _,
+          SessionCommand.ResetPersist _,
           SessionCommand.Maintain _,
           SessionCommand.Xa _,
           SessionCommand.XaRecover _,
@@ -236,6 +237,7 @@ public final class StatementExecutor {
     try {
       session.checkInterrupted();
       engine.server().requireCurrent();
+      session.services().globals().follow(engine.engine().catalog());
       body.run();
       // A primary that was replaced meanwhile may have read its successor's pages.
       engine.server().requireCurrent();

@@ -269,6 +269,7 @@ public enum SqlError {
       "User account %s is directly or indirectly granted to the role %s. The GRANT would create a loop"),
   VARIABLE_IS_READONLY(
       1621, "HY000", "SESSION variable '%s' is read-only. Use SET GLOBAL to assign the value"),
+  VAR_DOES_NOT_EXIST(3615, "HY000", "Variable %s does not exist in persisted config file"),
   TOO_BIG_SELECT(
       1104,
       "42000",

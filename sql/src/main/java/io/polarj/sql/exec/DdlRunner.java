@@ -56,7 +56,7 @@ public final class DdlRunner {
     if (session.variable(Variables.TRANSACTION_READ_ONLY)) {
       throw SqlError.CANT_EXECUTE_IN_READ_ONLY_TRANSACTION.with();
     }
-    session.requireNoReadLock();
+    session.requireWritesAllowed();
   }
 
   /**

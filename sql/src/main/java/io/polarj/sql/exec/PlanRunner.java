@@ -138,7 +138,7 @@ final class PlanRunner {
       changes |= !table.temporary() && plan.locksToWrite(table);
     }
     if (changes) {
-      session.requireNoReadLock();
+      session.requireWritesAllowed();
     }
     if (changes && (engine.readOnly() || session.refusesWrites())) {
       throw EngineErrors.readOnly(null, server.primaryAddress());

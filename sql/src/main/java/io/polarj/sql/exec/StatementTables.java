@@ -105,7 +105,7 @@ final class StatementTables {
     if (!writes) {
       return engine.openTable(transaction, def.schema(), def.name());
     }
-    session.requireNoReadLock();
+    session.requireWritesAllowed();
     return engine.openTableToWrite(transaction, def.schema(), def.name());
   }
 }

@@ -61,6 +61,9 @@ final class CommandParser {
     if (program != null) {
       return program;
     }
+    if (first.equals("RESET") && tokens.accept("PERSIST")) {
+      return this::resetPersist;
+    }
     return switch (first) {
       case "CALL" -> () -> CallParser.parse(tokens);
       case "SIGNAL", "RESIGNAL" -> () -> ConditionParser.signal(tokens, first.equals("RESIGNAL"));
@@ -100,6 +103,12 @@ final class CommandParser {
         && (!tokens.peek().isName()
             || (EXPLAIN_OPTIONS.contains(tokens.peek().upper())
                 && tokens.peek(1).kind() != TokenKind.END));
+  }
+
+  private SessionCommand resetPersist() {
+    boolean ifExists = tokens.acceptAll("IF", "EXISTS");
+    return new SessionCommand.ResetPersist(
+        ifExists || !tokens.atEnd() ? tokens.name() : null, ifExists);
   }
 
   private SessionCommand kill() {

@@ -41,7 +41,7 @@ public final class ProgramRules {
       case NamedCommand _ -> throw SqlError.STMT_NOT_ALLOWED_IN_SF_OR_TRG.with("Dynamic SQL");
       case SessionCommand.Flush _ -> throw SqlError.STMT_NOT_ALLOWED_IN_SF_OR_TRG.with("FLUSH");
       case SessionCommand.SetVariables set ->
-          set.assignments().forEach(ProgramRules::requireNoAutocommit);
+          set.assignments().forEach(ProgramRules::requireAllowedAssignment);
       case Statement.CreateTable create when create.temporary() -> {}
       case Statement.DropTable drop when drop.temporary() -> {}
       case Statement.CreateTableLike create when create.temporary() -> {}
@@ -56,7 +56,10 @@ public final class ProgramRules {
     }
   }
 
-  private static void requireNoAutocommit(Assignment assignment) {
+  private static void requireAllowedAssignment(Assignment assignment) {
+    if (assignment instanceof Assignment.Persist) {
+      throw SqlError.STMT_NOT_ALLOWED_IN_SF_OR_TRG.with("SET PERSIST");
+    }
     if (assignment instanceof Assignment.ToSystemVariable system
         && system.name().equalsIgnoreCase("autocommit")) {
       throw SqlError.SP_CANT_SET_AUTOCOMMIT.with();

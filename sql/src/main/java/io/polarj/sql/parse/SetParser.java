@@ -2,19 +2,25 @@ package io.polarj.sql.parse;
 
 import io.polarj.sql.ast.Assignment;
 import io.polarj.sql.ast.SessionCommand;
-import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.variable.VariableReference;
 import io.polarj.sql.variable.VariableScope;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 
 /** Parses the assignments of SET. Single use. */
 final class SetParser {
+  private static final Set<String> PERSISTENT = Set.of("PERSIST", "PERSIST_ONLY");
+
   private final TokenCursor tokens;
 
   /** The most recent scope keyword also applies to later assignments that have none. */
   private VariableScope scope = VariableScope.SESSION;
+
+  /** That keyword if it is one of {@link #PERSISTENT}, or else null. */
+  private String persistence;
 
   SetParser(TokenCursor tokens) {
     this.tokens = tokens;
@@ -37,7 +43,12 @@ final class SetParser {
       return new Assignment.ClientCharset(nameOrDefault());
     }
     if (tokens.peek().kind() == TokenKind.SYSTEM_VARIABLE) {
-      VariableReference target = VariableReference.parse(tokens.next().text());
+      String written = tokens.next().text();
+      String[] parts = written.toUpperCase(Locale.ROOT).split("\\.", 2);
+      if (parts.length == 2 && PERSISTENT.contains(parts[0])) {
+        return persist(parts[0], written.substring(parts[0].length() + 1), value());
+      }
+      VariableReference target = VariableReference.parse(written);
       return new Assignment.ToSystemVariable(target.variable().name(), target.scope(), value());
     }
     if (tokens.peek().kind() == TokenKind.USER_VARIABLE) {
@@ -46,15 +57,27 @@ final class SetParser {
       return new Assignment.ToUserVariable(name, tokens.expression());
     }
     acceptScope();
-    return new Assignment.ToSystemVariable(tokens.name(), scope, value());
+    return assign(tokens.name(), scope, value());
+  }
+
+  private Assignment assign(String name, VariableScope target, Assignment.Value value) {
+    return persistence == null
+        ? new Assignment.ToSystemVariable(name, target, value)
+        : persist(persistence, name, value);
+  }
+
+  private static Assignment persist(String keyword, String name, Assignment.Value value) {
+    return new Assignment.Persist(name, keyword.equals("PERSIST_ONLY"), value);
   }
 
   private boolean acceptScope() {
-    if (tokens.accept("PERSIST") || tokens.accept("PERSIST_ONLY")) {
-      throw SqlError.NOT_SUPPORTED_YET.with("SET PERSIST");
+    if (PERSISTENT.stream().anyMatch(tokens.peek()::is)) {
+      persistence = tokens.next().upper();
+      return true;
     }
     boolean global = tokens.accept("GLOBAL");
     if (global || tokens.accept("SESSION") || tokens.accept("LOCAL")) {
+      persistence = null;
       scope = global ? VariableScope.GLOBAL : VariableScope.SESSION;
       return true;
     }
@@ -93,10 +116,9 @@ final class SetParser {
 
   private Assignment characteristic(VariableScope target) {
     if (tokens.acceptAll("ISOLATION", "LEVEL")) {
-      return new Assignment.ToSystemVariable(
-          "transaction_isolation", target, new Assignment.Literal(isolationName()));
+      return assign("transaction_isolation", target, new Assignment.Literal(isolationName()));
     }
-    return new Assignment.ToSystemVariable(
+    return assign(
         "transaction_read_only",
         target,
         new Assignment.Literal(TransactionParser.readOnly(tokens) ? 1L : 0L));

@@ -48,8 +48,9 @@ public final class ReportedVariables {
     VariableValues stored =
         global ? session.services().globals().values() : session.variables().values();
     return switch (variable.name()) {
-      case "read_only" -> stored.with(Variables.READ_ONLY, session.refusesWrites());
-      case "super_read_only" -> stored.with(Variables.SUPER_READ_ONLY, session.refusesWrites());
+      case "read_only" -> session.refusesWrites() ? stored.with(Variables.READ_ONLY, true) : stored;
+      case "super_read_only" ->
+          session.refusesWrites() ? stored.with(Variables.SUPER_READ_ONLY, true) : stored;
       case "innodb_read_only" -> stored.with(Variables.INNODB_READ_ONLY, session.refusesWrites());
       case "last_insert_id" -> stored.with(Variables.LAST_INSERT_ID, session.lastInsertId());
       case "polarj_commit_position" ->

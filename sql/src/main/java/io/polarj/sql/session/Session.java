@@ -55,6 +55,7 @@ public final class Session implements SessionContext, Client {
   private final SessionXa xa;
   private final TemporaryTables temporaryTables;
   private final SessionSecurity security;
+  private final WriteAdmission writes;
   private final SessionStatistics statistics = new SessionStatistics();
   private final SessionPlacement placement = new SessionPlacement(this);
   private final CurrentDatabase database;
@@ -69,9 +70,11 @@ public final class Session implements SessionContext, Client {
     this.connectionId = connectionId;
     this.services = services;
     this.readOnlyListener = readOnlyListener;
+    services.globals().follow(services.engine().catalog());
     this.variables = new SessionVariables(services.globals(), connectionId);
     this.database = new CurrentDatabase(services, variables);
     this.security = new SessionSecurity(services.engine(), variables);
+    this.writes = new WriteAdmission(services.globals(), security);
     this.warnings = new Warnings(variables);
     this.consistency = new SessionConsistency(services.engine(), this);
     this.tracker = new SessionTracker(this, variables.values());
@@ -91,7 +94,8 @@ public final class Session implements SessionContext, Client {
             consistency,
             variables,
             temporaryTables.undo(),
-            placement);
+            placement,
+            writes);
     this.xa = new SessionXa(this, transaction);
     this.statement = new CurrentStatement(services.clock());
   }
@@ -131,6 +135,10 @@ public final class Session implements SessionContext, Client {
 
   public SessionSecurity security() {
     return security;
+  }
+
+  public WriteAdmission writes() {
+    return writes;
   }
 
   @Override
@@ -247,6 +255,7 @@ public final class Session implements SessionContext, Client {
     try {
       transaction.statementEnded(failed);
     } finally {
+      writes.statementEnded();
       statement.end();
       consistency.statementEnded(failed);
     }
@@ -317,6 +326,12 @@ public final class Session implements SessionContext, Client {
   @Override
   public void requireNoReadLock() {
     locks.requireNoReadLock();
+  }
+
+  @Override
+  public void requireWritesAllowed() {
+    requireNoReadLock();
+    writes.admit();
   }
 
   @Override

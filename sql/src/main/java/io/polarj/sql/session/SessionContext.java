@@ -74,6 +74,11 @@ public interface SessionContext extends EvalSettings, StatementEffects, DdlSessi
   /** Throws if this session holds the global read lock. */
   void requireNoReadLock();
 
+  /** Throws if the session's own global read lock or the variable read_only forbids a write. */
+  default void requireWritesAllowed() {
+    requireNoReadLock();
+  }
+
   /** A key of everything in the session that a cached plan depends on (database and variables). */
   String planKey();
 

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** The sessions of a node. Thread-safe. */
@@ -88,6 +89,17 @@ public final class SessionRegistry {
         .filter(Objects::nonNull)
         .forEach(status -> active.put(status.owner().transactionId(), status));
     return active;
+  }
+
+  /** A condition that holds until the statements that other sessions are writing now have ended. */
+  BooleanSupplier writersBesides(Session own) {
+    List<BooleanSupplier> writers =
+        sessions.values().stream()
+            .map(Entry::session)
+            .filter(session -> !session.equals(own))
+            .map(session -> session.writes().writing())
+            .toList();
+    return () -> writers.stream().anyMatch(BooleanSupplier::getAsBoolean);
   }
 
   /** KILL [QUERY] id. */

@@ -8,6 +8,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.TransactionStatus;
 import io.polarj.engine.temporary.TemporaryUndo;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
 import io.polarj.sql.variable.SystemVariable;
 import io.polarj.sql.variable.VariableValues;
 import io.polarj.sql.variable.Variables;
@@ -28,6 +29,7 @@ public final class SessionTransaction {
   private final SessionVariables variables;
   private final TemporaryUndo temporaryUndo;
   private final SessionPlacement placement;
+  private final WriteAdmission writes;
   private final List<Named> savepoints = new ArrayList<>();
   private volatile Transaction current;
   private volatile boolean used;
@@ -55,7 +57,9 @@ public final class SessionTransaction {
       SessionConsistency consistency,
       SessionVariables variables,
       TemporaryUndo temporaryUndo,
-      SessionPlacement placement) {
+      SessionPlacement placement,
+      WriteAdmission writes) {
+    this.writes = writes;
     this.placement = placement;
     this.temporaryUndo = temporaryUndo;
     this.engine = engine;
@@ -282,12 +286,25 @@ public final class SessionTransaction {
   void commit() {
     requireNoSubstatement();
     xaState.require(XaState.NONE);
+    admitCommit();
     Transaction transaction = forget();
     if (transaction != null && transaction.active()) {
       transaction.commit();
       if (transaction.commitLsn() != 0) {
         consistency.committed();
       }
+    }
+  }
+
+  /** Rolls back a transaction that has written, if read_only has been turned on since. */
+  void admitCommit() {
+    try {
+      if (current != null && current.id() != 0) {
+        writes.admit();
+      }
+    } catch (SqlException e) {
+      rollback();
+      throw e;
     }
   }
 

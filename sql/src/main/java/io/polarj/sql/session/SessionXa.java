@@ -65,6 +65,7 @@ public final class SessionXa {
     transaction.xaState().require(XaState.IDLE);
     requireAttached(xid);
     XaBranches branches = branches();
+    session.writes().admit();
     attached = null;
     transaction.xaState(XaState.NONE);
     branches.prepare(xid, transaction.forget());
@@ -99,6 +100,7 @@ public final class SessionXa {
     if (attached != null || transaction.open()) {
       throw transaction.xaState().refusal();
     }
+    session.writes().admit();
     if (!complete.test(branches())) {
       throw SqlError.XAER_NOTA.with();
     }

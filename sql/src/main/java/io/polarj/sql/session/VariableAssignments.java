@@ -21,10 +21,12 @@ public final class VariableAssignments {
 
   private final Session session;
   private final List<Runnable> changes = new ArrayList<>();
+  private final GlobalAssignments globals;
   private boolean commits;
 
   public VariableAssignments(Session session) {
     this.session = session;
+    this.globals = new GlobalAssignments(session);
   }
 
   public void user(String name, UserVariable value) {
@@ -47,14 +49,32 @@ public final class VariableAssignments {
     }
   }
 
+  /** Adds SET PERSIST or, with {@code atStartOnly}, SET PERSIST_ONLY. */
+  public <T> void persist(SystemVariable<T> variable, Object given, boolean atStartOnly) {
+    if (variable.support() == SystemVariable.Support.READ_ONLY) {
+      throw SqlError.INCORRECT_GLOBAL_LOCAL_VAR.with(
+          variable, atStartOnly ? "non persistent read only" : "read only");
+    }
+    T value = globalValue(variable, given);
+    if (!atStartOnly) {
+      globals.set(variable, value);
+    }
+    globals.persist(variable, value, atStartOnly);
+  }
+
   public void apply() {
     if (commits) {
-      session.implicitCommit(); // first, because it is the only step that can fail
+      session.implicitCommit();
     }
+    globals.apply(); // The session's changes come last, because they cannot fail.
     changes.forEach(Runnable::run);
   }
 
   private <T> void global(SystemVariable<T> variable, Object given) {
+    globals.set(variable, globalValue(variable, given));
+  }
+
+  private <T> T globalValue(SystemVariable<T> variable, Object given) {
     if (variable.scope() == VariableScope.SESSION) {
       throw SqlError.LOCAL_VARIABLE.with(variable);
     }
@@ -65,8 +85,7 @@ public final class VariableAssignments {
         && !session.security().tlsOffered()) {
       throw SqlError.NO_SECURE_TRANSPORTS_CONFIGURED.with();
     }
-    changes.add(
-        () -> session.services().globals().update(values -> variable.assign(values, value)));
+    return value;
   }
 
   private <T> void nextTransaction(SystemVariable<T> variable, Object given) {

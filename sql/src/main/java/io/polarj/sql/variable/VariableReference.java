@@ -17,7 +17,7 @@ public record VariableReference(SystemVariable<?> variable, VariableScope scope)
           case "" -> VariableScope.BOTH;
           case "global." -> VariableScope.GLOBAL;
           case "session.", "local." -> VariableScope.SESSION;
-          case "persist.", "persist_only." -> throw SqlError.NOT_SUPPORTED_YET.with("SET PERSIST");
+
           default -> throw SqlError.UNKNOWN_SYSTEM_VARIABLE.with(text);
         };
     return new VariableReference(VariableCatalog.require(text.substring(point + 1)), scope);

@@ -30,6 +30,21 @@ public final class VariableValues {
     return new VariableValues(copy);
   }
 
+  /** Returns a copy without the changes that led from one snapshot to another. */
+  public VariableValues reverting(VariableValues before, VariableValues after) {
+    VariableValues reverted = this;
+    for (SystemVariable<?> variable : VariableCatalog.all()) {
+      if (!Objects.equals(before.get(variable), after.get(variable))) {
+        reverted = reverted.withValueOf(before, variable);
+      }
+    }
+    return reverted;
+  }
+
+  private <T> VariableValues withValueOf(VariableValues source, SystemVariable<T> variable) {
+    return with(variable, source.get(variable));
+  }
+
   /** The value of {@code @@name}. */
   public <T> Object toSql(SystemVariable<T> variable) {
     return variable.type().toSql(get(variable));

@@ -109,9 +109,11 @@ public final class Variables {
   private static final SystemVariable<Boolean> INNODB_STATS_AUTO_RECALC =
       declare(implemented("innodb_stats_auto_recalc", GLOBAL, BOOLEAN, true));
   public static final SystemVariable<Boolean> READ_ONLY =
-      declare(readOnly("read_only", GLOBAL, BOOLEAN, false));
+      declare(implemented("read_only", GLOBAL, BOOLEAN, false).alsoSets(Variables::readOnlySet));
   public static final SystemVariable<Boolean> SUPER_READ_ONLY =
-      declare(readOnly("super_read_only", GLOBAL, BOOLEAN, false));
+      declare(
+          implemented("super_read_only", GLOBAL, BOOLEAN, false)
+              .alsoSets((values, on) -> on ? values.with(READ_ONLY, true) : values));
   public static final SystemVariable<Boolean> INNODB_READ_ONLY =
       declare(readOnly("innodb_read_only", GLOBAL, BOOLEAN, false));
 
@@ -153,6 +155,10 @@ public final class Variables {
   private static <T> SystemVariable<T> declare(SystemVariable<T> variable) {
     ALL.add(variable);
     return variable;
+  }
+
+  private static VariableValues readOnlySet(VariableValues values, boolean on) {
+    return on ? values : values.with(SUPER_READ_ONLY, false);
   }
 
   /** A fixed time for NOW(), in seconds with six decimals. Zero selects the clock. */
