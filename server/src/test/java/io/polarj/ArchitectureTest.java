@@ -87,6 +87,7 @@ class ArchitectureTest {
           "reclaim",
           "dictionary",
           "table",
+          "partition",
           "statistics",
           "alter",
           "check",

@@ -51,6 +51,11 @@ public final class CatalogEdit implements Catalog {
     pending.put(name, new TableChange(changeOf(name).table(), definition, null, columns));
   }
 
+  /** Sets the {@link TableChange#partitions} of a table that has been redefined. */
+  public void repartition(ObjectName name, PartitionChange partitions) {
+    pending.put(name, changeOf(name).withPartitions(partitions));
+  }
+
   /** Renames a table. Its generated constraint names and the keys that reference it follow. */
   public void rename(ObjectName from, ObjectName to) {
     TableChange change = changeOf(from);

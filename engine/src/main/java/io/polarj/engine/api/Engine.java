@@ -8,6 +8,7 @@ import io.polarj.platform.FormatLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -143,6 +144,20 @@ public interface Engine extends TableStore, AutoCloseable {
   default void alterTables(
       List<TableChange> changes, TableChange.Verifier verifier, int waitSeconds) {
     throw new EngineException.NotSupported("ALTER TABLE");
+  }
+
+  /**
+   * Swaps the rows of a table's leaf with those of an unpartitioned table that has the same columns
+   * and indexes. {@code check} inspects that table's rows first, and cancels the change by
+   * throwing.
+   */
+  default void exchangePartition(
+      ObjectName table,
+      int leaf,
+      ObjectName other,
+      Consumer<TableChange.Contents> check,
+      int waitSeconds) {
+    throw new EngineException.NotSupported("EXCHANGE PARTITION");
   }
 
   /**

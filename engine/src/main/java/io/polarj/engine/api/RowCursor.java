@@ -37,6 +37,11 @@ public interface RowCursor extends AutoCloseable {
     return null;
   }
 
+  /** Whether a call of {@link #next} may lock rows that a later call returns. */
+  default boolean readsAhead() {
+    return false;
+  }
+
   @Override
   void close();
 }

@@ -1,5 +1,6 @@
 package io.polarj.engine.api;
 
+import io.polarj.engine.schema.Partition;
 import io.polarj.engine.schema.TableDef;
 import java.util.List;
 
@@ -29,6 +30,11 @@ public interface Statistics {
    * same object until the statistics are replaced.
    */
   TableStatistics of(TableDef table);
+
+  /** Like {@link #of(TableDef)}, for a leaf of a partitioned table. */
+  default TableStatistics of(Partition leaf) {
+    return null;
+  }
 
   /** Reads the stored sample of the table's rows. It is empty if it predates the definition. */
   List<Row> sample(Table table);

@@ -5,6 +5,7 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
+import java.util.function.ToIntFunction;
 
 /**
  * A table that a transaction has opened. The transaction holds a shared metadata lock until it
@@ -83,6 +84,22 @@ public interface Table {
    */
   default RowBatch batch(Transaction transaction, Consumer<DuplicateKey> onLateDuplicate) {
     return RowBatch.immediate(this, transaction);
+  }
+
+  /**
+   * Narrows the reads of a partitioned table to the leaves at these ascending positions. Unless
+   * {@code inIndexOrder} is set, a scan returns one leaf after the other.
+   */
+  default Table partitions(int[] leaves, boolean inIndexOrder) {
+    throw new UnsupportedOperationException("table " + def().name() + " is not partitioned");
+  }
+
+  /**
+   * Makes a partitioned table writable. The function gives the leaf of each new row version, and
+   * may throw before anything is written. An update to another leaf moves the row.
+   */
+  default Table placedBy(ToIntFunction<Object[]> placement) {
+    throw new UnsupportedOperationException("table " + def().name() + " is not partitioned");
   }
 
   /**

@@ -19,16 +19,30 @@ import java.util.function.UnaryOperator;
  *     and the primary key must not change. Indexes with id 0 are then built, indexes with an
  *     existing id are kept, and the others are dropped.
  * @param columns how the columns of rows that stay in place change; null if they do not
+ * @param partitions where rows go if the definition adds, removes or changes partitions
  */
 public record TableChange(
-    ObjectName table, TableDef definition, UnaryOperator<Object[]> conversion, Columns columns) {
+    ObjectName table,
+    TableDef definition,
+    UnaryOperator<Object[]> conversion,
+    Columns columns,
+    PartitionChange partitions) {
+
+  public TableChange(
+      ObjectName table, TableDef definition, UnaryOperator<Object[]> conversion, Columns columns) {
+    this(table, definition, conversion, columns, PartitionChange.NONE);
+  }
 
   public TableChange(ObjectName table, TableDef definition, UnaryOperator<Object[]> conversion) {
     this(table, definition, conversion, null);
   }
 
   public TableChange withDefinition(TableDef value) {
-    return new TableChange(table, value, conversion, columns);
+    return new TableChange(table, value, conversion, columns, partitions);
+  }
+
+  public TableChange withPartitions(PartitionChange value) {
+    return new TableChange(table, definition, conversion, columns, value);
   }
 
   /**

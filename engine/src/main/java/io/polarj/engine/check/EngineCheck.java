@@ -9,6 +9,8 @@ import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.mtr.MtrSource;
 import io.polarj.engine.page.PageLayout;
+import io.polarj.engine.schema.PartitionName;
+import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.space.SpaceMap;
 import io.polarj.engine.space.SpaceShrinker;
 import io.polarj.engine.table.TableCheck;
@@ -150,19 +152,18 @@ public final class EngineCheck {
     }
     dictionary.requireComplete();
     CatalogView view = dictionary.load();
+    Set<Long> reachable = view.reachableIds();
     for (StoredTable table : view.byId().values()) {
+      String name = table.def().schema() + "." + table.def().name();
       StoredTable named = view.table(table.def().schema(), table.def().name());
-      if (named != null && named.id() != table.id()) {
-        findings.add(
-            "tables "
-                + table.id()
-                + " and "
-                + named.id()
-                + " are both named "
-                + table.def().schema()
-                + "."
-                + table.def().name());
+      if (PartitionName.of(table.def()) != null && !reachable.contains(table.id())) {
+        findings.add("table " + table.id() + " is not a partition of " + name);
+      } else if (!reachable.contains(table.id())) {
+        findings.add("tables " + table.id() + " and " + named.id() + " are both named " + name);
       }
+      Partitioning.tableIds(table.def()).stream()
+          .filter(id -> !view.byId().containsKey(id))
+          .forEach(id -> findings.add(name + ": table " + id + " of a partition is missing"));
     }
   }
 

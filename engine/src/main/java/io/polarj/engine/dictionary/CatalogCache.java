@@ -5,6 +5,7 @@ import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableIndex;
 import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.PartitionName;
 import io.polarj.engine.schema.TableDef;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -124,8 +125,10 @@ public final class CatalogCache implements Catalog {
     }
     IndexedTables entries = new IndexedTables(index);
     for (StoredTable table : view.byId().values()) {
-      ObjectName name = ObjectName.of(table.def());
-      entries.put(name, view.table(name));
+      if (PartitionName.of(table.def()) == null) {
+        ObjectName name = ObjectName.of(table.def());
+        entries.put(name, view.table(name));
+      }
     }
     indexes.put(index, entries);
     indexesByAge.add(index);

@@ -3,6 +3,7 @@ package io.polarj.engine.dictionary;
 import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.PartitionName;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +35,10 @@ public final class CatalogView {
   private volatile SortedMap<String, Collation> schemas = Collections.emptySortedMap();
   private volatile CatalogObjects objects = CatalogObjects.NONE;
 
-  /** All stored tables, including those that a newer table with the same name hides. */
+  /**
+   * All stored tables, including those of partitions and those that a newer table with the same
+   * name hides.
+   */
   public Map<Long, StoredTable> byId() {
     return Collections.unmodifiableMap(byId);
   }
@@ -47,6 +52,13 @@ public final class CatalogView {
     return byName.get(name);
   }
 
+  /** The ids of the tables that names resolve to, and of their leaves. */
+  public Set<Long> reachableIds() {
+    return byName.values().stream()
+        .flatMap(table -> table.withLeafIds().stream())
+        .collect(Collectors.toSet());
+  }
+
   /** The tables of a schema, ordered by name. */
   Stream<StoredTable> tables(String schema) {
     return namesIn(schema).keySet().stream().map(byName::get).filter(Objects::nonNull);
@@ -54,7 +66,10 @@ public final class CatalogView {
 
   /** The ids of a schema's tables, including hidden ones. Only for the changing thread. */
   List<Long> idsIn(String schema) {
-    return namesIn(schema).values().stream().flatMap(Set::stream).toList();
+    return namesIn(schema).values().stream()
+        .flatMap(Set::stream)
+        .flatMap(id -> byId.get(id).withLeafIds().stream())
+        .toList();
   }
 
   private Map<ObjectName, NavigableSet<Long>> namesIn(String schema) {
@@ -76,11 +91,11 @@ public final class CatalogView {
         .tables()
         .forEach((id, table) -> {
           StoredTable old = table == null ? byId.remove(id) : byId.put(id, table);
-          if (old != null) {
+          if (old != null && PartitionName.of(old.def()) == null) {
             names.add(ObjectName.of(old.def()));
             idsByName.get(ObjectName.of(old.def())).remove(id);
           }
-          if (table != null) {
+          if (table != null && PartitionName.of(table.def()) == null) {
             names.add(ObjectName.of(table.def()));
             idsByName.computeIfAbsent(ObjectName.of(table.def()), _ -> new TreeSet<>()).add(id);
           }

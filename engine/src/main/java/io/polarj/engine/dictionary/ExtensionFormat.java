@@ -1,6 +1,8 @@
 package io.polarj.engine.dictionary;
 
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.schema.PartitionName;
+import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableExtension;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -20,7 +22,9 @@ record ExtensionFormat<T extends TableExtension>(
   /** Every known extension. A tag is never reused. */
   static final List<ExtensionFormat<?>> ALL =
       List.of(
-          // 1: partitioning
+          new ExtensionFormat<>(1, Partitioning.class, PartitionCodec::write, PartitionCodec::read),
+          new ExtensionFormat<>(
+              5, PartitionName.class, PartitionCodec::writeName, PartitionCodec::readName)
 
           // 2: storage structure
 

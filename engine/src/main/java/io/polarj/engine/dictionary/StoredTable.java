@@ -1,9 +1,11 @@
 package io.polarj.engine.dictionary;
 
 import io.polarj.engine.codec.RowLayout;
+import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A table as stored in the dictionary: its definition and the roots of its trees. {@code indexes}
@@ -28,6 +30,11 @@ public record StoredTable(TableDef def, List<StoredIndex> indexes, RowLayout lay
 
   public long id() {
     return def.id();
+  }
+
+  /** The table's id, followed by those of its leaves if it is partitioned. */
+  public List<Long> withLeafIds() {
+    return Stream.concat(Stream.of(id()), Partitioning.tableIds(def).stream()).toList();
   }
 
   public int spaceId() {

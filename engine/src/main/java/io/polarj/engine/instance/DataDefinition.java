@@ -18,10 +18,10 @@ import io.polarj.engine.dictionary.StoredTable.StoredIndex;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.lock.MetadataMode;
-import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.KeyVersions;
+import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.space.SpaceReserve;
 import io.polarj.engine.table.TableContents;
@@ -35,9 +35,12 @@ import io.polarj.platform.spill.SpillSpace;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -59,6 +62,7 @@ final class DataDefinition {
   private final TableRegistry tables;
 
   private final TreePages treePages;
+  private final TableFiles files;
   private final Purge purge;
   private final DdlRunner statements;
   private final Object dictionaryLock = new Object();
@@ -81,6 +85,7 @@ final class DataDefinition {
     this.tables = tables;
 
     this.treePages = treePages;
+    this.files = new TableFiles(kernel);
     this.purge = purge;
     this.statements = statements;
     this.sortSpace = sortSpace;
@@ -190,7 +195,10 @@ final class DataDefinition {
                 dictionary.dropSchema(schema, catalog.view());
                 return null;
               });
-          dropped.forEach(table -> tables.discard(table.id()));
+          for (TableDef table : dropped) {
+            tables.discard(table.id());
+            Partitioning.tableIds(table).forEach(tables::discard);
+          }
         });
     purge.wake();
   }
@@ -216,55 +224,46 @@ final class DataDefinition {
             throw new EngineException.AlreadyExists(given.schema() + "." + given.name());
           }
           requireNoView(ObjectName.of(given));
-          StoredTable table = build(TableDefinitions.withoutCounter(given));
+          List<StoredTable> rows = buildWithLeaves(TableDefinitions.withoutCounter(given));
+          StoredTable table = rows.getFirst();
           long first = TableDefinitions.firstAutoIncrement(given);
           if (first != 1) {
             dictionary.autoIncrement(table.id(), first);
           }
-          dictionary.putTable(table);
+          dictionary.putTables(rows);
           return table.def();
         },
         new ObjectName(given.schema(), given.name()));
   }
 
-  /**
-   * Creates the file and the empty trees of a table with new ids. A snapshot that is already open
-   * on any node gets {@code TableChanged} from it. The caller holds the dictionary lock.
-   */
-  private StoredTable build(TableDef given) {
-    long builtLsn = kernel.newestLsn() + 1;
+  /** Assigns new ids to a table and its indexes. The caller holds the dictionary lock. */
+  private TableDef numbered(TableDef given) {
     TableDefinitions.require(given);
     long first = dictionary.reserveIds(1 + given.indexes().size());
     List<IndexDef> indexes = new ArrayList<>();
     for (int i = 0; i < given.indexes().size(); i++) {
       indexes.add(TableDefinitions.withId(given.indexes().get(i), first + 1 + i));
     }
-    TableDef def =
-        TableDefinitions.with(
-            KeyVersions.upgradeAll(given), first, dictionary.nextVersion(), indexes);
-    int spaceId = Math.toIntExact(first);
-    kernel.createSpace(spaceId);
-    List<StoredIndex> stored = new ArrayList<>();
-    try {
-      for (IndexDef index : indexes) {
-        stored.add(new StoredIndex(index.id(), createTree(spaceId, index.id()), builtLsn));
-      }
-    } catch (EngineException.NoSpace e) {
-      kernel.dropSpace(spaceId);
-      throw e;
-    }
-    return new StoredTable(def, stored);
+    return TableDefinitions.with(
+        KeyVersions.upgradeAll(given), first, dictionary.nextVersion(), indexes);
   }
 
-  private int createTree(int spaceId, long indexId) {
-    Mtr mtr = kernel.begin();
-    try {
-      int root = BTree.create(mtr, spaceId, indexId);
-      mtr.commit();
-      return root;
-    } finally {
-      mtr.close();
+  /** Creates an empty table, followed by its leaves. The caller holds the dictionary lock. */
+  private List<StoredTable> buildWithLeaves(TableDef given) {
+    TableDef table = numbered(given);
+    Partitioning partitioning = Partitioning.of(table);
+    if (partitioning == null) {
+      return files.create(List.of(table));
     }
+    List<TableDef> defs = new ArrayList<>();
+    for (int leaf = 0; leaf < partitioning.leaves().size(); leaf++) {
+      defs.add(numbered(partitioning.leafDefinition(table, leaf)));
+    }
+    Partitioning stored =
+        partitioning.withLeaves(
+            leaf -> partitioning.leaves().get(leaf).withTableId(defs.get(leaf).id()));
+    defs.addFirst(table.withExtension(Partitioning.class, stored));
+    return files.create(defs);
   }
 
   private StoredTable require(String schema, String table) {
@@ -276,36 +275,57 @@ final class DataDefinition {
   }
 
   void dropTable(String schema, String table, long waitMillis) {
+    remove(schema, table, _ -> {}, waitMillis);
+  }
+
+  void truncateTable(String schema, String table, long waitMillis) {
+    // The new rows are the commit point: of two tables with one name, the newer wins.
+    remove(schema, table, old -> dictionary.putTables(buildWithLeaves(old)), waitMillis);
+  }
+
+  /** Removes a table and then its leaves, which are unreachable without it. */
+  private void remove(String schema, String table, Consumer<TableDef> before, long waitMillis) {
     require(schema, table);
-    long id =
+    List<Long> ids =
         change(
             waitMillis,
             () -> {
               StoredTable stored = require(schema, table);
-              dictionary.removeTable(stored.id());
-              return stored.id();
+              before.accept(stored.def());
+              stored.withLeafIds().forEach(dictionary::removeTable);
+              return stored.withLeafIds();
             },
             new ObjectName(schema, table));
-    tables.discard(id);
+    ids.forEach(tables::discard);
     purge.wake();
   }
 
-  void truncateTable(String schema, String table, long waitMillis) {
-    require(schema, table);
-    long id =
-        change(
-            waitMillis,
-            () -> {
-              StoredTable old = require(schema, table);
-              StoredTable empty = build(old.def());
-              // This row is the commit point: of two tables with one name, the newer wins.
-              dictionary.putTable(empty);
-              dictionary.removeTable(old.id());
-              return old.id();
-            },
-            new ObjectName(schema, table));
-    tables.discard(id);
-    purge.wake();
+  void exchangePartition(
+      ObjectName name,
+      int leaf,
+      ObjectName otherName,
+      Consumer<TableChange.Contents> check,
+      long waitMillis) {
+    statements.run(
+        waitMillis,
+        statement -> {
+          statement.lock(List.of(name), MetadataMode.SHARED_UPGRADABLE);
+          statement.lock(List.of(otherName), MetadataMode.SHARED_NO_WRITE);
+          StoredTable table = require(name.schema(), name.table());
+          StoredTable other = require(otherName.schema(), otherName.table());
+          awaitBackgroundRollbacks(statement, waitMillis);
+          check.accept(new TableContents(tables.of(other).data()));
+          statement.lock(List.of(name, otherName), MetadataMode.EXCLUSIVE);
+          StoredTable stored =
+              catalog.view().byId().get(Partitioning.tableIds(table.def()).get(leaf));
+          PartitionExchange exchange = new PartitionExchange(table, leaf, stored, other);
+          exchange.adjustCounters(tables);
+          commit(
+              statement,
+              () ->
+                  dictionary.putTables(
+                      exchange.rows(dictionary.nextVersion(), kernel.newestLsn() + 1)));
+        });
   }
 
   void renameTables(List<TableRename> steps, long waitMillis) {
@@ -329,16 +349,15 @@ final class DataDefinition {
     statements.run(
         waitMillis,
         statement -> {
-          Collection<PreparedChange> prepared = prepare(statement, changes, verifier, waitMillis);
+          Collection<PreparedTable> prepared = prepare(statement, changes, verifier, waitMillis);
           SpaceReserve.use(() -> commit(statement, () -> store(prepared)));
-          prepared.forEach(change ->
-              change.releaseOld(statement, catalog.view().byId().get(change.result().id())));
+          prepared.forEach(change -> change.releaseOld(statement));
         });
     purge.wake();
   }
 
   /** Builds and verifies the changes while the tables are in use, then locks them exclusively. */
-  private Collection<PreparedChange> prepare(
+  private Collection<PreparedTable> prepare(
       DdlStatement statement, List<TableChange> changes, Verifier verifier, long waitMillis) {
     List<ObjectName> names =
         changes.stream()
@@ -346,37 +365,36 @@ final class DataDefinition {
             .toList();
     statement.lock(names, MetadataMode.SHARED_UPGRADABLE);
     names.forEach(this::requireNoView);
-    Map<ObjectName, PreparedChange> prepared = new LinkedHashMap<>();
+    Map<ObjectName, PreparedTable> prepared = new LinkedHashMap<>();
     try (TableBuilds builds = new TableBuilds(kernel, transactions, statement, sortSpace)) {
       for (TableChange change : changes) {
         StoredTable old = require(change.table().schema(), change.table().table());
-        PreparedChange storage = new PreparedChange(this, kernel, tables, change, old);
+        PreparedTable storage =
+            new PreparedTable(this, kernel, tables, catalog.view(), change, old);
         prepared.put(ObjectName.of(change.definition()), storage);
+        if (storage.movesRows()) {
+          statement.lock(List.of(change.table()), MetadataMode.SHARED_NO_WRITE);
+        }
         if (storage.touchesData()) {
           awaitBackgroundRollbacks(statement, waitMillis);
         }
-        Runnable load = () -> storage.create().ifPresent(target -> builds.load(storage, target));
-        if (storage.onlyCompacts()) {
-          SpaceReserve.use(load);
-        } else {
-          load.run();
-        }
+        storage.load(builds);
       }
       builds.finish(names);
-      if (prepared.values().stream().anyMatch(PreparedChange::touchesData)) {
+      if (prepared.values().stream().anyMatch(PreparedTable::touchesData)) {
         awaitBackgroundRollbacks(statement, waitMillis); // A writer may have started one meanwhile.
       }
       verifier.verify(name -> {
         statement.lock(List.of(name), MetadataMode.SHARED_NO_WRITE);
         awaitBackgroundRollbacks(statement, waitMillis);
-        TableContents contents =
+        TableChange.Contents contents =
             prepared.containsKey(name)
                 ? prepared.get(name).contents()
                 : new TableContents(tables.of(require(name.schema(), name.table())).data());
         return new ObservedContents(contents, builds.progress());
       });
       statement.lock(names, MetadataMode.EXCLUSIVE);
-      prepared.values().forEach(PreparedChange::adjustCounter);
+      prepared.values().forEach(PreparedTable::adjustCounter);
     } catch (RuntimeException | Error e) {
       abandon(prepared.values(), e);
       throw e;
@@ -394,9 +412,9 @@ final class DataDefinition {
     treePages.free(tree);
   }
 
-  private static void abandon(Collection<PreparedChange> changes, Throwable cause) {
+  private static void abandon(Collection<PreparedTable> changes, Throwable cause) {
     try {
-      changes.forEach(PreparedChange::abandon);
+      changes.forEach(PreparedTable::abandon);
     } catch (EngineException e) {
       if (e != cause) {
         cause.addSuppressed(e);
@@ -404,22 +422,26 @@ final class DataDefinition {
     }
   }
 
-  private long store(Collection<PreparedChange> changes) {
+  private long store(Collection<PreparedTable> changes) {
     long version = dictionary.nextVersion();
     long lsn =
         dictionary.putTables(
             changes.stream().flatMap(change -> change.rows(version).stream()).toList());
-    changes.stream()
-        .filter(PreparedChange::copies)
-        .forEach(change -> dictionary.removeTable(change.oldId()));
+    changes.forEach(change -> change.replacedIds().forEach(dictionary::removeTable));
     return lsn;
   }
 
-  /** Creates an empty table that the dictionary does not list yet. */
+  /** Creates an empty table that the dictionary does not list yet, without its leaves. */
   StoredTable createStorage(TableDef def) {
+    return createStorage(List.of(def)).getFirst();
+  }
+
+  List<StoredTable> createStorage(List<TableDef> defs) {
+    List<TableDef> numbered;
     synchronized (dictionaryLock) {
-      return build(def);
+      numbered = defs.stream().map(this::numbered).toList();
     }
+    return files.create(numbered);
   }
 
   /** Creates an empty index tree that the dictionary does not list yet. */
@@ -428,7 +450,7 @@ final class DataDefinition {
     synchronized (dictionaryLock) {
       id = dictionary.reserveIds(1);
     }
-    return new StoredIndex(id, createTree(table.spaceId(), id), 0);
+    return new StoredIndex(id, files.createTree(table.spaceId(), id), 0);
   }
 
   /** At startup: completes interrupted drops and removes the remains of interrupted creations. */
@@ -437,16 +459,17 @@ final class DataDefinition {
       dictionary.finishSchemaDrops();
       dictionary.finishBatch();
       CatalogView view = dictionary.load();
+      Set<Long> reachable = view.reachableIds();
       for (Dictionary.Dropped dropped : dictionary.dropped()) {
         StoredTable table = view.byId().get(dropped.tableId());
-        if (table != null && ownsItsName(view, table)) {
+        if (reachable.contains(dropped.tableId())) {
           dictionary.forgetDropped(dropped.tableId(), false);
         } else if (table == null && dropped.lsn() == Dictionary.Dropped.NOT_YET) {
           dictionary.noteDropped(dropped.tableId(), kernel.newestLsn());
         }
       }
       for (StoredTable table : view.byId().values()) {
-        if (!ownsItsName(view, table)) {
+        if (!reachable.contains(table.id())) {
           dictionary.removeTable(table.id());
         }
       }
@@ -456,13 +479,8 @@ final class DataDefinition {
     }
   }
 
-  private static boolean ownsItsName(CatalogView view, StoredTable table) {
-    StoredTable current = view.table(table.def().schema(), table.def().name());
-    return current != null && current.id() == table.id();
-  }
-
   private void removeOrphans(FileSystem fileSystem, CatalogView view) {
-    List<Long> dropped = new ArrayList<>();
+    Set<Long> dropped = new HashSet<>();
     dictionary.dropped().forEach(entry -> dropped.add(entry.tableId()));
     try {
       for (FileStat file : fileSystem.readdir("/data")) {

@@ -7,6 +7,7 @@ import io.polarj.engine.codec.RowLayout;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.dictionary.StoredTable.StoredIndex;
 import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.schema.AutoIncrementSequence;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.table.BuildTarget;
@@ -17,6 +18,7 @@ import io.polarj.engine.table.TableRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * The storage for one {@link TableChange}: a copy of the table, or its new row layout and indexes.
@@ -135,14 +137,17 @@ final class PreparedChange {
     }
   }
 
-  /** Sets the AUTO_INCREMENT counter. A copy continues the old table's counter by default. */
-  void adjustCounter() {
+  /**
+   * Sets the AUTO_INCREMENT counter. A copy continues the old table's counter by default. The
+   * counter is at least {@code lowest}.
+   */
+  void adjustCounter(LongSupplier lowest) {
     if (copies() || setsCounter()) {
       long next =
           setsCounter()
               ? TableDefinitions.firstAutoIncrement(change.definition())
               : tables.of(old).peekAutoIncrement();
-      contents().resetAutoIncrement(next);
+      contents().resetAutoIncrement(AutoIncrementSequence.max(next, lowest.getAsLong()));
     }
   }
 

@@ -27,6 +27,7 @@ import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.lock.MetadataLocks;
 import io.polarj.engine.lock.MetadataMode;
+import io.polarj.engine.partition.PartitionedTable;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.space.SpaceReserve;
@@ -39,7 +40,9 @@ import io.polarj.platform.FormatLevel;
 import io.polarj.platform.spill.SpillSpace;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -152,12 +155,16 @@ public final class PrimaryEngine implements Engine {
 
   @Override
   public Table openTable(Transaction transaction, String schema, String table) {
-    return tables.of(lock(transaction, schema, table, MetadataMode.SHARED_READ));
+    return open(lock(transaction, schema, table, MetadataMode.SHARED_READ));
   }
 
   @Override
   public Table openTableToWrite(Transaction transaction, String schema, String table) {
-    return tables.of(lock(transaction, schema, table, MetadataMode.SHARED_WRITE));
+    return open(lock(transaction, schema, table, MetadataMode.SHARED_WRITE));
+  }
+
+  private Table open(StoredTable stored) {
+    return PartitionedTable.open(stored, tables, catalog.view());
   }
 
   @Override
@@ -267,7 +274,9 @@ public final class PrimaryEngine implements Engine {
 
   @Override
   public boolean hasFreeRowVersion(TableDef table) {
-    return catalog.view().byId().get(table.id()).layout().version() < RowLayout.MAX_VERSION;
+    Map<Long, StoredTable> stored = catalog.view().byId();
+    return stored.get(table.id()).withLeafIds().stream()
+        .allMatch(id -> stored.get(id).layout().version() < RowLayout.MAX_VERSION);
   }
 
   /** Where index builds sort. The default is the JVM's temporary directory. */
@@ -279,6 +288,16 @@ public final class PrimaryEngine implements Engine {
   public void alterTables(
       List<TableChange> changes, TableChange.Verifier verifier, int waitSeconds) {
     ddl.alterTables(changes, verifier, waitSeconds * 1000L);
+  }
+
+  @Override
+  public void exchangePartition(
+      ObjectName table,
+      int leaf,
+      ObjectName other,
+      Consumer<TableChange.Contents> check,
+      int waitSeconds) {
+    ddl.exchangePartition(table, leaf, other, check, waitSeconds * 1000L);
   }
 
   @Override

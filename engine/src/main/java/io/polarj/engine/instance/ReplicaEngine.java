@@ -20,6 +20,7 @@ import io.polarj.engine.lock.DdlLock;
 import io.polarj.engine.lock.ReplicaMetadataLocks;
 import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
+import io.polarj.engine.partition.PartitionedTable;
 import io.polarj.engine.space.DatabaseHeader;
 import io.polarj.engine.statistics.StatisticsStore;
 import io.polarj.engine.table.AutoIncrement;
@@ -347,7 +348,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     if (stored == null) {
       throw new EngineException.NoSuchTable(schema, name);
     }
-    return tables.of(stored);
+    return PartitionedTable.open(stored, tables, catalog.view());
   }
 
   @Override

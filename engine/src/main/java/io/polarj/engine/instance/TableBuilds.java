@@ -2,18 +2,22 @@ package io.polarj.engine.instance;
 
 import io.polarj.engine.alter.BuildProgress;
 import io.polarj.engine.alter.OnlineBuild;
+import io.polarj.engine.alter.RowMover;
 import io.polarj.engine.alter.SortSpace;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.lock.MetadataMode;
 import io.polarj.engine.table.BuildTarget;
+import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.RowLog;
 import io.polarj.engine.trx.Transactions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.function.ToIntFunction;
 
 /**
  * Runs the index builds and table copies of one DDL statement, and decides when writers must wait.
@@ -65,6 +69,10 @@ final class TableBuilds implements AutoCloseable {
     }
   }
 
+  RowMover newMover(IntFunction<EngineTable> targets, ToIntFunction<Object[]> placement) {
+    return new RowMover(transactions, targets, placement);
+  }
+
   private EngineTransaction openSnapshot() {
     // A commit releases its locks before it is durable, and snapshots see only durable commits.
     kernel.waitDurable(transactions.table().newestEnd());
@@ -105,7 +113,7 @@ final class TableBuilds implements AutoCloseable {
   }
 
   private long backlog() {
-    return online.values().stream().mapToLong(OnlineBuild::backlog).sum();
+    return online.values().stream().mapToLong(OnlineBuild::backlog).max().orElse(0);
   }
 
   private void complete(PreparedChange change) {

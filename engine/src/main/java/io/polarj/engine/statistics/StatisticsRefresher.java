@@ -7,6 +7,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.background.BackgroundThreads;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.table.TableRegistry;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,7 +89,10 @@ public final class StatisticsRefresher implements AutoCloseable {
     }
     long version = engine.catalog().version();
     if (!thread.stopping() && version != sweptCatalogVersion) {
-      store.retain(() -> allTables().stream().map(TableDef::id).collect(Collectors.toSet()));
+      store.retain(() ->
+          allTables().stream()
+              .flatMap(StatisticsRefresher::withLeafIds)
+              .collect(Collectors.toSet()));
       sweptCatalogVersion = version;
     }
     if (failure != null) {
@@ -99,6 +104,10 @@ public final class StatisticsRefresher implements AutoCloseable {
     return engine.catalog().schemas().stream()
         .flatMap(schema -> engine.catalog().tables(schema).stream())
         .toList();
+  }
+
+  private static Stream<Long> withLeafIds(TableDef table) {
+    return Stream.concat(Stream.of(table.id()), Partitioning.tableIds(table).stream());
   }
 
   private static boolean isEnabled(TableDef table, boolean byDefault) {
@@ -114,11 +123,20 @@ public final class StatisticsRefresher implements AutoCloseable {
     if (stored == null || stored.definitionVersion() != table.version()) {
       return true;
     }
-    EngineTable open = tables.opened(table.id());
-    if (open == null || open.changedRows().sum() <= stored.rows() / 10) {
+    long changedRows = 0;
+    long growth = 0;
+    for (long id : withLeafIds(table).toList()) {
+      EngineTable open = tables.opened(id);
+      if (open != null && Partitioning.of(open.def()) == null) {
+        TableStatistics own = store.of(open.def());
+        changedRows += open.changedRows().sum();
+        growth += open.rowCountEstimate() - (own == null ? 0 : own.rows());
+      }
+    }
+    if (changedRows <= stored.rows() / 10) {
       return false;
     }
-    return Math.abs(open.rowCountEstimate() - stored.rows()) > stored.rows() / 4 + NEGLIGIBLE_ROWS
+    return Math.abs(growth) > stored.rows() / 4 + NEGLIGIBLE_ROWS
         || Math.abs(nowMillis - stored.sampledMillis()) >= MIN_AGE.toMillis();
   }
 

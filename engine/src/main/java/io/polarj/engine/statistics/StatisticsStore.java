@@ -12,6 +12,8 @@ import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.mtr.Mtr;
+import io.polarj.engine.partition.PartitionedTable;
+import io.polarj.engine.schema.Partition;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.table.RecordSamples;
@@ -82,9 +84,16 @@ public final class StatisticsStore implements Statistics {
   }
 
   @Override
+  public TableStatistics of(Partition leaf) {
+    return summaries.get(leaf.tableId());
+  }
+
+  @Override
   public List<Row> sample(Table table) {
     byte[] stored = of(table.def()) == null ? null : tree.get(key(SAMPLE, table.def().id()));
-    if (stored == null || !(table instanceof EngineTable own)) {
+    Table unpartitioned =
+        table instanceof PartitionedTable partitioned ? partitioned.parent() : table;
+    if (stored == null || !(unpartitioned instanceof EngineTable own)) {
       return List.of();
     }
     return StatisticsCodec.decodeSample(stored, table.def().version()).stream()
@@ -94,17 +103,39 @@ public final class StatisticsStore implements Statistics {
 
   @Override
   public boolean analyze(Table table) {
+    if (kernel != null && table instanceof PartitionedTable partitioned) {
+      analyzeLeaves(partitioned);
+      return true;
+    }
     if (kernel == null || !(table instanceof EngineTable own)) {
       return false;
     }
     kernel.awaitSpace();
     own.changedRows().reset();
-    TableSampler sampler = new TableSampler(own.data());
+    TableSampler sampler = new TableSampler(own.data(), 1);
     TableStatistics summary = sampler.statistics(SystemClock.INSTANCE.wallMillis());
     byte[] sample = StatisticsCodec.encodeSample(table.def().version(), sampler.sampleRows());
     // Statistics can be computed again, so they do not wait for a synchronous standby.
     kernel.log().waitDurable(store(table.def().id(), summary, sample));
     return true;
+  }
+
+  /** Each leaf gets a summary. Only the partitioned table gets a sample. */
+  private void analyzeLeaves(PartitionedTable table) {
+    long now = SystemClock.INSTANCE.wallMillis();
+    PartitionStatistics combined = new PartitionStatistics(table.parent().data());
+    for (int i = 0; i < table.leafCount(); i++) {
+      kernel.awaitSpace();
+      EngineTable leaf = table.leaf(i);
+      leaf.changedRows().reset();
+      TableSampler sampler = new TableSampler(leaf.data(), table.leafCount());
+      TableStatistics summary = sampler.statistics(now);
+      store(
+          leaf.def().id(), summary, StatisticsCodec.encodeSample(leaf.def().version(), List.of()));
+      combined.add(leaf.data(), summary, sampler.sampleRows());
+    }
+    byte[] sample = StatisticsCodec.encodeSample(table.def().version(), combined.sampleRows());
+    kernel.log().waitDurable(store(table.def().id(), combined.statistics(now), sample));
   }
 
   private synchronized long store(long tableId, TableStatistics summary, byte[] sample) {

@@ -25,6 +25,7 @@ import java.util.SplittableRandom;
 /** Computes a table's statistics from a sample of the leaves of each index. One use. */
 final class TableSampler {
   private static final int DEFAULT_LEAVES = 64;
+  private static final int MIN_LEAVES = 8;
   private static final int MAX_LEAVES = 1024;
   private static final int MAX_SAMPLE_ROWS = 512;
   private static final int MAX_SAMPLE_BYTES = 64 << 10;
@@ -34,13 +35,14 @@ final class TableSampler {
   private final List<Leaf> clustered;
   private final long rows;
 
-  TableSampler(TableData table) {
+  /** The {@code partitions} of a table share the default number of sampled leaves. */
+  TableSampler(TableData table, int partitions) {
     this.table = table;
     String option = table.def().options().getOrDefault("STATS_SAMPLE_PAGES", "");
     leavesPerIndex =
         option.matches("[1-9]\\d{0,8}")
             ? Math.min(MAX_LEAVES, Integer.parseInt(option))
-            : DEFAULT_LEAVES;
+            : Math.max(MIN_LEAVES, DEFAULT_LEAVES / partitions);
     clustered = RecordSamples.leaves(table.clustered(), leavesPerIndex);
     rows = Math.round(records(clustered));
   }

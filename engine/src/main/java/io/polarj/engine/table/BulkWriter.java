@@ -33,6 +33,7 @@ final class BulkWriter implements DeferredWrites {
   private final Transactions transactions;
   private final EngineTransaction transaction;
   private final Consumer<DuplicateKey> onLateDuplicate;
+  private final Object group;
   private final List<RowEdit> pending = new ArrayList<>();
   private int pendingBytes;
   private EntryQueue entries;
@@ -52,7 +53,9 @@ final class BulkWriter implements DeferredWrites {
       RowWriter writer,
       Transactions transactions,
       EngineTransaction transaction,
-      Consumer<DuplicateKey> onLateDuplicate) {
+      Consumer<DuplicateKey> onLateDuplicate,
+      Object group) {
+    this.group = group;
     this.table = table;
     this.writer = writer;
     this.transactions = transactions;
@@ -146,6 +149,11 @@ final class BulkWriter implements DeferredWrites {
   @Override
   public long tableId() {
     return table.id();
+  }
+
+  @Override
+  public Object group() {
+    return group;
   }
 
   @Override

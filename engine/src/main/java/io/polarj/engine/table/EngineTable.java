@@ -221,8 +221,14 @@ public final class EngineTable implements Table {
 
   @Override
   public RowBatch batch(Transaction transaction, Consumer<DuplicateKey> onLateDuplicate) {
+    return batch(transaction, onLateDuplicate, new Object());
+  }
+
+  /** Batches with the same {@code group} do not force each other's changes to be written. */
+  public RowBatch batch(
+      Transaction transaction, Consumer<DuplicateKey> onLateDuplicate, Object group) {
     BulkWriter bulk =
-        new BulkWriter(table, writer, transactions, writing(transaction), onLateDuplicate);
+        new BulkWriter(table, writer, transactions, writing(transaction), onLateDuplicate, group);
     return new RowBatch() {
       @Override
       public void insert(Object[] row, Consumer<IndexDef> beforeIndex) {

@@ -20,6 +20,11 @@ public final class RecordSamples {
         .toList();
   }
 
+  /** The value of a clustered record with these columns. */
+  public static byte[] record(TableData table, Row row) {
+    return table.rows().encode(row.toArray(), Version.HEADER);
+  }
+
   /** The columns of a clustered record's value. */
   public static Row row(TableData table, byte[] value) {
     return table.rows().row(value, Version.HEADER);

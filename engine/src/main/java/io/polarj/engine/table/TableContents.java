@@ -41,20 +41,24 @@ public record TableContents(TableData table) implements TableChange.Contents {
 
   /** Sets the AUTO_INCREMENT counter to {@code next}, or above the largest stored value. */
   public void resetAutoIncrement(long next) {
+    table.counters().autoIncrement.reset(AutoIncrementSequence.max(next, lowestAutoIncrement()));
+  }
+
+  /** The lowest AUTO_INCREMENT counter that is above all stored values. */
+  public long lowestAutoIncrement() {
     int column = def().autoIncrementColumn();
     IndexDef index = column < 0 ? null : def().indexStartingWith(column);
     byte[] key =
         index == null
             ? null
             : firstKey(table.index(index), KeyRange.ALL, !index.columns().getFirst().descending());
-    AutoIncrement counter = table.counters().autoIncrement;
     long lowest = 1;
     if (key != null) {
       byte[] version = table.clustered().tree().get(table.index(index).codec().clusteredKey(key));
       Object largest = table.rows().decode(version, Version.HEADER)[column];
       lowest = AutoIncrementSequence.of(def()).after(largest);
     }
-    counter.reset(AutoIncrementSequence.max(next, lowest));
+    return lowest;
   }
 
   private static byte[] firstKey(IndexTree index, KeyRange range, boolean reverse) {

@@ -1,6 +1,7 @@
 package io.polarj.engine.trx;
 
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
@@ -9,8 +10,11 @@ import java.util.Set;
  * of a parallel scan may open reads too, but never of a table with deferred writes.
  */
 public final class Deferral {
+  /** Bounds the memory of a statement that writes to many partitions. */
+  private static final int MAX_BATCHES = 64;
+
   private final EntryGates gates;
-  private DeferredWrites writes;
+  private final Set<DeferredWrites> writes = new LinkedHashSet<>(0);
   private boolean writing;
   private volatile Set<Long> observedTables = Set.of();
 
@@ -18,33 +22,39 @@ public final class Deferral {
     this.gates = gates;
   }
 
-  /** Registers changes that are not yet written. Those of another batch are written first. */
+  /** Registers changes that are not yet written. Those of another group are written first. */
   public void defer(DeferredWrites next) {
-    if (!next.equals(writes)) {
-      write();
-      writes = next;
+    if (!writes.contains(next)) {
+      if (writes.size() == MAX_BATCHES || (pending() && !first().group().equals(next.group()))) {
+        write();
+      }
+      writes.add(next);
     }
+  }
+
+  private DeferredWrites first() {
+    return writes.iterator().next();
   }
 
   /** Whether there are deferred changes that are not being written right now. */
   boolean pending() {
-    return writes != null && !writing;
+    return !writes.isEmpty() && !writing;
   }
 
-  /** Writes the deferred changes if they belong to that table. */
+  /** Writes the deferred changes if some belong to that table. */
   public void write(long tableId) {
-    DeferredWrites current = writes;
-    if (current != null && current.tableId() == tableId) {
+    if (pending() && writes.stream().anyMatch(batch -> batch.tableId() == tableId)) {
       write();
     }
   }
 
   void write() {
-    if (pending()) {
+    while (pending()) {
+      DeferredWrites batch = first();
       try {
-        whileWriting(writes::write);
+        whileWriting(batch::write);
       } finally {
-        writes = null;
+        writes.remove(batch);
       }
     }
   }
@@ -60,10 +70,8 @@ public final class Deferral {
   }
 
   void discard() {
-    if (writes != null) {
-      writes.discard();
-      writes = null;
-    }
+    writes.forEach(DeferredWrites::discard);
+    writes.clear();
   }
 
   /** To be called before locking secondary entries of the table, or reading uncommitted ones. */

@@ -7,6 +7,9 @@ package io.polarj.engine.trx;
 public interface DeferredWrites {
   long tableId();
 
+  /** Equal for batches that can be pending together: those of one statement's partitions. */
+  Object group();
+
   void write();
 
   /** The changes are being rolled back. */

@@ -16,6 +16,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.ReplicaEngine;
 import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.Partition;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.platform.FormatLevel;
 import java.time.Duration;
@@ -127,6 +128,11 @@ final class LeasedEngine implements ReadOnlyEngine {
     @Override
     public TableStatistics of(TableDef table) {
       return instance().engine().statistics().of(table);
+    }
+
+    @Override
+    public TableStatistics of(Partition leaf) {
+      return instance().engine().statistics().of(leaf);
     }
 
     @Override

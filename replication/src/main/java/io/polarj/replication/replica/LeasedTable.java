@@ -32,6 +32,11 @@ final class LeasedTable implements Table {
   }
 
   @Override
+  public Table partitions(int[] leaves, boolean inIndexOrder) {
+    return new LeasedTable(opener, inner.partitions(leaves, inIndexOrder));
+  }
+
+  @Override
   public Row get(Transaction transaction, IndexDef index, Object[] key, ReadMode mode) {
     LeasedTransaction own = leased(transaction);
     return own.read(() -> inner.get(own.inner(), index, key, mode));

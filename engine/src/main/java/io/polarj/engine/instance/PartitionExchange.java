@@ -1,0 +1,62 @@
+package io.polarj.engine.instance;
+
+import io.polarj.engine.dictionary.StoredTable;
+import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.Partitioning;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.table.TableContents;
+import io.polarj.engine.table.TableRegistry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * EXCHANGE PARTITION: a leaf's hidden table and an ordinary table swap their definitions and keep
+ * their ids, files and row layouts. The caller has checked that columns and indexes agree.
+ */
+record PartitionExchange(StoredTable table, int position, StoredTable leaf, StoredTable other) {
+
+  /** The dictionary rows that commit the exchange. Older snapshots can read neither side. */
+  List<StoredTable> rows(long version, long builtLsn) {
+    TableDef def = table.def();
+    Partitioning old = Partitioning.of(def);
+    Partitioning changed =
+        old.withLeaves(
+            i -> i == position ? old.leaves().get(i).withTableId(other.id()) : old.leaves().get(i));
+    return List.of(
+        table.withDef(
+            TableDefinitions.with(
+                def.withExtension(Partitioning.class, changed), def.id(), version, def.indexes())),
+        redefined(other, leaf.def(), version).withBuiltLsn(_ -> true, builtLsn),
+        redefined(leaf, other.def(), version).withBuiltLsn(_ -> true, builtLsn));
+  }
+
+  /** Indexes are matched by name, because the two tables may have them in different orders. */
+  private static StoredTable redefined(StoredTable storage, TableDef def, long version) {
+    List<String> names = storage.def().indexes().stream().map(PartitionExchange::key).toList();
+    List<StoredTable.StoredIndex> trees = new ArrayList<>();
+    List<IndexDef> indexes = new ArrayList<>();
+    for (IndexDef index : def.indexes()) {
+      trees.add(storage.indexes().get(names.indexOf(key(index))));
+      indexes.add(TableDefinitions.withId(index, trees.getLast().indexId()));
+    }
+    return new StoredTable(
+        TableDefinitions.with(def, storage.id(), version, indexes), trees, storage.layout());
+  }
+
+  private static String key(IndexDef index) {
+    return index.name().toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * Raises the AUTO_INCREMENT counters above the rows that each side receives. It precedes the
+   * commit, and is harmless without it.
+   */
+  void adjustCounters(TableRegistry tables) {
+    if (table.def().autoIncrementColumn() >= 0) {
+      long received = new TableContents(tables.of(other).data()).lowestAutoIncrement();
+      tables.of(table).advanceAutoIncrement(_ -> received);
+      new TableContents(tables.of(leaf).data()).resetAutoIncrement(1);
+    }
+  }
+}

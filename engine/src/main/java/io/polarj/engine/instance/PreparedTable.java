@@ -1,0 +1,269 @@
+package io.polarj.engine.instance;
+
+import io.polarj.engine.alter.RowMover;
+import io.polarj.engine.api.TableChange;
+import io.polarj.engine.dictionary.CatalogView;
+import io.polarj.engine.dictionary.StoredTable;
+import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.partition.PartitionedContents;
+import io.polarj.engine.schema.AutoIncrementSequence;
+import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.Partitioning;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.space.SpaceReserve;
+import io.polarj.engine.table.EngineTable;
+import io.polarj.engine.table.TableContents;
+import io.polarj.engine.table.TableRegistry;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Everything that one {@link TableChange} stores: the table's own {@link PreparedChange}, one for
+ * each leaf that it keeps and changes, and the hidden tables of its new leaves. Used by one thread.
+ */
+final class PreparedTable {
+  private final DataDefinition ddl;
+  private final Kernel kernel;
+  private final TableRegistry tables;
+  private final CatalogView catalog;
+  private final TableChange change;
+  private final StoredTable old;
+  private final Partitioning partitioning;
+  private final PreparedChange own;
+
+  /** Whether the table neither was nor will be partitioned. */
+  private final boolean plain;
+
+  /** By the leaf's position. */
+  private final Map<Integer, PreparedChange> changedLeaves = new TreeMap<>();
+
+  private final Map<Integer, StoredTable> newLeaves = new TreeMap<>();
+
+  /** The ids of the leaves that the new definition omits. */
+  private final Set<Long> droppedLeaves;
+
+  PreparedTable(
+      DataDefinition ddl,
+      Kernel kernel,
+      TableRegistry tables,
+      CatalogView catalog,
+      TableChange change,
+      StoredTable old) {
+    this.ddl = ddl;
+    this.kernel = kernel;
+    this.tables = tables;
+    this.catalog = catalog;
+    this.change = change;
+    this.old = old;
+    partitioning = Partitioning.of(change.definition());
+    boolean wasPartitioned = Partitioning.of(old.def()) != null;
+    plain = !wasPartitioned && partitioning == null;
+    if (!plain && !(wasPartitioned && partitioning != null) && change.conversion() == null) {
+      throw new IllegalArgumentException("adding or removing partitioning needs a conversion");
+    }
+    own = new PreparedChange(ddl, kernel, tables, change, old);
+    droppedLeaves = new LinkedHashSet<>(Partitioning.tableIds(old.def()));
+    List<Long> kept = Partitioning.tableIds(change.definition());
+    for (int leaf = 0; leaf < kept.size(); leaf++) {
+      if (droppedLeaves.remove(kept.get(leaf))) {
+        prepareLeaf(leaf, catalog.byId().get(kept.get(leaf)));
+      } else if (kept.get(leaf) != 0) {
+        throw new IllegalArgumentException(
+            "table " + kept.get(leaf) + " is not a leaf of " + change.table());
+      }
+    }
+  }
+
+  private void prepareLeaf(int leaf, StoredTable stored) {
+    TableDef def = partitioning.leafDefinition(change.definition(), leaf);
+    List<IndexDef> indexes = new ArrayList<>();
+    List<Long> oldIds = old.def().indexes().stream().map(IndexDef::id).toList();
+    for (IndexDef index : def.indexes()) {
+      int position = oldIds.indexOf(index.id());
+      indexes.add(
+          TableDefinitions.withId(
+              index, position < 0 ? 0 : stored.indexes().get(position).indexId()));
+    }
+    def = TableDefinitions.with(def, stored.id(), stored.def().version(), indexes);
+    boolean copies =
+        change.conversion() != null || change.partitions().rebuilt().contains(stored.id());
+    if (copies || movesColumns() || !def.equals(stored.def())) {
+      TableChange ofLeaf =
+          new TableChange(change.table(), def, copies ? conversion() : null, change.columns());
+      changedLeaves.put(leaf, new PreparedChange(ddl, kernel, tables, ofLeaf, stored));
+    }
+  }
+
+  private UnaryOperator<Object[]> conversion() {
+    return change.conversion() == null ? row -> row : change.conversion();
+  }
+
+  private boolean movesColumns() {
+    return change.columns() != null
+        && !change
+            .columns()
+            .sources()
+            .equals(IntStream.range(0, old.def().columns().size()).boxed().toList());
+  }
+
+  /** Whether rows go to other partitions, which needs the writers locked out. */
+  boolean movesRows() {
+    return change.partitions().placement() != null;
+  }
+
+  private List<PreparedChange> changes() {
+    return Stream.concat(Stream.of(own), changedLeaves.values().stream()).toList();
+  }
+
+  /** Whether the change reads rows or drops indexes, which requires recovery to be complete. */
+  boolean touchesData() {
+    return movesRows() || changes().stream().anyMatch(PreparedChange::touchesData);
+  }
+
+  /** Creates the new trees and fills them from the rows committed so far. */
+  void load(TableBuilds builds) {
+    if (plain) {
+      load(own, builds);
+      return;
+    }
+    SpaceReserve.use(own::create); // The table's own trees are empty or are filled by moveRows.
+    changedLeaves.values().forEach(leaf -> load(leaf, builds));
+    if (!movesRows() && !droppedLeaves.isEmpty()) {
+      SpaceReserve.use(this::createLeaves); // TRUNCATE PARTITION frees space.
+    } else {
+      createLeaves();
+    }
+    if (movesRows()) {
+      moveRows(builds);
+    }
+  }
+
+  private static void load(PreparedChange storage, TableBuilds builds) {
+    Runnable load = () -> storage.create().ifPresent(target -> builds.load(storage, target));
+    if (storage.onlyCompacts()) {
+      SpaceReserve.use(load);
+    } else {
+      load.run();
+    }
+  }
+
+  private void createLeaves() {
+    List<Long> ids = Partitioning.tableIds(change.definition());
+    List<Integer> positions =
+        IntStream.range(0, ids.size()).filter(leaf -> ids.get(leaf) == 0).boxed().toList();
+    List<StoredTable> created =
+        ddl.createStorage(
+            positions.stream()
+                .map(leaf -> partitioning.leafDefinition(change.definition(), leaf))
+                .toList());
+    for (int i = 0; i < created.size(); i++) {
+      // Version 0 makes the registry reopen the table with the definition that commits.
+      newLeaves.put(positions.get(i), withVersion(created.get(i), 0).withBuiltLsn(_ -> true, 0));
+    }
+  }
+
+  private static StoredTable withVersion(StoredTable table, long version) {
+    TableDef def = table.def();
+    return table.withDef(TableDefinitions.with(def, def.id(), version, def.indexes()));
+  }
+
+  private void moveRows(TableBuilds builds) {
+    RowMover mover = builds.newMover(this::target, change.partitions().placement());
+    for (long id : Partitioning.of(old.def()) == null ? Set.of(old.id()) : droppedLeaves) {
+      mover.move(contentsOf(catalog.byId().get(id)), conversion(), builds.progress());
+    }
+  }
+
+  private EngineTable target(int leaf) {
+    if (partitioning != null && !newLeaves.containsKey(leaf)) {
+      throw new IllegalArgumentException(
+          "a row was placed in the kept leaf " + partitioning.nameOf(leaf));
+    }
+    return tables.of(partitioning == null ? own.result() : newLeaves.get(leaf));
+  }
+
+  private TableContents contentsOf(StoredTable table) {
+    return new TableContents(tables.of(table).data());
+  }
+
+  private Stream<TableContents> leafContents() {
+    List<Long> ids = Partitioning.tableIds(change.definition());
+    return IntStream.range(0, ids.size())
+        .mapToObj(leaf ->
+            changedLeaves.containsKey(leaf)
+                ? changedLeaves.get(leaf).contents()
+                : contentsOf(newLeaves.getOrDefault(leaf, catalog.byId().get(ids.get(leaf)))));
+  }
+
+  TableChange.Contents contents() {
+    return partitioning == null
+        ? own.contents()
+        : new PartitionedContents(own.result().def(), leafContents().toList());
+  }
+
+  void adjustCounter() {
+    own.adjustCounter(() ->
+        leafContents()
+            .mapToLong(TableContents::lowestAutoIncrement)
+            .reduce(1, AutoIncrementSequence::max));
+  }
+
+  /** Releases whatever {@link #load} has created, even if it failed. */
+  void abandon() {
+    changes().forEach(PreparedChange::abandon);
+    for (StoredTable leaf : newLeaves.values()) {
+      tables.discard(leaf.id());
+      kernel.dropSpace(leaf.spaceId());
+    }
+  }
+
+  /** The dictionary rows that commit the change. */
+  List<StoredTable> rows(long version) {
+    List<StoredTable> rows = new ArrayList<>(own.rows(version));
+    if (partitioning != null) {
+      Partitioning stored =
+          partitioning.withLeaves(
+              leaf -> partitioning.leaves().get(leaf).withTableId(tableId(leaf)));
+      rows.set(
+          0,
+          rows.getFirst().withDef(rows.getFirst().def().withExtension(Partitioning.class, stored)));
+    }
+    changedLeaves.values().forEach(leaf -> rows.add(leaf.rows(version).getFirst()));
+    // A leaf that replaces nothing is as empty for an older snapshot as it is now.
+    long builtLsn = movesRows() || !droppedLeaves.isEmpty() ? kernel.newestLsn() + 1 : 0;
+    newLeaves
+        .values()
+        .forEach(leaf -> rows.add(withVersion(leaf, version).withBuiltLsn(_ -> true, builtLsn)));
+    return rows;
+  }
+
+  private long tableId(int leaf) {
+    if (changedLeaves.containsKey(leaf)) {
+      return changedLeaves.get(leaf).result().id();
+    }
+    return newLeaves.containsKey(leaf)
+        ? newLeaves.get(leaf).id()
+        : partitioning.leaves().get(leaf).tableId();
+  }
+
+  /** The tables whose dictionary rows are removed after the commit. */
+  List<Long> replacedIds() {
+    return Stream.concat(
+            changes().stream().filter(PreparedChange::copies).map(PreparedChange::oldId),
+            droppedLeaves.stream())
+        .toList();
+  }
+
+  /** After the commit, releases the old tables and the dropped indexes. */
+  void releaseOld(DdlStatement statement) {
+    changes().forEach(each -> each.releaseOld(statement, catalog.byId().get(each.result().id())));
+    droppedLeaves.forEach(tables::discard);
+  }
+}

@@ -1,0 +1,95 @@
+package io.polarj.engine.instance;
+
+import io.polarj.engine.btree.BTree;
+import io.polarj.engine.dictionary.StoredTable;
+import io.polarj.engine.dictionary.StoredTable.StoredIndex;
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.mtr.Mtr;
+import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.TableDef;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+
+/** Creates the files and the empty trees of tables. Thread-safe. */
+final class TableFiles {
+  /** Files that are created together share the writes of the file system's journal. */
+  private static final int CONCURRENT_FILES = 32;
+
+  private final Kernel kernel;
+
+  TableFiles(Kernel kernel) {
+    this.kernel = kernel;
+  }
+
+  /**
+   * Creates all of the tables, whose ids are assigned, or none. A snapshot that is already open on
+   * any node gets {@code TableChanged} from them.
+   */
+  List<StoredTable> create(List<TableDef> defs) {
+    StoredTable[] created = new StoredTable[defs.size()];
+    AtomicInteger next = new AtomicInteger();
+    AtomicReference<RuntimeException> failure = new AtomicReference<>();
+    Runnable work =
+        () -> {
+          try {
+            for (int i = next.getAndIncrement();
+                i < created.length && failure.get() == null;
+                i = next.getAndIncrement()) {
+              created[i] = create(defs.get(i));
+            }
+          } catch (RuntimeException e) {
+            failure.compareAndSet(null, e);
+          }
+        };
+    try (ExecutorService helpers =
+        Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("create-table").factory())) {
+      int count = defs.size() > CONCURRENT_FILES ? CONCURRENT_FILES - 1 : 0;
+      IntStream.range(0, count).forEach(_ -> helpers.execute(work));
+      work.run();
+    }
+    if (failure.get() != null) {
+      if (failure.get() instanceof EngineException.NoSpace) {
+        Arrays.stream(created)
+            .filter(Objects::nonNull)
+            .forEach(table -> kernel.dropSpace(table.spaceId()));
+      }
+      throw failure.get();
+    }
+    return List.of(created);
+  }
+
+  private StoredTable create(TableDef def) {
+    long builtLsn = kernel.newestLsn() + 1;
+    int spaceId = Math.toIntExact(def.id());
+    kernel.createSpace(spaceId);
+    List<StoredIndex> stored = new ArrayList<>();
+    try {
+      for (IndexDef index : def.indexes()) {
+        stored.add(new StoredIndex(index.id(), createTree(spaceId, index.id()), builtLsn));
+      }
+    } catch (EngineException.NoSpace e) {
+      kernel.dropSpace(spaceId);
+      throw e;
+    }
+    return new StoredTable(def, stored);
+  }
+
+  int createTree(int spaceId, long indexId) {
+    Mtr mtr = kernel.begin();
+    try {
+      int root = BTree.create(mtr, spaceId, indexId);
+      mtr.commit();
+      return root;
+    } finally {
+      mtr.close();
+    }
+  }
+}
