@@ -26,8 +26,7 @@ SELECT id, status, price FROM orders WHERE id > 9 ORDER BY id;
 = id | status | price
 = 11 | 0 | 1.00
 SELECT constraint_name, constraint_type FROM information_schema.table_constraints WHERE table_schema = 'checks' AND constraint_name = 'positive';
-differs: a column of information_schema is labeled as written, not in upper case
-= constraint_name | constraint_type
+= CONSTRAINT_NAME | CONSTRAINT_TYPE
 = positive | CHECK
 ALTER TABLE orders ADD COLUMN kind VARCHAR(10) CHECK (kind IN ('a', 'b'));
 = rows 3

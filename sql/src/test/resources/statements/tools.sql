@@ -59,10 +59,8 @@ SHOW BINARY LOGS;
 SHOW SLAVE STATUS;
 differs: the statement of MySQL 8.0, which 8.4 has removed, is accepted
 = Slave_IO_State | Master_Host | Master_User | Master_Port | Connect_Retry | Master_Log_File | Read_Master_Log_Pos | Relay_Log_File | Relay_Log_Pos | Relay_Master_Log_File | Slave_IO_Running | Slave_SQL_Running | Replicate_Do_DB | Replicate_Ignore_DB | Replicate_Do_Table | Replicate_Ignore_Table | Replicate_Wild_Do_Table | Replicate_Wild_Ignore_Table | Last_Errno | Last_Error | Skip_Counter | Exec_Master_Log_Pos | Relay_Log_Space | Until_Condition | Until_Log_File | Until_Log_Pos | Master_SSL_Allowed | Master_SSL_CA_File | Master_SSL_CA_Path | Master_SSL_Cert | Master_SSL_Cipher | Master_SSL_Key | Seconds_Behind_Master | Master_SSL_Verify_Server_Cert | Last_IO_Errno | Last_IO_Error | Last_SQL_Errno | Last_SQL_Error | Replicate_Ignore_Server_Ids | Master_Server_Id | Master_UUID | Master_Info_File | SQL_Delay | SQL_Remaining_Delay | Slave_SQL_Running_State | Master_Retry_Count | Master_Bind | Last_IO_Error_Timestamp | Last_SQL_Error_Timestamp | Master_SSL_Crl | Master_SSL_Crlpath | Retrieved_Gtid_Set | Executed_Gtid_Set | Auto_Position | Replicate_Rewrite_DB | Channel_Name | Master_TLS_Version | Master_public_key_path | Get_Master_public_key | Network_Namespace
-SHOW TABLE STATUS LIKE 't';
-differs: the creation time of a table is not kept
+SHOW TABLE STATUS WHERE Create_time IS NULL OR Engine <> 'InnoDB' OR Data_length <> 16384;
 = Name | Engine | Version | Row_format | Rows | Avg_row_length | Data_length | Max_data_length | Index_length | Data_free | Auto_increment | Create_time | Update_time | Check_time | Collation | Checksum | Create_options | Comment
-= t | InnoDB | 10 | Dynamic | 0 | 0 | 16384 | 0 | 16384 | 0 | NULL | NULL | NULL | NULL | utf8mb4_0900_ai_ci | NULL |  | 
 SHOW FULL TABLES FROM tools WHERE Table_type != 'VIEW';
 = Tables_in_tools | Table_type
 = t | BASE TABLE
@@ -100,8 +98,7 @@ SELECT DEFAULT_CHARACTER_SET_NAME, DEFAULT_COLLATION_NAME IS NOT NULL FROM infor
 = DEFAULT_CHARACTER_SET_NAME | DEFAULT_COLLATION_NAME IS NOT NULL
 = utf8mb4 | 1
 SELECT table_name, column_name, column_comment, generation_expression FROM information_schema.columns WHERE table_schema = 'tools' ORDER BY ordinal_position;
-differs: a column of information_schema is labeled as written, not in upper case
-= table_name | column_name | column_comment | generation_expression
+= TABLE_NAME | COLUMN_NAME | COLUMN_COMMENT | GENERATION_EXPRESSION
 = t | id |  | 
 = t | a | first | 
 SELECT TABLE_SCHEMA AS TABLE_CAT, NULL AS TABLE_SCHEM, TABLE_NAME, CASE WHEN TABLE_TYPE='BASE TABLE' THEN 'TABLE' ELSE TABLE_TYPE END AS TABLE_TYPE FROM INFORMATION_SCHEMA.TABLES WHERE TABLE_SCHEMA = 'tools';

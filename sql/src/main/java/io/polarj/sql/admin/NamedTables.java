@@ -3,6 +3,7 @@ package io.polarj.sql.admin;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.TableName;
+import io.polarj.sql.catalog.SystemTables;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.Session;
 
@@ -20,6 +21,17 @@ final class NamedTables {
       throw SqlError.NO_SUCH_TABLE.with(name.schema(), name.name());
     }
     return table;
+  }
+
+  /** Like {@link #require}, but also finds the tables of the system schemas. */
+  static TableDef describe(TableName written, Session session) {
+    TableName name = written.qualified(session.currentSchema());
+    TableDef system = SystemTables.declared(name.schema(), name.name());
+    if (!session.services().schemaExists(name.schema())
+        && session.temporaryTables().table(name.schema(), name.name()) == null) {
+      throw SqlError.BAD_DB.with(name.schema());
+    }
+    return system == null ? require(written, session) : system;
   }
 
   static Table open(TableDef table, Session session) {

@@ -11,10 +11,11 @@ import io.polarj.sql.catalog.CharsetListing;
 import io.polarj.sql.catalog.CreateStatements;
 import io.polarj.sql.catalog.ReportedStatistics;
 import io.polarj.sql.catalog.StoredViews;
+import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.catalog.TableDescription;
-import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.expr.Temporals;
 import io.polarj.sql.program.RoutineKind;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.ProcessInfo;
@@ -23,8 +24,11 @@ import io.polarj.sql.session.Session;
 import io.polarj.sql.temporal.TimestampDefaults;
 import io.polarj.sql.variable.VariableScope;
 import io.polarj.sql.view.ViewDefinition;
+import java.time.LocalDateTime;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,8 +57,8 @@ public final class ShowStatement {
   private ShowTable table() {
     return switch (show.kind()) {
       case DATABASES -> databases();
-      case TABLES -> withViews(tables(show.full()));
-      case TABLE_STATUS -> withViews(tableStatus());
+      case TABLES -> tables(show.full());
+      case TABLE_STATUS -> tableStatus();
       case OPEN_TABLES -> new ShowTable().text("Database", "Table").number("In_use", "Name_locked");
       case CREATE_DATABASE -> createDatabase(false);
       case CREATE_DATABASE_IF_NOT_EXISTS -> createDatabase(true);
@@ -98,7 +102,7 @@ public final class ShowStatement {
   }
 
   private ShowTable createTable() {
-    TableDef table = NamedTables.require(show.object(), session);
+    TableDef table = NamedTables.describe(show.object(), session);
     return new ShowTable()
         .text("Table")
         .longText("Create Table")
@@ -114,14 +118,14 @@ public final class ShowStatement {
   private TableDef tableOrView() {
     ViewDefinition view = view();
     return view == null
-        ? NamedTables.require(show.object(), session)
+        ? NamedTables.describe(show.object(), session)
         : engine.views().asTable(view, engine.views().query(view, session));
   }
 
   private ShowTable createView() {
     ViewDefinition view = view();
     if (view == null) {
-      TableDef table = NamedTables.require(show.object(), session);
+      TableDef table = NamedTables.describe(show.object(), session);
       throw SqlError.WRONG_OBJECT.with(table.schema(), table.name(), "VIEW");
     }
     // SHOW CREATE TABLE also leads here, under a weaker rule.
@@ -138,23 +142,9 @@ public final class ShowStatement {
             view.collation());
   }
 
-  /** Adds the visible views to a list of tables, in name order. */
-  private ShowTable withViews(ShowTable table) {
-    int width = table.columns().size();
-    for (ViewDefinition view : selection().views()) {
-      if (session.privileges().sees(view.resource())) {
-        table.row(
-            width == 1 ? new Object[] {view.name()} : StoredViews.statusRow(width, view.name()));
-      }
-    }
-    table.rows().sort(Comparator.comparing(row -> (String) row[0]));
-    return table;
-  }
-
   private ShowTable databases() {
     TreeSet<String> names = new TreeSet<>(catalog.schemas());
-    // mysql and sys are accepted as names, but they contain nothing for a dump to export.
-    names.addAll(List.of("information_schema", "performance_schema"));
+    names.addAll(SystemSchemas.names());
     ShowTable table = new ShowTable().text("Database").withPatternInHeader();
     names.stream().filter(session.privileges()::seesDatabaseName).forEach(table::row);
     return table;
@@ -168,7 +158,7 @@ public final class ShowStatement {
     if (!session.services().schemaExists(schema)) {
       throw SqlError.BAD_DB.with(schema);
     }
-    return schema;
+    return SystemSchemas.is(schema) ? schema.toLowerCase(Locale.ROOT) : schema;
   }
 
   /** The tables and views whose names the LIKE or WHERE clause can accept. */
@@ -192,19 +182,19 @@ public final class ShowStatement {
   }
 
   private ShowTable tables(boolean full) {
-    String schema = schemaClause();
-    ShowTable table = new ShowTable().text("Tables_in_" + schema).withPatternInHeader();
+    ShowTable table = new ShowTable().text("Tables_in_" + schemaClause()).withPatternInHeader();
     if (full) {
       table.text("Table_type");
     }
-    for (TableDef definition : visibleTables()) {
-      if (full) {
-        table.row(definition.name(), "BASE TABLE");
-      } else {
-        table.row(definition.name());
-      }
-    }
+    tableRows().forEach(row -> table.row(Arrays.copyOf(row, table.columns().size())));
     return table;
+  }
+
+  /** The selected rows of information_schema.TABLES from TABLE_NAME on, in name order. */
+  private Stream<Object[]> tableRows() {
+    return engine.informationSchema().tableStatus(session, selection()).stream()
+        .map(row -> Arrays.copyOfRange(row, 2, row.length))
+        .sorted(Comparator.comparing(row -> (String) row[0]));
   }
 
   /**
@@ -232,32 +222,22 @@ public final class ShowStatement {
                 "Index_length",
                 "Data_free",
                 "Auto_increment")
-            .text("Create_time", "Update_time", "Check_time", "Collation")
+            .time("Create_time", 0)
+            .time("Update_time", 0)
+            .time("Check_time", 0)
+            .text("Collation")
             .number("Checksum")
             .text("Create_options", "Comment");
-    for (TableDef definition : visibleTables()) {
-      ReportedStatistics statistics = statistics(definition);
-      table.row(
-          definition.name(),
-          "InnoDB",
-          10L,
-          TableOptions.rowFormat(definition),
-          statistics.rows(),
-          statistics.averageRowBytes(),
-          statistics.dataBytes(),
-          0L,
-          statistics.indexBytes(),
-          0L,
-          session.services().engine().nextAutoIncrement(definition).orElse(null),
-          null,
-          null,
-          null,
-          TableOptions.collation(definition, catalog).sqlName(),
-          null,
-          TableOptions.createOptions(definition),
-          definition.options().getOrDefault("COMMENT", ""));
-    }
+    tableRows()
+        .forEach(row -> {
+          row[1] = row[0]; // The name takes the place of TABLE_TYPE.
+          table.row(Stream.of(row).skip(1).map(this::inSessionZone).toArray());
+        });
     return table;
+  }
+
+  private Object inSessionZone(Object value) {
+    return value instanceof LocalDateTime utc ? Temporals.local(utc, session.timeZone()) : value;
   }
 
   private ReportedStatistics statistics(TableDef table) {

@@ -102,6 +102,15 @@ public final class CatalogSelection {
     return List.copyOf(found.values());
   }
 
+  /** The selected tables of the system schemas. */
+  public List<TableDef> systemTables() {
+    return SystemSchemas.names().stream()
+        .filter(schema -> accepts(NameKind.SCHEMA, schema))
+        .flatMap(SystemTables::in)
+        .filter(this::includes)
+        .toList();
+  }
+
   /** The restrictions that form the index key. A schema alone needs no index. */
   private List<Restriction> searched() {
     Restriction name = best(kind -> kind != NameKind.SCHEMA);

@@ -19,16 +19,14 @@ public final class CatalogTables implements TableLookup {
 
   private final TableDef newTable;
   private final Catalog catalog;
-  private final InformationSchema informationSchema;
 
-  public CatalogTables(Catalog catalog, InformationSchema informationSchema) {
-    this(catalog, informationSchema, null);
+  public CatalogTables(Catalog catalog) {
+    this(catalog, null);
   }
 
-  private CatalogTables(Catalog catalog, InformationSchema informationSchema, TableDef newTable) {
+  private CatalogTables(Catalog catalog, TableDef newTable) {
     this.newTable = newTable;
     this.catalog = catalog;
-    this.informationSchema = informationSchema;
   }
 
   @Override
@@ -38,7 +36,7 @@ public final class CatalogTables implements TableLookup {
 
   @Override
   public TableDef table(String schema, String name) {
-    return virtual(schema) ? informationSchema.table(schema, name) : catalog.table(schema, name);
+    return virtual(schema) ? SystemTables.queried(schema, name) : catalog.table(schema, name);
   }
 
   @Override
@@ -48,7 +46,7 @@ public final class CatalogTables implements TableLookup {
 
   /** For CREATE TABLE ... SELECT, whose query may read another table with the same name. */
   public CatalogTables filling(TableDef created) {
-    return new CatalogTables(catalog, informationSchema, created);
+    return new CatalogTables(catalog, created);
   }
 
   @Override

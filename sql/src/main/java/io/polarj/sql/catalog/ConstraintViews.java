@@ -26,28 +26,18 @@ record ConstraintViews(Catalog catalog) {
   List<VirtualTable> tables() {
     return List.of(
         view("KEY_COLUMN_USAGE", NameKind.CONSTRAINT)
-            .text("TABLE_CATALOG", "TABLE_SCHEMA", "TABLE_NAME", "COLUMN_NAME")
-            .number("ORDINAL_POSITION", "POSITION_IN_UNIQUE_CONSTRAINT")
-            .text("REFERENCED_TABLE_SCHEMA", "REFERENCED_TABLE_NAME", "REFERENCED_COLUMN_NAME")
             .selectedRows((_, selection) -> collect(selection, ConstraintViews::keyColumns)),
         view("TABLE_CONSTRAINTS", NameKind.CONSTRAINT)
-            .text("TABLE_SCHEMA", "TABLE_NAME", "CONSTRAINT_TYPE", "ENFORCED")
             .selectedRows((_, selection) -> collect(selection, ConstraintViews::constraints)),
         view("CHECK_CONSTRAINTS", NameKind.CHECK)
-            .longText("CHECK_CLAUSE")
             .selectedRows((session, selection) ->
                 collect(selection, (table, rows) -> checks(table, rows, session.privileges()))),
         view("REFERENTIAL_CONSTRAINTS", NameKind.FOREIGN_KEY)
-            .text("UNIQUE_CONSTRAINT_CATALOG", "UNIQUE_CONSTRAINT_SCHEMA", "UNIQUE_CONSTRAINT_NAME")
-            .text("MATCH_OPTION", "UPDATE_RULE", "DELETE_RULE")
-            .text("TABLE_NAME", "REFERENCED_TABLE_NAME")
             .selectedRows((_, selection) -> collect(selection, this::foreignKeys)));
   }
 
   private static VirtualTable.Builder view(String name, NameKind constraints) {
-    return VirtualTable.named(name)
-        .text("CONSTRAINT_CATALOG", "CONSTRAINT_SCHEMA")
-        .name("CONSTRAINT_NAME", constraints);
+    return VirtualTable.named(name).name("CONSTRAINT_NAME", constraints);
   }
 
   private static List<Object[]> collect(

@@ -9,7 +9,6 @@ import io.polarj.sql.account.Resource;
 import io.polarj.sql.account.Resource.Level;
 import io.polarj.sql.session.SessionContext;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -39,31 +38,41 @@ final class GrantViews {
   List<VirtualTable> tables() {
     return List.of(
         privileges("USER_PRIVILEGES", Level.GLOBAL),
-        privileges("SCHEMA_PRIVILEGES", Level.DATABASE, "TABLE_SCHEMA"),
-        privileges("TABLE_PRIVILEGES", Level.TABLE, "TABLE_SCHEMA", "TABLE_NAME"),
-        privileges("COLUMN_PRIVILEGES", Level.COLUMN, "TABLE_SCHEMA", "TABLE_NAME", "COLUMN_NAME"),
+        privileges("SCHEMA_PRIVILEGES", Level.DATABASE),
+        privileges("TABLE_PRIVILEGES", Level.TABLE),
+        privileges("COLUMN_PRIVILEGES", Level.COLUMN),
         users(),
         databases(),
         roleEdges(),
         grantTable("tables_priv")
-            .text("Table_name", "Grantor", "Table_priv", "Column_priv")
             .rows(session ->
                 entries(session, Level.TABLE)
                     .map(entry ->
-                        row(entry, entry.on().name(), "", entry.names(), columnPrivileges(entry)))
+                        row(
+                            entry,
+                            entry.on().name(),
+                            "",
+                            null,
+                            entry.names(),
+                            columnPrivileges(entry)))
                     .toList()),
         grantTable("columns_priv")
-            .text("Table_name", "Column_name", "Column_priv")
             .rows(session ->
                 entries(session, Level.COLUMN)
-                    .map(entry -> row(entry, entry.on().name(), entry.on().column(), entry.names()))
+                    .map(entry ->
+                        row(entry, entry.on().name(), entry.on().column(), null, entry.names()))
                     .toList()),
         grantTable("procs_priv")
-            .text("Routine_name", "Routine_type", "Grantor", "Proc_priv")
             .rows(session ->
                 entries(session, Level.PROCEDURE, Level.FUNCTION)
                     .map(entry ->
-                        row(entry, entry.on().name(), entry.on().level().name(), "", entry.names()))
+                        row(
+                            entry,
+                            entry.on().name(),
+                            entry.on().level().name(),
+                            "",
+                            entry.names(),
+                            null))
                     .toList()));
   }
 
@@ -92,11 +101,8 @@ final class GrantViews {
     return entries.stream();
   }
 
-  private VirtualTable privileges(String name, Level level, String... objectColumns) {
+  private VirtualTable privileges(String name, Level level) {
     return VirtualTable.named(name)
-        .text("GRANTEE", "TABLE_CATALOG")
-        .text(objectColumns)
-        .text("PRIVILEGE_TYPE", "IS_GRANTABLE")
         .rows(session -> entries(session, level).flatMap(GrantViews::privilegeRows).toList());
   }
 
@@ -126,43 +132,32 @@ final class GrantViews {
   }
 
   private VirtualTable users() {
-    return VirtualTable.named("user")
-        .in("mysql")
-        .text("Host", "User")
-        .text(flagColumns(Level.GLOBAL))
-        .text("ssl_type", "plugin", "authentication_string", "password_expired", "account_locked")
-        .rows(session ->
-            entries(session, Level.GLOBAL).map(entry -> userRow(entry, session)).toList());
+    return VirtualTable.in("mysql", "user")
+        .namedRows(session -> entries(session, Level.GLOBAL).map(entry -> userRow(entry, session)));
   }
 
-  private static Object[] userRow(Entry entry, SessionContext session) {
+  private static Row userRow(Entry entry, SessionContext session) {
     Account account = entry.account();
     Account.Login login = account.login();
-    List<Object> row = new ArrayList<>(List.of(account.name().host(), account.name().user()));
-    Collections.addAll(row, flags(entry));
+    Row row = Row.of("Host", account.name().host()).and("User", account.name().user());
+    flagged(Level.GLOBAL)
+        .forEach(privilege ->
+            row.and(flagName(privilege) + "_priv", entry.privileges().contains(privilege)));
     String hash =
         session.configuredAccounts().contains(account) ? null : login.credentials().nativeHash();
-    Collections.addAll(
-        row,
-        login.requireSsl() ? "ANY" : "",
-        "mysql_native_password",
-        hash,
-        "N",
-        flag(login.locked()));
-    return row.toArray();
+    return row.and("ssl_type", login.requireSsl() ? "ANY" : "")
+        .and("plugin", "mysql_native_password")
+        .and("authentication_string", hash)
+        .and("account_locked", login.locked());
   }
 
   private VirtualTable databases() {
     return grantTable("db")
-        .text(flagColumns(Level.DATABASE))
-        .rows(session ->
-            entries(session, Level.DATABASE).map(entry -> row(entry, flags(entry))).toList());
+        .namedRows(session -> entries(session, Level.DATABASE).map(GrantViews::databaseRow));
   }
 
   private VirtualTable roleEdges() {
-    return VirtualTable.named("role_edges")
-        .in("mysql")
-        .text("FROM_HOST", "FROM_USER", "TO_HOST", "TO_USER", "WITH_ADMIN_OPTION")
+    return VirtualTable.in("mysql", "role_edges")
         .rows(session -> accounts(session).flatMap(GrantViews::roleRows).toList());
   }
 
@@ -179,7 +174,7 @@ final class GrantViews {
   }
 
   private static VirtualTable.Builder grantTable(String name) {
-    return VirtualTable.named(name).in("mysql").text("Host", "Db", "User");
+    return VirtualTable.in("mysql", name);
   }
 
   private static Object[] row(Entry entry, Object... rest) {
@@ -207,14 +202,15 @@ final class GrantViews {
         .filter(privilege -> !privilege.dynamic() && privilege.appliesTo(level));
   }
 
-  private static Object[] flags(Entry entry) {
-    return flagged(entry.on().level())
-        .map(privilege -> flag(entry.privileges().contains(privilege)))
-        .toArray();
-  }
-
-  private static String[] flagColumns(Level level) {
-    return flagged(level).map(privilege -> flagName(privilege) + "_priv").toArray(String[]::new);
+  private static Row databaseRow(Entry entry) {
+    Row row =
+        Row.of("Host", entry.account().name().host())
+            .and("Db", entry.on().schema())
+            .and("User", entry.account().name().user());
+    flagged(Level.DATABASE)
+        .forEach(privilege ->
+            row.and(flagName(privilege) + "_priv", entry.privileges().contains(privilege)));
+    return row;
   }
 
   private static String flagName(Privilege privilege) {

@@ -7,12 +7,11 @@ import io.polarj.sql.operator.NameCondition;
 import io.polarj.sql.operator.VirtualRows;
 import io.polarj.sql.session.SessionContext;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** The tables of information_schema and the other system schemas. Thread-safe. */
+/** Supplies the rows of information_schema and the other system schemas. Thread-safe. */
 public final class InformationSchema {
   private final Map<String, VirtualTable> tables = new TreeMap<>();
   private final StoredViews views;
@@ -25,9 +24,9 @@ public final class InformationSchema {
   public InformationSchema(
       Engine engine, Supplier<List<Object[]>> processes, Supplier<Map<String, Long>> sqlStatus) {
     catalog = engine.catalog();
-    views = new StoredViews(engine.catalog(), new CatalogTables(engine.catalog(), this));
+    views = new StoredViews(engine.catalog(), new CatalogTables(engine.catalog()));
     add(views.table());
-    for (VirtualTable table : new CatalogViews(engine, views, this::definitions).tables()) {
+    for (VirtualTable table : new CatalogViews(engine, views).tables()) {
       add(table);
     }
     for (VirtualTable table : ServerViews.tables(processes)) {
@@ -38,26 +37,22 @@ public final class InformationSchema {
     LockViews.tables().forEach(this::add);
   }
 
-  private static String key(String schema, String name) {
-    return (schema + "." + name).toUpperCase(Locale.ROOT);
-  }
-
   private void add(VirtualTable table) {
-    tables.put(key(table.def().schema(), table.def().name()), table);
-  }
-
-  private List<TableDef> definitions() {
-    return tables.values().stream().map(VirtualTable::def).toList();
-  }
-
-  /** Returns the table, or null. The name is case-insensitive. */
-  public TableDef table(String schema, String name) {
-    VirtualTable table = tables.get(key(schema, name));
-    return table == null ? null : table.def();
+    tables.put(SystemTables.key(table.def().schema(), table.def().name()), table);
   }
 
   public VirtualRows source(TableDef table) {
-    return new Source(tables.get(key(table.schema(), table.name())), catalog);
+    VirtualTable supplied = tables.get(SystemTables.key(table.schema(), table.name()));
+    return new Source(
+        supplied == null ? new VirtualTable(table, Map.of(), (_, _) -> List.of()) : supplied,
+        catalog);
+  }
+
+  /** The rows of TABLES for the selected objects that the session may see. */
+  public List<Object[]> tableStatus(SessionContext session, CatalogSelection selection) {
+    return tables
+        .get(SystemTables.key(SystemSchemas.INFORMATION_SCHEMA, "TABLES"))
+        .visibleRows(session, selection);
   }
 
   private record Source(VirtualTable table, Catalog catalog) implements VirtualRows {
@@ -82,8 +77,7 @@ public final class InformationSchema {
     public List<Object[]> rows(SessionContext session, List<NameCondition> conditions) {
       CatalogSelection selection = new CatalogSelection(catalog);
       conditions.forEach(each -> selection.where(table.names().get(each.column()), each));
-      List<Object[]> rows = table.rows().apply(session, selection);
-      return RowVisibility.filter(table.def(), rows, session.privileges());
+      return table.visibleRows(session, selection);
     }
   }
 

@@ -33,22 +33,6 @@ final class LockViews {
 
   private static VirtualTable innodbTrx() {
     return VirtualTable.named("INNODB_TRX")
-        .number("trx_id")
-        .text("trx_state")
-        .time("trx_started")
-        .text("trx_requested_lock_id")
-        .time("trx_wait_started")
-        .number("trx_weight", "trx_mysql_thread_id")
-        .longText("trx_query")
-        .text("trx_operation_state")
-        .number("trx_tables_in_use", "trx_tables_locked", "trx_lock_structs")
-        .number("trx_lock_memory_bytes", "trx_rows_locked", "trx_rows_modified")
-        .number("trx_concurrency_tickets")
-        .text("trx_isolation_level")
-        .number("trx_unique_checks", "trx_foreign_key_checks")
-        .text("trx_last_foreign_key_error")
-        .number("trx_adaptive_hash_latched", "trx_adaptive_hash_timeout", "trx_is_read_only")
-        .number("trx_autocommit_non_locking", "trx_schedule_weight")
         .rows(session -> {
           Map<Long, LockReport.Waiter> waiters = new HashMap<>();
           rowWaiters(session)
@@ -90,14 +74,7 @@ final class LockViews {
   }
 
   private static VirtualTable dataLocks() {
-    return VirtualTable.named("data_locks")
-        .in("performance_schema")
-        .text("ENGINE", "ENGINE_LOCK_ID")
-        .number("ENGINE_TRANSACTION_ID", "THREAD_ID", "EVENT_ID")
-        .text("OBJECT_SCHEMA", "OBJECT_NAME", "PARTITION_NAME", "SUBPARTITION_NAME", "INDEX_NAME")
-        .number("OBJECT_INSTANCE_BEGIN")
-        .text("LOCK_TYPE", "LOCK_MODE", "LOCK_STATUS", "LOCK_DATA")
-        .rows(LockViews::lockRows);
+    return VirtualTable.in("performance_schema", "data_locks").rows(LockViews::lockRows);
   }
 
   private static List<Object[]> lockRows(SessionContext session) {
@@ -132,12 +109,7 @@ final class LockViews {
   }
 
   private static VirtualTable metadataLocks() {
-    return VirtualTable.named("metadata_locks")
-        .in("performance_schema")
-        .text("OBJECT_TYPE", "OBJECT_SCHEMA", "OBJECT_NAME", "COLUMN_NAME")
-        .number("OBJECT_INSTANCE_BEGIN")
-        .text("LOCK_TYPE", "LOCK_DURATION", "LOCK_STATUS", "SOURCE")
-        .number("OWNER_THREAD_ID", "OWNER_EVENT_ID")
+    return VirtualTable.in("performance_schema", "metadata_locks")
         .rows(session -> session.metadataLocks().stream().map(LockViews::metadataRow).toList());
   }
 
@@ -161,15 +133,8 @@ final class LockViews {
   }
 
   private static VirtualTable dataLockWaits() {
-    VirtualTable.Builder table =
-        VirtualTable.named("data_lock_waits").in("performance_schema").text("ENGINE");
-    for (String side : List.of("REQUESTING_", "BLOCKING_")) {
-      table
-          .text(side + "ENGINE_LOCK_ID")
-          .number(side + "ENGINE_TRANSACTION_ID", side + "THREAD_ID")
-          .number(side + "EVENT_ID", side + "OBJECT_INSTANCE_BEGIN");
-    }
-    return table.rows(session -> edges(session, LockViews::edgeRow));
+    return VirtualTable.in("performance_schema", "data_lock_waits")
+        .rows(session -> edges(session, LockViews::edgeRow));
   }
 
   private static Object[] edgeRow(LockReport.Waiter waiter, LockReport.OwnedLock blocker) {
@@ -189,26 +154,7 @@ final class LockViews {
   }
 
   private static VirtualTable innodbLockWaits() {
-    return VirtualTable.named("innodb_lock_waits")
-        .in("sys")
-        .time("wait_started")
-        .text("wait_age")
-        .number("wait_age_secs")
-        .text("locked_table", "locked_table_schema", "locked_table_name", "locked_table_partition")
-        .text("locked_table_subpartition", "locked_index", "locked_type")
-        .number("waiting_trx_id")
-        .time("waiting_trx_started")
-        .text("waiting_trx_age")
-        .number("waiting_trx_rows_locked", "waiting_trx_rows_modified", "waiting_pid")
-        .longText("waiting_query")
-        .text("waiting_lock_id", "waiting_lock_mode")
-        .number("blocking_trx_id", "blocking_pid")
-        .longText("blocking_query")
-        .text("blocking_lock_id", "blocking_lock_mode")
-        .time("blocking_trx_started")
-        .text("blocking_trx_age")
-        .number("blocking_trx_rows_locked", "blocking_trx_rows_modified")
-        .text("sql_kill_blocking_query", "sql_kill_blocking_connection")
+    return VirtualTable.in("sys", "innodb_lock_waits")
         .rows(session -> {
           Map<Long, TransactionStatus> active = session.activeTransactions();
           return edges(session, (waiter, blocker) -> summaryRow(waiter, blocker, active));
@@ -288,8 +234,7 @@ final class LockViews {
     return LocalDateTime.ofInstant(instant, ZoneId.systemDefault()).withNano(0);
   }
 
-  private static String age(Instant since) {
-    Duration age = Duration.between(since, Instant.now());
-    return "%02d:%02d:%02d".formatted(age.toHours(), age.toMinutesPart(), age.toSecondsPart());
+  private static Duration age(Instant since) {
+    return Duration.between(since, Instant.now()).withNanos(0);
   }
 }

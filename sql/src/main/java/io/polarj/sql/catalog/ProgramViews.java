@@ -10,17 +10,13 @@ import io.polarj.sql.program.Routine;
 import io.polarj.sql.program.RoutineKind;
 import io.polarj.sql.program.TableTriggers;
 import io.polarj.sql.program.Trigger;
-import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The ROUTINES, PARAMETERS and TRIGGERS tables of information_schema. */
 final class ProgramViews {
-  private static final String[] CONTEXT = {
-    "DEFINER", "CHARACTER_SET_CLIENT", "COLLATION_CONNECTION", "DATABASE_COLLATION"
-  };
-
   private final Catalog catalog;
 
   ProgramViews(Catalog catalog) {
@@ -29,48 +25,13 @@ final class ProgramViews {
 
   List<VirtualTable> tables() {
     return List.of(
-        TypeColumns.declare(
-                VirtualTable.named("ROUTINES")
-                    .text(
-                        "SPECIFIC_NAME",
-                        "ROUTINE_CATALOG",
-                        "ROUTINE_SCHEMA",
-                        "ROUTINE_NAME",
-                        "ROUTINE_TYPE"),
-                "DTD_IDENTIFIER")
-            .text("ROUTINE_BODY")
-            .longText("ROUTINE_DEFINITION")
-            .text("EXTERNAL_NAME", "EXTERNAL_LANGUAGE", "PARAMETER_STYLE")
-            .text("IS_DETERMINISTIC", "SQL_DATA_ACCESS", "SQL_PATH", "SECURITY_TYPE")
-            .time("CREATED", "LAST_ALTERED")
-            .text("SQL_MODE", "ROUTINE_COMMENT")
-            .text(CONTEXT)
-            .selectedRows((session, selection) ->
-                routines(selection)
-                    .map(routine -> routineRow(routine, session.timeZone()))
-                    .toList()),
-        TypeColumns.declare(
-                VirtualTable.named("PARAMETERS")
-                    .text("SPECIFIC_CATALOG", "SPECIFIC_SCHEMA", "SPECIFIC_NAME")
-                    .number("ORDINAL_POSITION")
-                    .text("PARAMETER_MODE", "PARAMETER_NAME"),
-                "DTD_IDENTIFIER")
-            .text("ROUTINE_TYPE")
+        VirtualTable.named("ROUTINES")
+            .selectedRows(
+                (_, selection) -> routines(selection).map(ProgramViews::routineRow).toList()),
+        VirtualTable.named("PARAMETERS")
             .selectedRows((_, selection) ->
                 routines(selection).flatMap(ProgramViews::parameterRows).toList()),
-        VirtualTable.named("TRIGGERS")
-            .text("TRIGGER_CATALOG", "TRIGGER_SCHEMA", "TRIGGER_NAME", "EVENT_MANIPULATION")
-            .text("EVENT_OBJECT_CATALOG", "EVENT_OBJECT_SCHEMA", "EVENT_OBJECT_TABLE")
-            .number("ACTION_ORDER")
-            .text("ACTION_CONDITION")
-            .longText("ACTION_STATEMENT")
-            .text("ACTION_ORIENTATION", "ACTION_TIMING")
-            .text("ACTION_REFERENCE_OLD_TABLE", "ACTION_REFERENCE_NEW_TABLE")
-            .text("ACTION_REFERENCE_OLD_ROW", "ACTION_REFERENCE_NEW_ROW")
-            .time("CREATED")
-            .text("SQL_MODE")
-            .text(CONTEXT)
-            .selectedRows((session, selection) -> triggerRows(selection, session.timeZone())));
+        VirtualTable.named("TRIGGERS").selectedRows((_, selection) -> triggerRows(selection)));
   }
 
   private Stream<Routine> routines(CatalogSelection selection) {
@@ -87,7 +48,7 @@ final class ProgramViews {
         context.databaseCollation());
   }
 
-  private static Object[] routineRow(Routine routine, ZoneId zone) {
+  private static Object[] routineRow(Routine routine) {
     Routine.Characteristics given = routine.characteristics();
     return TypeColumns.row(
         routine.name(),
@@ -107,8 +68,8 @@ final class ProgramViews {
         given.dataAccess(),
         null,
         given.securityType(),
-        routine.context().created(zone).withNano(0),
-        routine.altered(zone).withNano(0),
+        routine.context().created(ZoneOffset.UTC).withNano(0),
+        routine.altered(ZoneOffset.UTC).withNano(0),
         routine.context().modes().toString(),
         given.comment(),
         context(routine.context()));
@@ -143,14 +104,14 @@ final class ProgramViews {
     return rows.stream();
   }
 
-  private static List<Object[]> triggerRows(CatalogSelection selection, ZoneId zone) {
+  private static List<Object[]> triggerRows(CatalogSelection selection) {
     return selection.tables().stream()
         .flatMap(table ->
-            TableTriggers.of(table).all().stream().map(trigger -> triggerRow(table, trigger, zone)))
+            TableTriggers.of(table).all().stream().map(trigger -> triggerRow(table, trigger)))
         .toList();
   }
 
-  private static Object[] triggerRow(TableDef table, Trigger trigger, ZoneId zone) {
+  private static Object[] triggerRow(TableDef table, Trigger trigger) {
     return TypeColumns.row(
         "def",
         table.schema(),
@@ -168,7 +129,7 @@ final class ProgramViews {
         null,
         "OLD",
         "NEW",
-        trigger.context().created(zone).withNano(0),
+        trigger.context().created(ZoneOffset.UTC).withNano(0),
         trigger.context().modes().toString(),
         context(trigger.context()));
   }

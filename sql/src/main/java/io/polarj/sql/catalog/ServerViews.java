@@ -11,7 +11,6 @@ final class ServerViews {
   static List<VirtualTable> tables(Supplier<List<Object[]>> processes) {
     return List.of(
         VirtualTable.named("ENGINES")
-            .text("ENGINE", "SUPPORT", "COMMENT", "TRANSACTIONS", "XA", "SAVEPOINTS")
             .rows(s ->
                 List.<Object[]>of(
                     new Object[] {
@@ -22,36 +21,15 @@ final class ServerViews {
                       "YES",
                       "YES"
                     })),
-        VirtualTable.named("CHARACTER_SETS")
-            .text("CHARACTER_SET_NAME", "DEFAULT_COLLATE_NAME", "DESCRIPTION")
-            .number("MAXLEN")
-            .rows(s -> CharsetListing.characterSets()),
-        VirtualTable.named("COLLATIONS")
-            .text("COLLATION_NAME", "CHARACTER_SET_NAME")
-            .number("ID")
-            .text("IS_DEFAULT", "IS_COMPILED")
-            .number("SORTLEN")
-            .text("PAD_ATTRIBUTE")
-            .rows(s -> CharsetListing.collations()),
+        VirtualTable.named("CHARACTER_SETS").rows(s -> CharsetListing.characterSets()),
+        VirtualTable.named("COLLATIONS").rows(s -> CharsetListing.collations()),
         VirtualTable.named("COLLATION_CHARACTER_SET_APPLICABILITY")
-            .text("COLLATION_NAME", "CHARACTER_SET_NAME")
             .rows(s ->
                 CharsetListing.collations().stream()
                     .map(row -> new Object[] {row[0], row[1]})
                     .toList()),
-        VirtualTable.named("PROCESSLIST")
-            .number("ID")
-            .text("USER", "HOST", "DB", "COMMAND")
-            .number("TIME")
-            .text("STATE")
-            .longText("INFO")
-            .rows(s -> processes.get()),
-        VirtualTable.named("PLUGINS")
-            .text("PLUGIN_NAME", "PLUGIN_VERSION", "PLUGIN_STATUS", "PLUGIN_TYPE")
-            .empty(),
+        VirtualTable.named("PROCESSLIST").rows(s -> processes.get()),
         VirtualTable.named("KEYWORDS")
-            .text("WORD")
-            .number("RESERVED")
             .rows(s ->
                 Keywords.reservedWords().stream().map(word -> new Object[] {word, 1L}).toList()));
   }

@@ -19,7 +19,6 @@ import io.polarj.sql.validate.TableLookup;
 import io.polarj.sql.validate.ViewExpansion;
 import io.polarj.sql.view.ViewDefinition;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -153,15 +152,6 @@ public final class StoredViews {
   /** information_schema.VIEWS. */
   VirtualTable table() {
     return VirtualTable.named("VIEWS")
-        .text("TABLE_CATALOG", "TABLE_SCHEMA", "TABLE_NAME")
-        .longText("VIEW_DEFINITION")
-        .text(
-            "CHECK_OPTION",
-            "IS_UPDATABLE",
-            "DEFINER",
-            "SECURITY_TYPE",
-            "CHARACTER_SET_CLIENT",
-            "COLLATION_CONNECTION")
         .selectedRows((session, selection) ->
             selection.views().stream().map(view -> row(view, session)).toList());
   }
@@ -181,12 +171,5 @@ public final class StoredViews {
       view.clientCharset(),
       view.collation()
     };
-  }
-
-  /** A row of information_schema.TABLES or SHOW TABLE STATUS: names, NULLs and a comment. */
-  public static Object[] statusRow(int width, Object... names) {
-    Object[] row = Arrays.copyOf(names, width);
-    row[width - 1] = "VIEW";
-    return row;
   }
 }

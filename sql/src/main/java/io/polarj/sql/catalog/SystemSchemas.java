@@ -1,13 +1,18 @@
 package io.polarj.sql.catalog;
 
+import io.polarj.engine.schema.Collation;
+import io.polarj.sql.type.Collations;
 import java.util.List;
 import java.util.Locale;
 
 /** The schemas that every MySQL server has. They hold only virtual tables. */
 public final class SystemSchemas {
   public static final String INFORMATION_SCHEMA = "information_schema";
+  public static final String MYSQL = "mysql";
+  public static final String PERFORMANCE_SCHEMA = "performance_schema";
+  public static final String SYS = "sys";
   private static final List<String> NAMES =
-      List.of(INFORMATION_SCHEMA, "mysql", "performance_schema", "sys");
+      List.of(INFORMATION_SCHEMA, MYSQL, PERFORMANCE_SCHEMA, SYS);
 
   private SystemSchemas() {}
 
@@ -18,5 +23,25 @@ public final class SystemSchemas {
   /** Whether the name is a system schema. Only information_schema is matched case-insensitively. */
   public static boolean is(String schema) {
     return NAMES.contains(schema) || NAMES.contains(schema.toLowerCase(Locale.ROOT));
+  }
+
+  static Collation collation(String schema) {
+    return schema.equals(INFORMATION_SCHEMA) || schema.equals(MYSQL)
+        ? Collations.SYSTEM
+        : Collation.DEFAULT;
+  }
+
+  /** The TABLE_TYPE of a schema's tables. Those of sys have no query that a tool could read. */
+  static String tableType(String schema) {
+    return schema.equals(INFORMATION_SCHEMA) || schema.equals(SYS) ? "SYSTEM VIEW" : "BASE TABLE";
+  }
+
+  /** The ENGINE that a system schema's tables report, or null. */
+  static String engine(String schema) {
+    return switch (schema) {
+      case MYSQL -> "InnoDB";
+      case PERFORMANCE_SCHEMA -> "PERFORMANCE_SCHEMA";
+      default -> null;
+    };
   }
 }

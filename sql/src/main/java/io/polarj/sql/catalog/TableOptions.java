@@ -4,6 +4,7 @@ import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.type.Collations;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -49,6 +50,8 @@ public final class TableOptions {
   private static final Set<String> ZERO_IS_NOT_DEFAULT =
       Set.of("PACK_KEYS", "STATS_PERSISTENT", "STATS_AUTO_RECALC");
 
+  private static final String CREATED_MILLIS = "CREATED_MILLIS";
+
   private TableOptions() {}
 
   /** The default collation. A table of dictionary format 1 may have only that of its database. */
@@ -66,6 +69,19 @@ public final class TableOptions {
     stored.put("CHARSET", collation.characterSet().sqlName());
     stored.put("COLLATE", collation.sqlName());
     return stored;
+  }
+
+  /** Records the time of a new table's creation. */
+  public static TableDef createdAt(TableDef table, Instant time) {
+    Map<String, String> options = new LinkedHashMap<>(table.options());
+    options.put(CREATED_MILLIS, Long.toString(time.toEpochMilli()));
+    return table.withOptions(options);
+  }
+
+  /** Null for a table of release 0.2 or earlier. */
+  static Instant created(TableDef table) {
+    String millis = table.options().get(CREATED_MILLIS);
+    return millis == null ? null : Instant.ofEpochMilli(Long.parseLong(millis));
   }
 
   public static String rowFormat(TableDef table) {

@@ -12,16 +12,6 @@ import java.util.stream.Stream;
 final class TypeColumns {
   private TypeColumns() {}
 
-  /** {@code fullType} names the last column, which has the complete type. */
-  static VirtualTable.Builder declare(VirtualTable.Builder table, String fullType) {
-    return table
-        .text("DATA_TYPE")
-        .number("CHARACTER_MAXIMUM_LENGTH", "CHARACTER_OCTET_LENGTH")
-        .number("NUMERIC_PRECISION", "NUMERIC_SCALE", "DATETIME_PRECISION")
-        .text("CHARACTER_SET_NAME", "COLLATION_NAME")
-        .longText(fullType);
-  }
-
   /** Builds a row in which each list is replaced by its elements. */
   static Object[] row(Object... parts) {
     return Stream.of(parts)

@@ -27,10 +27,7 @@ final class VariableViews {
   }
 
   private static VirtualTable table(String name, Function<SessionContext, Map<String, ?>> values) {
-    return VirtualTable.named(name)
-        .in("performance_schema")
-        .text("VARIABLE_NAME")
-        .longText("VARIABLE_VALUE")
+    return VirtualTable.in("performance_schema", name)
         .rows(session ->
             values.apply(session).entrySet().stream()
                 .map(entry ->

@@ -1,20 +1,18 @@
 package io.polarj.sql.catalog;
 
-import io.polarj.engine.schema.ColumnDef;
-import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.session.SessionContext;
-import io.polarj.sql.type.Collations;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * A table whose rows are computed when it is read.
+ * Computes the rows of a table that {@link SystemTables} declares. A row is an array with a value
+ * for each declared column, or a {@link Row}, which names the columns that it fills.
  *
  * @param names by column, the kinds of names whose conditions reach {@code rows} as a selection
  */
@@ -23,100 +21,66 @@ record VirtualTable(
     Map<Integer, NameKind> names,
     BiFunction<SessionContext, CatalogSelection, List<Object[]>> rows) {
 
+  /** A table of information_schema. */
   static Builder named(String name) {
-    return new Builder(name);
+    return in(SystemSchemas.INFORMATION_SCHEMA, name);
+  }
+
+  static Builder in(String schema, String name) {
+    return new Builder(
+        Objects.requireNonNull(SystemTables.declared(schema, name), name + " is not declared"));
+  }
+
+  List<Object[]> visibleRows(SessionContext session, CatalogSelection selection) {
+    return RowVisibility.filter(def, rows.apply(session, selection), session.privileges());
   }
 
   static final class Builder {
-    private final String name;
-    private final List<ColumnDef> columns = new ArrayList<>();
-
+    private final TableDef def;
     private final Map<Integer, NameKind> names = new HashMap<>();
 
-    private String schema = SystemSchemas.INFORMATION_SCHEMA;
-
-    private Builder(String name) {
-      this.name = name;
+    private Builder(TableDef def) {
+      this.def = def;
     }
 
-    /** Places the table in another system schema. */
-    Builder in(String systemSchema) {
-      schema = systemSchema;
-      return this;
-    }
-
-    /** Adds character columns. */
-    Builder text(String... columnNames) {
-      for (String column : columnNames) {
-        columns.add(ColumnDef.of(column, text(), true));
-      }
-      return this;
-    }
-
-    /** Adds a character column that is too long for VARCHAR. */
-    Builder longText(String column) {
-      ColumnType type = text();
-      columns.add(
-          ColumnDef.of(
-              column,
-              new ColumnType(TypeKind.LONGTEXT, false, 0, 0, type.collation(), List.of()),
-              true));
-      return this;
-    }
-
-    /** Adds BIGINT columns. */
-    Builder number(String... columnNames) {
-      for (String column : columnNames) {
-        columns.add(
-            ColumnDef.of(
-                column,
-                new ColumnType(
-                    TypeKind.BIGINT,
-                    false,
-                    20,
-                    0,
-                    io.polarj.engine.schema.Collation.BINARY,
-                    List.of()),
-                true));
-      }
-      return this;
-    }
-
-    Builder time(String... columnNames) {
-      for (String column : columnNames) {
-        columns.add(ColumnDef.of(column, ColumnType.of(TypeKind.DATETIME), true));
-      }
-      return this;
-    }
-
-    /** A character column with a narrower kind of name than its standard name implies. */
+    /** Gives a column another kind of name than its standard name implies. */
     Builder name(String column, NameKind kind) {
-      names.put(columns.size(), kind);
-      return text(column);
+      names.put(def.column(column), kind);
+      return this;
     }
 
     VirtualTable rows(Function<SessionContext, List<Object[]>> rows) {
-      return new VirtualTable(def(), Map.of(), (session, _) -> rows.apply(session));
+      return new VirtualTable(def, Map.of(), (session, _) -> checked(rows.apply(session)));
+    }
+
+    VirtualTable namedRows(Function<SessionContext, Stream<Row>> rows) {
+      return rows(session -> arrays(rows.apply(session)));
     }
 
     /** Completes a table that describes the selected objects of the catalog. */
     VirtualTable selectedRows(BiFunction<SessionContext, CatalogSelection, List<Object[]>> rows) {
-      for (int i = 0; i < columns.size(); i++) {
-        names.computeIfAbsent(i, column -> NameKind.ofColumn(columns.get(column).name()));
+      for (int i = 0; i < def.columns().size(); i++) {
+        names.computeIfAbsent(i, column -> NameKind.ofColumn(def.columns().get(column).name()));
       }
-      return new VirtualTable(def(), Map.copyOf(names), rows);
+      return new VirtualTable(
+          def, Map.copyOf(names), (session, selection) -> checked(rows.apply(session, selection)));
     }
 
-    private TableDef def() {
-      return new TableDef(0, 0, schema, name, columns, List.of(), Map.of());
+    VirtualTable selectedNamedRows(BiFunction<SessionContext, CatalogSelection, Stream<Row>> rows) {
+      return selectedRows((session, selection) -> arrays(rows.apply(session, selection)));
     }
 
-    VirtualTable empty() {
-      return rows(session -> List.of());
+    private List<Object[]> arrays(Stream<Row> rows) {
+      return rows.map(row -> row.in(def)).toList();
     }
 
-    private static ColumnType text() {
-      return new ColumnType(TypeKind.VARCHAR, false, 512, 0, Collations.SYSTEM, List.of());
+    private List<Object[]> checked(List<Object[]> rows) {
+      for (Object[] row : rows) {
+        if (row.length != def.columns().size()) {
+          throw new IllegalStateException(row.length + " values in a row of " + def.name());
+        }
+      }
+      return rows;
     }
   }
 }

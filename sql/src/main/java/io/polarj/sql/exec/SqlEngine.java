@@ -44,7 +44,7 @@ public final class SqlEngine {
   private final Engine engine;
   private final ServerInfo server;
   private final Binder binder;
-  private final StoredViews views;
+  private final InformationSchema informationSchema;
   private final PlanProvider plans;
   private final PlanRunner runner;
   private final DdlRunner ddlRunner;
@@ -57,13 +57,12 @@ public final class SqlEngine {
   public SqlEngine(Engine engine, ServerInfo server, MemoryPool memory, SpillSpace spillSpace) {
     this.engine = engine;
     this.server = server;
-    InformationSchema informationSchema =
+    this.informationSchema =
         new InformationSchema(
             engine,
             () -> server.processes().stream().map(ProcessInfo::toRow).toList(),
             this::status);
-    CatalogTables catalogTables = new CatalogTables(engine.catalog(), informationSchema);
-    this.views = informationSchema.views();
+    CatalogTables catalogTables = new CatalogTables(engine.catalog());
     this.binder = new Binder(catalogTables);
     this.plans = new PlanProvider(engine, informationSchema, catalogTables, binder);
     this.runner = new PlanRunner(engine, server, memory, spillSpace);
@@ -247,7 +246,11 @@ public final class SqlEngine {
   }
 
   public StoredViews views() {
-    return views;
+    return informationSchema.views();
+  }
+
+  public InformationSchema informationSchema() {
+    return informationSchema;
   }
 
   /** Checks the query of a new view with the privileges of the session. */

@@ -57,7 +57,13 @@ record FromColumns(
 
     boolean named(ColumnName column) {
       return alias.equals(column.table())
-          && (column.schema() == null || schema.isEmpty() || column.schema().equals(schema));
+          && (column.schema() == null || schema.isEmpty() || inSchema(column.schema()));
+    }
+
+    private boolean inSchema(String written) {
+      return table != null && table.virtual()
+          ? written.equalsIgnoreCase(schema)
+          : written.equals(schema);
     }
   }
 

@@ -27,6 +27,11 @@ import org.apache.calcite.sql2rel.InitializerContext;
 
 /** A table in a validated and a bound tree: {@code scan.getTable().unwrap(PolarTable.class)}. */
 public final class PolarTable extends RelOptAbstractTable implements Prepare.PreparingTable {
+  /**
+   * The option of a virtual table whose columns are labeled as declared, however they are typed.
+   */
+  public static final String DECLARED_LABELS = "DECLARED_LABELS";
+
   /** Keyed by identity, so an entry lives as long as its definition. */
   private static final Cache<TableDef, RelDataType> ROW_TYPES =
       Caffeine.newBuilder().weakKeys().build();

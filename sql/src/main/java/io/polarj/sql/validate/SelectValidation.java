@@ -135,7 +135,7 @@ final class SelectValidation {
     }
     ColumnName name = ColumnName.of((SqlIdentifier) item);
     if (!Expressions.isStar(item)) {
-      add(name.name(), item);
+      add(label(name), item);
     } else if (select.getFrom() == null) {
       throw SqlError.NO_TABLES_USED.with();
     } else {
@@ -143,6 +143,19 @@ final class SelectValidation {
         add(column.name(), true, () -> validator.starColumn(column));
       }
     }
+  }
+
+  private String label(ColumnName written) {
+    for (FromColumns.Item item : scope.from.items()) {
+      if (item.table() != null
+          && item.table().def().options().containsKey(PolarTable.DECLARED_LABELS)) {
+        List<Column> found = scope.from.candidates(written);
+        if (found.size() == 1 && found.getFirst().item().equals(item)) {
+          return found.getFirst().name();
+        }
+      }
+    }
+    return written.name();
   }
 
   private void add(String name, SqlNode expression) {

@@ -223,7 +223,7 @@ public final class DdlExecutor {
     TableDef definition = table.withConstraints(constraints);
     defaults.checks(definition, session);
     rules(store).validate(definition, constraints);
-    store.createTable(definition, waitSeconds);
+    store.createTable(TableOptions.createdAt(definition, session.statementTime()), waitSeconds);
   }
 
   private ConstraintRules rules(TableStore store) {
