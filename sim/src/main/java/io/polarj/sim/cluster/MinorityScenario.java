@@ -36,6 +36,7 @@ import java.util.function.BooleanSupplier;
  * <ul>
  *   <li>Every write succeeds within one second. If the impaired node stops while it leads, the
  *       second starts after the time allowed for an election.
+ *   <li>A node whose pauses are too short for an election stops leading.
  *   <li>Once healed, the node catches up although the writers continue.
  *   <li>In the end, every replica holds exactly what was written.
  * </ul>
@@ -62,7 +63,8 @@ public final class MinorityScenario {
     MINORITY_SLOW_DISK,
     MINORITY_HUNG_DISK,
     MINORITY_FULL_DISK,
-    MINORITY_NEW_DISK
+    MINORITY_NEW_DISK,
+    MINORITY_STUTTERS
   }
 
   /**
@@ -200,6 +202,7 @@ public final class MinorityScenario {
           pass((20 + random.nextLong(400)) * MILLI);
         }
       }
+      case MINORITY_STUTTERS -> stutter(untilNanos);
       case MINORITY_SLOW_DISK, MINORITY_HUNG_DISK -> {
         boolean hung = impairment == Impairment.MINORITY_HUNG_DISK;
         host.disk().latency(hung ? nanos : (10 * MILLI) << random.nextInt(6));
@@ -214,6 +217,17 @@ public final class MinorityScenario {
         allowElection();
         victim.replaceDisk();
       }
+    }
+  }
+
+  private void stutter(long untilNanos) {
+    while (scheduler.nowNanos() < untilNanos) {
+      long pauseNanos = (310 + random.nextLong(60)) * MILLI;
+      victim.host().pause(pauseNanos);
+      pass(pauseNanos + 50 * MILLI);
+    }
+    if (victim.leads()) {
+      throw new Violation("liveness", "a node that stutters still leads" + states());
     }
   }
 

@@ -148,7 +148,7 @@ public final class ChunkServer {
     scrubber = new Scrubber(config.scrub(), loop, repairs);
     transfers = new LeadershipTransfers(config, loop, disk, peers, this::logSpace);
     clients = new ClientCalls(config, loop, disk, peers, groups, repairs, transfers);
-    controls = new ControlCalls(config.node(), disk, groups, this::serve, repairs::remove);
+    controls = new ControlCalls(config.node(), disk, peers, groups, this::serve, repairs::remove);
     for (DiskReplica replica : disk.replicas()) {
       serve(replica);
     }

@@ -40,6 +40,7 @@ final class ControlCalls {
 
   private final int node;
   private final Disk disk;
+  private final Peers peers;
   private final SortedMap<ChunkId, Group> groups;
   private final Consumer<DiskReplica> serve;
   private final Consumer<ChunkId> dropped;
@@ -49,11 +50,13 @@ final class ControlCalls {
   ControlCalls(
       int node,
       Disk disk,
+      Peers peers,
       SortedMap<ChunkId, Group> groups,
       Consumer<DiskReplica> serve,
       Consumer<ChunkId> dropped) {
     this.node = node;
     this.disk = disk;
+    this.peers = peers;
     this.groups = groups;
     this.serve = serve;
     this.dropped = dropped;
@@ -261,6 +264,10 @@ final class ControlCalls {
   private void transferLeadership(Answer answer, TransferLeadership request) {
     Group group = group(answer, request.chunk());
     if (group == null) {
+      return;
+    }
+    if (peers.stutters(request.successor())) {
+      answer.end(Status.BUSY, 0, "node " + request.successor() + " has stalled repeatedly");
       return;
     }
     group

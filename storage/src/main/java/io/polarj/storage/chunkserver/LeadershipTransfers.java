@@ -17,9 +17,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Transfers leadership away from this node when it is the minority that delays a group: it applies
- * later than another voter, its log or disk is full while those of a majority are not, or its disk
- * is reported slow. All but the last compare this node with the others, so a load that slows all
- * disks equally moves nothing. Confined to one event loop.
+ * later than another voter, its log or disk is full while those of a majority are not, its disk is
+ * reported slow, or its process has stalled. The first two compare this node with the others, so a
+ * load that slows all disks equally moves nothing. A node that stalls repeatedly is never chosen as
+ * the successor, so neither does an overloaded host. Confined to one event loop.
  */
 final class LeadershipTransfers {
   private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfers.class);
@@ -38,6 +39,12 @@ final class LeadershipTransfers {
   /** The groups already transferred since the disk became slow, which two slow disks would swap. */
   private final Set<ChunkId> leftSlowDisk = new TreeSet<>();
 
+  /**
+   * The groups that stay after a stall: those already transferred, and those that this node did not
+   * lead. When a whole host pauses, its nodes would otherwise pass the same groups around.
+   */
+  private final Set<ChunkId> settledAfterStall = new TreeSet<>();
+
   private static final class Lag {
     /** The highest applied index of the others when this node last reached its target. */
     long target;
@@ -55,8 +62,9 @@ final class LeadershipTransfers {
     this.checkedNanos = loop.clock().nanoTime();
   }
 
-  /** Does nothing if the last check is more recent than a Raft heartbeat. */
+  /** Must be called several times per Raft heartbeat. Lag is compared once per heartbeat. */
   void check(Collection<Group> groups, boolean slowDisk) {
+    leaveAfterStall(groups);
     long now = loop.clock().nanoTime();
     if (now - checkedNanos < intervalNanos) {
       return;
@@ -94,7 +102,7 @@ final class LeadershipTransfers {
 
   /** Starts a transfer to the most advanced suitable voter; false if there is none. */
   boolean transfer(Group group, IntPredicate suitable, ServerProbe reason) {
-    int successor = group.replica().successor(suitable);
+    int successor = group.replica().successor(suitable.and(node -> !peers.stutters(node)));
     if (successor == 0) {
       return false;
     }
@@ -115,6 +123,23 @@ final class LeadershipTransfers {
     return true;
   }
 
+  /** Runs at every check, because the next stall may begin before the next heartbeat. */
+  private void leaveAfterStall(Collection<Group> groups) {
+    peers.ownStalls().signal();
+    if (!peers.ownStalls().recent()) {
+      settledAfterStall.clear();
+      return;
+    }
+    for (Group group : groups) {
+      ChunkId chunk = group.stored().info().chunk();
+      if (!group.leads()) {
+        settledAfterStall.add(chunk);
+      } else if (group.replica().status().serving() && !settledAfterStall.contains(chunk)) {
+        transfer(group, node -> true, ServerProbe.STALLED_LEADER_HANDED_OVER);
+      }
+    }
+  }
+
   private boolean delaysGroup(RaftReplica replica, Lag lag) {
     if (replica.applied() >= lag.target) {
       lag.target = replica.appliedByOthers();
@@ -129,6 +154,7 @@ final class LeadershipTransfers {
     return switch (reason) {
       case FULL_DISK_HANDED_OVER -> "the leader's disk is full";
       case SLOW_DISK_HANDED_OVER -> "the leader's disk is slow";
+      case STALLED_LEADER_HANDED_OVER -> "the leader's process has stalled";
       default -> "the leader lags behind its followers";
     };
   }

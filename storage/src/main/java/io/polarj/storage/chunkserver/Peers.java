@@ -35,6 +35,7 @@ final class Peers {
   private final LongSupplier freeBlocks;
   private final LongSupplier logSpace;
   private final TreeMap<Integer, Peer> peers = new TreeMap<>();
+  private final Stalls ownStalls;
   private long bundles;
   private boolean closed;
 
@@ -55,6 +56,7 @@ final class Peers {
     this.silenceNanos = silenceNanos;
     this.freeBlocks = freeBlocks;
     this.logSpace = logSpace;
+    this.ownStalls = new Stalls(loop.clock(), silenceNanos);
   }
 
   /** Records a node's address, unless one is already known. */
@@ -86,6 +88,7 @@ final class Peers {
       peer.freeBlocks = free;
       peer.logSpace = room;
       peer.heardNanos = loop.clock().nanoTime();
+      peer.stalls.signal(ownStalls);
       if (!ample && peer.ample) {
         peer.shortSinceNanos = peer.heardNanos;
       }
@@ -113,6 +116,17 @@ final class Peers {
   boolean silent(int node) {
     Peer peer = peers.get(node);
     return peer == null || loop.clock().nanoTime() - peer.heardNanos > silenceNanos;
+  }
+
+  /** Whether the node has lately fallen silent more than once, while this node was running. */
+  boolean stutters(int node) {
+    Peer peer = peers.get(node);
+    return peer != null && peer.stalls.repeated();
+  }
+
+  /** The stalls of this node, during which the silence of a peer means nothing. */
+  Stalls ownStalls() {
+    return ownStalls;
   }
 
   long bundles() {
@@ -228,7 +242,8 @@ final class Peers {
     return peer.link;
   }
 
-  private static final class Peer {
+  private final class Peer {
+    final Stalls stalls = new Stalls(loop.clock(), silenceNanos);
     Address address;
     Link link;
     List<RaftMessage> messages = new ArrayList<>();

@@ -10,6 +10,8 @@ public enum ServerProbe implements Probe {
   LAGGING_LEADER_HANDED_OVER,
   /** Leadership was transferred because this disk is full and those of a majority are not. */
   FULL_DISK_HANDED_OVER,
+  /** Leadership was transferred because this process did not run for three Raft heartbeats. */
+  STALLED_LEADER_HANDED_OVER,
   /** A write was refused because a disk is full. */
   NO_SPACE,
   /** A write was refused because a disk, its WAL or the write-back cache stayed full. */
