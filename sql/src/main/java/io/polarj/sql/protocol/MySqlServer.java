@@ -13,7 +13,7 @@ import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.AttributeKey;
-import io.polarj.sql.lex.StatementLimits;
+import io.polarj.sql.protocol.ConnectionThreads.End;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,8 +24,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -53,8 +53,8 @@ public final class MySqlServer implements AutoCloseable {
   private final MultiThreadIoEventLoopGroup acceptLoop =
       new MultiThreadIoEventLoopGroup(1, ioHandlers);
   private final List<Channel> listening = new ArrayList<>();
-  private final Map<ServedConnection, Thread> connections = new ConcurrentHashMap<>();
-  private final AtomicLong threadNumber = new AtomicLong();
+  private final Map<ServedConnection, End> connections = new ConcurrentHashMap<>();
+  private final ConnectionThreads threads = new ConnectionThreads();
   private volatile boolean closing;
 
   public MySqlServer(ServerContext context) {
@@ -95,14 +95,9 @@ public final class MySqlServer implements AutoCloseable {
     accepted.config().setOption(ChannelOption.TCP_NODELAY, true);
     accepted.config().setOption(ChannelOption.SO_KEEPALIVE, true);
     Connection connection = new Connection(accepted, ioHandlers, context, readOnly);
-    Thread thread =
-        Thread.ofPlatform()
-            .name("mysql-" + threadNumber.incrementAndGet())
-            .daemon(true)
-            .stackSize(StatementLimits.STACK_BYTES)
-            .unstarted(() -> run(connection, onClose));
-    connections.put(connection, thread);
-    thread.start();
+    CountDownLatch ended = new CountDownLatch(1);
+    connections.put(connection, limit -> ended.await(limit.toNanos(), TimeUnit.NANOSECONDS));
+    threads.start(() -> run(connection, onClose), ended);
   }
 
   private void run(Connection connection, Runnable onClose) {
@@ -120,7 +115,7 @@ public final class MySqlServer implements AutoCloseable {
       if (closing) {
         return;
       }
-      connections.put(connection, Thread.currentThread());
+      connections.put(connection, Thread.currentThread()::join);
     }
     try {
       body.run();
@@ -174,7 +169,7 @@ public final class MySqlServer implements AutoCloseable {
   /** Like {@link #drain}, but ends direct connections at once, since they cannot move. */
   public void drainProxied(Duration limit) {
     refuseNewClients();
-    Map<ServedConnection, Thread> clients = clients();
+    Map<ServedConnection, End> clients = clients();
     clients
         .keySet()
         .forEach(client -> {
@@ -196,14 +191,14 @@ public final class MySqlServer implements AutoCloseable {
     }
   }
 
-  private Map<ServedConnection, Thread> clients() {
-    Map<ServedConnection, Thread> clients = new HashMap<>(connections);
+  private Map<ServedConnection, End> clients() {
+    Map<ServedConnection, End> clients = new HashMap<>(connections);
     clients.keySet().removeIf(ServedConnection::shipsRedo);
     return clients;
   }
 
   private boolean endClients(Consumer<ServedConnection> end, Duration limit) {
-    Map<ServedConnection, Thread> clients = clients();
+    Map<ServedConnection, End> clients = clients();
     clients.keySet().forEach(end);
     return awaitEnd(clients.values(), limit);
   }
@@ -218,16 +213,19 @@ public final class MySqlServer implements AutoCloseable {
     closing = true;
   }
 
-  private static boolean awaitEnd(Collection<Thread> threads, Duration limit) {
+  private static boolean awaitEnd(Collection<End> ends, Duration limit) {
     long start = System.nanoTime();
     try {
-      for (Thread thread : threads) {
-        thread.join(limit.minusNanos(System.nanoTime() - start));
+      for (End end : ends) {
+        if (!end.await(limit.minusNanos(System.nanoTime() - start))) {
+          return false;
+        }
       }
+      return true;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+      return false;
     }
-    return threads.stream().noneMatch(Thread::isAlive);
   }
 
   /** Stops listening, ends all connections and waits for their threads. */
@@ -238,6 +236,7 @@ public final class MySqlServer implements AutoCloseable {
     if (!awaitEnd(connections.values(), CLOSE_LIMIT)) {
       LOG.warn("{} connections did not end in time", connections.size());
     }
+    threads.close();
     acceptLoop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
   }
 
