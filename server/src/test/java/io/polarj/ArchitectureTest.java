@@ -223,7 +223,7 @@ class ArchitectureTest {
                 .filter(type -> in(type, "engine"))
                 .map(type -> type.getPackageName().substring("io.polarj.engine".length()))
                 .filter(rest -> !rest.isEmpty())
-                .map(rest -> rest.substring(1).split("\\.")[0]))
+                .map(rest -> rest.substring(1).split("\\.", -1)[0]))
         .as("engine packages of the table")
         .isSubsetOf(ENGINE_ORDER);
   }

@@ -1,5 +1,7 @@
 package io.polarj.engine;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.KeyRange;
@@ -31,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Random;
@@ -65,8 +68,8 @@ public final class CrashCampaign {
 
   /** A worker's allowed states: after its last acknowledged commit, or after the next one. */
   private static final class Outcome<T> {
-    TreeMap<T, Long> acknowledged = new TreeMap<>();
-    TreeMap<T, Long> attempted = new TreeMap<>();
+    NavigableMap<T, Long> acknowledged = new TreeMap<>();
+    NavigableMap<T, Long> attempted = new TreeMap<>();
   }
 
   private final long seed;
@@ -198,7 +201,7 @@ public final class CrashCampaign {
   }
 
   private static Object[] row(long id, long n) {
-    byte[] unique = Arrays.copyOf((id + "/").getBytes(), 8 + (int) (n % 700));
+    byte[] unique = Arrays.copyOf((id + "/").getBytes(UTF_8), 8 + (int) (n % 700));
     byte[] filler = new byte[n % 17 == 0 ? (int) (n % 50_000) : (int) (n % 300)];
     Arrays.fill(filler, (byte) n);
     return new Object[] {id, n, unique, filler};
@@ -305,7 +308,7 @@ public final class CrashCampaign {
       if (random.nextInt(8) == 0) {
         Eviction.evictAll(engine.kernel().pool());
       }
-      TreeMap<Long, Long> next = new TreeMap<>(outcome.acknowledged);
+      NavigableMap<Long, Long> next = new TreeMap<>(outcome.acknowledged);
       Transaction transaction = beginWriting(engine);
       Table table = engine.openTableToWrite(transaction, SCHEMA, "t");
       for (int j = random.nextInt(5); j >= 0; j--) {
@@ -335,7 +338,11 @@ public final class CrashCampaign {
   }
 
   private void change(
-      Table table, Transaction transaction, int worker, Random random, TreeMap<Long, Long> state) {
+      Table table,
+      Transaction transaction,
+      int worker,
+      Random random,
+      NavigableMap<Long, Long> state) {
     long key = random.nextLong(KEYS) * WORKERS + worker;
     long value = random.nextLong(1_000_000);
     Row current =
@@ -360,7 +367,7 @@ public final class CrashCampaign {
     for (int i = 0; i < 40 && !over.get(); i++) {
       String name = "d" + random.nextInt(3);
       Long now = tables.acknowledged.get(name);
-      TreeMap<String, Long> next = new TreeMap<>(tables.acknowledged);
+      NavigableMap<String, Long> next = new TreeMap<>(tables.acknowledged);
       int what = random.nextInt(5);
       if (now == null) {
         next.put(name, 3L);
@@ -418,7 +425,7 @@ public final class CrashCampaign {
     }
   }
 
-  private void statement(TreeMap<String, Long> next, Runnable statement) {
+  private void statement(NavigableMap<String, Long> next, Runnable statement) {
     tables.attempted = next;
     statement.run();
     tables.acknowledged = next;
@@ -452,7 +459,7 @@ public final class CrashCampaign {
       Transaction transaction = replica.begin(IsolationLevel.REPEATABLE_READ, true);
       try {
         Table table = replica.openTable(transaction, SCHEMA, "t");
-        TreeMap<Long, Long> found = contents(table, transaction, 0);
+        NavigableMap<Long, Long> found = contents(table, transaction, 0);
         for (int index = 1; index < table.def().indexes().size(); index++) {
           require(
               contents(table, transaction, index).equals(found), "index %d of a replica", index);
@@ -469,8 +476,9 @@ public final class CrashCampaign {
     }
   }
 
-  private static TreeMap<Long, Long> contents(Table table, Transaction transaction, int index) {
-    TreeMap<Long, Long> contents = new TreeMap<>();
+  private static NavigableMap<Long, Long> contents(
+      Table table, Transaction transaction, int index) {
+    NavigableMap<Long, Long> contents = new TreeMap<>();
     try (RowCursor cursor =
         table.scan(
             transaction,
@@ -501,7 +509,7 @@ public final class CrashCampaign {
     try {
       Transaction transaction = begin(engine);
       Table table = engine.openTable(transaction, SCHEMA, "t");
-      TreeMap<Long, Long> found = contents(table, transaction, 0);
+      NavigableMap<Long, Long> found = contents(table, transaction, 0);
       for (int index = 1; index < table.def().indexes().size(); index++) {
         require(contents(table, transaction, index).equals(found), "%s: index %d", where, index);
       }
@@ -509,12 +517,12 @@ public final class CrashCampaign {
       resolve(shape, OnlineAlterations.shape(table.def()), where + " online DDL");
       for (int i = 0; i < WORKERS; i++) {
         int worker = i;
-        TreeMap<Long, Long> own = new TreeMap<>(found);
+        NavigableMap<Long, Long> own = new TreeMap<>(found);
         own.keySet().removeIf(key -> key % WORKERS != worker);
         resolve(rows.get(i), own, where + " worker " + worker);
       }
       engine.awaitRollbackOfLosers();
-      TreeMap<String, Long> defined = new TreeMap<>();
+      NavigableMap<String, Long> defined = new TreeMap<>();
       for (TableDef def : engine.catalog().tables(SCHEMA)) {
         if (!def.name().equals("t")) {
           Transaction reading = begin(engine);
@@ -540,7 +548,7 @@ public final class CrashCampaign {
     require(findings.isEmpty(), "%s: %s", where, findings);
   }
 
-  private static <T> void resolve(Outcome<T> outcome, TreeMap<T, Long> found, String where) {
+  private static <T> void resolve(Outcome<T> outcome, NavigableMap<T, Long> found, String where) {
     require(
         found.equals(outcome.acknowledged) || found.equals(outcome.attempted),
         "%s%nfound        %s%nacknowledged %s%nattempted    %s",
@@ -552,6 +560,7 @@ public final class CrashCampaign {
     outcome.attempted = found;
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // The annotation would add a dependency.
   private static void require(boolean holds, String what, Object... values) {
     if (!holds) {
       throw new AssertionError(what.formatted(values));

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 
@@ -62,7 +63,7 @@ final class OnlineAlterations {
   }
 
   /** The part of a definition that {@link #next} changes. */
-  static TreeMap<String, Long> shape(TableDef table) {
+  static NavigableMap<String, Long> shape(TableDef table) {
     return new TreeMap<>(
         Map.of("columns", (long) table.columns().size(), "indexes", (long) table.indexes().size()));
   }

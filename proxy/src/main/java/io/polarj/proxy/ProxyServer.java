@@ -166,6 +166,7 @@ public final class ProxyServer implements AutoCloseable {
    * Closes the port and waits until every session has ended between two transactions. Call after
    * {@link #listen}.
    */
+  @SuppressWarnings("FutureReturnValueIgnored") // The inner future is composed.
   public void drain(Duration limit) {
     listener.close().awaitUninterruptibly();
     CompletableFuture<?>[] drained =

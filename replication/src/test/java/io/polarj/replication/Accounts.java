@@ -90,7 +90,7 @@ public final class Accounts {
   }
 
   static void insert(Engine engine, Transaction transaction, long id, Long n, String u) {
-    open(engine, transaction).insert(transaction, new Object[] {id, n, u.getBytes()});
+    open(engine, transaction).insert(transaction, new Object[] {id, n, u.getBytes(UTF_8)});
   }
 
   public static void add(Engine engine, Transaction transaction, long id, long amount) {

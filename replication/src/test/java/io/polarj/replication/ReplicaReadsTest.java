@@ -88,7 +88,7 @@ class ReplicaReadsTest {
     for (int i = 0; i < 250 && failures.isEmpty(); i++) {
       int from = 1 + random.nextInt(ACCOUNTS);
       int to = 1 + random.nextInt(ACCOUNTS);
-      long amount = 1 + random.nextInt(50);
+      long amount = 1L + random.nextInt(50);
       if (from == to) {
         continue;
       }

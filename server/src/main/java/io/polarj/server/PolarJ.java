@@ -102,7 +102,7 @@ public final class PolarJ implements Runnable {
       try {
         return role.call();
       } catch (RuntimeException | InterruptedException e) {
-        return failed(e, new PrintWriter(System.err), arguments);
+        return failed(e, new PrintWriter(System.err, false, System.err.charset()), arguments);
       }
     }
     CommandLine line = everything();

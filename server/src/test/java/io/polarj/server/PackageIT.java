@@ -85,8 +85,9 @@ final class PackageIT {
 
   private void assertLargeLiteralFitsTheDefaultHeap() throws IOException, InterruptedException {
     String script =
-        "CREATE TABLE big (v LONGBLOB); INSERT INTO big VALUES (_binary'%s'); SELECT LENGTH(v) FROM big";
-    Files.writeString(home.resolve("big.sql"), script.formatted("blob €\\0\\'".repeat(5_000_000)));
+        "CREATE TABLE big (v LONGBLOB); INSERT INTO big VALUES (_binary'%s'); SELECT LENGTH(v) FROM big"
+            .formatted("blob €\\0\\'".repeat(5_000_000));
+    Files.writeString(home.resolve("big.sql"), script);
     assertThat(polarj("sql -N -D bench big.sql")).isEqualTo("50000000\n");
   }
 

@@ -59,7 +59,7 @@ final class Sandbox {
           .run(Path.of(arguments[1]));
       code = 0;
     } catch (Exception | AssertionError e) {
-      e.printStackTrace();
+      e.printStackTrace(System.err);
     } finally {
       Runtime.getRuntime().halt(code);
     }
@@ -69,7 +69,7 @@ final class Sandbox {
     try {
       System.in.readAllBytes();
     } catch (IOException e) {
-      e.printStackTrace();
+      e.printStackTrace(System.err);
     }
     Runtime.getRuntime().halt(1);
   }

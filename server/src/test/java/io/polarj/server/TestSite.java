@@ -108,7 +108,12 @@ final class TestSite {
 
   JsonNode status(TestHost via) throws IOException {
     Tool[] last = new Tool[1];
-    await("a node takes writes", () -> (last[0] = via.tool("status", "--json")).code() == 0);
+    await(
+        "a node takes writes",
+        () -> {
+          last[0] = via.tool("status", "--json");
+          return last[0].code() == 0;
+        });
     return new ObjectMapper().readTree(last[0].out());
   }
 

@@ -10,6 +10,7 @@ import io.polarj.storage.raft.RaftProbe;
 import io.polarj.storage.repair.RepairProbe;
 import io.polarj.storage.store.StoreProbe;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -26,7 +27,7 @@ final class Coverage {
           RepairProbe.values(),
           ServerProbe.values());
 
-  private final TreeMap<String, Long> counts = new TreeMap<>();
+  private final NavigableMap<String, Long> counts = new TreeMap<>();
 
   Coverage() {
     for (Probe[] some : KNOWN) {
@@ -40,7 +41,7 @@ final class Coverage {
     some.forEach((name, count) -> counts.merge(name, count, Long::sum));
   }
 
-  TreeMap<String, Long> counts() {
+  NavigableMap<String, Long> counts() {
     return counts;
   }
 

@@ -44,7 +44,11 @@ enum NamedScenario {
 
   private final String title;
   private final int share;
+
+  @SuppressWarnings("ImmutableEnumChecker") // Never modified.
   private final Options raft;
+
+  @SuppressWarnings("ImmutableEnumChecker") // Never modified.
   private final ClusterOptions cluster;
 
   NamedScenario(String title, int share) {

@@ -161,7 +161,7 @@ public final class SimCommand {
     if (text == null) {
       return CrashPoint.NONE;
     }
-    String[] parts = text.split(",");
+    String[] parts = text.split(",", -1);
     if (parts.length != 3) {
       throw new IllegalArgumentException("--crash needs REQUEST,one|all,AGAIN, not '" + text + "'");
     }

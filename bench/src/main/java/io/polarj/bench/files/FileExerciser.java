@@ -137,7 +137,7 @@ final class FileExerciser implements AutoCloseable {
     byte[] bytes = new byte[length];
     ByteBuffer buffer = ByteBuffer.wrap(bytes);
     while (buffer.hasRemaining() && channel.read(buffer, offset + buffer.position()) > 0) {
-      continue; // until the end of the file
+      // Reads until the buffer is full or the file ends.
     }
     expect(model.compare(offset, bytes, buffer.position()), how);
   }

@@ -138,7 +138,7 @@ public class StatementBenchmark {
 
   @Benchmark
   public void distinctRangeOfHundredPrepared() {
-    long from = 1 + random.nextInt(ROWS - RANGE);
+    long from = 1L + random.nextInt(ROWS - RANGE);
     run(distinct, from, from + RANGE - 1);
   }
 }

@@ -161,7 +161,7 @@ interface FileTarget {
           public void read(long offset, MemorySegment target) throws IOException {
             ByteBuffer bytes = target.asByteBuffer();
             while (bytes.hasRemaining() && file.read(bytes, offset + bytes.position()) > 0) {
-              continue; // until the buffer is full
+              // Reads until the buffer is full or the file ends.
             }
           }
 

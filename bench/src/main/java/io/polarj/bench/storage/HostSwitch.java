@@ -46,6 +46,7 @@ final class HostSwitch implements AutoCloseable {
             .join();
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // Without a reply, the caller asks again.
   private void stubPolarCtrl(FixedRoutes routes) {
     network.listen(
         POLAR_CTRL,

@@ -106,28 +106,6 @@ public final class StackBench {
     }
   }
 
-  /** Writes every block of the span, so that leader election and allocation are not measured. */
-  private static void touchEveryBlock(PolarSwitch volume, MemorySegment page) throws Exception {
-    int blocks = (int) (SPAN_BYTES / 65536);
-    CountDownLatch done = new CountDownLatch(blocks);
-    IOException[] failure = new IOException[1];
-    for (int block = 0; block < blocks; block++) {
-      volume.write(
-          place(block * 65536L),
-          page,
-          error -> {
-            if (error != null) {
-              failure[0] = error;
-            }
-            done.countDown();
-          });
-    }
-    done.await();
-    if (failure[0] != null) {
-      throw failure[0];
-    }
-  }
-
   /** Spreads the span over all chunks. */
   private static long place(long offset) {
     long part = SPAN_BYTES / CHUNKS;

@@ -197,7 +197,7 @@ final class StageCluster implements AutoCloseable {
         continue; // the thread exited after the listing
       }
       String name = stat.substring(stat.indexOf('(') + 1, stat.lastIndexOf(')'));
-      String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
+      String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
       long ticks = Long.parseLong(fields[11]) + Long.parseLong(fields[12]);
       used.merge(role + " " + kind(name), ticks * (1_000_000_000L / TICKS_PER_SECOND), Long::sum);
     }

@@ -143,12 +143,13 @@ final class Report implements TimedRun.Meter {
     line(out, "    total number of events:", sums.transactions);
     out.println();
     out.println("Latency (ms):");
-    millis(out, "min:", latencyMicros.getTotalCount() == 0 ? 0 : latencyMicros.getMinValue());
+    millis(
+        out, "min:", latencyMicros.getTotalCount() == 0 ? 0 : (double) latencyMicros.getMinValue());
     millis(out, "avg:", latencyMicros.getMean());
-    millis(out, "median:", latencyMicros.getValueAtPercentile(50));
-    millis(out, "95th percentile:", latencyMicros.getValueAtPercentile(95));
-    millis(out, "99th percentile:", latencyMicros.getValueAtPercentile(99));
-    millis(out, "max:", latencyMicros.getMaxValue());
+    millis(out, "median:", (double) latencyMicros.getValueAtPercentile(50));
+    millis(out, "95th percentile:", (double) latencyMicros.getValueAtPercentile(95));
+    millis(out, "99th percentile:", (double) latencyMicros.getValueAtPercentile(99));
+    millis(out, "max:", (double) latencyMicros.getMaxValue());
   }
 
   private static void line(PrintStream out, String name, long value) {

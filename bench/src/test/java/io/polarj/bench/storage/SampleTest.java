@@ -26,7 +26,7 @@ class SampleTest {
     int held = 0;
     for (int trial = 0; trial < 1000; trial++) {
       double[] rounds = random.doubles(101, -1000, 1000).toArray();
-      String[] ends = Sample.of(rounds).withInterval().split("[( )]+");
+      String[] ends = Sample.of(rounds).withInterval().split("[( )]+", -1);
       held += Integer.parseInt(ends[1]) <= 0 && 0 <= Integer.parseInt(ends[3]) ? 1 : 0;
     }
     assertThat(held).isBetween(930, 985);

@@ -20,7 +20,7 @@ final class StageCpuTest {
   private static StageCluster.NodeTrace trace(Event... events) {
     long[] cpu = new long[events.length];
     for (int at = 0; at < cpu.length; at++) {
-      cpu[at] = 1_000 * (at + 1) + (at > 0 ? cpu[at - 1] : 0);
+      cpu[at] = 1_000L * (at + 1) + (at > 0 ? cpu[at - 1] : 0);
     }
     return new StageCluster.NodeTrace(new long[events.length], cpu, events);
   }

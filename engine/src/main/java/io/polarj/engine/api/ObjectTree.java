@@ -9,7 +9,6 @@ import java.util.function.Predicate;
  * A node of a persistent treap of definitions, in which null is the empty tree. A change copies one
  * path and shares all other nodes with the previous tree. Immutable.
  */
-@SuppressWarnings("ReferenceEquality") // Shared nodes are recognized by identity.
 final class ObjectTree {
   /** The entries below a key, the key's own node or null, and the entries above it. */
   private record Split(ObjectTree below, ObjectTree at, ObjectTree above) {}

@@ -69,6 +69,7 @@ final class Lru {
     }
   }
 
+  @SuppressWarnings("NonAtomicVolatileUpdate") // Updated under the lock.
   private void link(Frame frame, Frame list, boolean old) {
     frame.lruNext = list.lruNext;
     frame.lruPrevious = list;

@@ -132,6 +132,7 @@ public final class Tablespaces implements AutoCloseable {
   }
 
   /** Repeats the removals that have failed. */
+  @SuppressWarnings("ModifyCollectionInEnhancedForLoop") // The collection is concurrent.
   public void removeDroppedFiles() {
     for (int spaceId : toRemove) {
       unlink(spaceId);

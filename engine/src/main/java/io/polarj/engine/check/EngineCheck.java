@@ -27,6 +27,7 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -110,7 +111,7 @@ public final class EngineCheck {
   }
 
   private void undoSpace() {
-    TreeSet<Integer> unlisted = transactions.segments().pages();
+    NavigableSet<Integer> unlisted = transactions.segments().pages();
     undoShrinker
         .withheldPages()
         .filter(page -> !unlisted.add(page))
@@ -118,7 +119,7 @@ public final class EngineCheck {
     space(Tablespaces.UNDO, unlisted);
   }
 
-  private void space(int spaceId, TreeSet<Integer> used) {
+  private void space(int spaceId, NavigableSet<Integer> used) {
     SpaceMap map = SpaceMap.read(mtrs, spaceId);
     for (int page : used) {
       if (map.free().contains(page) || page >= map.highWater()) {
@@ -143,7 +144,7 @@ public final class EngineCheck {
   }
 
   private void dictionary() {
-    TreeSet<Integer> used = new TreeSet<>();
+    NavigableSet<Integer> used = new TreeSet<>();
     boolean valid = collect("dictionary", dictionary.tree().check(), used);
     valid &=
         changeBuffer.checkTree().map(tree -> collect("change buffer", tree, used)).orElse(true);

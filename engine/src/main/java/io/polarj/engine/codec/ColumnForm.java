@@ -151,6 +151,7 @@ final class ColumnForm {
     return Math.addExact(Math.multiplyExact(value.getSeconds(), MICROS), value.getNano() / 1000L);
   }
 
+  @SuppressWarnings("JavaLocalDateTimeGetNano") // The seconds are handled separately.
   private static long micros(LocalDateTime value) {
     return Math.addExact(
         Math.multiplyExact(value.toEpochSecond(ZoneOffset.UTC), MICROS), value.getNano() / 1000L);

@@ -226,7 +226,7 @@ public final class KeyCodec {
     }
     long rowId = 0;
     for (int i = key.length - ROW_ID_BYTES; i < key.length; i++) {
-      rowId = rowId << 8 | key[i] & 0xff;
+      rowId = rowId << 8 | (key[i] & 0xff);
     }
     return rowId;
   }

@@ -263,7 +263,7 @@ final class KeyPart {
     require(key, offset, width);
     long bits = 0;
     for (int i = 0; i < width; i++) {
-      bits = bits << 8 | key[offset + i] & 0xff;
+      bits = bits << 8 | (key[offset + i] & 0xff);
     }
     if (form.signed()) {
       int unused = 64 - width * 8;

@@ -189,7 +189,7 @@ public final class RowCodec {
       INT.set(target, offset, (int) number);
     } else {
       for (int i = 0; i < width; i++) {
-        target[offset + i] = (byte) (number >>> i * 8);
+        target[offset + i] = (byte) (number >>> (i * 8));
       }
     }
   }
@@ -331,7 +331,7 @@ public final class RowCodec {
       }
       long number = 0;
       for (int i = 0; i < width; i++) {
-        number |= (bytes[offset + i] & 0xffL) << i * 8;
+        number |= (bytes[offset + i] & 0xffL) << (i * 8);
       }
       int unused = 64 - width * 8;
       return form.signed() ? number << unused >> unused : number;

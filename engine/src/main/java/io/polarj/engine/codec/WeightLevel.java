@@ -76,7 +76,7 @@ final class WeightLevel {
   }
 
   boolean sameWeights(int left, int right) {
-    return (left | right) < ASCII && asciiBytes[left] != 0 && asciiBytes[right] != 0
+    return ((left | right) < ASCII && asciiBytes[left] != 0 && asciiBytes[right] != 0)
         ? asciiBytes[left] == asciiBytes[right]
         : Arrays.equals(ranksOf(left), ranksOf(right));
   }

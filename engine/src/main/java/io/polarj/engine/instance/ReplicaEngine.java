@@ -234,6 +234,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   }
 
   /** Invalidates all open transactions. Call it on the apply thread. */
+  @SuppressWarnings("NonAtomicVolatileUpdate") // Only the apply thread updates it.
   public void abortReaders() {
     readerGeneration = readerGeneration + 1;
     locks.revokeAll("the replica stopped serving reads");

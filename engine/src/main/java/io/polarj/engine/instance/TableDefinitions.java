@@ -60,7 +60,7 @@ final class TableDefinitions {
     for (IndexDef index : def.indexes()) {
       unique(names, "index", index.name());
       if (index.primary() != (index == def.primary())
-          || index.columns().isEmpty() && !index.primary()) {
+          || (index.columns().isEmpty() && !index.primary())) {
         throw new IllegalArgumentException(
             "secondary index "
                 + index.name()

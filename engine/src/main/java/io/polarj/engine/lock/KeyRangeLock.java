@@ -9,7 +9,6 @@ import java.io.IOException;
  * {@link LockBits} apply to every record from {@code first} to {@code last}, inclusive. An empty
  * {@code last} means the end of the index.
  */
-@SuppressWarnings("ArrayRecordComponent")
 public record KeyRangeLock(long tableId, long indexId, int bits, byte[] first, byte[] last) {
   public void writeTo(DataOutput out) throws IOException {
     out.writeLong(tableId);

@@ -8,7 +8,6 @@ import io.polarj.engine.page.PageId;
  * supremum: it has a null key and represents the gap at the end of the page. {@code writer} is the
  * transaction id stored in the record, and may be 0 for a request that covers only the gap.
  */
-@SuppressWarnings("ArrayRecordComponent")
 public record LockTarget(LockedIndex index, long pageId, int slot, byte[] key, long writer) {
   /** The target for a lock on the gap before that slot. */
   public static LockTarget gap(LockedIndex index, long pageId, int slot) {

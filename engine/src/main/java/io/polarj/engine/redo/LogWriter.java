@@ -285,6 +285,7 @@ public final class LogWriter implements AutoCloseable {
     }
   }
 
+  @SuppressWarnings("NonAtomicVolatileUpdate") // One thread writes at a time.
   private boolean writeRound() {
     if (failure() != null) {
       return false;

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -55,7 +54,7 @@ final class EntryQueue implements EntryGates.Queue {
   private final long tableId;
   private final byte[] live;
   private final byte[] deleted;
-  private final Map<IndexTree, List<Entry>> entries = new IdentityHashMap<>(4);
+  private final IdentityHashMap<IndexTree, List<Entry>> entries = new IdentityHashMap<>(4);
   private long bytes;
 
   EntryQueue(Transactions transactions, long tableId, long trxId) {

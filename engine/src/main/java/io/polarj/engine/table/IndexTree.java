@@ -50,7 +50,7 @@ public record IndexTree(
       Object before = row.get(part.column());
       Object after = values[part.column()];
       boolean same =
-          before instanceof byte[] a && after instanceof byte[] b
+          (before instanceof byte[] a && after instanceof byte[] b)
               ? Arrays.equals(a, b)
               : Objects.equals(before, after);
       if (!same) {

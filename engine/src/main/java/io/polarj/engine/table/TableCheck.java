@@ -6,6 +6,7 @@ import io.polarj.engine.trx.TransactionTable;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
@@ -19,7 +20,7 @@ public final class TableCheck {
   private final TableData table;
   private final TransactionTable transactions;
   private final List<String> findings = new ArrayList<>();
-  private final TreeSet<Integer> pages = new TreeSet<>();
+  private final NavigableSet<Integer> pages = new TreeSet<>();
 
   public TableCheck(TableData table, TransactionTable transactions) {
     this.table = table;
@@ -27,7 +28,7 @@ public final class TableCheck {
   }
 
   /** The pages of all the table's trees. Complete only after a {@link #run} without findings. */
-  public TreeSet<Integer> pages() {
+  public NavigableSet<Integer> pages() {
     return pages;
   }
 
@@ -61,7 +62,7 @@ public final class TableCheck {
     for (String finding : report.findings()) {
       findings.add(table.def().schema() + "." + table.def().name() + ": " + finding);
     }
-    TreeSet<Integer> own = new TreeSet<>(report.pages());
+    NavigableSet<Integer> own = new TreeSet<>(report.pages());
     own.addAll(report.overflowPages());
     for (int page : own) {
       if (!pages.add(page)) {

@@ -150,11 +150,15 @@ public final class TableData {
   /** Waits for background work and refuses any more, because the file is about to be removed. */
   public void discard() {
     counters.pins.writeLock().lock();
-    counters.discarded = true;
-    counters.pins.writeLock().unlock();
+    try {
+      counters.discarded = true;
+    } finally {
+      counters.pins.writeLock().unlock();
+    }
   }
 
   /** Waits until the background work in progress on this table has ended. */
+  @SuppressWarnings("LockNotBeforeTry") // Nothing runs under the lock.
   public void awaitBackgroundWork() {
     counters.pins.writeLock().lock();
     counters.pins.writeLock().unlock();

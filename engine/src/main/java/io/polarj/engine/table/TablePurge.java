@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 
@@ -46,7 +45,7 @@ final class TablePurge {
   private final TableData table;
   private final LongPredicate purgeable;
   private final BooleanSupplier yields;
-  private final Map<IndexTree, List<MarkedEntry>> entries = new IdentityHashMap<>(4);
+  private final IdentityHashMap<IndexTree, List<MarkedEntry>> entries = new IdentityHashMap<>(4);
   private final List<byte[]> rowKeys = new ArrayList<>();
   private long entryBytes;
   private boolean yielded;

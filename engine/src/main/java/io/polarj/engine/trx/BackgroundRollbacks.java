@@ -39,6 +39,7 @@ public final class BackgroundRollbacks implements AutoCloseable {
     thread.wake();
   }
 
+  @SuppressWarnings("ModifyCollectionInEnhancedForLoop") // The collection is concurrent.
   private long rollBackAll() {
     RuntimeException failure = null;
     for (Rollback rollback : unfinished) {

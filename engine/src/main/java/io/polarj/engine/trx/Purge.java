@@ -103,8 +103,10 @@ public final class Purge implements AutoCloseable {
     long limit = paused(this::advanceBound);
     int purged = 0;
     try {
-      for (OptionalInt batch; (batch = paused(() -> purgeBatch(limit))).isPresent(); ) {
+      OptionalInt batch = paused(() -> purgeBatch(limit));
+      while (batch.isPresent()) {
         purged += batch.getAsInt();
+        batch = paused(() -> purgeBatch(limit));
       }
     } finally {
       endRound(limit); // Even if a batch keeps failing, dropped files must be removed.

@@ -102,6 +102,7 @@ public final class UndoLog {
   }
 
   /** Writes framed records that fit into the last page, and empties the buffer. */
+  @SuppressWarnings("ByteBufferBackingArray") // The buffer owns its whole array.
   private void appendRun(UndoSegment segment, ByteBuffer run, LongConsumer positions) {
     int start = segment.used;
     int length = run.position();

@@ -10,6 +10,7 @@ import io.polarj.engine.page.PageType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
@@ -233,8 +234,8 @@ public final class UndoSegments {
   }
 
   /** All pages in use. */
-  public TreeSet<Integer> pages() {
-    TreeSet<Integer> pages = new TreeSet<>();
+  public NavigableSet<Integer> pages() {
+    NavigableSet<Integer> pages = new TreeSet<>();
     synchronized (this) {
       pages.addAll(directoryPages);
     }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -68,7 +69,7 @@ class BTreeRecoveryTest {
   void aCrashLeavesExactlyTheChangesBelowTheRecoveredLsn() throws IOException {
     long seed = 21;
     Random random = new Random(seed);
-    TreeMap<byte[], byte[]> model = new TreeMap<>(Arrays::compareUnsigned);
+    NavigableMap<byte[], byte[]> model = new TreeMap<>(Arrays::compareUnsigned);
     try (LocalFileSystem fileSystem = new LocalFileSystem(directory, false)) {
       Kernel.format(fileSystem, SETTINGS, 1, 2);
       int root = 0;
@@ -124,7 +125,7 @@ class BTreeRecoveryTest {
     return changes;
   }
 
-  private static void verify(long seed, int round, BTree tree, TreeMap<byte[], byte[]> model) {
+  private static void verify(long seed, int round, BTree tree, NavigableMap<byte[], byte[]> model) {
     String where = "seed " + seed + " round " + round;
     TreeCheck.Report report = tree.check();
     assertThat(report.findings()).as(where).isEmpty();

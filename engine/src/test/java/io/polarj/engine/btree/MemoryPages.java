@@ -173,7 +173,7 @@ final class MemoryPages implements MtrSource {
 
   private final class MemoryMtr implements Mtr {
     private final Map<Long, MemoryPage> held = new LinkedHashMap<>();
-    private final Map<MemoryPage, Boolean> freed = new IdentityHashMap<>();
+    private final IdentityHashMap<MemoryPage, Boolean> freed = new IdentityHashMap<>();
     private final List<Logged> operations = new ArrayList<>();
     private boolean ended;
     private boolean structure;

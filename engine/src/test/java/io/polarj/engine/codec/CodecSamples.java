@@ -65,11 +65,11 @@ final class CodecSamples {
     samples.add(
         new Sample(
             new ColumnType(TypeKind.ENUM, false, 0, 0, Collation.UTF8MB4_0900_AI_CI, members),
-            Comparator.comparing(members::indexOf)));
+            Comparator.comparingInt(members::indexOf)));
     samples.add(
         new Sample(
             new ColumnType(TypeKind.SET, false, 0, 0, Collation.UTF8MB4_0900_AI_CI, members),
-            Comparator.comparing(value -> bits(members, (String) value))));
+            Comparator.comparingInt(value -> bits(members, (String) value))));
     for (Collation collation :
         List.of(
             Collation.BINARY,
@@ -161,12 +161,12 @@ final class CodecSamples {
 
   private static long number(ColumnType type, int bits, Random random) {
     long unsigned = unsigned(bits, random);
-    return type.unsigned() ? unsigned : unsigned << 64 - bits >> 64 - bits;
+    return type.unsigned() ? unsigned : unsigned << (64 - bits) >> (64 - bits);
   }
 
   private static long unsigned(int bits, Random random) {
     long raw = pick(random, 0L, -1L, 1L, Long.MIN_VALUE, Long.MAX_VALUE, random.nextLong());
-    return raw >>> 64 - bits;
+    return raw >>> (64 - bits);
   }
 
   private static BigDecimal decimal(ColumnType type, Random random) {

@@ -3,6 +3,7 @@ package io.polarj.engine.instance;
 import static io.polarj.engine.instance.Fixture.SCHEMA;
 import static io.polarj.engine.instance.Fixture.TABLE;
 import static io.polarj.engine.instance.Fixture.open;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.engine.api.Engine;
@@ -38,7 +39,7 @@ final class ChangeBufferStressTest {
   private static final int VALUES = 1_000_000;
   private static final int WRITERS = 3;
   private static final int TRANSACTIONS = Boolean.getBoolean("polarj.campaign") ? 6000 : 600;
-  private static final byte[] PADDING = "x".repeat(400).getBytes();
+  private static final byte[] PADDING = "x".repeat(400).getBytes(UTF_8);
 
   private final AtomicBoolean done = new AtomicBoolean();
   private PrimaryEngine primary;

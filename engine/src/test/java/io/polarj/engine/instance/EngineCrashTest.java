@@ -5,6 +5,7 @@ import static io.polarj.engine.instance.Fixture.TABLE;
 import static io.polarj.engine.instance.Fixture.begin;
 import static io.polarj.engine.instance.Fixture.open;
 import static io.polarj.engine.instance.Fixture.row;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,6 +30,7 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.pfs.file.OpenMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -46,7 +48,8 @@ class EngineCrashTest {
   private static final long KEYS = 40;
 
   /** The table's allowed states: after the last acknowledged commit, or after the next one. */
-  private record Outcome(TreeMap<Long, Long> acknowledged, TreeMap<Long, Long> attempted) {}
+  private record Outcome(
+      NavigableMap<Long, Long> acknowledged, NavigableMap<Long, Long> attempted) {}
 
   @Test
   void recoveryFindsExactlyTheCommittedTransactions() throws Exception {
@@ -66,9 +69,9 @@ class EngineCrashTest {
   }
 
   private Outcome runUntilPowerFails(
-      FaultyFileSystem fileSystem, Random random, TreeMap<Long, Long> start) {
-    TreeMap<Long, Long> acknowledged = new TreeMap<>(start);
-    TreeMap<Long, Long> attempted = new TreeMap<>(start);
+      FaultyFileSystem fileSystem, Random random, NavigableMap<Long, Long> start) {
+    NavigableMap<Long, Long> acknowledged = new TreeMap<>(start);
+    NavigableMap<Long, Long> attempted = new TreeMap<>(start);
     fileSystem.failAt(fileSystem.changes() + 1 + random.nextInt(random.nextBoolean() ? 60 : 600));
     PrimaryEngine engine = null;
     try {
@@ -79,7 +82,7 @@ class EngineCrashTest {
           // A transaction that never ends, on keys of its own.
           open(engine, idle).insert(idle, row(1000 + i, (long) i, "idle" + i));
         }
-        TreeMap<Long, Long> next = new TreeMap<>(acknowledged);
+        NavigableMap<Long, Long> next = new TreeMap<>(acknowledged);
         Transaction transaction = begin(engine);
         work(engine, transaction, random, next);
         if (random.nextInt(5) == 0) {
@@ -104,7 +107,10 @@ class EngineCrashTest {
   }
 
   private void work(
-      PrimaryEngine engine, Transaction transaction, Random random, TreeMap<Long, Long> state) {
+      PrimaryEngine engine,
+      Transaction transaction,
+      Random random,
+      NavigableMap<Long, Long> state) {
     Table table = open(engine, transaction);
     for (int i = 0; i < 1 + random.nextInt(4); i++) {
       if (random.nextInt(4) == 0) {
@@ -118,7 +124,7 @@ class EngineCrashTest {
   }
 
   private void change(
-      Table table, Transaction transaction, Random random, TreeMap<Long, Long> state) {
+      Table table, Transaction transaction, Random random, NavigableMap<Long, Long> state) {
     long key = random.nextLong(KEYS);
     long value = random.nextLong(1000);
     Row current =
@@ -142,9 +148,9 @@ class EngineCrashTest {
     PrimaryEngine engine = PrimaryEngine.open(fileSystem, CONFIG);
     try {
       // The engine serves queries immediately, while losers are rolled back.
-      TreeMap<Long, Long> beforeRollback = contents(engine, 0);
+      NavigableMap<Long, Long> beforeRollback = contents(engine, 0);
       engine.awaitRollbackOfLosers();
-      TreeMap<Long, Long> found = contents(engine, 0);
+      NavigableMap<Long, Long> found = contents(engine, 0);
       assertThat(beforeRollback).as(where).isEqualTo(found);
       assertThat(List.of(outcome.acknowledged(), outcome.attempted())).as(where).contains(found);
       assertThat(contents(engine, 1)).as(where).isEqualTo(found);
@@ -184,10 +190,10 @@ class EngineCrashTest {
     engine.abandon();
   }
 
-  private static TreeMap<Long, Long> contents(PrimaryEngine engine, int index) {
+  private static NavigableMap<Long, Long> contents(PrimaryEngine engine, int index) {
     Transaction transaction = begin(engine);
     Table table = engine.openTable(transaction, SCHEMA, TABLE);
-    TreeMap<Long, Long> contents = new TreeMap<>();
+    NavigableMap<Long, Long> contents = new TreeMap<>();
     try (RowCursor cursor =
         table.scan(
             transaction,
@@ -346,7 +352,7 @@ class EngineCrashTest {
     Fixture.createTable(first);
     first.createTable(Fixture.table("second"));
     // Write only the row that commits the drop.
-    long lsn = first.dictionary().tree().put(("X" + SCHEMA).getBytes(), new byte[0]);
+    long lsn = first.dictionary().tree().put(("X" + SCHEMA).getBytes(UTF_8), new byte[0]);
     first.kernel().waitDurable(lsn);
     first.abandon();
     PrimaryEngine again = PrimaryEngine.open(fileSystem.afterPowerLoss(new Random(1)), CONFIG);

@@ -1,5 +1,7 @@
 package io.polarj.engine.instance;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.KeyRange;
@@ -59,7 +61,7 @@ final class Fixture {
   }
 
   static Object[] row(long id, Long n, String u) {
-    return new Object[] {id, n, u == null ? null : u.getBytes()};
+    return new Object[] {id, n, u == null ? null : u.getBytes(UTF_8)};
   }
 
   static Transaction begin(Engine engine) {

@@ -12,6 +12,7 @@ import static io.polarj.engine.instance.Fixture.lockedIds;
 import static io.polarj.engine.instance.Fixture.n;
 import static io.polarj.engine.instance.Fixture.run;
 import static io.polarj.engine.instance.Fixture.setN;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -95,7 +96,7 @@ class IsolationTest {
     assertThat(ids(engine, reader, 0, KeyRange.ALL)).containsExactly(1L, 2L, 3L);
     assertThat(ids(engine, reader, 1, KeyRange.ALL)).containsExactly(1L, 2L, 3L);
     assertThat(ids(engine, reader, 1, KeyRange.ALL, false, true)).containsExactly(1L, 2L, 3L);
-    assertThat(ids(engine, reader, 2, KeyRange.prefix((Object) "u2".getBytes())))
+    assertThat(ids(engine, reader, 2, KeyRange.prefix((Object) "u2".getBytes(UTF_8))))
         .containsExactly(2L);
     setN(engine, reader, 3, 33L);
     assertThat(n(engine, reader, 3)).isEqualTo(33L);

@@ -26,6 +26,7 @@ import io.polarj.engine.schema.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -80,10 +81,10 @@ final class Ledger {
   }
 
   /** The committed value of n by id. */
-  final TreeMap<Long, Long> committed = new TreeMap<>();
+  final NavigableMap<Long, Long> committed = new TreeMap<>();
 
   /** The values after the last attempted commit. */
-  final TreeMap<Long, Long> attempted = new TreeMap<>();
+  final NavigableMap<Long, Long> attempted = new TreeMap<>();
 
   private final Engine engine;
   private final Random random;
@@ -200,8 +201,8 @@ final class Ledger {
   }
 
   /** The rows on a node, after checking that all its B-tree indexes return the same. */
-  static TreeMap<Long, Long> read(Engine node) {
-    List<TreeMap<Long, Long>> found = new ArrayList<>();
+  static NavigableMap<Long, Long> read(Engine node) {
+    List<NavigableMap<Long, Long>> found = new ArrayList<>();
     Fixture.run(
         node,
         transaction -> {
@@ -214,8 +215,9 @@ final class Ledger {
     return found.getFirst();
   }
 
-  private static TreeMap<Long, Long> read(Table table, Transaction transaction, IndexDef index) {
-    TreeMap<Long, Long> rows = new TreeMap<>();
+  private static NavigableMap<Long, Long> read(
+      Table table, Transaction transaction, IndexDef index) {
+    NavigableMap<Long, Long> rows = new TreeMap<>();
     try (RowCursor cursor =
         table.scan(transaction, index, KeyRange.ALL, false, false, ReadMode.SNAPSHOT)) {
       for (Row row = cursor.next(); row != null; row = cursor.next()) {

@@ -8,6 +8,7 @@ import static io.polarj.engine.instance.Fixture.insert;
 import static io.polarj.engine.instance.Fixture.n;
 import static io.polarj.engine.instance.Fixture.run;
 import static io.polarj.engine.instance.Fixture.setN;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -67,7 +68,7 @@ class PrimaryEngineTest {
             assertThat(ids(engine, t, 0, KeyRange.ALL)).containsExactly(1L, 2L, 3L);
             assertThat(ids(engine, t, 1, KeyRange.prefix(20L))).containsExactly(1L, 2L);
             assertThat(ids(engine, t, 1, KeyRange.ALL, true, true)).containsExactly(2L, 1L, 3L);
-            assertThat(ids(engine, t, 2, KeyRange.prefix((Object) "b".getBytes())))
+            assertThat(ids(engine, t, 2, KeyRange.prefix((Object) "b".getBytes(UTF_8))))
                 .containsExactly(2L);
           });
       engine.close();
@@ -112,7 +113,7 @@ class PrimaryEngineTest {
           assertThat(n(engine, r, 1)).isEqualTo(10L);
           assertThat(ids(engine, r, 1, KeyRange.prefix(10L))).containsExactly(1L);
           assertThat(ids(engine, r, 1, KeyRange.ALL)).containsExactly(1L);
-          assertThat(ids(engine, r, 2, KeyRange.prefix((Object) "a".getBytes())))
+          assertThat(ids(engine, r, 2, KeyRange.prefix((Object) "a".getBytes(UTF_8))))
               .containsExactly(1L);
         });
     assertThat(engine.transactions().rowLocks().size()).isZero();

@@ -10,6 +10,7 @@ import static io.polarj.engine.instance.Fixture.n;
 import static io.polarj.engine.instance.Fixture.open;
 import static io.polarj.engine.instance.Fixture.run;
 import static io.polarj.engine.instance.Fixture.setN;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -90,7 +91,7 @@ class ReplicaEngineTest {
         t -> {
           assertThat(n(replica, t, 1)).isEqualTo(11L);
           assertThat(ids(replica, t, 1, KeyRange.ALL, false, true)).containsExactly(1L, 2L, 3L, 4L);
-          assertThat(ids(replica, t, 2, KeyRange.prefix((Object) "u4".getBytes())))
+          assertThat(ids(replica, t, 2, KeyRange.prefix((Object) "u4".getBytes(UTF_8))))
               .containsExactly(4L);
         });
   }

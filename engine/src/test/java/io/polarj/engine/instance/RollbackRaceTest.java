@@ -35,7 +35,6 @@ import org.junit.jupiter.api.Test;
  * statement checks whether it is still active.
  */
 class RollbackRaceTest {
-  private static final Runnable NOTHING = () -> {};
 
   private PrimaryEngine engine;
 
@@ -92,7 +91,7 @@ class RollbackRaceTest {
             (_, method, arguments) -> {
               Object result = method.invoke(mtr, arguments);
               if (method.getName().equals("commit")) {
-                next.getAndSet(NOTHING).run();
+                next.getAndSet(() -> {}).run();
               }
               return result;
             });
@@ -102,7 +101,7 @@ class RollbackRaceTest {
   void uniqueKeyOfARowWhoseDeletionIsRolledBackIsTaken() {
     Transaction deleter = begin(engine);
     delete(engine, deleter, 1);
-    Table table = table(deleter::rollback, NOTHING);
+    Table table = table(deleter::rollback, () -> {});
     Transaction inserter = begin(engine);
     assertThatThrownBy(() -> table.insert(inserter, row(2, 20L, "u1")))
         .isInstanceOf(EngineException.DuplicateKey.class);
@@ -112,21 +111,21 @@ class RollbackRaceTest {
 
   @Test
   void uniqueKeyOfARowWhoseInsertionIsRolledBackIsFree() {
-    Table table = table(loserRollback(t -> insert(engine, t, 2, 20L, "u2")), NOTHING);
+    Table table = table(loserRollback(t -> insert(engine, t, 2, 20L, "u2")), () -> {});
     run(engine, t -> table.insert(t, row(3, 30L, "u2")));
     assertThat(engine.check()).isEmpty();
   }
 
   @Test
   void primaryKeyOfARowWhoseInsertionIsRolledBackIsFree() {
-    Table table = table(NOTHING, loserRollback(t -> insert(engine, t, 2, 20L, "u2")));
+    Table table = table(() -> {}, loserRollback(t -> insert(engine, t, 2, 20L, "u2")));
     run(engine, t -> table.insert(t, row(2, 30L, "u3")));
     assertThat(engine.check()).isEmpty();
   }
 
   @Test
   void lockingReadAfterACrashReturnsNoValueThatIsBeingRolledBack() {
-    Table table = table(loserRollback(t -> setN(engine, t, 1, 11L)), NOTHING);
+    Table table = table(loserRollback(t -> setN(engine, t, 1, 11L)), () -> {});
     Transaction reader = begin(engine);
     Row row = table.get(reader, table.def().primary(), new Object[] {1L}, ReadMode.FOR_UPDATE);
     assertThat(row.getLong(1)).isEqualTo(10);

@@ -139,7 +139,7 @@ final class KernelGuaranteesTest {
             mtr.commit();
           }
           bound.set(behind);
-          return kernel.pagesWritten() > 3 * hot.length;
+          return kernel.pagesWritten() > 3L * hot.length;
         });
     bound.set(Long.MAX_VALUE);
     kernel.close();

@@ -1,5 +1,6 @@
 package io.polarj.engine.trx;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,7 +33,8 @@ class BytePatchTest {
   @Test
   void aPatchHoldsNeitherEqualNorShiftedBytes() {
     byte[] patch =
-        BytePatch.between("5 unchanged hello end".getBytes(), "2 unchanged hi end".getBytes());
+        BytePatch.between(
+            "5 unchanged hello end".getBytes(UTF_8), "2 unchanged hi end".getBytes(UTF_8));
     assertThat(patch).containsExactly(18, 4, 0, 1, '2', 12, 1, 'i');
   }
 
@@ -45,7 +47,8 @@ class BytePatchTest {
   @Test
   void aPatchFindsShiftedBytesBetweenTwoChanges() {
     byte[] patch =
-        BytePatch.between("ab, then the rest: 1".getBytes(), "a, then the rest: 2".getBytes());
+        BytePatch.between(
+            "ab, then the rest: 1".getBytes(UTF_8), "a, then the rest: 2".getBytes(UTF_8));
     assertThat(patch).containsExactly(19, 18, 18, 1, '2');
   }
 }

@@ -47,7 +47,7 @@ public record Access(int mode, int owner, int group) {
   }
 
   public Access withPermissions(int permissions) {
-    return new Access(mode & KIND | permissions, owner, group);
+    return new Access((mode & KIND) | permissions, owner, group);
   }
 
   /**

@@ -43,6 +43,7 @@ enum Call {
     }
   }
 
+  @SuppressWarnings("ImmutableEnumChecker") // Never modified.
   private final int[] opcodes;
 
   Call(int... opcodes) {

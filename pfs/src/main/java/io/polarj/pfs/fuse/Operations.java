@@ -355,7 +355,7 @@ final class Operations {
       files.setAccess(
           inode,
           new Access(
-              (valid & SET_MODE) != 0 ? before.mode() & S_IFMT | mode & ~S_IFMT : before.mode(),
+              (valid & SET_MODE) != 0 ? (before.mode() & S_IFMT) | (mode & ~S_IFMT) : before.mode(),
               (valid & SET_OWNER) != 0 ? owner : before.owner(),
               (valid & SET_GROUP) != 0 ? group : before.group()));
     }
@@ -398,7 +398,7 @@ final class Operations {
     in.skip(4);
     String name = in.nextName();
     long directory = inode(in.node());
-    files.mkdir(directory, name, new Access(S_IFDIR | mode & ~S_IFMT, in.user(), in.group()));
+    files.mkdir(directory, name, new Access(S_IFDIR | (mode & ~S_IFMT), in.user(), in.group()));
     entry(files.lookup(directory, name), out);
   }
 
@@ -521,7 +521,7 @@ final class Operations {
     if ((flags & O_EXCL) != 0) {
       modes.add(OpenMode.EXCLUSIVE);
     }
-    Access access = new Access(S_IFREG | mode & ~S_IFMT, in.user(), in.group());
+    Access access = new Access(S_IFREG | (mode & ~S_IFMT), in.user(), in.group());
     PolarFile file = files.open(inode(in.node()), name, modes, access);
     long inode = file.stat().inode();
     entry(files.know(inode), out);

@@ -177,7 +177,7 @@ public final class LocalFileSystem implements FileSystem {
         try {
           entries.add(statOf(entry));
         } catch (NoSuchFileException e) {
-          continue; // removed since the directory was read
+          // The entry was removed after the directory was read.
         }
       }
     } catch (IOException e) {

@@ -40,7 +40,7 @@ final class PolarPath implements Path {
       throw new InvalidPathException(text, "Nul character not allowed", nul);
     }
     List<String> names = new ArrayList<>();
-    for (String name : text.split("/")) {
+    for (String name : text.split("/", -1)) {
       if (!name.isEmpty()) {
         names.add(name);
       }

@@ -39,7 +39,7 @@ final class Transfers {
           .getFileSystem()
           .change(target, false, (fileSystem, name) -> fileSystem.mkdir(name, access));
     } else if (from.access().isLink()) {
-      Files.createSymbolicLink(target, Files.readSymbolicLink(source));
+      Files.createSymbolicLink(/* link= */ target, /* target= */ Files.readSymbolicLink(source));
     } else {
       copyBytes(source, target, access);
     }

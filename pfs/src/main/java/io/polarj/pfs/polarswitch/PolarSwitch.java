@@ -157,6 +157,7 @@ public final class PolarSwitch implements FencedDevice {
 
   /** Fetches the volume size from PolarCtrl. */
   @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback only posts to the loop.
   public CompletableFuture<Long> refreshSize() {
     if (loop.ended()) {
       return CompletableFuture.failedFuture(closedError());
@@ -208,6 +209,7 @@ public final class PolarSwitch implements FencedDevice {
     }
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback only posts to the loop.
   private static CompletableFuture<PolarSwitch> start(PolarSwitch device) {
     CompletableFuture<PolarSwitch> opened = new CompletableFuture<>();
     EventLoop loop = device.loop;

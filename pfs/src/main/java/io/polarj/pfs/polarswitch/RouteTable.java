@@ -45,6 +45,7 @@ final class RouteTable {
   }
 
   /** Fetches the route again, subject to a rate limit. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback only posts to the loop.
   void refresh(int chunk) {
     int batch = chunk / BATCH_CHUNKS;
     long now = loop.clock().nanoTime();

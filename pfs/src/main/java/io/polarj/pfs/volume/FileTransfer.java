@@ -81,7 +81,7 @@ final class FileTransfer {
     write(map, size, offset, source, (start, sectors) -> false);
   }
 
-  /** Like the other {@code write}, but tries the supplied writer first. */
+  /** Like the other overload, but tries the supplied writer first. */
   void write(ExtentMap map, long size, long offset, MemorySegment source, SectorWriter writer)
       throws IOException {
     long bytes = source.byteSize();

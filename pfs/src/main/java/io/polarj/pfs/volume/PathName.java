@@ -19,7 +19,7 @@ record PathName(long from, List<String> names) {
       throw new PfsException(Errno.EINVAL, path + " is not an absolute path");
     }
     List<String> names = new ArrayList<>();
-    for (String name : path.split("/")) {
+    for (String name : path.split("/", -1)) {
       if (name.isEmpty()) {
         continue;
       }

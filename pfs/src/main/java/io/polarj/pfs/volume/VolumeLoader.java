@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
@@ -149,7 +150,7 @@ final class VolumeLoader {
     VolumeLayout layout = superBlock.layout();
     JournalReader journal = new JournalReader(io, superBlock, anchor);
     List<Map<Integer, MetadataObject>> changes = new ArrayList<>();
-    TreeMap<Integer, MetadataObject> images =
+    NavigableMap<Integer, MetadataObject> images =
         readSlots(layout, anchor, () -> journal.readAll(changes::add));
     if (readAnchor(superBlock).firstBatch() > journal.nextBatch()) {
       return null;
@@ -176,9 +177,9 @@ final class VolumeLoader {
   }
 
   /** Reads only the slots that the anchor lists as used. Newer objects are in the journal. */
-  private TreeMap<Integer, MetadataObject> readSlots(
+  private NavigableMap<Integer, MetadataObject> readSlots(
       VolumeLayout layout, Anchor anchor, Step afterEachPiece) throws IOException {
-    TreeMap<Integer, MetadataObject> images = new TreeMap<>();
+    NavigableMap<Integer, MetadataObject> images = new TreeMap<>();
     ObjectSlots slots = ObjectSlots.of(layout, null);
     int from = 0;
     while (from < usedSectors(slots, anchor)) {

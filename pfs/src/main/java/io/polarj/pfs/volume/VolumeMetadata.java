@@ -152,7 +152,7 @@ final class VolumeMetadata {
   }
 
   boolean isStale() {
-    return isStale || !writable && restores() != restores.getAsInt();
+    return isStale || (!writable && restores() != restores.getAsInt());
   }
 
   /** The volume's restore count when this metadata was loaded. */
@@ -294,6 +294,7 @@ final class VolumeMetadata {
     });
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // A release never fails.
   private static void await(Writer as, long transaction) throws IOException {
     if (as.journal().isDurable(transaction)) {
       return;

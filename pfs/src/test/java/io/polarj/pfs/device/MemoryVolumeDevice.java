@@ -201,6 +201,7 @@ public final class MemoryVolumeDevice implements VolumeDevice, EpochFence {
   }
 
   /** Acquires a new epoch for this handle, fencing all others. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The epoch is raised synchronously.
   public MemoryVolumeDevice withNewEpoch() {
     raise(newestEpoch.get());
     return this;

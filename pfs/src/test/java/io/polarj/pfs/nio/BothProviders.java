@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -58,9 +59,9 @@ final class BothProviders implements AutoCloseable {
     return Files.readString(path);
   }
 
-  static TreeSet<String> names(Stream<Path> paths) {
+  static NavigableSet<String> names(Stream<Path> paths) {
     try (paths) {
-      TreeSet<String> names = new TreeSet<>();
+      NavigableSet<String> names = new TreeSet<>();
       paths.forEach(path -> names.add(path.toString()));
       return names;
     }

@@ -35,6 +35,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
@@ -87,6 +88,7 @@ final class NioContractTest {
   }
 
   @Test
+  @SuppressWarnings("StreamResourceLeak") // names closes the stream.
   void directoriesAreCreatedListedAndRemoved() throws Exception {
     both.same(out -> {
       Path d = out.path("d");
@@ -143,9 +145,9 @@ final class NioContractTest {
     }
   }
 
-  private static TreeSet<String> glob(Path directory, String glob) throws IOException {
+  private static NavigableSet<String> glob(Path directory, String glob) throws IOException {
     try (DirectoryStream<Path> stream = Files.newDirectoryStream(directory, glob)) {
-      TreeSet<String> names = new TreeSet<>();
+      NavigableSet<String> names = new TreeSet<>();
       stream.forEach(path -> names.add(path.toString()));
       return names;
     }
@@ -363,6 +365,7 @@ final class NioContractTest {
   }
 
   @Test
+  @SuppressWarnings("FutureReturnValueIgnored") // These calls throw before they start.
   void asynchronousChannelsDoTheSame() throws Exception {
     both.same(out -> {
       Path f = out.path("f");

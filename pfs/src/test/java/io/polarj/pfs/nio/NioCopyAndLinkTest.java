@@ -95,6 +95,7 @@ final class NioCopyAndLinkTest {
   }
 
   @Test
+  @SuppressWarnings("StreamResourceLeak") // names closes the stream.
   void symbolicLinksAreFollowedByDefault() throws Exception {
     both.same(out -> {
       Path d = Files.createDirectories(out.path("d/deep"));
@@ -220,6 +221,7 @@ final class NioCopyAndLinkTest {
     });
   }
 
+  @SuppressWarnings("StreamResourceLeak") // names closes the stream.
   private static void transfer(
       Outcomes out,
       String what,

@@ -37,7 +37,7 @@ public final class FakeChunkServers implements Network {
   public static final VolumeInfo VOLUME =
       new VolumeInfo(1, "data", CHUNKS * CHUNK_BYTES, CHUNKS * CHUNK_BYTES, CHUNK_BYTES, 3, 1, "w");
 
-  private static final class Chunk {
+  static final class Chunk {
     final byte[] bytes = new byte[CHUNK_BYTES];
     final Map<Long, TreeSet<Long>> applied = new TreeMap<>();
     final Map<Long, Long> oldest = new TreeMap<>();

@@ -66,7 +66,7 @@ public abstract class FencedDeviceContract {
   }
 
   protected final FencedDevice open(VolumeInfo volume, long epoch) throws Exception {
-    long client = 1_000 + NUMBER.incrementAndGet();
+    long client = 1_000L + NUMBER.incrementAndGet();
     return await(
         opener().open(new VolumeOpener.Request(volume, epoch, 0, client)).toCompletableFuture());
   }

@@ -61,9 +61,10 @@ final class CloseInUseTest {
     final long id = file.stat().inode();
     fs.unlink("/f");
     InodeState inode = fs.metadata().withReadLock(now -> now.inode(id));
+    Background changes;
     inode.growth().lock(); // simulates another change in progress
-    Background changes = Background.start(() -> change.on(file));
     try {
+      changes = Background.start(() -> change.on(file));
       Awaitility.await().until(inode.growth()::hasQueuedThreads);
       file.close();
       write(fs, "/next", 0, 7, 2 * BLOCK); // reuses the blocks

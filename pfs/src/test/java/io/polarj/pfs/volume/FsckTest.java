@@ -43,7 +43,7 @@ final class FsckTest {
   private MemoryVolumeDevice device;
 
   /** A corruption with its expected finding and repair result. */
-  private record Damage(String name, Action action, String expectedText, Cure cure) {
+  record Damage(String name, Action action, String expectedText, Cure cure) {
     @Override
     public String toString() {
       return name;

@@ -29,6 +29,8 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -389,16 +391,17 @@ final class PfsVolumeTest implements FileSystemContract {
     for (long n = 0; ; n++) {
       MemoryVolumeDevice disk = new MemoryVolumeDevice(4L << 20);
       Mkfs.run(disk, new MkfsOptions(16384, 64 << 10, 256, false), 7, 1000);
-      List<TreeSet<String>> states = new ArrayList<>();
-      TreeMap<String, Integer> model = new TreeMap<>();
+      List<NavigableSet<String>> states = new ArrayList<>();
+      NavigableMap<String, Integer> model = new TreeMap<>();
       states.add(new TreeSet<>(model.keySet()));
       disk.dieAtWrite(n, (int) (n % 3));
       boolean survived = runWorkload(disk, model, states);
       PfsVolume after = mountWriter(disk.reopen(false));
-      TreeSet<String> found = new TreeSet<>();
+      NavigableSet<String> found = new TreeSet<>();
       after.readdir("/").forEach(stat -> found.add(stat.name()));
       // The interrupted operation must be atomic.
-      List<TreeSet<String>> allowed = states.subList(Math.max(0, states.size() - 2), states.size());
+      List<NavigableSet<String>> allowed =
+          states.subList(Math.max(0, states.size() - 2), states.size());
       assertThat(allowed).as("death at write %d", n).contains(found);
       for (String name : found) {
         if (name.startsWith("d")) {
@@ -425,12 +428,14 @@ final class PfsVolumeTest implements FileSystemContract {
    * the one that failed.
    */
   private static boolean runWorkload(
-      MemoryVolumeDevice disk, TreeMap<String, Integer> model, List<TreeSet<String>> states) {
+      MemoryVolumeDevice disk,
+      NavigableMap<String, Integer> model,
+      List<NavigableSet<String>> states) {
     try {
       PfsVolume fs = mountWriter(disk);
       for (int i = 0; i < 24; i++) {
         String name = i == 9 ? "s4" : "f" + i % 5;
-        TreeSet<String> next = new TreeSet<>(model.keySet());
+        NavigableSet<String> next = new TreeSet<>(model.keySet());
         int kind = i % 6;
         if (kind == 4 && model.containsKey(name)) {
           next.remove(name);

@@ -44,6 +44,7 @@ final class TestMounts {
   }
 
   /** Acquires the lock under a new epoch, fencing all previous writers. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A release never fails.
   static VolumeLock lock(MemoryVolumeDevice device) throws IOException {
     VolumeLock lock =
         VolumeLocks.acquire(
@@ -57,6 +58,7 @@ final class TestMounts {
     return lock;
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // A release never fails.
   private static synchronized void forgetOldest(VolumeLock newest) {
     LOCKS.add(newest);
     if (LOCKS.size() > MAX_LOCKS) {

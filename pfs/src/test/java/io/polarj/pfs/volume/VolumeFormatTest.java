@@ -73,7 +73,7 @@ final class VolumeFormatTest {
   void volumesOfEveryFormatAreRead(int format) throws Exception {
     MemoryVolumeDevice device = new MemoryVolumeDevice(SIZE);
     for (String line : checkedIn("volume-format-" + format + ".txt")) {
-      String[] parts = line.split(" ");
+      String[] parts = line.split(" ", -1);
       byte[] bytes = HexFormat.of().parseHex(parts[1]);
       MemorySegment.copy(
           MemorySegment.ofArray(bytes), 0, device.memory(), Long.parseLong(parts[0]), bytes.length);

@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +36,7 @@ final class VolumeModelTest {
   private static final int FILE_BYTES = 120_000;
 
   /** Maps paths to contents, or to null for a directory. Hard links share one array. */
-  private TreeMap<String, byte[]> model = new TreeMap<>();
+  private NavigableMap<String, byte[]> model = new TreeMap<>();
 
   private RandomStream random;
   private MemoryVolumeDevice device;
@@ -69,7 +70,7 @@ final class VolumeModelTest {
     scheduleCrash();
     for (int i = 0; i < OPERATIONS; i++) {
       tag = "seed " + seed + " operation " + i;
-      TreeMap<String, byte[]> before = new TreeMap<>(model);
+      NavigableMap<String, byte[]> before = new TreeMap<>(model);
       String target = path();
       if (random.chance(0.1)) {
         device.failWriteAfter(
@@ -82,7 +83,7 @@ final class VolumeModelTest {
         device.failWriteAfter(Long.MAX_VALUE, null, false);
         if (device.dead()) {
           deaths++;
-          TreeMap<String, byte[]> after = model;
+          NavigableMap<String, byte[]> after = model;
           remount();
           settle(before, after, target);
         } else if (e.errno() == Errno.EIO) {
@@ -254,9 +255,10 @@ final class VolumeModelTest {
    * Checks the state after a failure. The names must be those before or after the operation, each
    * byte of the target must be old or new, and all other files must be unchanged.
    */
-  private void settle(TreeMap<String, byte[]> before, TreeMap<String, byte[]> after, String target)
+  private void settle(
+      NavigableMap<String, byte[]> before, NavigableMap<String, byte[]> after, String target)
       throws IOException {
-    TreeMap<String, byte[]> found = contents(fs);
+    NavigableMap<String, byte[]> found = contents(fs);
     assertThat(found.keySet()).as(tag).isIn(before.keySet(), after.keySet());
     for (String path : found.keySet()) {
       byte[] now = found.get(path);
@@ -277,15 +279,15 @@ final class VolumeModelTest {
   }
 
   private void compare(PfsVolume mount) throws IOException {
-    TreeMap<String, byte[]> found = contents(mount);
+    NavigableMap<String, byte[]> found = contents(mount);
     assertThat(found.keySet()).as(tag).isEqualTo(model.keySet());
     for (String path : model.keySet()) {
       assertThat(Arrays.equals(found.get(path), model.get(path))).as(tag + " " + path).isTrue();
     }
   }
 
-  private static TreeMap<String, byte[]> contents(PfsVolume mount) throws IOException {
-    TreeMap<String, byte[]> found = new TreeMap<>();
+  private static NavigableMap<String, byte[]> contents(PfsVolume mount) throws IOException {
+    NavigableMap<String, byte[]> found = new TreeMap<>();
     Map<Long, byte[]> files = new HashMap<>();
     List<String> open = new ArrayList<>(List.of(""));
     while (!open.isEmpty()) {

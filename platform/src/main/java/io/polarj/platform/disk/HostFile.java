@@ -150,7 +150,7 @@ final class HostFile {
       }
       throw new NoSpaceException(
           "%s needs %d MiB allocated before it can be used, but %s has only %d MiB left"
-              .formatted(path, bytes + (1 << 20) - 1 >> 20, store, store.getUsableSpace() >> 20),
+              .formatted(path, (bytes + (1 << 20) - 1) >> 20, store, store.getUsableSpace() >> 20),
           e);
     } finally {
       DeviceCalls.close(fd);

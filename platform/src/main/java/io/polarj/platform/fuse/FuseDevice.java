@@ -209,8 +209,10 @@ public final class FuseDevice implements AutoCloseable {
   }
 
   private long transfer(Syscall call, MemorySegment memory) {
-    long result = call.call(fd, memory.address(), memory.byteSize());
-    Reference.reachabilityFence(memory);
-    return result;
+    try {
+      return call.call(fd, memory.address(), memory.byteSize());
+    } finally {
+      Reference.reachabilityFence(memory);
+    }
   }
 }

@@ -44,6 +44,7 @@ final class Delivery extends ChannelInboundHandlerAdapter {
   }
 
   @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // Closing needs no confirmation.
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (cause instanceof IOException) {
       LOG.info("connection {} broke: {}", context.channel(), cause.getMessage());

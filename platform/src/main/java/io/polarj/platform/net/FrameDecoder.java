@@ -23,6 +23,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
   }
 
   @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // Closing needs no confirmation.
   protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
     if (broken) {
       in.skipBytes(in.readableBytes());

@@ -121,6 +121,7 @@ final class LoopSockets implements DescriptorPoller {
   }
 
   @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // The caller drives the shutdown.
   public void close() {
     sockets.shutdownGracefully(0, 0, TimeUnit.SECONDS);
     for (int round = 0; round < CLOSE_ROUNDS && !sockets.isTerminated(); round++) {

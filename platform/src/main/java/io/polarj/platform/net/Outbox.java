@@ -58,6 +58,7 @@ final class Outbox {
   }
 
   /** Writes all queued frames. Call on the socket's thread. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A failed write reaches the pipeline.
   void writeTo(Channel channel) {
     ByteBuf frame;
     boolean any = false;

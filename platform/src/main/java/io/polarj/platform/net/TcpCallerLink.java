@@ -64,6 +64,7 @@ final class TcpCallerLink implements Link {
     }
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel.
   private void closeOnSocketLoop() {
     closed = true;
     if (channel != null) {
@@ -120,6 +121,7 @@ final class TcpCallerLink implements Link {
         }));
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel.
   private void attempted(ChannelFuture attempt) {
     connecting = false;
     if (!attempt.isSuccess()) {

@@ -262,6 +262,7 @@ public final class TcpNetwork implements Network {
   }
 
   /** The listening side reveals its cluster ID only to peers that have sent it. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A failed write reaches the pipeline.
   private void greet(Channel channel) {
     channel.writeAndFlush(
         Frames.hello(channel.alloc(), settings.clusterId()), channel.voidPromise());

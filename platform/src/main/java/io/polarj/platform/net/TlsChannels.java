@@ -87,6 +87,7 @@ final class TlsChannels {
   /** In TLS 1.3 a client learns of a refused certificate only after its own handshake ends. */
   private final class Failures extends ChannelInboundHandlerAdapter {
     @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // Closing needs no confirmation.
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
       Throwable tlsError = cause instanceof SSLException ? cause : cause.getCause();
       if (tlsError instanceof SSLException) {

@@ -85,13 +85,19 @@ final class LinuxCalls {
 
   /** Sleeps while the word has that value; may return early. {@code timeout}: a timespec. */
   static void futexWait(MemorySegment word, int value, MemorySegment timeout) {
-    Syscall.FUTEX.call(word.address(), FUTEX_WAIT, value, timeout.address());
-    Reference.reachabilityFence(word);
-    Reference.reachabilityFence(timeout);
+    try {
+      Syscall.FUTEX.call(word.address(), FUTEX_WAIT, value, timeout.address());
+    } finally {
+      Reference.reachabilityFence(word);
+      Reference.reachabilityFence(timeout);
+    }
   }
 
   static void futexWake(MemorySegment word) {
-    Syscall.FUTEX.call(word.address(), FUTEX_WAKE, 1);
-    Reference.reachabilityFence(word);
+    try {
+      Syscall.FUTEX.call(word.address(), FUTEX_WAKE, 1);
+    } finally {
+      Reference.reachabilityFence(word);
+    }
   }
 }

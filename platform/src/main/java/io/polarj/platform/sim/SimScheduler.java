@@ -4,6 +4,7 @@ import io.polarj.platform.loop.Probe;
 import io.polarj.platform.random.RandomStream;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -65,8 +66,8 @@ public final class SimScheduler {
   }
 
   /** How often each probe was reached, by its name. */
-  public TreeMap<String, Long> probes() {
-    TreeMap<String, Long> counts = new TreeMap<>();
+  public NavigableMap<String, Long> probes() {
+    NavigableMap<String, Long> counts = new TreeMap<>();
     reached.forEach((probe, count) -> counts.merge(probe.name(), count[0], Long::sum));
     return counts;
   }

@@ -90,6 +90,7 @@ final class FramesTest {
     }
   }
 
+  @SuppressWarnings("UnusedVariable") // Keeps the JIT from removing the allocation.
   private Message last;
 
   private void roundTrips(Ping page, int rounds) {

@@ -51,8 +51,8 @@ final class SocketTuningTest {
   }
 
   private static boolean sinceLinux(int major, int minor) {
-    String[] parts = System.getProperty("os.version").split("[^0-9]+");
+    String[] parts = System.getProperty("os.version").split("[^0-9]+", -1);
     int here = Integer.parseInt(parts[0]);
-    return here > major || here == major && Integer.parseInt(parts[1]) >= minor;
+    return here > major || (here == major && Integer.parseInt(parts[1]) >= minor);
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.platform.net;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -62,7 +63,7 @@ final class TcpNetworkTest extends NetworkContract {
 
   @Test
   void foreignProtocolIsRefused() throws Exception {
-    assertThat(talkUntilClosed("GET / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes())).isEmpty();
+    assertThat(talkUntilClosed("GET / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(UTF_8))).isEmpty();
     assertThat(received).isEmpty();
   }
 

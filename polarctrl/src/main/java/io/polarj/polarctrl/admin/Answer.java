@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 
 /** An HTTP response of the admin server. */
-@SuppressWarnings("ArrayRecordComponent") // Responses are never compared.
 public record Answer(int code, String type, byte[] body) {
   private static final ObjectMapper JSON = new ObjectMapper();
 

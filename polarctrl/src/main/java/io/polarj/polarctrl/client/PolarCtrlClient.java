@@ -189,6 +189,7 @@ public final class PolarCtrlClient {
     return future;
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // The timeout handles a missing reply.
   private <T> void askOnLoop(
       LongFunction<CtrlRequest> makeRequest,
       long timeoutNanos,

@@ -72,6 +72,7 @@ public final class WriterLease {
   }
 
   /** Stops renewing and releases the volume, unless another writer has taken it. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback forwards the outcome.
   public CompletableFuture<Void> release() {
     CompletableFuture<Void> released = new CompletableFuture<>();
     loop.execute(() -> {
@@ -99,6 +100,7 @@ public final class WriterLease {
     }
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback forwards the outcome.
   private void renew() {
     client
         .renewWriter(volume, owner, epoch)

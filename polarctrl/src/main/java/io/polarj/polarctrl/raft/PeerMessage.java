@@ -16,11 +16,9 @@ sealed interface PeerMessage extends Message {
   record Release(long group, long term) implements PeerMessage {}
 
   /** Carries one of Ratis' requests to the member with exactly this ID. */
-  @SuppressWarnings("ArrayRecordComponent")
   record Call(long id, String member, RatisRpc.Method method, byte[] request)
       implements PeerMessage {}
 
   /** Carries Ratis' reply, unless {@code error} is set. */
-  @SuppressWarnings("ArrayRecordComponent")
   record CallReply(long id, String error, byte[] reply) implements PeerMessage {}
 }

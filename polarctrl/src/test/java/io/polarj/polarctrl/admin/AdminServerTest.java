@@ -237,9 +237,12 @@ final class AdminServerTest {
 
   @Test
   void volumesAreFoundWhateverTheirNamesAre() throws Exception {
-    String wanted = "{\"name\":\"%s\",\"sizeBytes\":65536,\"chunkBytes\":65536,\"replicas\":1}";
     for (String name : List.of("a/b", "a&volume=c", "a b+c%2F")) {
-      post("/v1/volumes", wanted.formatted(name), 200);
+      post(
+          "/v1/volumes",
+          "{\"name\":\"%s\",\"sizeBytes\":65536,\"chunkBytes\":65536,\"replicas\":1}"
+              .formatted(name),
+          200);
       String encoded = URLEncoder.encode(name, StandardCharsets.UTF_8);
       assertThat(get("/v1/chunks?volume=" + encoded, 200)).as(name).hasSize(1);
       post("/v1/volumes/" + encoded.replace("+", "%20") + "/delete", "", 200);

@@ -189,7 +189,7 @@ final class MoveTest {
   }
 
   private static ChunkId chunk(String text) {
-    String[] parts = text.split("\\.");
+    String[] parts = text.split("\\.", -1);
     return new ChunkId(Long.parseLong(parts[0]), Integer.parseInt(parts[1]));
   }
 

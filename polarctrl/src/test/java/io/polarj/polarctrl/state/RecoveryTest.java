@@ -21,6 +21,7 @@ import io.polarj.storage.protocol.IoCounters;
 import io.polarj.storage.protocol.VolumeLabel;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -170,7 +171,7 @@ final class RecoveryTest {
   void unreportedChunkIsAdoptedWhenItReturns() {
     long volume = bench.volume("db", 2);
     ChunkId chunk = new ChunkId(volume, 0);
-    TreeMap<Integer, FakeChunkServers.Replica> taken = new TreeMap<>();
+    NavigableMap<Integer, FakeChunkServers.Replica> taken = new TreeMap<>();
     bench.voters(volume, 0).forEach(node -> taken.put(node, replicas(node).remove(chunk)));
     bench.store = JdbcCtrlStore.open("jdbc:h2:mem:recovery", FakeChunkServers.CLUSTER);
     bench.restart();
@@ -190,7 +191,7 @@ final class RecoveryTest {
     long volume = bench.volume("db", 2);
     long other = bench.volume("other", 1);
     ChunkId chunk = new ChunkId(volume, 0);
-    TreeMap<Integer, FakeChunkServers.Replica> taken = new TreeMap<>();
+    NavigableMap<Integer, FakeChunkServers.Replica> taken = new TreeMap<>();
     bench.voters(volume, 0).forEach(node -> taken.put(node, replicas(node).remove(chunk)));
     loseDatabase();
     bench.plane.operator().recover(true, Map.of(), Set.of(volume));
@@ -221,7 +222,7 @@ final class RecoveryTest {
     assertThat(find("copy").parent()).isPositive();
   }
 
-  private TreeMap<ChunkId, FakeChunkServers.Replica> replicas(int node) {
+  private NavigableMap<ChunkId, FakeChunkServers.Replica> replicas(int node) {
     return bench.servers.node(node).replicas;
   }
 

@@ -7,6 +7,7 @@ import io.polarj.polarctrl.view.PlanView;
 import io.polarj.storage.protocol.ChunkId;
 import java.util.Collections;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +42,7 @@ final class WaitingPlansTest {
 
   @Test
   void chunksThatLoseTheirLeaderInMidPlanKeepNoSlots() {
-    TreeMap<ChunkId, FakeChunkServers.Replica> taken = new TreeMap<>();
+    NavigableMap<ChunkId, FakeChunkServers.Replica> taken = new TreeMap<>();
     for (PlanView plan : beginRepairs()) {
       int index = Integer.parseInt(plan.chunk().substring(plan.chunk().indexOf('.') + 1));
       ChunkId chunk = new ChunkId(volume, index);
@@ -61,7 +62,7 @@ final class WaitingPlansTest {
   }
 
   /** The chunks of a running node that also holds this chunk. */
-  private TreeMap<ChunkId, FakeChunkServers.Replica> replicas(ChunkId chunk) {
+  private NavigableMap<ChunkId, FakeChunkServers.Replica> replicas(ChunkId chunk) {
     return bench.servers.node(Collections.max(bench.voters(volume, chunk.index()))).replicas;
   }
 }

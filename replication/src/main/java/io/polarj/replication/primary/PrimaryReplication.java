@@ -152,6 +152,7 @@ public final class PrimaryReplication implements AutoCloseable {
     return awaitBounds(now -> now.appliedLsn() >= lsn, timeoutNanos);
   }
 
+  @SuppressWarnings("NonAtomicVolatileUpdate") // Updated under the lock.
   private boolean awaitBounds(Predicate<ReplicationBounds> reached, long timeoutNanos)
       throws InterruptedException {
     lock.lock();
@@ -173,6 +174,7 @@ public final class PrimaryReplication implements AutoCloseable {
    * applied that LSN, will not serve before it has, or has been evicted. The wait needs no timeout,
    * because a replica that stops responding or making progress loses its lease.
    */
+  @SuppressWarnings("NonAtomicVolatileUpdate") // Updated under the lock.
   private void awaitDdlApplied(long lsn) {
     boolean interrupted = false;
     lock.lock();

@@ -27,6 +27,7 @@ final class AppliedLsn {
   }
 
   /** Returns whether the LSN was reached in time. */
+  @SuppressWarnings("NonAtomicVolatileUpdate") // Updated under the lock.
   boolean await(long target, long timeoutNanos) throws InterruptedException {
     if (lsn >= target) {
       return true;

@@ -234,7 +234,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
         boolean hasWork =
             instance != null
                 && current != null
-                && (targetLsn > applied.lsn() && targetLsn > reachedLsn
+                && ((targetLsn > applied.lsn() && targetLsn > reachedLsn)
                     || Math.min(releaseLsn, applied.lsn()) > releasedLsn);
         if (pendingAttachment != null || hasWork) {
           Work next = new Work(pendingAttachment, targetLsn, releaseLsn);
@@ -273,6 +273,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
     return 0;
   }
 
+  @SuppressWarnings("NonAtomicVolatileUpdate") // Only the apply thread updates it.
   private void adopt(Attachment attachment) {
     boolean newWriter = current != null && current.epoch() != attachment.epoch();
     current = attachment;
@@ -398,6 +399,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
     }
   }
 
+  @SuppressWarnings("NonAtomicVolatileUpdate") // Only the apply thread updates it.
   private void discardState(Throwable e) {
     gate.shut();
     current = null;

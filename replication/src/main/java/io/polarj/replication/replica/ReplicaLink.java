@@ -258,7 +258,7 @@ public final class ReplicaLink {
     boolean continuous =
         epoch != 0
             && (reply.continuity() == Continuity.HELD
-                || reply.continuity() == Continuity.GRACE && gate.leaseHeld());
+                || (reply.continuity() == Continuity.GRACE && gate.leaseHeld()));
     boolean sameSession = reply.epoch() == epoch && reply.replicaId() == replicaId;
     attached = true;
     leaseNanos = reply.leaseNanos();

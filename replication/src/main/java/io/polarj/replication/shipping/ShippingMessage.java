@@ -10,7 +10,6 @@ import java.util.List;
  * Requests of a standby and the replies of its source. Every request is idempotent, and a reply
  * repeats its request's id. Messages may be lost, duplicated and reordered.
  */
-@SuppressWarnings("ArrayRecordComponent") // Bulk data is passed on, never compared or modified.
 public sealed interface ShippingMessage extends Message {
   /** The largest page count of a {@link ReadPages}. */
   int MAX_PAGES = 128;

@@ -7,7 +7,6 @@ import java.util.List;
 /** A source's volume. Called on the shipper's loop, which it may block. */
 public interface SourceStore {
   /** Whole groups, and whether they include the last one below the limit. */
-  @SuppressWarnings("ArrayRecordComponent")
   record Groups(byte[] bytes, boolean complete) {}
 
   /** False if the redo at this LSN has been removed. */

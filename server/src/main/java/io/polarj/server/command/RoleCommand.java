@@ -155,7 +155,7 @@ public final class RoleCommand implements Callable<Integer> {
   private static void haltAtEndOfInput() {
     try {
       while (System.in.read() >= 0) {
-        continue; // only end of input matters
+        // Only the end of input matters.
       }
       LOG.warn("standard input was closed; this role exits");
     } catch (IOException e) {

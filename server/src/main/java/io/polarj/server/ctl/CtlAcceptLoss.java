@@ -29,6 +29,7 @@ final class CtlAcceptLoss extends CtlCommand.Base {
       names = "--yes-lose-data",
       required = true,
       description = "Confirm that acknowledged writes may be lost.")
+  @SuppressWarnings("UnusedVariable") // picocli requires the option.
   private boolean yes;
 
   @Override

@@ -36,6 +36,7 @@ final class CtlRebuild extends CtlCommand.Base {
       names = "--yes",
       required = true,
       description = "Confirm the deletion. The chunk has one replica fewer during the rebuild.")
+  @SuppressWarnings("UnusedVariable") // picocli requires the option.
   private boolean yes;
 
   @Option(names = "--no-wait", description = "Do not wait until it is done.")

@@ -18,6 +18,7 @@ final class CtlScreen {
   private final boolean json;
   private final boolean terminal;
 
+  @SuppressWarnings("SystemConsoleNull") // JDK 25 returns null without a terminal.
   CtlScreen(PrintStream out, boolean json) {
     this.out = out;
     this.json = json;

@@ -130,6 +130,7 @@ final class CtlVolume {
         names = "--yes",
         required = true,
         description = "Confirm the permanent loss of its data.")
+    @SuppressWarnings("UnusedVariable") // picocli requires the option.
     private boolean yes;
 
     @Option(names = "--force", description = "Proceed even if the volume is mounted read-write.")

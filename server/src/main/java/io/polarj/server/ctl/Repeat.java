@@ -20,6 +20,7 @@ final class Repeat {
    * Returns the first result that satisfies {@code last}. An exception from {@code step} stops the
    * polling and is rethrown.
    */
+  @SuppressWarnings("FutureReturnValueIgnored") // Each step reports through the result.
   static <T> T until(Supplier<T> step, Predicate<T> last) {
     CompletableFuture<T> result = new CompletableFuture<>();
     try (ScheduledExecutorService clock =

@@ -80,7 +80,7 @@ public final class VolumeCheck implements AutoCloseable {
     try (FencedDevice device =
         VolumeAccess.openDevice("fsck", networks, loop, network, client, volume, lease)) {
       FsckReport found = Fsck.verify(device, data);
-      if (!repair || found.clean() || found.hopeless() && found.blocks() == 0) {
+      if (!repair || found.clean() || (found.hopeless() && found.blocks() == 0)) {
         return found;
       }
       VolumeLock lock =

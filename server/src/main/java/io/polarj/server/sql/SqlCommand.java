@@ -48,6 +48,7 @@ public final class SqlCommand implements Callable<Integer> {
   private boolean skipColumnNames;
 
   @Override
+  @SuppressWarnings("SystemConsoleNull") // JDK 25 returns null without a terminal.
   public Integer call() throws SQLException {
     if (statements != null && file != null) {
       throw new StartException("give either -e or a file; -D selects a database");

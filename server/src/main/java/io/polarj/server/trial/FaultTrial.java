@@ -172,8 +172,8 @@ final class FaultTrial {
 
   private List<RoleJvm> victims(Fault fault) {
     List<Integer> nodes = new ArrayList<>(processes.nodes());
-    RoleJvm one = processes.server(nodes.remove(random.nextInt(nodes.size())));
-    RoleJvm two = processes.server(nodes.remove(random.nextInt(nodes.size())));
+    RoleJvm one = processes.server(nodes.remove(/* index */ random.nextInt(nodes.size())));
+    RoleJvm two = processes.server(nodes.remove(/* index */ random.nextInt(nodes.size())));
     return switch (fault) {
       case KILL_SERVER, STOP_SHORTLY, STOP_LONG, WIPE_DISK, DECOMMISSION -> List.of(one);
       case KILL_TWO_SERVERS -> List.of(one, two);
@@ -345,6 +345,7 @@ final class FaultTrial {
     findings.add(text);
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // The annotation would add a dependency.
   private void report(String format, Object... values) {
     long seconds = elapsedMillis() / 1000;
     out.accept(

@@ -113,9 +113,9 @@ public final class RecoveryCommand implements Callable<Integer> {
   private void measure(StorageProcesses processes, ClusterState state) {
     await("healthy", state::healthy);
     Pause.millis(3_000);
-    Histogram before = next();
+    next(); // Discards the warm-up.
     Pause.millis(seconds * 1_000L);
-    before = next();
+    Histogram before = next();
     int victim = follower(state);
     processes.server(victim).kill();
     processes.wipe(victim);

@@ -60,7 +60,7 @@ public final class RestartCommand implements Callable<Integer> {
         Map.of(
             "volume.size", (bytes >> 20) + "M",
             "chunk.size", (CHUNK_BYTES >> 20) + "M",
-            "disk.size", ((2 * bytes >> 20) + 256) + "M");
+            "disk.size", (((2 * bytes) >> 20) + 256) + "M");
     return trials.run(
         settings,
         (processes, data) -> {

@@ -36,8 +36,15 @@ final class ClusterCrashTest {
   void acknowledgedCommitsSurviveAKillAndNoTransactionIsTorn() throws Exception {
     Files.writeString(
         data.resolve(Settings.FILE),
-        "volume.size = 512M\nchunk.size = 128M\ndisk.size = 1G\ndisk.wal.size = 32M\n"
-            + "buffer.pool.size = 32M\nredo.file.size = 4M\nredo.age.max = 32M\n");
+        """
+        volume.size = 512M
+        chunk.size = 128M
+        disk.size = 1G
+        disk.wal.size = 32M
+        buffer.pool.size = 32M
+        redo.file.size = 4M
+        redo.age.max = 32M
+        """);
     int port = TestPorts.freeBase();
     AtomicIntegerArray acked = new AtomicIntegerArray(WRITERS);
     Process process = startProcess(port);

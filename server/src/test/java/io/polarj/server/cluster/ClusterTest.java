@@ -126,7 +126,7 @@ final class ClusterTest {
     assertThatThrownBy(() -> start(0))
         .isInstanceOf(StartException.class)
         .hasMessageContaining("damaged");
-    assertThat(Files.list(data).map(file -> file.getFileName().toString()))
+    assertThat(data.toFile().list())
         .containsExactlyInAnyOrder(Settings.FILE, ClusterIdentity.FILE, "lock");
   }
 

@@ -16,6 +16,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
@@ -81,7 +82,7 @@ final class ClusterUnderWriters implements AutoCloseable {
     for (Writer writer : writers) {
       writer.end();
     }
-    TreeMap<String, List<String>> rows = contents(port);
+    NavigableMap<String, List<String>> rows = contents(port);
     for (Writer writer : writers) {
       writer.check(rows);
     }
@@ -183,7 +184,7 @@ final class ClusterUnderWriters implements AutoCloseable {
   }
 
   private ProcessHandle find(String role) {
-    String[] words = role.split("-");
+    String[] words = role.split("-", -1);
     List<String> expected =
         words.length == 1
             ? List.of("role", words[0])
@@ -234,8 +235,8 @@ final class ClusterUnderWriters implements AutoCloseable {
   }
 
   /** Returns all rows of every table, as sorted text. */
-  private static TreeMap<String, List<String>> contents(int port) throws SQLException {
-    TreeMap<String, List<String>> contents = new TreeMap<>();
+  private static NavigableMap<String, List<String>> contents(int port) throws SQLException {
+    NavigableMap<String, List<String>> contents = new TreeMap<>();
     try (Connection connection = connect(port);
         Statement statement = connection.createStatement()) {
       try (ResultSet tables = statement.executeQuery("SHOW TABLES FROM app")) {

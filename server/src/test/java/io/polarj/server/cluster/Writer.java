@@ -8,6 +8,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
@@ -21,7 +22,7 @@ final class Writer {
   private final int id;
   private final int port;
   private final Thread thread;
-  private final TreeSet<Integer> acknowledged = new TreeSet<>(); // guarded by itself
+  private final NavigableSet<Integer> acknowledged = new TreeSet<>(); // guarded by itself
   private volatile int sent;
   private volatile boolean stopping;
   private volatile String lastError = "";
@@ -92,7 +93,7 @@ final class Writer {
 
   /** Compares the acknowledged transactions with the stored rows. */
   void check(Map<String, List<String>> contents) {
-    TreeSet<Integer> inA = numbers(contents.get("a"));
+    NavigableSet<Integer> inA = numbers(contents.get("a"));
     assertThat(numbers(contents.get("b"))).as("writer %d: torn", id).isEqualTo(inA);
     assertThat(inA).as("writer %d: lost", id).containsAll(acknowledged);
     assertThat(inA.last()).as("writer %d: phantom", id).isLessThanOrEqualTo(sent);
@@ -102,10 +103,10 @@ final class Writer {
         .containsAll(inA.stream().map(n -> id + "|" + n + "|" + n + PAD + "|").toList());
   }
 
-  private TreeSet<Integer> numbers(List<String> rows) {
-    TreeSet<Integer> numbers = new TreeSet<>();
+  private NavigableSet<Integer> numbers(List<String> rows) {
+    NavigableSet<Integer> numbers = new TreeSet<>();
     for (String row : rows) {
-      String[] fields = row.split("\\|");
+      String[] fields = row.split("\\|", -1);
       if (Integer.parseInt(fields[0]) == id) {
         numbers.add(Integer.parseInt(fields[1]));
       }

@@ -1,5 +1,6 @@
 package io.polarj.server.pfs;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +17,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -54,11 +56,12 @@ final class TreeCopyTest {
   }
 
   /** Maps each path to a hash of its contents, or to 0 for a directory. */
-  private static TreeMap<String, Integer> content(Path root) throws IOException {
-    TreeMap<String, Integer> found = new TreeMap<>();
+  private static NavigableMap<String, Integer> content(Path root) throws IOException {
+    NavigableMap<String, Integer> found = new TreeMap<>();
     try (Stream<Path> all = Files.walk(root)) {
       for (Path path : all.toList()) {
-        int hash = Files.isDirectory(path) ? 0 : new String(Files.readAllBytes(path)).hashCode();
+        int hash =
+            Files.isDirectory(path) ? 0 : new String(Files.readAllBytes(path), UTF_8).hashCode();
         found.put(root.relativize(path).toString(), hash);
       }
     }

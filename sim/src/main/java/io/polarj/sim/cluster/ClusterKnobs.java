@@ -94,13 +94,13 @@ final class ClusterKnobs {
   /** Some snapshot runs use a tight log, so that full copies include snapshots. */
   private static boolean tightLog(RandomStream random, ClusterOptions options) {
     return options.has(Trait.TIGHT_LOG)
-        || options.has(Trait.SNAPSHOTS) && random.split("snapshot log").chance(0.5);
+        || (options.has(Trait.SNAPSHOTS) && random.split("snapshot log").chance(0.5));
   }
 
   private static ChunkServerConfig draw(RandomStream rng, ClusterOptions options, boolean tight) {
     int[] lookBehinds = {0, 1, 2, 4, 16, 64};
     int[] electionMaxima = {304, 600, 1_200}; // a narrow range causes split votes
-    int window = 1 << 2 + rng.nextInt(5);
+    int window = 1 << (2 + rng.nextInt(5));
     int retained = (tight ? 2 : 64) << rng.nextInt(3);
     RaftSettings raft =
         RaftSettings.DEFAULT.with(builder -> {

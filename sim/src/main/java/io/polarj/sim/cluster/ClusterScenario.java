@@ -12,6 +12,7 @@ import io.polarj.polarctrl.config.MoveSettings;
 import io.polarj.polarctrl.protocol.CtrlCodec;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.sim.cluster.ClusterOptions.Trait;
+import io.polarj.sim.fault.Completions;
 import io.polarj.sim.fault.Nemesis;
 import io.polarj.sim.fault.RunTrace;
 import io.polarj.sim.history.Operation;
@@ -343,9 +344,10 @@ public final class ClusterScenario {
                 }));
     expect("a clone", 0, clone[0], cut.values);
     long[] epoch = new long[1];
-    admin
-        .acquireWriter(clone[0].id(), "cloner", true)
-        .whenComplete((reply, error) -> epoch[0] = error == null ? reply.epoch() : -1);
+    Completions.whenDone(
+        adminLoop,
+        admin.acquireWriter(clone[0].id(), "cloner", true),
+        (reply, error) -> epoch[0] = error == null ? reply.epoch() : -1);
     await("the clone has a writer", () -> epoch[0] != 0);
     List<Operation> ofClone = new ArrayList<>();
     Mount mount =
@@ -490,13 +492,15 @@ public final class ClusterScenario {
     adminLoop.schedule(
         500 * MILLI,
         () ->
-            admin
-                .createVolume("v", bytes, CHUNK_BYTES, REPLICAS)
-                .thenCompose(made -> {
-                  volume = made.volume();
-                  return admin.acquireWriter(volume.id(), "first", false);
-                })
-                .whenComplete((reply, error) -> {
+            Completions.whenDone(
+                adminLoop,
+                admin
+                    .createVolume("v", bytes, CHUNK_BYTES, REPLICAS)
+                    .thenCompose(made -> {
+                      volume = made.volume();
+                      return admin.acquireWriter(volume.id(), "first", false);
+                    }),
+                (reply, error) -> {
                   if (error != null) {
                     violations.add(new Violation("the volume is created", error.toString()));
                   } else {
@@ -513,9 +517,10 @@ public final class ClusterScenario {
       return;
     }
     takingOver = true;
-    admin
-        .acquireWriter(volume.id(), "second", true)
-        .whenComplete((reply, error) -> {
+    Completions.whenDone(
+        adminLoop,
+        admin.acquireWriter(volume.id(), "second", true),
+        (reply, error) -> {
           takingOver = false;
           if (error != null) {
             adminLoop.schedule(100 * MILLI, this::takeOver);

@@ -39,6 +39,7 @@ final class CtrlHost {
     this.settings = CtrlSettings.forCluster(ServerNode.CLUSTER).withMoves(moves);
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure shows as missing progress.
   void start() {
     loop = scheduler.newLoop("polarctrl", 0);
     network = fabric.network(loop, ADDRESS);

@@ -69,6 +69,7 @@ final class CtrlOutage {
   }
 
   /** Returns PolarCtrl's latest cluster view, or null if there is none yet. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A failed poll is repeated.
   private ClusterView look() {
     if (polarCtrl.server() != null) {
       polarCtrl.server().ask(Operator::cluster).thenAccept(answer -> found = answer);
@@ -96,30 +97,30 @@ final class CtrlOutage {
   }
 
   private String inject(ServerNode leader) {
-    switch (rng.nextInt(4)) {
+    return switch (rng.nextInt(4)) {
       case 0 -> {
         leader.host().crash();
-        return "lost power";
+        yield "lost power";
       }
       case 1 -> {
         leader.host().pause(SECOND * (2 + rng.nextLong(30)));
-        return "was paused";
+        yield "was paused";
       }
       case 2 -> {
         for (ServerNode other : nodes) {
           fabric.block(leader.host().address(), other.host().address());
           fabric.block(other.host().address(), leader.host().address());
         }
-        return "was isolated";
+        yield "was isolated";
       }
       default -> {
         for (ServerNode node : nodes) {
           node.host().crash();
           node.host().start();
         }
-        return "lost power with all others";
+        yield "lost power with all others";
       }
-    }
+    };
   }
 
   private void awaitProgress(String when) {

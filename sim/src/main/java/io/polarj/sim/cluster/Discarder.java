@@ -9,6 +9,7 @@ import io.polarj.platform.sim.SimNetwork;
 import io.polarj.platform.sim.SimScheduler;
 import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.polarctrl.protocol.VolumeInfo;
+import io.polarj.sim.fault.Completions;
 import io.polarj.sim.history.Operation;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,15 +68,17 @@ final class Discarder {
   }
 
   private void open() {
-    polarCtrl
-        .acquireWriter(volume.id(), "discarder", true)
-        .thenCompose(taken -> {
-          epoch = taken.epoch();
-          tookNanos = scheduler.nowNanos();
-          return PolarSwitch.open(
-              loop, network, polarCtrl::routes, volume, epoch, clientId++, SETTINGS);
-        })
-        .whenComplete((device, error) -> {
+    Completions.whenDone(
+        loop,
+        polarCtrl
+            .acquireWriter(volume.id(), "discarder", true)
+            .thenCompose(taken -> {
+              epoch = taken.epoch();
+              tookNanos = scheduler.nowNanos();
+              return PolarSwitch.open(
+                  loop, network, polarCtrl::routes, volume, epoch, clientId++, SETTINGS);
+            }),
+        (device, error) -> {
           if (error == null) {
             loop.execute(() -> discard(device));
           } else {

@@ -13,6 +13,7 @@ import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.polarctrl.config.MoveSettings;
 import io.polarj.polarctrl.protocol.CtrlCodec;
 import io.polarj.polarctrl.protocol.VolumeInfo;
+import io.polarj.sim.fault.Completions;
 import io.polarj.sim.fault.RunTrace;
 import io.polarj.sim.fault.SimHost;
 import io.polarj.sim.history.Violation;
@@ -169,15 +170,23 @@ public final class MinorityScenario {
     SimNetwork network = fabric.network(loop, new Address("client", 1));
     PolarCtrlClient ctrl = new PolarCtrlClient(loop, network, CtrlHost.ADDRESS, 1L << 50);
     pass(1_000 * MILLI);
-    ctrl.createVolume("v", VOLUME_BYTES, CHUNK_BYTES, NODES)
-        .thenCompose(made -> {
-          volume = made.volume();
-          return ctrl.acquireWriter(volume.id(), "writer", false);
-        })
-        .thenCompose(writer ->
-            PolarSwitch.open(
-                loop, network, ctrl::routes, volume, writer.epoch(), 1, SwitchSettings.DEFAULT))
-        .whenComplete((device, error) -> {
+    Completions.whenDone(
+        loop,
+        ctrl.createVolume("v", VOLUME_BYTES, CHUNK_BYTES, NODES)
+            .thenCompose(made -> {
+              volume = made.volume();
+              return ctrl.acquireWriter(volume.id(), "writer", false);
+            })
+            .thenCompose(writer ->
+                PolarSwitch.open(
+                    loop,
+                    network,
+                    ctrl::routes,
+                    volume,
+                    writer.epoch(),
+                    1,
+                    SwitchSettings.DEFAULT)),
+        (device, error) -> {
           if (error != null) {
             violations.add(new Violation("the volume is mounted", error.toString()));
           } else {

@@ -13,6 +13,7 @@ import io.polarj.platform.sim.SimNetwork;
 import io.polarj.platform.sim.SimScheduler;
 import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.polarctrl.protocol.VolumeInfo;
+import io.polarj.sim.fault.Completions;
 import io.polarj.sim.history.Operation;
 import io.polarj.sim.history.Violation;
 import io.polarj.storage.disk.DiskGeometry;
@@ -120,8 +121,10 @@ final class Mount {
   }
 
   void start(VolumeInfo volume) {
-    PolarSwitch.open(loop, network, polarCtrl::routes, volume, epoch, id, SETTINGS)
-        .whenComplete((opened, error) -> {
+    Completions.whenDone(
+        loop,
+        PolarSwitch.open(loop, network, polarCtrl::routes, volume, epoch, id, SETTINGS),
+        (opened, error) -> {
           if (error == null) {
             device = opened;
             loop.execute(this::think);

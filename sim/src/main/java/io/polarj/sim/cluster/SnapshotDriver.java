@@ -14,6 +14,7 @@ import io.polarj.polarctrl.server.PolarCtrlServer;
 import io.polarj.polarctrl.state.Operator;
 import io.polarj.polarctrl.view.SnapshotView;
 import io.polarj.polarctrl.view.VolumeView;
+import io.polarj.sim.fault.Completions;
 import io.polarj.sim.history.Violation;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -213,10 +214,10 @@ final class SnapshotDriver {
           }
         };
     loop.schedule(500_000_000L, () -> once.accept(null)); // in case PolarCtrl is killed
-    server
-        .ask(question)
-        .whenComplete(
-            (value, error) -> loop.execute(() -> once.accept(error == null ? value : null)));
+    Completions.whenDone(
+        loop,
+        server.ask(question),
+        (value, error) -> loop.execute(() -> once.accept(error == null ? value : null)));
   }
 
   /** Reads a whole snapshot and checks that it has not changed. */
@@ -253,15 +254,18 @@ final class SnapshotDriver {
         snapshot == 0
             ? PolarSwitch.openReadOnly(loop, network, ctrl::routes, volume, id, SETTINGS)
             : PolarSwitch.openSnapshot(loop, network, ctrl::routes, volume, snapshot, id, SETTINGS);
-    opening.whenComplete((device, error) -> {
-      if (error != null) {
-        loop.execute(() -> done.accept(null));
-        return;
-      }
-      long bytes = volume.targetBytes();
-      MemorySegment memory = Arena.ofAuto().allocate(bytes, Mount.SECTOR);
-      device.read(0, memory, failed -> read(device, memory, failed, done));
-    });
+    Completions.whenDone(
+        loop,
+        opening,
+        (device, error) -> {
+          if (error != null) {
+            loop.execute(() -> done.accept(null));
+            return;
+          }
+          long bytes = volume.targetBytes();
+          MemorySegment memory = Arena.ofAuto().allocate(bytes, Mount.SECTOR);
+          device.read(0, memory, failed -> read(device, memory, failed, done));
+        });
   }
 
   private void read(

@@ -26,6 +26,7 @@ final class VolumeKeeper {
   }
 
   /** Takes the volume over and returns the new epoch. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure shows as missing progress.
   long take() {
     WriterLease.acquire(loop, client, volume, "keeper", true, () -> deposed = true)
         .thenAccept(granted -> lease = granted);
@@ -34,6 +35,7 @@ final class VolumeKeeper {
   }
 
   /** Checks that a request without takeover is refused while the writer is alive. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure shows as missing progress.
   void refuseRival() {
     boolean[] refused = new boolean[1];
     time.act(
@@ -53,6 +55,7 @@ final class VolumeKeeper {
   }
 
   /** Checks that the writer kept the volume until now and is notified of a takeover. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure shows as missing progress.
   void checkTakeover() {
     if (deposed) {
       throw new Violation(INVARIANT, "it is deposed");

@@ -1,6 +1,7 @@
 package io.polarj.sim.fault;
 
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -8,9 +9,9 @@ import java.util.stream.Collectors;
 public final class FaultPlan {
   public static final FaultPlan ALL = new FaultPlan(null);
 
-  private final TreeSet<Integer> numbers;
+  private final NavigableSet<Integer> numbers;
 
-  private FaultPlan(TreeSet<Integer> numbers) {
+  private FaultPlan(NavigableSet<Integer> numbers) {
     this.numbers = numbers;
   }
 
@@ -23,7 +24,7 @@ public final class FaultPlan {
     if (text.equals("all")) {
       return ALL;
     }
-    TreeSet<Integer> numbers = new TreeSet<>();
+    NavigableSet<Integer> numbers = new TreeSet<>();
     for (String part : text.equals("none") ? new String[0] : text.split(",")) {
       numbers.add(Integer.parseInt(part));
     }

@@ -136,7 +136,7 @@ public final class TargetedFaults {
         soon,
         () ->
             hosts.stream()
-                .filter(host -> how > 0 && host == victim || how == 3 && host != spared)
+                .filter(host -> (how > 0 && host == victim) || (how == 3 && host != spared))
                 .forEach(this::restart));
     later(
         how == 0 ? won : soon + won,

@@ -228,7 +228,7 @@ public final class RegisterChecker {
     int best = -1;
     for (int i = done.nextClearBit(0); i < steps.length; i = done.nextClearBit(i + 1)) {
       Step step = steps[i];
-      if (step.called > limit || !fenced && step.called > fencedNanos) {
+      if (step.called > limit || (!fenced && step.called > fencedNanos)) {
         break;
       }
       if (step.kind == kind

@@ -264,11 +264,11 @@ final class CorrectedRules extends ModelRules {
     if (ReplicaWord.overlap(ReplicaWord.kind(earlier), kind)) {
       return true;
     }
-    boolean believed =
+    boolean trusted =
         ReplicaWord.committed(earlier)
-            || omits(Omission.DISTRUST_OF_UNCOMMITTED_ENTRIES)
-                && ReplicaWord.kind(earlier) != ReplicaWord.NONE;
-    if (believed) {
+            || (omits(Omission.DISTRUST_OF_UNCOMMITTED_ENTRIES)
+                && ReplicaWord.kind(earlier) != ReplicaWord.NONE);
+    if (trusted) {
       return false;
     }
     boolean sameSegment =

@@ -68,19 +68,19 @@ final class ReplicaWord {
   }
 
   static long withRole(long word, int role) {
-    return word & ~(7L << 2) | (long) role << 2;
+    return (word & ~(7L << 2)) | (long) role << 2;
   }
 
   static long withSync(long word, int term, int start) {
-    return word & ~(3L << 7 | 3L << 13) | (long) term << 7 | (long) start << 13;
+    return (word & ~(3L << 7 | 3L << 13)) | (long) term << 7 | (long) start << 13;
   }
 
   static long withClose(long word, int ballot, int end) {
-    return word & ~(15L << 9) | (long) ballot << 9 | (long) end << 11;
+    return (word & ~(15L << 9)) | (long) ballot << 9 | (long) end << 11;
   }
 
   static long withPhaseAcks(long word, int mask) {
-    return word & ~(3L << 15) | (long) mask << 15;
+    return (word & ~(3L << 15)) | (long) mask << 15;
   }
 
   static long elected(long word, int term, int voter) {
@@ -92,17 +92,17 @@ final class ReplicaWord {
     if (term(word) == term) {
       return word;
     }
-    long acks = 3L << SLOTS + 10 | 3L << SLOTS + SLOT_BITS + 10;
-    return word & ~(127L | 3L << 15 | acks) | term;
+    long acks = 3L << (SLOTS + 10) | 3L << (SLOTS + SLOT_BITS + 10);
+    return (word & ~(127L | 3L << 15 | acks)) | term;
   }
 
   static long slot(long word, int index) {
-    return word >>> SLOTS + (index - 1) * SLOT_BITS & SLOT_MASK;
+    return word >>> (SLOTS + (index - 1) * SLOT_BITS) & SLOT_MASK;
   }
 
   static long withSlot(long word, int index, long slot) {
     int shift = SLOTS + (index - 1) * SLOT_BITS;
-    return word & ~(SLOT_MASK << shift) | slot << shift;
+    return (word & ~(SLOT_MASK << shift)) | slot << shift;
   }
 
   // ---- slots
@@ -140,12 +140,12 @@ final class ReplicaWord {
   }
 
   static long withBallot(long slot, int ballot) {
-    return slot & ~(3L << 4) | (long) ballot << 4;
+    return (slot & ~(3L << 4)) | (long) ballot << 4;
   }
 
   /** Commits the slot and clears its acknowledgments, which no longer matter. */
   static long commit(long slot) {
-    return slot & ~(3L << 10) | 1 << 8;
+    return (slot & ~(3L << 10)) | 1 << 8;
   }
 
   static long apply(long slot) {
@@ -175,7 +175,7 @@ final class ReplicaWord {
   static long mirrored(long word) {
     long next = word & MASKS_NEXT;
     long previous = word >>> 1 & MASKS_NEXT;
-    return word & ~(MASKS_NEXT | MASKS_NEXT << 1) | next << 1 | previous;
+    return (word & ~(MASKS_NEXT | MASKS_NEXT << 1)) | next << 1 | previous;
   }
 
   static long addressesSwapped(long word) {

@@ -59,7 +59,7 @@ final class StateSet {
     int mask = table.length - 1;
     int at = hash(a, b, c) & mask;
     while (table[at] != 0) {
-      long[] chunk = words[table[at] - 1 >> CHUNK_BITS];
+      long[] chunk = words[(table[at] - 1) >> CHUNK_BITS];
       int place = (table[at] - 1 & CHUNK - 1) * WORDS;
       if (chunk[place] == a && chunk[place + 1] == b && chunk[place + 2] == c) {
         return at;

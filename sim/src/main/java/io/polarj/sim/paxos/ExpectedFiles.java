@@ -2,6 +2,7 @@ package io.polarj.sim.paxos;
 
 import io.polarj.sim.history.Violation;
 import java.util.Arrays;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
@@ -11,18 +12,18 @@ import java.util.TreeMap;
 final class ExpectedFiles {
   /** One operation of an owner. */
   static final class Change {
-    private TreeMap<String, long[]> before;
-    private final TreeMap<String, long[]> after;
+    private NavigableMap<String, long[]> before;
+    private final NavigableMap<String, long[]> after;
     private boolean resolved;
     private boolean happened;
 
-    private Change(TreeMap<String, long[]> before, TreeMap<String, long[]> after) {
+    private Change(NavigableMap<String, long[]> before, NavigableMap<String, long[]> after) {
       this.before = before;
       this.after = after;
     }
   }
 
-  private TreeMap<String, long[]> files = new TreeMap<>();
+  private NavigableMap<String, long[]> files = new TreeMap<>();
   private Change open;
   private Object owner;
   private int acknowledged;
@@ -48,7 +49,7 @@ final class ExpectedFiles {
    * Records the start of an operation with the given result. Only the latest known owner may have
    * it acknowledged.
    */
-  Change begin(Object host, TreeMap<String, long[]> after) {
+  Change begin(Object host, NavigableMap<String, long[]> after) {
     version++;
     Change change = new Change(files, after);
     if (host == owner) {
@@ -77,7 +78,7 @@ final class ExpectedFiles {
   }
 
   /** Checks the state that a new owner found when it mounted the volume. */
-  void found(TreeMap<String, long[]> state, Object host, String who) {
+  void found(NavigableMap<String, long[]> state, Object host, String who) {
     version++;
     owner = host;
     boolean happened = check(state, who);
@@ -94,16 +95,16 @@ final class ExpectedFiles {
    * Checks the state that a reader saw while {@link #version} did not change. An interrupted
    * operation that the reader saw must never be undone.
    */
-  void seen(TreeMap<String, long[]> state, String who) {
+  void seen(NavigableMap<String, long[]> state, String who) {
     if (check(state, who) && open != null) {
       open.before = open.after;
     }
   }
 
   /** Checks the state and returns whether the pending operation, if any, took effect. */
-  private boolean check(TreeMap<String, long[]> state, String who) {
-    TreeMap<String, long[]> before = open == null ? files : open.before;
-    TreeMap<String, long[]> after = open == null ? files : open.after;
+  private boolean check(NavigableMap<String, long[]> state, String who) {
+    NavigableMap<String, long[]> before = open == null ? files : open.before;
+    NavigableMap<String, long[]> after = open == null ? files : open.after;
     boolean names = state.keySet().equals(before.keySet());
     boolean namesAfter = state.keySet().equals(after.keySet());
     if (!names && !namesAfter) {

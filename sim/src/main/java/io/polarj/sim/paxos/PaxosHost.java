@@ -14,6 +14,7 @@ import io.polarj.platform.clock.Clock;
 import io.polarj.platform.random.RandomStream;
 import io.polarj.platform.sim.SimLoop;
 import io.polarj.platform.sim.SimScheduler;
+import io.polarj.sim.fault.Completions;
 import io.polarj.sim.history.Violation;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -22,6 +23,7 @@ import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -131,9 +133,16 @@ final class PaxosHost {
         random.chance(0.4)
             ? LockRequest.takingOver(identity, SETTINGS)
             : LockRequest.nonPreemptive(identity, SETTINGS);
-    VolumeLock.acquire(
-            loop, disk, PaxosScenario.VOLUME_ID, disk, request, new RandomStream(random.nextLong()))
-        .whenComplete((lock, error) -> {
+    Completions.whenDone(
+        loop,
+        VolumeLock.acquire(
+            loop,
+            disk,
+            PaxosScenario.VOLUME_ID,
+            disk,
+            request,
+            new RandomStream(random.nextLong())),
+        (lock, error) -> {
           if (error == null) {
             scenario.owns(identity, lock);
             work(lock);
@@ -148,6 +157,7 @@ final class PaxosHost {
     loop.schedule(random.nextLong(2_500) * MILLI, this::compete);
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // A release never fails.
   private void work(VolumeLock lock) {
     HostThread[] mine = new HostThread[1];
     mine[0] =
@@ -171,7 +181,7 @@ final class PaxosHost {
 
   private void mountAndWork(VolumeLock lock, HostThread me) throws IOException {
     PfsVolume fs = PfsVolume.mountReadWrite(disk, lock, loop.clock());
-    TreeMap<String, long[]> found = list(fs);
+    NavigableMap<String, long[]> found = list(fs);
     lock.check();
     if (lock.epoch() == volume.newestEpoch()) {
       truth.found(found, me, identity.name() + "." + incarnation + " term " + lock.term());
@@ -184,8 +194,8 @@ final class PaxosHost {
     }
   }
 
-  private static TreeMap<String, long[]> list(PfsVolume fs) throws IOException {
-    TreeMap<String, long[]> files = new TreeMap<>();
+  private static NavigableMap<String, long[]> list(PfsVolume fs) throws IOException {
+    NavigableMap<String, long[]> files = new TreeMap<>();
     for (FileStat stat : fs.readdir("/")) {
       try (PolarFile file = fs.open("/" + stat.name(), Set.of(OpenMode.READ));
           Arena arena = Arena.ofShared()) {
@@ -202,14 +212,14 @@ final class PaxosHost {
   }
 
   /** Returns the files as seen by a read-only mount. */
-  static TreeMap<String, long[]> seenBy(HostDisk disk, Clock clock) throws IOException {
+  static NavigableMap<String, long[]> seenBy(HostDisk disk, Clock clock) throws IOException {
     return list(PfsVolume.mountReadOnly(disk, clock));
   }
 
   /** Runs one random operation on this host's view of the files and returns the new view. */
-  private TreeMap<String, long[]> operate(PfsVolume fs, TreeMap<String, long[]> view, Object me)
-      throws IOException {
-    TreeMap<String, long[]> after = new TreeMap<>(view);
+  private NavigableMap<String, long[]> operate(
+      PfsVolume fs, NavigableMap<String, long[]> view, Object me) throws IOException {
+    NavigableMap<String, long[]> after = new TreeMap<>(view);
     String name = "f" + random.nextInt(FILES);
     List<String> there = new ArrayList<>(after.keySet());
     if (!after.containsKey(name)) {
@@ -237,7 +247,7 @@ final class PaxosHost {
     return after;
   }
 
-  private void write(PfsVolume fs, String name, TreeMap<String, long[]> after, Object me)
+  private void write(PfsVolume fs, String name, NavigableMap<String, long[]> after, Object me)
       throws IOException {
     long[] old = after.get(name);
     int first = random.nextInt(old.length + 1);

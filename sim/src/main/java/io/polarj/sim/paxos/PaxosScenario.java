@@ -14,6 +14,7 @@ import io.polarj.sim.history.Violation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
@@ -41,7 +42,7 @@ public final class PaxosScenario {
   private final ExpectedFiles truth = new ExpectedFiles();
   private final List<PaxosHost> hosts = new ArrayList<>();
   private final SimLoop nemesis;
-  private final TreeMap<Long, String> ownersByTerm = new TreeMap<>();
+  private final NavigableMap<Long, String> ownersByTerm = new TreeMap<>();
   private long lastEpoch;
   private long values;
   private long requests;
@@ -234,7 +235,7 @@ public final class PaxosScenario {
    */
   private void look(HostDisk disk) throws IOException {
     long version = truth.version();
-    TreeMap<String, long[]> seen = PaxosHost.seenBy(disk, nemesis.clock());
+    NavigableMap<String, long[]> seen = PaxosHost.seenBy(disk, nemesis.clock());
     if (truth.version() == version) {
       readerChecks++;
       truth.seen(seen, "a reader after the crash");

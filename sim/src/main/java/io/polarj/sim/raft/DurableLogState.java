@@ -3,12 +3,13 @@ package io.polarj.sim.raft;
 import io.polarj.storage.raft.log.EntryHeader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /** The ground truth of what one replica's log holds durably, as observed at the simulated disk. */
 final class DurableLogState {
-  private final TreeMap<Long, EntryHeader> entries = new TreeMap<>();
-  private final TreeMap<Long, EntryHeader> destroyed = new TreeMap<>();
+  private final NavigableMap<Long, EntryHeader> entries = new TreeMap<>();
+  private final NavigableMap<Long, EntryHeader> destroyed = new TreeMap<>();
   private long trimmed;
   private long destroyedBelow;
 
@@ -39,7 +40,7 @@ final class DurableLogState {
     return anyOf(entries, client, sequence) || anyOf(destroyed, client, sequence);
   }
 
-  private static boolean anyOf(TreeMap<Long, EntryHeader> some, long client, long sequence) {
+  private static boolean anyOf(NavigableMap<Long, EntryHeader> some, long client, long sequence) {
     return some.values().stream()
         .anyMatch(e -> e.request().client() == client && e.request().sequence() == sequence);
   }

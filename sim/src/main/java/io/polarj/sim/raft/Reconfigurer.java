@@ -137,7 +137,7 @@ final class Reconfigurer {
     boolean learned = learners.removeIf(member -> member.node() == node);
     GroupMember member = new GroupMember(node, SimNode.address(node));
     if (voted) {
-      if (voters.size() < 2 || lost != 0 && node != lost) {
+      if (voters.size() < 2 || (lost != 0 && node != lost)) {
         return;
       }
       changedFrom = current.number();

@@ -157,8 +157,8 @@ public final class Scenario {
     int[] lookBehinds = {0, 1, 2, 4, 16, 64};
     int heartbeat = knobs.chance(0.5) ? 20 : 70;
     int[] electionMaxima = {152, 400, 1_000}; // a narrow range causes split votes
-    int window = 1 << 2 + knobs.nextInt(5);
-    int few = 1 << 1 + knobs.nextInt(6);
+    int window = 1 << (2 + knobs.nextInt(5));
+    int few = 1 << (1 + knobs.nextInt(6));
     // Retain enough entries for a lagging replica to merge, or it cannot be a candidate.
     int retained = options.targetsElections() && knobs.chance(0.6) ? 4096 : few;
     int drawn = knobs.nextInt(electionMaxima.length);
@@ -192,7 +192,7 @@ public final class Scenario {
 
   private void addClients(int firstId, long epoch) {
     for (int i = 0; i < options.clients(); i++) {
-      long id = firstId + i;
+      long id = (long) firstId + i;
       SimLoop loop = scheduler.newLoop("client" + id, 0);
       SimClient client =
           new SimClient(

@@ -41,7 +41,7 @@ class RegisterCheckerTest {
       int called = random.nextInt(14);
       Operation operation = new Operation(write, 1 + random.nextInt(2), 0, value, called);
       if (random.chance(0.7)) {
-        operation.returnedNanos = called + random.nextInt(8);
+        operation.returnedNanos = (long) called + random.nextInt(8);
       }
       history.add(operation);
     }
@@ -92,7 +92,7 @@ class RegisterCheckerTest {
       boolean ofFenced = i > 1_000 && i <= 1_040;
       if (i > 40 && i % 2 == 0 && !ofFenced) {
         Operation read = new Operation(false, 1, 0, (i - 40) % 3 == 0 ? 0 : i - 40, i);
-        read.returnedNanos = i + 30;
+        read.returnedNanos = i + 30L;
         history.add(read);
       }
     }

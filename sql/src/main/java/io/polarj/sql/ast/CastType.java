@@ -53,7 +53,7 @@ public final class CastType extends SqlTypeNameSpec {
 
   @Override
   public boolean equalsDeep(SqlTypeNameSpec other, Litmus litmus) {
-    return other instanceof CastType that && type.equals(that.type)
+    return (other instanceof CastType that && type.equals(that.type))
         ? litmus.succeed()
         : litmus.fail("{} != {}", this, other);
   }

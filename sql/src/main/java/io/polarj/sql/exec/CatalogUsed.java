@@ -39,7 +39,6 @@ final class CatalogUsed {
   }
 
   /** Whether none of the definitions has changed. Every execution of a cached plan calls it. */
-  @SuppressWarnings("ReferenceEquality")
   boolean current() {
     long version = catalog.version();
     if (version == verifiedVersion) {

@@ -163,6 +163,7 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
     return assignments.stream().anyMatch(a -> a.column() == column);
   }
 
+  @SuppressWarnings("JavaLocalDateTimeGetNano") // The seconds are handled separately.
   static LocalDateTime now(ColumnDef column, SessionContext session) {
     ZoneId zone = column.type().kind() == TypeKind.TIMESTAMP ? ZoneOffset.UTC : session.timeZone();
     LocalDateTime now = LocalDateTime.ofInstant(session.statementTime(), zone);
@@ -174,7 +175,7 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
   }
 
   static boolean same(Object a, Object b) {
-    return a instanceof byte[] x && b instanceof byte[] y
+    return (a instanceof byte[] x && b instanceof byte[] y)
         ? Arrays.equals(x, y)
         : Objects.equals(a, b);
   }

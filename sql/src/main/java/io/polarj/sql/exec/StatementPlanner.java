@@ -136,7 +136,7 @@ final class StatementPlanner {
   private StatementPlan query(BoundQuery query, PlanContext context, Origin origin) {
     RelNode rel = query.rel();
     Limits counted = null;
-    boolean limited = rel instanceof Sort top && top.fetch != null || !query.targets().isEmpty();
+    boolean limited = (rel instanceof Sort top && top.fetch != null) || !query.targets().isEmpty();
     if (query.calcFoundRows()) {
       counted = new Limits(null, null);
       if (rel instanceof Sort sort && (sort.fetch != null || sort.offset != null)) {
@@ -394,7 +394,7 @@ final class StatementPlanner {
 
   /** Whether the scan may encounter an updated row again (the Halloween problem). */
   private static boolean moves(PlanNode source, RowChange change, TableDef def) {
-    if (source instanceof SortNode || source instanceof ScanNode scan && scan.access().point()) {
+    if (source instanceof SortNode || (source instanceof ScanNode scan && scan.access().point())) {
       return false;
     }
     List<Integer> read = new ArrayList<>();

@@ -14,7 +14,6 @@ final class Counters {
   private final AtomicLongArray values =
       new AtomicLongArray(FIRST_BUCKET + LatencyHistogram.BUCKETS);
 
-  @SuppressWarnings("EnumOrdinal") // The index is never stored.
   private static int index(StatusCounter counter) {
     return counter.ordinal();
   }

@@ -77,7 +77,6 @@ public final class Execution extends EvalContext implements SearchContext {
     }
   }
 
-  @SuppressWarnings("EnumOrdinal") // The index is never stored.
   void count(StatusCounter counter) {
     if (workerCounts == null) {
       session().count(counter);

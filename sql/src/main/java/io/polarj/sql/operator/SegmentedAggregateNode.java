@@ -6,7 +6,6 @@ import java.util.List;
  * GROUP BY over rows that are sorted by some of the group fields. Each run of rows that are equal
  * in those fields is aggregated by hash, and its groups are returned before the next run is read.
  */
-@SuppressWarnings("ArrayRecordComponent") // Operators are never compared.
 public record SegmentedAggregateNode(
     PlanNode input,
     RowOrder sorted,

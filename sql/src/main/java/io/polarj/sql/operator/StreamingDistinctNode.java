@@ -4,7 +4,6 @@ import io.polarj.sql.spill.KeyTable;
 import java.util.List;
 
 /** DISTINCT that returns each row when it first occurs, so that LIMIT can stop the input. */
-@SuppressWarnings("ArrayRecordComponent") // Operators are never compared.
 public record StreamingDistinctNode(
     PlanNode input, int[] fields, ValueOrder[] orders, double estimatedRows) implements PlanNode {
 

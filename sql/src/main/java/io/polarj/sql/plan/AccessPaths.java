@@ -53,9 +53,11 @@ final class AccessPaths {
   private static final double LOCKED_TABLE_SHARE = 0.9;
 
   /**
-   * The requirements for an access path. @param terms the restrictions that follow from the
-   * conditions @param needed the columns that are read above the scan @param order columns of this
-   * table in the required order, or empty
+   * The requirements for an access path.
+   *
+   * @param terms the restrictions that follow from the conditions
+   * @param needed the columns that are read above the scan
+   * @param order columns of this table in the required order, or empty
    */
   record Goal(
       List<RexNode> conditions,
@@ -191,7 +193,6 @@ final class AccessPaths {
   }
 
   /** Whether other values could make this path cheaper than the best one. */
-  @SuppressWarnings("ReferenceEquality")
   private static boolean isRival(AccessPath path, AccessPath best, Goal goal) {
     boolean canBeKeyed = path.ranges() == null || path.ranges().keyed();
     if (path == best) {

@@ -167,10 +167,10 @@ final class LogicalRewrites {
   private static final class BelowProject extends FilterProjectTransposeRule {
     BelowProject() {
       super(
-          Config.DEFAULT
+          FilterProjectTransposeRule.Config.DEFAULT
               .withOperandFor(Filter.class, f -> true, Project.class, p -> true)
               .withRelBuilderFactory(BUILDERS)
-              .as(Config.class));
+              .as(FilterProjectTransposeRule.Config.class));
     }
 
     @Override
@@ -193,7 +193,10 @@ final class LogicalRewrites {
   /** Only below a sort without LIMIT. */
   private static final class BelowSort extends FilterSortTransposeRule {
     BelowSort() {
-      super(Config.DEFAULT.withRelBuilderFactory(BUILDERS).as(Config.class));
+      super(
+          FilterSortTransposeRule.Config.DEFAULT
+              .withRelBuilderFactory(BUILDERS)
+              .as(FilterSortTransposeRule.Config.class));
     }
 
     @Override
@@ -206,7 +209,10 @@ final class LogicalRewrites {
   /** Does not push below an aggregation without keys, which returns a row even for empty input. */
   private static final class BelowAggregate extends FilterAggregateTransposeRule {
     BelowAggregate() {
-      super(Config.DEFAULT.withRelBuilderFactory(BUILDERS).as(Config.class));
+      super(
+          FilterAggregateTransposeRule.Config.DEFAULT
+              .withRelBuilderFactory(BUILDERS)
+              .as(FilterAggregateTransposeRule.Config.class));
     }
 
     @Override
@@ -222,7 +228,10 @@ final class LogicalRewrites {
   /** Applies only if the inputs' values compare in the same way as the result's. */
   private static final class BelowSetOperation extends FilterSetOpTransposeRule {
     BelowSetOperation() {
-      super(Config.DEFAULT.withRelBuilderFactory(BUILDERS).as(Config.class));
+      super(
+          FilterSetOpTransposeRule.Config.DEFAULT
+              .withRelBuilderFactory(BUILDERS)
+              .as(FilterSetOpTransposeRule.Config.class));
     }
 
     @Override
@@ -286,7 +295,10 @@ final class LogicalRewrites {
   /** Merges only with a projection that selects fields, so that nothing is evaluated twice. */
   private static final class MergeProjects extends ProjectMergeRule {
     MergeProjects() {
-      super(Config.DEFAULT.withRelBuilderFactory(BUILDERS).as(Config.class));
+      super(
+          ProjectMergeRule.Config.DEFAULT
+              .withRelBuilderFactory(BUILDERS)
+              .as(ProjectMergeRule.Config.class));
     }
 
     @Override

@@ -19,7 +19,6 @@ public final class StatisticsUsed {
   }
 
   /** Whether none of them has been replaced. It is called for every execution of a cached plan. */
-  @SuppressWarnings("ReferenceEquality")
   public boolean current() {
     for (Entry entry : entries) {
       if (source.of(entry.table) != entry.statistics) {

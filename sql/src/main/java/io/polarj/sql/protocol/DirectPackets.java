@@ -26,6 +26,7 @@ final class DirectPackets implements PacketChannel {
   private volatile BooleanSupplier drained = () -> false;
 
   /** The calling thread becomes the owner. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A failed write reaches the pipeline.
   DirectPackets(
       Channel accepted,
       IoHandlerFactory ioHandlers,

@@ -62,6 +62,7 @@ public final class MySqlServer implements AutoCloseable {
   }
 
   /** Opens a port and returns its number. If it is in use, the IOException names the port. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The bind error is the one to report.
   public int listen(Listener listener) throws IOException {
     ServerChannel server = epoll ? new EpollServerSocketChannel() : new NioServerSocketChannel();
     server.config().setOption(ChannelOption.SO_BACKLOG, BACKLOG);

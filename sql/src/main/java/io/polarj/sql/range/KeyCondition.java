@@ -12,7 +12,6 @@ import org.apache.calcite.sql.SqlKind;
  */
 public final class KeyCondition {
   /** One evaluation. Columns from position {@code columns} on count as unrestricted. */
-  @SuppressWarnings("ArrayRecordComponent") // Never compared.
   record Analysis(Object[] outer, EvalContext context, int columns, WorkLimit limit) {
     Object eval(Expr expr) {
       return expr.eval(outer, context);

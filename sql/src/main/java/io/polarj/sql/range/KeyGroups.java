@@ -15,7 +15,6 @@ import java.util.function.Supplier;
  * the set does not name costs one probe of the index. One thread, one scan.
  */
 final class KeyGroups implements Supplier<GroupedKeyPlan.Group> {
-  @SuppressWarnings("ArrayRecordComponent") // Never compared.
   record Prefix(KeyLayout layout, Object[] values, KeyTree rest) implements GroupedKeyPlan.Group {
     @Override
     public List<KeyRange> ranges(boolean withoutNulls) {

@@ -76,9 +76,7 @@ public final class UserLocks {
         }
         session.checkInterrupted();
         long slice = forever ? SLICE_NANOS : Math.min(left, SLICE_NANOS);
-        if (released.awaitNanos(slice) > 0) {
-          continue;
-        }
+        released.awaitNanos(slice);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -43,7 +43,7 @@ public final class HashKey implements CompoundValue {
   }
 
   static boolean equal(Object a, Object b) {
-    return a instanceof byte[] x && b instanceof byte[] y
+    return (a instanceof byte[] x && b instanceof byte[] y)
         ? Arrays.equals(x, y)
         : Objects.equals(a, b);
   }

@@ -32,7 +32,7 @@ public final class RowMultimap implements AutoCloseable {
     long first = position;
     if (number < known) {
       long previous = ends.get(number);
-      links.set((int) previous, position + 1);
+      links.set(previous & 0xFFFF_FFFFL, position + 1);
       first = previous >>> Integer.SIZE;
     }
     ends.set(number, first << Integer.SIZE | position);

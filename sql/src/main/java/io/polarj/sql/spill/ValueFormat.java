@@ -70,6 +70,7 @@ final class ValueFormat<T> implements RecordFormat<T> {
     return type.cast(readValue(reader));
   }
 
+  @SuppressWarnings("JavaLocalDateTimeGetNano") // The seconds are handled separately.
   private void writeValue(Object value, SpillFile file) {
     switch (value) {
       case null -> tag(Tag.NULL, file);
@@ -88,7 +89,7 @@ final class ValueFormat<T> implements RecordFormat<T> {
       case LocalDate date -> tag(Tag.DATE, file).writeLong(date.toEpochDay());
       case LocalDateTime time ->
           writeTime(Tag.DATETIME, time.toEpochSecond(ZoneOffset.UTC), time.getNano(), file);
-      case Duration time -> writeTime(Tag.DURATION, time.toSeconds(), time.getNano(), file);
+      case Duration time -> writeTime(Tag.DURATION, time.toSeconds(), time.toNanosPart(), file);
       case Instant time -> writeTime(Tag.INSTANT, time.getEpochSecond(), time.getNano(), file);
       case JsonNode node -> writeString(JsonText.print(node), tag(Tag.JSON, file));
       case JsonOrder.Key key -> writeValue(key.value(), tag(Tag.JSON_KEY, file));

@@ -35,7 +35,6 @@ public final class MySqlType extends BasicSqlType {
   }
 
   /** Types are reused by the identity of the column type, which also marks TRUTH and NULL. */
-  @SuppressWarnings("ReferenceEquality")
   static MySqlType of(ColumnType columnType, boolean nullable) {
     int slot =
         (2 * System.identityHashCode(columnType) + (nullable ? 1 : 0)) & (RECENT.length() - 1);

@@ -22,7 +22,6 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
@@ -72,8 +71,8 @@ public final class MySqlValidator extends SqlValidatorImpl {
   private final SessionContext session;
   private final List<ParameterType> parameterTypes;
   private final ExpressionTypes types;
-  private final Map<SqlNode, FromColumns> columns = new IdentityHashMap<>();
-  private final Map<SqlNode, Boolean> feeds = new IdentityHashMap<>();
+  private final IdentityHashMap<SqlNode, FromColumns> columns = new IdentityHashMap<>();
+  private final IdentityHashMap<SqlNode, Boolean> feeds = new IdentityHashMap<>();
   private final IdentityHashMap<SqlNode, SelectValidation> selects = new IdentityHashMap<>();
   private final Set<SqlNode> mergeCandidates = Collections.newSetFromMap(new IdentityHashMap<>(0));
   private SelectValidation current;

@@ -46,7 +46,7 @@ public interface TableLookup {
   /** A lookup of a single table, which need not exist in the catalog. */
   static TableLookup of(TableDef table) {
     return new TableLookup() {
-      /** The expressions in a table's definition may read all of its columns. */
+      // The expressions in a table's definition may read all of its columns.
       @Override
       public Privileges privileges(SessionContext session) {
         return Privileges.SYSTEM;

@@ -7,12 +7,12 @@ import io.polarj.engine.error.EngineException;
 import org.junit.jupiter.api.Test;
 
 final class EngineErrorsTest {
-  private static final EngineException FULL =
+  private final EngineException full =
       new EngineException.NoSpace("/data/t9.pjt can not grow", null);
 
   @Test
   void fullVolumeIsReportedAsTableFullForWrites() {
-    SqlException error = EngineErrors.translated(FULL, "t", "");
+    SqlException error = EngineErrors.translated(full, "t", "");
     assertThat(error.error().code()).isEqualTo(1114);
     assertThat(error.sqlState()).isEqualTo("HY000");
     assertThat(error)
@@ -22,6 +22,6 @@ final class EngineErrorsTest {
 
   @Test
   void fullVolumeIsReportedAsDiskFullOtherwise() {
-    assertThat(EngineErrors.translated(FULL, "", "").error().code()).isEqualTo(1021);
+    assertThat(EngineErrors.translated(full, "", "").error().code()).isEqualTo(1021);
   }
 }

@@ -306,8 +306,10 @@ class SpillTest {
 
   @Test
   void protocolCursorSpillsUntilItOrItsConnectionIsClosed() throws SQLException {
-    String url = "jdbc:mysql://127.0.0.1:%d/test?user=root&useCursorFetch=true&defaultFetchSize=99";
-    try (Connection connection = DriverManager.getConnection(url.formatted(server.port()))) {
+    String url =
+        "jdbc:mysql://127.0.0.1:%d/test?user=root&useCursorFetch=true&defaultFetchSize=99"
+            .formatted(server.port());
+    try (Connection connection = DriverManager.getConnection(url)) {
       String query = LARGE + " WHERE a.id <= 10 ORDER BY x, 1";
       try (PreparedStatement statement = connection.prepareStatement(query);
           ResultSet rows = statement.executeQuery()) {

@@ -113,7 +113,7 @@ public final class ServerFixture implements AutoCloseable {
             Path.of(arguments[0]), AuthPlugin.NATIVE, null, Integer.parseInt(arguments[1]))) {
       System.out.println("port " + server.port + ", read-only " + server.readOnlyPort);
       while (System.in.read() >= 0) {
-        continue;
+        // Only the end of input matters.
       }
     }
   }

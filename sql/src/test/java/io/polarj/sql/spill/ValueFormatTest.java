@@ -29,7 +29,7 @@ class ValueFormatTest {
       new byte[] {0, -1},
       LocalDate.of(-1, 12, 31),
       LocalDateTime.of(1, 2, 3, 4, 5, 6, 7000),
-      Duration.ofNanos(-1_500_000_000),
+      Duration.ofMillis(-1500),
       Instant.ofEpochMilli(-1),
       JsonText.parsePrinted("{\"a\": [1, 1.0, 0.10000000000000000001, null]}"),
       JsonOrder.key("[true]"),

@@ -327,7 +327,7 @@ public final class BlockTable {
       int from = at + PAGE_HEADER_BYTES + i * Descriptors.BYTES;
       boolean written = in.getShort(from + Descriptors.WRITTEN) != 0;
       boolean empty = (in.getShort(from + Descriptors.FLAGS) & HOLLOW) != 0;
-      if (in.getLong(from + Descriptors.OWNER) == 0 || !written && !empty) {
+      if (in.getLong(from + Descriptors.OWNER) == 0 || (!written && !empty)) {
         continue;
       }
       if (block >= blocks) {
@@ -337,7 +337,7 @@ public final class BlockTable {
       used.set(block);
       free--;
       descriptors.readFrom(block, in, from);
-      if (birth(block) < 0 || until(block) != OPEN && until(block) <= birth(block)) {
+      if (birth(block) < 0 || (until(block) != OPEN && until(block) <= birth(block))) {
         throw new DiskFormatException(
             "block table page %d: block %d has the invalid era range %d to %d"
                 .formatted(page, block, birth(block), until(block)));

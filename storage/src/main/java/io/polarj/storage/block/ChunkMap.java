@@ -124,7 +124,7 @@ final class ChunkMap {
         block < 0
             ? !versions.overtaken(logical, era)
             : versions.splits(block, Era.of(era))
-                || era > versions.snapshots().era() && disk.table().birth(block) < era;
+                || (era > versions.snapshots().era() && disk.table().birth(block) < era);
     return needed && !spares.containsKey(logical);
   }
 

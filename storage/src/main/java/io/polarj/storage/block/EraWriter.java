@@ -160,6 +160,6 @@ final class EraWriter {
   }
 
   private static int mask(long offset, int length) {
-    return (1 << length / SECTOR_BYTES) - 1 << ChunkMap.sector(offset);
+    return ((1 << (length / SECTOR_BYTES)) - 1) << ChunkMap.sector(offset);
   }
 }

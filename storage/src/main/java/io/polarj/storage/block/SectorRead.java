@@ -125,7 +125,7 @@ final class SectorRead {
               && (trusting || Checksum.of(buffer, i * SECTOR_BYTES, SECTOR_BYTES) == run.crcs[i]);
       if (!good) {
         wrong++;
-        run.wrong |= 1 << run.firstSector + i;
+        run.wrong |= 1 << (run.firstSector + i);
       }
     }
     if (failed != null) {

@@ -78,7 +78,8 @@ final class VersionMap {
 
   /** Whether the snapshot can be read here. */
   boolean shows(int snapshot) {
-    return snapshots.has(snapshot) || snapshot <= snapshots.newest() && pins.containsKey(snapshot);
+    return snapshots.has(snapshot)
+        || (snapshot <= snapshots.newest() && pins.containsKey(snapshot));
   }
 
   /** The version of the block in that era, or -1. */
@@ -116,8 +117,8 @@ final class VersionMap {
   /** Whether the block's own versions cover every visible era. */
   boolean coversAllEras(int logical) {
     int first = firstBirth(logical);
-    return first <= Era.FIRST.number() && first != BlockTable.OPEN
-        || first != BlockTable.OPEN && unseen(0, first);
+    return (first <= Era.FIRST.number() && first != BlockTable.OPEN)
+        || (first != BlockTable.OPEN && unseen(0, first));
   }
 
   /** Inserts a new block before all versions of its logical block. */

@@ -70,7 +70,7 @@ final class BlockQuota {
     }
     boolean possible =
         members.majority(
-            node -> node == config.node() || !peers.silent(node) && available(node) >= blocks);
+            node -> node == config.node() || (!peers.silent(node) && available(node) >= blocks));
     return possible ? Answer.LATER : Answer.FULL;
   }
 

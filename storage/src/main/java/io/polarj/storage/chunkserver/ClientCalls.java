@@ -242,8 +242,8 @@ final class ClientCalls {
   private boolean worthDiscarding(DiscardRequest request, Group group) {
     int hidden = group.stored().blocks().borrowedBlocks(request.offset(), request.length());
     return hidden == 0
-        || disk.freeBlocks() > disk.totalBlocks() / 4
-            && quota.ask(group.replica(), hidden) == BlockQuota.Answer.FREE;
+        || (disk.freeBlocks() > disk.totalBlocks() / 4
+            && quota.ask(group.replica(), hidden) == BlockQuota.Answer.FREE);
   }
 
   private static void answer(

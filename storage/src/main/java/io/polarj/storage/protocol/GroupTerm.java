@@ -17,6 +17,6 @@ public final class GroupTerm {
 
   /** The first term after one more loss. */
   public static long afterLoss(long term) {
-    return losses(term) + 1 << LOSS_SHIFT;
+    return (losses(term) + 1) << LOSS_SHIFT;
   }
 }

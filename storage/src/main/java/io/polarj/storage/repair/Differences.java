@@ -2,6 +2,8 @@ package io.polarj.storage.repair;
 
 import io.polarj.storage.raft.log.Membership;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -19,9 +21,9 @@ final class Differences {
    * @param members the members that differ from the leader; never empty
    * @param odd the voter that differs while all others agree, or 0
    */
-  record Difference(TreeSet<Integer> members, int odd) {}
+  record Difference(NavigableSet<Integer> members, int odd) {}
 
-  private final TreeMap<Integer, Difference> byBlock = new TreeMap<>();
+  private final NavigableMap<Integer, Difference> byBlock = new TreeMap<>();
   private long term;
   private Membership members = Membership.NONE;
 
@@ -61,7 +63,7 @@ final class Differences {
   }
 
   /** Records the result for a block. An empty set removes the block. */
-  void put(int block, TreeSet<Integer> differing, int odd) {
+  void put(int block, NavigableSet<Integer> differing, int odd) {
     if (differing.isEmpty()) {
       byBlock.remove(block);
     } else {
@@ -93,7 +95,7 @@ final class Differences {
       }
     }
     for (int suspect : members.nodes()) {
-      TreeSet<Integer> others = new TreeSet<>();
+      NavigableSet<Integer> others = new TreeSet<>();
       for (int node : members.nodes()) {
         if (node != suspect) {
           others.add(digests.get(node));

@@ -9,6 +9,7 @@ import io.polarj.storage.raft.replica.RaftReplica;
 import io.polarj.storage.store.Disk;
 import io.polarj.storage.store.DiskReplica;
 import java.util.ArrayDeque;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -30,9 +31,9 @@ public final class Repairs {
   private final Set<InjectedBug> injectedBugs;
   private final Donor donor;
   private final Comparison comparison;
-  private final TreeMap<ChunkId, ReplicaHealth> replicas = new TreeMap<>();
-  private final TreeMap<Long, SectorRepair> asked = new TreeMap<>();
-  private final TreeMap<Long, EntryRepair> askedEntries = new TreeMap<>();
+  private final NavigableMap<ChunkId, ReplicaHealth> replicas = new TreeMap<>();
+  private final NavigableMap<Long, SectorRepair> asked = new TreeMap<>();
+  private final NavigableMap<Long, EntryRepair> askedEntries = new TreeMap<>();
   private final ArrayDeque<SectorRepair> queue = new ArrayDeque<>();
   private int busy;
   private long lastId;
@@ -188,7 +189,7 @@ public final class Repairs {
     return self;
   }
 
-  TreeMap<ChunkId, ReplicaHealth> replicas() {
+  NavigableMap<ChunkId, ReplicaHealth> replicas() {
     return replicas;
   }
 

@@ -13,7 +13,7 @@ public record ScrubSettings(long periodMillis, long bytesPerSecond) {
   public static final ScrubSettings OFF = new ScrubSettings(0, 32L << 20);
 
   public ScrubSettings {
-    if (periodMillis < 0 || periodMillis > 0 && periodMillis < 100) {
+    if (periodMillis < 0 || (periodMillis > 0 && periodMillis < 100)) {
       throw new IllegalArgumentException(
           "scrub period of " + periodMillis + " ms is neither 0 (off) nor at least 100");
     }

@@ -109,7 +109,7 @@ public final class Scrubber {
 
   private void tick() {
     timer = null;
-    if (closed || resting && settings.periodMillis() == 0) {
+    if (closed || (resting && settings.periodMillis() == 0)) {
       return;
     }
     timer = loop.schedule(TICK_NANOS, this::tick);

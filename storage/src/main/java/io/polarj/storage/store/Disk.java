@@ -169,7 +169,7 @@ public final class Disk {
     String left = freeBlocks() + " free blocks are reserved for writes that other leaders commit";
     if (maxBlocks < Math.min(host.blocks(), table.blockCount())) {
       return "%s: the process has memory for %d GiB of data; give it more heap"
-          .formatted(left, maxBlocks * DiskGeometry.BLOCK_BYTES >> 30);
+          .formatted(left, (maxBlocks * DiskGeometry.BLOCK_BYTES) >> 30);
     }
     return host.limits() || dirty.lacksSpace() ? left + ": " + host : left;
   }

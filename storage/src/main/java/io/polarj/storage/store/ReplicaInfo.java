@@ -82,7 +82,7 @@ public record ReplicaInfo(
       throw new IllegalArgumentException(
           "chunk size " + chunkBytes + " is not a multiple of 64 KiB up to 1 TiB");
     }
-    if (origin < 0 || origin >= number && origin != 0 || originSnapshot < 0) {
+    if (origin < 0 || (origin >= number && origin != 0) || originSnapshot < 0) {
       throw new IllegalArgumentException(
           "replica " + number + " is a clone of " + origin + " at " + originSnapshot);
     }

@@ -170,7 +170,7 @@ final class RealCluster implements AutoCloseable {
 
   void createChunk() throws Exception {
     for (int node = 1; node <= NODES; node++) {
-      long id = 1_000_000 + node;
+      long id = 1_000_000L + node;
       long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
       ControlReply reply = null;
       while (reply == null && System.nanoTime() < end) { // the request is idempotent

@@ -135,7 +135,7 @@ class SpaceReleaseTest {
         cluster.write((long) block * BLOCK, page(round, BLOCK));
         content[block] = round;
       } else {
-        assertThat(cluster.discard(block * BLOCK, BLOCK).status()).isEqualTo(Status.OK);
+        assertThat(cluster.discard((long) block * BLOCK, BLOCK).status()).isEqualTo(Status.OK);
         content[block] = 0;
       }
       if (random.chance(0.3)) {

@@ -162,7 +162,7 @@ class CrashPointTest {
     private AppliedEntries entries() {
       long word = 0;
       for (long index : applied) {
-        word |= 1L << index - through - 1;
+        word |= 1L << (index - through - 1);
       }
       return new AppliedEntries(through, new long[] {word});
     }

@@ -135,7 +135,7 @@ final class DiskBench {
   static byte[] pattern(long index, int length) {
     byte[] bytes = new byte[length];
     for (int i = 0; i < length; i++) {
-      bytes[i] = (byte) (index * 31 + i / 4096 * 7 + i % 251);
+      bytes[i] = (byte) (index * 31 + i / 4096 * 7L + i % 251);
     }
     return bytes;
   }

@@ -204,6 +204,10 @@ class DiskTest {
 
   @Test
   void trimmedLogIsReusedIndefinitely() {
+    wrapTheLogRepeatedly();
+  }
+
+  private void wrapTheLogRepeatedly() {
     long walBytes = bench.disk.walBytes();
     long written = 0;
     for (long i = 1; written < 4 * walBytes; i++) {
@@ -243,7 +247,7 @@ class DiskTest {
     LogEntry kept = DiskBench.write(1, 0, DiskBench.pattern(99, 8192));
     idle.log().append(kept, error -> {});
     idle.log().saveHardState(new HardState(7, 3, 0, 1, 0, 0, 0, Membership.NONE), error -> {});
-    trimmedLogIsReusedIndefinitely();
+    wrapTheLogRepeatedly();
     DiskReplica back = bench.disk.replica(new ChunkId(2, 0));
     assertThat(back.recovered().entries()).containsExactly(kept.header());
     assertThat(back.recovered().hardState().term()).isEqualTo(7);

@@ -101,11 +101,10 @@ class SnapshotCrashPointTest {
     DiskBench bench = DiskBench.formatted(DEVICE_BYTES);
     bench.openOrFail();
     DiskReplica made = bench.create();
-    long confirmed = 0;
     bench.device.dieAfter(k);
     Incarnation first = new Incarnation(bench, made, 0, SnapshotSet.NONE);
     first.runWorkload(1);
-    confirmed = first.confirmed;
+    long confirmed = first.confirmed;
     bench.crash(random);
     if (secondCrashAfter >= 0) {
       bench.device.dieAfter(secondCrashAfter);

@@ -78,8 +78,8 @@ final class DaemonClient {
 
   /** Spreads thread IDs over the groups, whether they are consecutive or evenly spaced. */
   static int groupOf(long threadId, int groups) {
-    long spread = threadId * 0x9E3779B97F4A7C15L >>> 32; // Fibonacci hashing
-    return (int) (spread * groups >>> 32);
+    long spread = (threadId * 0x9E3779B97F4A7C15L) >>> 32; // Fibonacci hashing
+    return (int) ((spread * groups) >>> 32);
   }
 
   /** Returns the ring that tracks the epoch and the volume size. */

@@ -44,6 +44,7 @@ public final class DaemonDevice implements FencedDevice {
    * Completes when the daemon has opened the volume. Waits up to the I/O timeout for a daemon to
    * start. The loop must not have a custom idle strategy other than a doorbell.
    */
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback forwards the outcome.
   public static CompletableFuture<DaemonDevice> open(
       ThreadLoop loop,
       Path socket,

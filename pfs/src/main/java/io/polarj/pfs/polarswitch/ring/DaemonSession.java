@@ -113,6 +113,7 @@ final class DaemonSession {
   }
 
   /** Runs {@code step} on the loop and returns its error text, or an empty string on success. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The inner future is composed.
   private String outcome(Supplier<CompletableFuture<Void>> step) {
     try {
       CompletableFuture.supplyAsync(

@@ -79,10 +79,10 @@ record RingRequest(
         };
     boolean inData =
         kind == DISCARD
-            || place >= 0
+            || (place >= 0
                 && place % RingArea.UNIT == 0
                 && bytes <= dataBytes
-                && place <= dataBytes - bytes;
+                && place <= dataBytes - bytes);
     return number > 0
         && offset >= 0
         && offset % RingArea.UNIT == 0

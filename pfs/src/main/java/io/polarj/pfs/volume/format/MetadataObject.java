@@ -162,6 +162,7 @@ public sealed interface MetadataObject {
     }
   }
 
+  @SuppressWarnings("ClassInitializationDeadlock") // Only this field creates a Free.
   Free FREE = new Free();
 
   /** The object number in an inode id. */

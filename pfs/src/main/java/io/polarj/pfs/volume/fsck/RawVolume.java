@@ -16,7 +16,6 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.TreeMap;
 
 /**
  * A volume's metadata, read leniently: damaged parts are reported and skipped. The journal is
@@ -176,7 +175,7 @@ final class RawVolume {
   }
 
   private void replay() throws IOException {
-    TreeMap<Long, JournalScan.Found> batches = JournalScan.read(io, superBlock);
+    NavigableMap<Long, JournalScan.Found> batches = JournalScan.read(io, superBlock);
     lastBatch = batches.isEmpty() ? 0 : batches.lastKey();
     Anchor anchor = anchor();
     NavigableMap<Long, JournalScan.Found> wanted = batches;
@@ -191,7 +190,7 @@ final class RawVolume {
     long expected = 0;
     for (JournalScan.Found batch : wanted.values()) {
       boolean gap =
-          expected == 0 && anchor != null && wanted != batches
+          (expected == 0 && anchor != null && wanted != batches)
               ? batch.number() != anchor.firstBatch()
               : expected != 0 && batch.number() != expected;
       if (gap) {

@@ -199,7 +199,7 @@ final class TreeCheck {
     }
     List<Inode> newestFirst = new ArrayList<>(inodes.values());
     newestFirst.sort(
-        Comparator.comparingLong(Inode::modifiedMillis).reversed().thenComparing(Inode::id));
+        Comparator.comparingLong(Inode::modifiedMillis).reversed().thenComparingLong(Inode::id));
     for (Inode inode : newestFirst) {
       List<Extent> kept = new ArrayList<>();
       boolean whole = true;

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
 
@@ -26,7 +27,7 @@ record Batch(
     long number,
     long epoch,
     int sectors,
-    List<TreeMap<Integer, MetadataObject>> changes,
+    List<NavigableMap<Integer, MetadataObject>> changes,
     DataImages data) {
   private static final int HEADER_BYTES = 48;
   private static final int DATA_COUNT_BYTES = 4;
@@ -52,11 +53,12 @@ record Batch(
     return (bytes - 4) / IMAGE_BYTES;
   }
 
-  static int sectorsFor(List<TreeMap<Integer, MetadataObject>> changes, DataImages data) {
+  static int sectorsFor(List<NavigableMap<Integer, MetadataObject>> changes, DataImages data) {
     return Math.ceilDiv(HEADER_BYTES + bodyBytes(changes, data), VolumeLayout.SECTOR);
   }
 
-  private static int bodyBytes(List<TreeMap<Integer, MetadataObject>> changes, DataImages data) {
+  private static int bodyBytes(
+      List<NavigableMap<Integer, MetadataObject>> changes, DataImages data) {
     int body = DATA_COUNT_BYTES;
     for (Map<Integer, MetadataObject> change : changes) {
       body += bytesOf(change);
@@ -71,7 +73,7 @@ record Batch(
       long volumeId,
       long number,
       long epoch,
-      List<TreeMap<Integer, MetadataObject>> changes,
+      List<NavigableMap<Integer, MetadataObject>> changes,
       DataImages data) {
     int body = bodyBytes(changes, data);
     int sectors = sectorsFor(changes, data);
@@ -143,9 +145,9 @@ record Batch(
     if (crc != crc(checked, checked.length)) {
       return null;
     }
-    List<TreeMap<Integer, MetadataObject>> changes = new ArrayList<>();
+    List<NavigableMap<Integer, MetadataObject>> changes = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      TreeMap<Integer, MetadataObject> change = new TreeMap<>();
+      NavigableMap<Integer, MetadataObject> change = new TreeMap<>();
       int images = in.getCount(IMAGE_BYTES);
       for (int j = 0; j < images; j++) {
         int objectNo = in.getInt();

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
@@ -30,19 +31,20 @@ public final class JournalScan {
 
   /** The number of the newest batch; 0 when there is none. */
   public static long newest(DeviceIo io, SuperBlock superBlock) throws IOException {
-    TreeMap<Long, Found> batches = read(io, superBlock);
+    NavigableMap<Long, Found> batches = read(io, superBlock);
     return batches.isEmpty() ? 0 : batches.lastKey();
   }
 
   /** Returns the batches by number. */
-  public static TreeMap<Long, Found> read(DeviceIo io, SuperBlock superBlock) throws IOException {
+  public static NavigableMap<Long, Found> read(DeviceIo io, SuperBlock superBlock)
+      throws IOException {
     VolumeLayout layout = superBlock.layout();
     byte[] ring = new byte[(int) layout.journalBytes()];
     for (int at = 0; at < ring.length; at += PIECE_BYTES) {
       int bytes = Math.min(PIECE_BYTES, ring.length - at);
       System.arraycopy(io.readBytes(layout.journalOffset() + at, bytes), 0, ring, at, bytes);
     }
-    TreeMap<Long, Found> batches = new TreeMap<>();
+    NavigableMap<Long, Found> batches = new TreeMap<>();
     for (int at = 0; at < ring.length; at += VolumeLayout.SECTOR) {
       Batch batch = batchAt(ring, at, superBlock.volumeId());
       if (batch != null) {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
@@ -51,12 +52,15 @@ public final class JournalWriter {
   /** A transaction that is queued for the journal. */
   public static final class Ticket {
     private final long number;
-    private final TreeMap<Integer, MetadataObject> change;
+    private final NavigableMap<Integer, MetadataObject> change;
     private final NewData data;
     private final Runnable whenDurable;
 
     private Ticket(
-        long number, TreeMap<Integer, MetadataObject> change, NewData data, Runnable whenDurable) {
+        long number,
+        NavigableMap<Integer, MetadataObject> change,
+        NewData data,
+        Runnable whenDurable) {
       this.number = number;
       this.change = change;
       this.data = data;
@@ -184,14 +188,14 @@ public final class JournalWriter {
    * Queues a transaction. {@code whenDurable} runs once it is durable, before any waiter returns.
    * It blocks the journal, so it must not wait, least of all for a journal write.
    */
-  public Ticket enqueue(TreeMap<Integer, MetadataObject> change, Runnable whenDurable)
+  public Ticket enqueue(NavigableMap<Integer, MetadataObject> change, Runnable whenDurable)
       throws PfsException {
     return enqueue(change, null, whenDurable);
   }
 
   /** Queues a transaction with data that {@link #admit} has accepted. */
   public synchronized Ticket enqueue(
-      TreeMap<Integer, MetadataObject> change, NewData data, Runnable whenDurable)
+      NavigableMap<Integer, MetadataObject> change, NewData data, Runnable whenDurable)
       throws PfsException {
     checkWritable();
     if (Batch.bytesOf(change) > maxChangeBytes) {
@@ -373,7 +377,7 @@ public final class JournalWriter {
           Stream.concat(newest.withData.stream(), group.stream())
               .filter(Ticket::hasDataInFlight)
               .toList();
-      List<TreeMap<Integer, MetadataObject>> changes =
+      List<NavigableMap<Integer, MetadataObject>> changes =
           group.stream().map(ticket -> ticket.change).toList();
       DataImages data =
           new DataImages(withData.stream().map(ticket -> ticket.data.image()).toList());
@@ -423,7 +427,7 @@ public final class JournalWriter {
     return superBlock.layout().journalOffset() + nextSector * VolumeLayout.SECTOR;
   }
 
-  private byte[] encode(List<TreeMap<Integer, MetadataObject>> changes, DataImages data) {
+  private byte[] encode(List<NavigableMap<Integer, MetadataObject>> changes, DataImages data) {
     return Batch.encode(superBlock.volumeId(), nextBatch, epoch, changes, data);
   }
 

@@ -178,6 +178,7 @@ public final class VolumeLock {
     }
 
     @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // The callback only posts to the loop.
     public void raiseEpoch(long from) {
       fence
           .raise(from)

@@ -9,6 +9,7 @@ import io.polarj.pfs.volume.format.MetadataObject.NamePart;
 import io.polarj.pfs.volume.format.MetadataObject.SlotArea;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
@@ -17,13 +18,13 @@ import java.util.TreeMap;
  */
 public final class Change {
   private final Namespace namespace;
-  private final TreeMap<Integer, MetadataObject> images = new TreeMap<>();
+  private final NavigableMap<Integer, MetadataObject> images = new TreeMap<>();
 
   public Change(Namespace namespace) {
     this.namespace = namespace;
   }
 
-  public TreeMap<Integer, MetadataObject> images() {
+  public NavigableMap<Integer, MetadataObject> images() {
     return images;
   }
 

@@ -4,6 +4,7 @@ import io.polarj.pfs.file.Access;
 import io.polarj.pfs.volume.format.MetadataObject.Inode;
 import io.polarj.pfs.volume.format.VolumeLayout;
 import java.util.Collections;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -35,7 +36,7 @@ public final class InodeState {
   private volatile Appended appended;
 
   /** For a directory, its entries by name. */
-  private final TreeMap<String, Child> children;
+  private final NavigableMap<String, Child> children;
 
   /** The map that the namespace assembles from several objects, before it is published. */
   private ExtentMap nextMap = ExtentMap.EMPTY;
@@ -196,7 +197,7 @@ public final class InodeState {
     return version.image().links();
   }
 
-  public TreeMap<String, Child> children() {
+  public NavigableMap<String, Child> children() {
     return children;
   }
 

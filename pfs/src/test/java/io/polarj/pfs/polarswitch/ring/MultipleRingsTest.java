@@ -69,7 +69,7 @@ final class MultipleRingsTest extends DaemonDeviceTest {
                 new SharedMemory.Name(ProcessHandle.current().pid(), number, Files.size(file)));
           }
         } catch (NoSuchFileException closedSince) {
-          continue;
+          // The descriptor was closed after it was listed.
         }
       }
     }

@@ -86,6 +86,7 @@ final class RingSimulation {
     private int copies;
     private boolean over;
 
+    @SuppressWarnings("FutureReturnValueIgnored") // A failure shows as missing progress.
     Daemon(int steps) {
       this.process = new SimProcess(time, servers, steps, this::died);
       process.execute(() ->
@@ -179,6 +180,7 @@ final class RingSimulation {
     }
 
     @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // A failure shows as missing progress.
     public void raise(long epoch) {
       process.execute(() ->
           served

@@ -163,6 +163,7 @@ final class VolumeLockTest {
   }
 
   @Test
+  @SuppressWarnings("FutureReturnValueIgnored") // A release never fails.
   void releasedVolumeIsTakenWithoutWaitingForALease() {
     Host alpha = new Host(1, "alpha");
     VolumeLock first = got(alpha.nonPreemptive());

@@ -358,6 +358,7 @@ final class DisniVerbs implements Verbs {
   /** One {@code ibv_qp}. */
   private record DisniQueuePair(RdmaCmId id, IbvQP pair) implements QueuePair {
     @Override
+    @SuppressWarnings("JdkObsolete") // DiSNI takes linked lists.
     public Request prepareSend(long requestId, long address, int key) throws IOException {
       IbvSendWR send = new IbvSendWR();
       send.setWr_id(requestId);
@@ -369,6 +370,7 @@ final class DisniVerbs implements Verbs {
     }
 
     @Override
+    @SuppressWarnings("JdkObsolete") // DiSNI takes linked lists.
     public Request prepareReceive(long requestId, long address, int length, int key)
         throws IOException {
       IbvRecvWR receive = new IbvRecvWR();

@@ -9,7 +9,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +23,7 @@ final class RegisteredPool {
   private final long pieceBytes;
   private final int limit;
   private final List<Piece> all = new ArrayList<>();
-  private final Map<Verbs.Device, ArrayDeque<Piece>> free = new IdentityHashMap<>();
+  private final IdentityHashMap<Verbs.Device, ArrayDeque<Piece>> free = new IdentityHashMap<>();
 
   RegisteredPool(long pieceBytes, int limit) {
     this.pieceBytes = pieceBytes;

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
@@ -34,7 +33,7 @@ final class VerbsLoop implements LoopPoller {
   private final Thread loopThread;
   private final RegisteredPool memory;
   private final Int2ObjectHashMap<RdmaConnection> connections = new Int2ObjectHashMap<>();
-  private final Map<Verbs.Id, Consumer<Verbs.Event>> ids = new IdentityHashMap<>();
+  private final IdentityHashMap<Verbs.Id, Consumer<Verbs.Event>> ids = new IdentityHashMap<>();
   private final List<WatchedDevice> devices = new ArrayList<>();
   private final List<RdmaConnection> touched = new ArrayList<>();
   private final Verbs.Completions sink = this::completed;

@@ -224,15 +224,7 @@ final class RdmaNetworkTest extends NetworkContract {
   void peerThatDoesNotReadCostsNoMoreThanTheLimit() throws Exception {
     smallBuffers(4);
     settings = new RdmaSettings(CLUSTER, 2_000, 10, 1_000, 8 << 20, 1024, 4, 16);
-    BlockingQueue<Message> received = new LinkedBlockingQueue<>();
-    Address address =
-        listen(
-            open(serverLoop),
-            null,
-            (from, message) -> {
-              received.add(message);
-              from.send(message);
-            });
+    Address address = listen(open(serverLoop), null, (from, message) -> from.send(message));
     RdmaNetwork client = (RdmaNetwork) open(clientLoop);
     Link link = client.connect(address, (from, message) -> answers.add(message));
     send(link, new Ping(0, new byte[0]));

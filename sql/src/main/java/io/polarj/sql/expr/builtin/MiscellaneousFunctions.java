@@ -24,6 +24,7 @@ public final class MiscellaneousFunctions {
   private static final double[] TIME_SIZES = {1, 1e3, 1e6, 1e9, 1e12, 60e12, 3600e12, 86400e12};
 
   /** As in MySQL, the count starts at the start time in seconds, shifted by 24 bits. */
+  @SuppressWarnings("TimeInStaticInitializer") // Any time of this run will do.
   private static final AtomicLong SHORT_UUIDS =
       new AtomicLong(Instant.now().getEpochSecond() << 24);
 

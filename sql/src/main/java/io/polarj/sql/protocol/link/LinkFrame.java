@@ -78,7 +78,6 @@ public sealed interface LinkFrame {
    * @param endedTransaction whether a command that ran aside has committed implicitly
    * @param rest the payload to run in place of an unfinished command, or null to run all of it
    */
-  @SuppressWarnings("ArrayRecordComponent") // never compared or modified
   record Report(
       Outcome outcome,
       Status status,

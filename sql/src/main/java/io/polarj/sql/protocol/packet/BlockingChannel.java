@@ -22,8 +22,9 @@ import org.slf4j.LoggerFactory;
  * waits for a message or for the peer to read. A statement therefore runs on the thread that read
  * it, and a slow client blocks only its own thread.
  *
- * <p>Owned by one thread; {@link #close} and {@link #wakeUp} are thread-safe. @param <M> the
- * messages of the channel's decoder
+ * <p>Owned by one thread; {@link #close} and {@link #wakeUp} are thread-safe.
+ *
+ * @param <M> the messages of the channel's decoder
  */
 public final class BlockingChannel<M> {
   private static final Logger LOG = LoggerFactory.getLogger(BlockingChannel.class);
@@ -37,6 +38,7 @@ public final class BlockingChannel<M> {
   private boolean ended;
 
   /** Takes over an unregistered channel. The calling thread becomes the owner. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel.
   public BlockingChannel(
       Channel channel,
       IoHandlerFactory ioHandlers,
@@ -93,6 +95,7 @@ public final class BlockingChannel<M> {
    * Throws UncheckedIOException if the client has disconnected or has read nothing within the
    * timeout. This aborts the running statement, whose result can no longer be delivered.
    */
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel.
   public void awaitWritable(LongSupplier timeoutSeconds) {
     if (channel.isActive() && channel.isWritable()) {
       return;
@@ -133,11 +136,13 @@ public final class BlockingChannel<M> {
   }
 
   /** Ends the connection. The owner notices at its next read. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel.
   public void close() {
     channel.close();
   }
 
   /** The owner's last call: closes the channel and ends the loop. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel.
   public void shutDown() {
     channel.flush().close();
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(5);
@@ -176,6 +181,7 @@ public final class BlockingChannel<M> {
     }
 
     @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel.
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
       failure = cause;
       ended = true;

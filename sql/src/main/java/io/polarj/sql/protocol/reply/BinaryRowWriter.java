@@ -99,7 +99,7 @@ public final class BinaryRowWriter implements RowWriter {
 
   private static void writeTime(PacketWriter out, Duration value) {
     Duration magnitude = value.abs();
-    int micros = magnitude.getNano() / 1000;
+    int micros = magnitude.toNanosPart() / 1000;
     if (magnitude.isZero()) {
       out.writeByte(0);
       return;

@@ -104,7 +104,7 @@ public final class CopyReceiver {
       acknowledge(piece.snapshot(), true);
       return;
     }
-    if (replica.now() < backoffUntil || active && piece.snapshot() < snapshot) {
+    if (replica.now() < backoffUntil || (active && piece.snapshot() < snapshot)) {
       return; // backing off, or a late piece of an abandoned copy
     }
     if (busy && active) {
@@ -120,11 +120,11 @@ public final class CopyReceiver {
       replay.restart(snapshot);
       cleared = 0;
       place(piece.era(), 0);
-    } else if (!active || piece.snapshot() > snapshot || piece.since() == 0 && since != 0) {
+    } else if (!active || piece.snapshot() > snapshot || (piece.since() == 0 && since != 0)) {
       begin(piece);
     }
     stalled = replica.applies().idle() ? 0 : stalled + 1;
-    if (busy || stalled > 0 && stalled < MAX_STALLED_PIECES) {
+    if (busy || (stalled > 0 && stalled < MAX_STALLED_PIECES)) {
       return;
     }
     if (piece.asks()) {

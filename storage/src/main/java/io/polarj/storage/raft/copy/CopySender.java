@@ -256,7 +256,7 @@ public final class CopySender {
     int era = eras.get(layer);
     int before = before();
     boolean present = era == known.era();
-    if (!present && !known.has(era) || before != 0 && !known.has(before)) {
+    if ((!present && !known.has(era)) || (before != 0 && !known.has(before))) {
       broken = true; // a snapshot of this copy was deleted
       return;
     }

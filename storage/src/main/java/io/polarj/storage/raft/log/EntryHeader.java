@@ -110,8 +110,8 @@ public record EntryHeader(
 
   public boolean overlaps(long otherOffset, long otherLength) {
     return kind.isSnapshotOperation()
-        || kind.changesBytes()
+        || (kind.changesBytes()
             && offset < otherOffset + otherLength
-            && otherOffset < offset + length;
+            && otherOffset < offset + length);
   }
 }

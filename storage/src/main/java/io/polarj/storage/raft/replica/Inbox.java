@@ -109,7 +109,7 @@ final class Inbox {
     }
     boolean wiped = core.injects(InjectedBug.WIPED_VOTER_TAKES_PART);
     if (message instanceof RaftMessage.Heartbeat beat
-        && (beat.members().learns(core.self) || wiped && beat.members().votes(core.self))) {
+        && (beat.members().learns(core.self) || (wiped && beat.members().votes(core.self)))) {
       listener.met(beat.members().all());
       core.journal.save(core.journal.hard().withMembers(beat.members()), () -> {});
       return true;

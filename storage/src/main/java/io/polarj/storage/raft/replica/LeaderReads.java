@@ -53,7 +53,7 @@ final class LeaderReads {
   }
 
   void read(int snapshot, long offset, int length, ReadReplyCallback done) {
-    if (alone || core.settings.leaseReads() && lease.valid()) {
+    if (alone || (core.settings.leaseReads() && lease.valid())) {
       core.applies.read(snapshot, core.journal.last(), offset, length, done);
       return;
     }

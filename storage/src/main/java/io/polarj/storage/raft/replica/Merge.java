@@ -146,7 +146,7 @@ final class Merge {
       }
     } else if (own == null
         || own.header.kind() == EntryKind.NOOP
-        || own.header.segment() != segment && !core.injects(InjectedBug.REVIVE_GHOST)
+        || (own.header.segment() != segment && !core.injects(InjectedBug.REVIVE_GHOST))
         || ghostDiffers(own, choice)) {
       core.loop.reached(RaftProbe.MERGE_TOOK_ENTRY);
       wanted.put(index, choice.holder);

@@ -59,7 +59,7 @@ public record ReplicaSetup(
   }
 
   public ReplicaSetup {
-    if (self <= 0 || !members.unknown() && !members.votes(self)) {
+    if (self <= 0 || (!members.unknown() && !members.votes(self))) {
       throw new IllegalArgumentException("replica " + self + " is not one of " + members);
     }
   }
