@@ -362,7 +362,7 @@ SqlNode TemporalLiteral() :
     <MYSQL_TEMPORAL> { kind = token.image; pos = getPos(); }
     value = StringLiteral()
     {
-        final ColumnType type = TemporalWords.literal(kind, token.image);
+        final ColumnType type = TemporalKeywords.literal(kind, token.image);
         return SqlStdOperatorTable.CAST.createCall(pos, value, CastType.spec(type, pos));
     }
 }
@@ -380,7 +380,7 @@ SqlNode OdbcTemporalLiteral() :
         require(lexed(1).is("D") || lexed(1).is("T") || lexed(1).is("TS"));
         kind = lexed(1).is("D") ? "DATE" : lexed(1).is("T") ? "TIME" : "TIMESTAMP";
     }
-    <IDENTIFIER> value = StringLiteral() { type = TemporalWords.literal(kind, token.image); } <RBRACE>
+    <IDENTIFIER> value = StringLiteral() { type = TemporalKeywords.literal(kind, token.image); } <RBRACE>
     { return SqlStdOperatorTable.CAST.createCall(getPos(), value, CastType.spec(type, getPos())); }
 }
 
@@ -404,7 +404,7 @@ SqlLiteral IntervalUnit() :
 {
     ( <IDENTIFIER> | <RESERVED> )
     {
-        final String unit = TemporalWords.unit(token.image);
+        final String unit = TemporalKeywords.unit(token.image);
         if (unit == null) {
             throw new ParseException("not a unit of time: " + token.image);
         }

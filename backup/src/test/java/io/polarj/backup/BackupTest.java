@@ -214,7 +214,7 @@ class BackupTest {
     Path undo = root.resolve("source" + Tablespaces.path(Tablespaces.UNDO));
     long large = Files.size(undo);
     transaction.rollback();
-    engine.bounds().purgeBound(() -> Long.MAX_VALUE);
+    engine.bounds().purgeHorizon(() -> Long.MAX_VALUE);
     engine.diagnostics().purgeNow();
     engine.kernel().flushAndCheckpoint();
     archive.catchUp();

@@ -83,7 +83,7 @@ final class Site implements AutoCloseable {
     RedoSource source = RedoSource.start(primary, files, settings);
     primary.bounds().flushBound(FlushBound.NONE);
     primary.bounds().releaseStartupRedoHold();
-    primary.bounds().purgeBound(() -> Long.MAX_VALUE);
+    primary.bounds().purgeHorizon(() -> Long.MAX_VALUE);
     cleanup.push(source::close);
     cleanup.push(primary::abandon);
     shipper = () -> Optional.of(source);

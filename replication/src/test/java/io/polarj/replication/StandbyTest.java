@@ -131,7 +131,7 @@ class StandbyTest {
 
   @Test
   void undoThatShrinksDuringTheCopyShrinksOnBothVolumes() throws Exception {
-    source.primary.bounds().purgeBound(() -> 0);
+    source.primary.bounds().purgeHorizon(() -> 0);
     for (int i = 0; i < 100; i++) {
       String value = String.valueOf(i % 10).repeat(60_000);
       Accounts.run(source.primary, t -> Accounts.setText(source.primary, t, 1, value));
@@ -141,7 +141,7 @@ class StandbyTest {
     standby.replies =
         reply -> {
           if (reply instanceof CopyPlan) {
-            source.primary.bounds().purgeBound(() -> Long.MAX_VALUE);
+            source.primary.bounds().purgeHorizon(() -> Long.MAX_VALUE);
             shrinkUndo();
           }
           return reply;

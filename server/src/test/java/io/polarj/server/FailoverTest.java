@@ -164,7 +164,7 @@ final class FailoverTest {
             new RoleSpec.Node(
                     new NodeSpec(number, port + number, port, number == 0), port + 2, false)
                 .start(RoleContext.alone(data, identity, settings, networks));
-    try (Role _ = PolarCtrlRole.startAlone(data, identity, settings, networks);
+    try (Role _ = PolarCtrlRole.startOffline(data, identity, settings, networks);
         Role _ = storage.apply(1);
         Role _ = storage.apply(2);
         Role _ = storage.apply(3);

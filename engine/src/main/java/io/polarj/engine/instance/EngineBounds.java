@@ -23,7 +23,7 @@ public final class EngineBounds {
   }
 
   /** Sets an LSN that purge never passes, whatever its wait limit; Long.MAX_VALUE for none. */
-  public void purgeBound(LongSupplier bound) {
+  public void purgeHorizon(LongSupplier bound) {
     components.purge.remoteBound(bound);
   }
 

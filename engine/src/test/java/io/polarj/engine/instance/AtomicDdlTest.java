@@ -61,7 +61,7 @@ class AtomicDdlTest {
 
   private ReplicaEngine startReplica() {
     primary.bounds().flushBound(() -> 0);
-    primary.bounds().purgeBound(() -> 0);
+    primary.bounds().purgeHorizon(() -> 0);
     ReplicaEngine replica = ReplicaEngine.open(files.readOnlyMount(), EngineConfig.small());
     replica.applyTo(flushLog());
     replica.serve();

@@ -78,7 +78,7 @@ public record Blobs(Engine engine, String name) {
   /** Rewrites row 0 until there are 6 MiB of undo, and stops purge until {@link #shrinkUndo}. */
   public void fillUndo() {
     PrimaryEngine primary = (PrimaryEngine) engine;
-    primary.bounds().purgeBound(() -> 0);
+    primary.bounds().purgeHorizon(() -> 0);
     for (int i = 0; i <= 32; i++) {
       putAll(1, 200_000, primary.kernel().newestLsn());
     }
@@ -86,7 +86,7 @@ public record Blobs(Engine engine, String name) {
 
   /** Synchronously does the background threads' work of shrinking undo. */
   public static void shrinkUndo(PrimaryEngine primary) {
-    primary.bounds().purgeBound(() -> Long.MAX_VALUE);
+    primary.bounds().purgeHorizon(() -> Long.MAX_VALUE);
     primary.diagnostics().purgeNow();
     primary.kernel().flushAndCheckpoint();
     primary.kernel().maintainSpace();

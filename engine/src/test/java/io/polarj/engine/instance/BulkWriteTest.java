@@ -336,7 +336,7 @@ class BulkWriteTest {
   @Test
   void purgeStopsWithinALargeTransactionAndResumesThere() {
     int rows = 70_000;
-    engine.bounds().purgeBound(() -> 0);
+    engine.bounds().purgeHorizon(() -> 0);
     run(
         engine,
         t -> {
@@ -345,9 +345,9 @@ class BulkWriteTest {
               .forEach(id -> batch.insert(new Object[] {id, id, null}));
           batch.finish();
         });
-    engine.bounds().purgeBound(() -> Long.MAX_VALUE);
+    engine.bounds().purgeHorizon(() -> Long.MAX_VALUE);
     engine.diagnostics().purgeNow();
-    engine.bounds().purgeBound(() -> 0);
+    engine.bounds().purgeHorizon(() -> 0);
     run(engine, t -> change(t, rows, null).finish());
     int undoPages = engine.transactions().segments().pages().size();
 

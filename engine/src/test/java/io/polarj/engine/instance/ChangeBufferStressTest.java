@@ -56,7 +56,7 @@ final class ChangeBufferStressTest {
       replica.applyTo(primary.kernel().durableLsn());
       replica.serve();
       primary.bounds().flushBound(replica::appliedLsn);
-      primary.bounds().purgeBound(replica::oldestSnapshot);
+      primary.bounds().purgeHorizon(replica::oldestSnapshot);
       Random random = new Random(0);
       CompletableFuture<Void> replicaReader = repeat(() -> compare(replica));
       List<CompletableFuture<Void>> others =
@@ -78,7 +78,7 @@ final class ChangeBufferStressTest {
             .join();
         others.forEach(CompletableFuture::join);
       }
-      primary.bounds().purgeBound(() -> Long.MAX_VALUE);
+      primary.bounds().purgeHorizon(() -> Long.MAX_VALUE);
       assertThat(primary.check()).isEmpty();
       assertNothingIsLeftMarked();
       assertThat(primary.status().counters().get("Polarj_change_buffer_changes")).isPositive();

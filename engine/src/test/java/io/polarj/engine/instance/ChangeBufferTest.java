@@ -411,7 +411,7 @@ final class ChangeBufferTest {
       engine.abandon();
       engine = PrimaryEngine.openHeld(fileSystem, ON, replica.kernel().warmStart(() -> {}));
       engine.bounds().flushBound(() -> Long.MAX_VALUE);
-      engine.bounds().purgeBound(() -> Long.MAX_VALUE);
+      engine.bounds().purgeHorizon(() -> Long.MAX_VALUE);
       assertConsistent();
       assertThat(engine.kernel().pool().inheritedCount()).isPositive();
       cold(() -> changeRows(1));

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Many writers with long values run into a full volume while a standby holds all redo files. They
- * must leave enough redo for the DROP that ends the shortage.
+ * must leave enough redo for the DROP that frees the space.
  */
 final class FullVolumeWorkloadTest {
   private static final EngineConfig CONFIG =

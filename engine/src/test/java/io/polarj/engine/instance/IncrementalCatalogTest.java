@@ -39,7 +39,7 @@ class IncrementalCatalogTest {
   void start() {
     SCHEMAS.forEach(primary::createSchema);
     primary.bounds().flushBound(() -> 0);
-    primary.bounds().purgeBound(() -> 0);
+    primary.bounds().purgeHorizon(() -> 0);
     replica = ReplicaEngine.open(files.readOnlyMount(), EngineConfig.small());
     replica.applyTo(flushLog());
     replica.serve();

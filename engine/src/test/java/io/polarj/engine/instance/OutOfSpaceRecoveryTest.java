@@ -236,7 +236,7 @@ final class OutOfSpaceRecoveryTest {
     Blobs table = Blobs.create(engine, "t");
     table.putAll(1, 3000, 0);
     engine.kernel().flushAndCheckpoint();
-    engine.bounds().purgeBound(() -> 0);
+    engine.bounds().purgeHorizon(() -> 0);
     disks.refuseNewDataBlocks();
     Transaction transaction = table.begin();
     assertThatThrownBy(

@@ -100,7 +100,7 @@ class ReplicaEngineTest {
   void snapshotOnTheReplicaStaysWhileRedoIsApplied() {
     Transaction reader = begin(replica);
     assertThat(n(replica, reader, 1)).isEqualTo(10L);
-    primary.bounds().purgeBound(replica::oldestSnapshot);
+    primary.bounds().purgeHorizon(replica::oldestSnapshot);
     run(primary, t -> setN(primary, t, 1, 11L));
     run(primary, t -> delete(primary, t, 2));
     primary.diagnostics().purgeNow();
@@ -159,7 +159,7 @@ class ReplicaEngineTest {
   /** Recovery or a replica may stop at any LSN. If the table exists there, its file must too. */
   @Test
   void fileOfADroppedTableStaysAsLongAsTheLogMayEndBeforeItsRemoval() {
-    primary.bounds().purgeBound(() -> 0);
+    primary.bounds().purgeHorizon(() -> 0);
     primary.dropTable(SCHEMA, TABLE, 1);
     replica.applyTo(primary.dictionary().dropped().getFirst().lsn());
     assertThat(replica.catalog().tables(SCHEMA)).isEmpty();
@@ -167,7 +167,7 @@ class ReplicaEngineTest {
 
   @Test
   void readerOfADroppedIndexGetsTableChanged() {
-    primary.bounds().purgeBound(replica::oldestSnapshot);
+    primary.bounds().purgeHorizon(replica::oldestSnapshot);
     run(
         primary,
         t -> {
@@ -198,7 +198,7 @@ class ReplicaEngineTest {
 
   @Test
   void newerCommitsAreNotReadThroughAnOlderDefinition() {
-    primary.bounds().purgeBound(replica::oldestSnapshot);
+    primary.bounds().purgeHorizon(replica::oldestSnapshot);
     Transaction early = begin(replica);
     Table before = open(replica, early);
     // Other transactions write while the DDL waits for the replicas.
@@ -221,7 +221,7 @@ class ReplicaEngineTest {
 
   @Test
   void snapshotWithALaterCommitDoesNotSeeTheRowsOfATruncatedTable() {
-    primary.bounds().purgeBound(replica::oldestSnapshot);
+    primary.bounds().purgeHorizon(replica::oldestSnapshot);
     primary.createTable(Fixture.table("log"));
     catchUp();
     primary
@@ -283,7 +283,7 @@ class ReplicaEngineTest {
               }
             });
     Random random = new Random(3);
-    primary.bounds().purgeBound(replica::oldestSnapshot);
+    primary.bounds().purgeHorizon(replica::oldestSnapshot);
     run(primary, t -> setN(primary, t, 1, 0L));
     for (long k = 1; k <= 600 && failures.isEmpty(); k++) {
       long commit = k;

@@ -76,7 +76,7 @@ class StatisticsTest {
   @Test
   void smallTableIsCountedExactlyWithoutItsDeletedRows() {
     load(0, 3000, 7, 20);
-    primary.bounds().purgeBound(() -> 0);
+    primary.bounds().purgeHorizon(() -> 0);
     run(primary, t -> delete(primary, t, 5));
     TableStatistics statistics = analyze();
     assertThat(statistics.rows()).isEqualTo(2999);

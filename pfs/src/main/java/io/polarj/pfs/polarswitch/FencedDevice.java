@@ -29,7 +29,7 @@ public interface FencedDevice extends VolumeDevice {
    * Restores the normal timeout, for a caller that is about to close the device. For requests in
    * flight the timeout starts now, except for those already handed to the host's daemon.
    */
-  void waitNoLonger();
+  void restoreTimeout();
 
   /**
    * Uses this epoch for later writes and makes a read-only device writable. Writes in flight under

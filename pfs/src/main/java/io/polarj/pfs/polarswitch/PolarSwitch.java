@@ -310,7 +310,7 @@ public final class PolarSwitch implements FencedDevice {
   }
 
   @Override
-  public void waitNoLonger() {
+  public void restoreTimeout() {
     waitIndefinitely = false;
     loop.execute(() -> core.endWithin(timeoutNanos()));
   }

@@ -203,7 +203,7 @@ final class PolarSwitchTest {
   }
 
   @Test
-  void deposedWriterGetsEstaleForThisAndEveryLaterWriteButReadsGoOn() {
+  void deposedWriterGetsEstaleForThisAndEveryLaterWriteButReadsContinue() {
     servers.newestEpoch = 2;
     Outcome first = write(0, filled(4096, 5));
     loop.run(50);
@@ -267,7 +267,7 @@ final class PolarSwitchTest {
     servers.down.addAll(List.of(1, 2, 3));
     Outcome outcome = write(0, filled(4096, 5));
     loop.run(60_000);
-    device.waitNoLonger();
+    device.restoreTimeout();
     loop.run(29_900);
     assertThat(outcome.done).isFalse();
     loop.run(200);

@@ -46,10 +46,10 @@ final class KnownFaultsTest {
     assertThat(names(writer(device.reopen(false)))).containsExactly("before");
 
     MemoryVolumeDevice same = formatted(16 << 20, OPTIONS);
-    PfsVolume goesOn = writer(same);
+    PfsVolume survivor = writer(same);
     same.failNextWrite();
-    assertThatThrownBy(() -> goesOn.mkdir("/failed")).isInstanceOf(IOException.class);
-    goesOn.mkdir("/after");
+    assertThatThrownBy(() -> survivor.mkdir("/failed")).isInstanceOf(IOException.class);
+    survivor.mkdir("/after");
     assertThat(names(writer(same.reopen(false)))).containsExactly("after", "failed");
   }
 
@@ -176,14 +176,14 @@ final class KnownFaultsTest {
     assertThat(names(writer(device.reopen(false)))).containsExactly("created", "linked", "other");
 
     MemoryVolumeDevice same = device.reopen(false);
-    PfsVolume goesOn = writer(same);
+    PfsVolume survivor = writer(same);
     same.failNextWrite();
-    assertThatThrownBy(() -> goesOn.open("/again", NEW)).isInstanceOf(IOException.class);
-    write(goesOn, "/again", 0, 1, 4 * BLOCK);
-    for (String name : names(goesOn)) {
-      goesOn.unlink("/" + name);
+    assertThatThrownBy(() -> survivor.open("/again", NEW)).isInstanceOf(IOException.class);
+    write(survivor, "/again", 0, 1, 4 * BLOCK);
+    for (String name : names(survivor)) {
+      survivor.unlink("/" + name);
     }
-    assertThat(goesOn.space().freeBytes()).isEqualTo(free);
+    assertThat(survivor.space().freeBytes()).isEqualTo(free);
   }
 
   /** INV-PFS-3: the checkpoint failed to advance the high-water mark in the anchor. */

@@ -41,7 +41,7 @@ final class SlotGrowthTest {
     }
   }
 
-  private static void isSound(MemoryVolumeDevice device, PfsVolume fs) throws IOException {
+  private static void assertConsistent(MemoryVolumeDevice device, PfsVolume fs) throws IOException {
     FsckReport report = Fsck.verify(device, true);
     assertThat(report.findings()).isEmpty();
     assertThat((report.blocks() - report.usedBlocks()) * FEW.blockBytes())
@@ -61,7 +61,7 @@ final class SlotGrowthTest {
     }
     assertThat(follower.space()).isEqualTo(fs.space());
     write(fs, "/data", 0, 1, (int) fs.space().freeBytes());
-    isSound(device, fs);
+    assertConsistent(device, fs);
     PfsVolume after = writer(device.reopen(false));
     assertThat(names(after)).isEqualTo(names(fs));
     assertThat(after.space()).isEqualTo(fs.space());
@@ -114,7 +114,7 @@ final class SlotGrowthTest {
       }
     }
     assertThat(reader(device).extents("/sparse")).hasSize(extents);
-    isSound(device, fs);
+    assertConsistent(device, fs);
   }
 
   @Test

@@ -82,7 +82,7 @@ public final class SpillSpace {
     try {
       PrivateFiles.createDirectories(directory);
       if (createdFiles.get() == 0) {
-        removeLeftovers();
+        removeOrphanedFiles();
       }
       // On Unix, DELETE_ON_CLOSE unlinks the file right after open(2).
       FileChannel channel =
@@ -106,7 +106,7 @@ public final class SpillSpace {
    * A crash between open(2) and unlink(2) leaves an empty file. Removing a name that another
    * process has just opened is harmless, and the names of other users cannot be removed.
    */
-  private void removeLeftovers() {
+  private void removeOrphanedFiles() {
     File[] leftovers = directory.toFile().listFiles((_, name) -> name.startsWith(PREFIX));
     Stream.ofNullable(leftovers)
         .flatMap(Arrays::stream)

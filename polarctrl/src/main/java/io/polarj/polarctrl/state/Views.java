@@ -245,7 +245,7 @@ final class Views {
   private ReplicaView replica(ChunkId id, int node, ChunkHealth.Assessment chunk, long nowNanos) {
     ReportTable.Replica replica = parts.reports().replica(id, node);
     ChunkReport report = replica == null ? null : replica.report();
-    ChunkReport.Health health = report == null ? ChunkReport.Health.SOUND : report.health();
+    ChunkReport.Health health = report == null ? ChunkReport.Health.HEALTHY : report.health();
     return new ReplicaView(
         node,
         report == null ? "VOTER" : report.role().name(),
@@ -258,7 +258,7 @@ final class Views {
         health.open(),
         health.repaired(),
         health.divergent(),
-        health.odd(),
+        health.outlier(),
         health.passes());
   }
 

@@ -14,13 +14,13 @@ final class DivergentReplicasTest {
   private final long volume = bench.volume("db", 2);
   private final ChunkId chunk = new ChunkId(volume, 0);
 
-  private void differ(ChunkId id, int odd) {
+  private void differ(ChunkId id, int outlier) {
     bench.servers.group(id).divergent = 3;
-    bench.servers.group(id).odd = odd;
+    bench.servers.group(id).outlier = outlier;
     bench.servers.remade.add(id);
   }
 
-  private List<PlanView> remakes() {
+  private List<PlanView> rebuilds() {
     return bench.all().stream().filter(plan -> plan.kind().equals("ODD_REPLICA")).toList();
   }
 
@@ -31,20 +31,21 @@ final class DivergentReplicasTest {
   @Test
   void divergentReplicaIsRebuiltEvenIfItLeads() {
     for (ChunkId id : List.of(chunk, new ChunkId(volume, 1))) {
-      int odd = id.equals(chunk) ? bench.servers.group(id).leader : bench.voters(volume, 1).get(1);
-      long before = generation(id, odd);
-      differ(id, odd);
+      int outlier =
+          id.equals(chunk) ? bench.servers.group(id).leader : bench.voters(volume, 1).get(1);
+      long before = generation(id, outlier);
+      differ(id, outlier);
       bench.runSeconds(25);
-      assertThat(generation(id, odd))
+      assertThat(generation(id, outlier))
           .as("rebuilt before the reports have settled")
           .isEqualTo(before);
       bench.runSeconds(40);
       assertThat(bench.voters(volume, id.index())).containsExactlyInAnyOrder(1, 2, 3);
-      assertThat(generation(id, odd)).isGreaterThan(before);
-      assertThat(remakes()).extracting("from").contains(odd);
+      assertThat(generation(id, outlier)).isGreaterThan(before);
+      assertThat(rebuilds()).extracting("from").contains(outlier);
       assertThat(bench.open()).isEmpty();
     }
-    assertThat(remakes()).hasSize(2);
+    assertThat(rebuilds()).hasSize(2);
   }
 
   @Test
@@ -68,7 +69,7 @@ final class DivergentReplicasTest {
     assertThat(bench.all()).isEmpty();
     bench.servers.restart(1);
     bench.runSeconds(60);
-    assertThat(remakes()).extracting("from").containsExactly(2);
+    assertThat(rebuilds()).extracting("from").containsExactly(2);
   }
 
   @Test
@@ -78,18 +79,18 @@ final class DivergentReplicasTest {
     differ(other, 2);
     bench.servers.learnersCatchUp = false;
     bench.runSeconds(60);
-    assertThat(remakes()).extracting("chunk").containsExactly(chunk.toString());
+    assertThat(rebuilds()).extracting("chunk").containsExactly(chunk.toString());
     assertThat(bench.voters(volume, 0)).hasSize(2);
     bench.servers.learnersCatchUp = true;
     bench.runSeconds(60);
-    assertThat(remakes()).hasSize(2);
+    assertThat(rebuilds()).hasSize(2);
     differ(chunk, 2);
     bench.runSeconds(120);
     bench.restart();
     bench.runSeconds(120);
-    assertThat(remakes()).hasSize(2);
+    assertThat(rebuilds()).hasSize(2);
     bench.clock.pass(DivergentReplicas.COOLDOWN_MILLIS);
     bench.runSeconds(60);
-    assertThat(remakes()).hasSize(3);
+    assertThat(rebuilds()).hasSize(3);
   }
 }

@@ -96,7 +96,7 @@ final class FakeChunkServers {
     int divergent;
 
     /** The only divergent voter, until the members change. */
-    int odd;
+    int outlier;
 
     Group(List<Integer> voters) {
       this.voters = voters;
@@ -237,7 +237,8 @@ final class FakeChunkServers {
         }
         answer(plane, node, m.requestId(), m.chunk(), status);
       }
-      case AcceptLoss m -> answer(plane, node, m.requestId(), m.chunk(), goOnAlone(node, m));
+      case AcceptLoss m ->
+          answer(plane, node, m.requestId(), m.chunk(), forceSingleMember(node, m));
       case DetachChunk m -> answer(plane, node, m.requestId(), m.chunk(), detach(node, m));
       case ChangeSnapshots m -> answer(plane, node, m.requestId(), m.chunk(), snapshots(node, m));
       case TransferLeadership m -> answer(plane, node, m.requestId(), m.chunk(), handOver(node, m));
@@ -247,7 +248,7 @@ final class FakeChunkServers {
   }
 
   /** PolarCtrl must not request this while a majority of the chunk works. */
-  private Status goOnAlone(Node node, AcceptLoss m) {
+  private Status forceSingleMember(Node node, AcceptLoss m) {
     Group group = group(m.chunk());
     long working = group.voters.stream().filter(voter -> working(m.chunk(), voter)).count();
     assertThat(working * 2).as("working voters of %s", m.chunk()).isLessThan(group.voters.size());
@@ -432,7 +433,7 @@ final class FakeChunkServers {
     }
     group.voters = voters;
     group.learners = learners;
-    group.odd = 0;
+    group.outlier = 0;
     group.commit++;
     group.configIndex = group.commit;
     touched.add(m.chunk());
@@ -585,7 +586,8 @@ final class FakeChunkServers {
         leads ? group.commit : replica.applied,
         replica.applied,
         replicaBlocks,
-        new ChunkReport.Health(0, 0, 0, 0, 0, leads ? group.divergent : 0, leads ? group.odd : 0),
+        new ChunkReport.Health(
+            0, 0, 0, 0, 0, leads ? group.divergent : 0, leads ? group.outlier : 0),
         member ? group.voters : replica.firstMembers,
         member ? group.learners : List.of(),
         member ? group.configIndex : 0,

@@ -88,18 +88,18 @@ final class LeaderBalancerTest {
 
   @ParameterizedTest
   @EnumSource(names = {"FULL", "SLOW", "FAILING"})
-  void degradedDiskReceivesNoLeadership(DiskState trouble) {
+  void degradedDiskReceivesNoLeadership(DiskState state) {
     begin();
-    bench.servers.node(3).disk = trouble;
+    bench.servers.node(3).disk = state;
     bench.runSeconds(120);
     assertThat(leads()).containsExactly(6, 6, 0);
   }
 
   @ParameterizedTest
   @EnumSource(names = {"SLOW", "FAILING"})
-  void badDiskLeadsNothing(DiskState trouble) {
+  void badDiskLeadsNothing(DiskState state) {
     begin();
-    bench.servers.node(1).disk = trouble;
+    bench.servers.node(1).disk = state;
     bench.runSeconds(120);
     assertThat(leads()).containsExactly(0, 6, 6);
     bench.servers.node(1).disk = DiskState.HEALTHY;

@@ -105,7 +105,7 @@ public final class PrimaryReplication implements AutoCloseable {
     engine.kernel().holdRedo(() -> replication.bounds.retainLsn());
     engine.bounds().releaseStartupRedoHold();
     engine.bounds().purgeHorizon().addRemoteHold(() -> replication.bounds.purgeHold());
-    engine.bounds().purgeBound(() -> replication.bounds.flushLsn());
+    engine.bounds().purgeHorizon(() -> replication.bounds.flushLsn());
     engine.bounds().ddlBarrier(replication.new ReplicaDdlBarrier());
     engine.kernel().onDurable(_ -> replication.scheduleAnnouncement());
     loop.execute(() -> replication.announcer.start(replicasMayExist));

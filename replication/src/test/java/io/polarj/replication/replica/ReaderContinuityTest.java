@@ -35,7 +35,7 @@ class ReaderContinuityTest {
   void openASnapshotAndCommitPastIt(@TempDir Path directory) throws Exception {
     files = new LocalFileSystem(directory, false);
     primary = PrimaryEngine.create(files, EngineConfig.small());
-    primary.bounds().purgeBound(() -> 0);
+    primary.bounds().purgeHorizon(() -> 0);
     primary.kernel().holdRedo(() -> 0);
     Accounts.create(primary, LAST, 1);
     primary.kernel().flushAndCheckpoint();

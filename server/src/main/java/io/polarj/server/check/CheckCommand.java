@@ -156,7 +156,7 @@ public final class CheckCommand implements Callable<Integer> {
   private List<String> missingCopies(Path path, ClusterIdentity cluster, Settings settings) {
     List<String> findings = new ArrayList<>();
     try (PolarCtrlRole ctrl =
-        PolarCtrlRole.startAlone(path, cluster, settings, Networks.together(cluster, settings))) {
+        PolarCtrlRole.startOffline(path, cluster, settings, Networks.together(cluster, settings))) {
       for (VolumeView each : ctrl.ask(Operator::volumes)) {
         List<String> chunks =
             LongStream.range(0, Math.ceilDiv(each.sizeBytes(), each.chunkBytes()))

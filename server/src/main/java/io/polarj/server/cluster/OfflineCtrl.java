@@ -31,7 +31,7 @@ public final class OfflineCtrl implements AutoCloseable {
     }
     OfflineCtrl offline = new OfflineCtrl(new ThreadLauncher(data, cluster, settings, true));
     try {
-      offline.ctrl = PolarCtrlRole.startAlone(data, cluster, settings, offline.networks());
+      offline.ctrl = PolarCtrlRole.startOffline(data, cluster, settings, offline.networks());
       offline.roles.add("polarctrl", offline.ctrl);
       offline.roles.startStorage(cluster, settings);
       return offline;

@@ -69,7 +69,7 @@ public final class OfflineEngine {
       Networks networks,
       Consumer<Catalog> inspection) {
     VolumeAccess access = VolumeAccess.readWrite("check", clone, networks, null, 0, 0, () -> {});
-    access.waitNoLonger();
+    access.restoreTimeout();
     try {
       StandbyRoles.detachClone(access.fileSystem());
     } catch (IOException | EngineException e) {
@@ -103,7 +103,7 @@ public final class OfflineEngine {
       engine = PrimaryEngine.openHeld(access.fileSystem(), config);
 
       engine.bounds().flushBound(FlushBound.NONE);
-      engine.bounds().purgeBound(() -> Long.MAX_VALUE);
+      engine.bounds().purgeHorizon(() -> Long.MAX_VALUE);
       // Only a running primary knows how much redo the archive and the standbys still need.
       if (settings.get(Keys.BACKUP_ARCHIVE).isEmpty()
           && !StandbyRoles.hasStandbys(access.fileSystem())) {

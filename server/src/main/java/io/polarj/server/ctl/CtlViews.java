@@ -13,13 +13,13 @@ final class CtlViews {
       """
       ! chunk %1$s: replicas differ in %2$d blocks, though each is intact.
         The log of node %3$d lists the blocks and nodes. Determine which replica is wrong,
-        then rebuild it from the others: polarj ctl remake %1$s NODE --yes
+        then rebuild it from the others: polarj ctl rebuild %1$s NODE --yes
       """;
   private static final String DIVERGENT_REPLICA_KNOWN =
       """
       ! chunk %1$s: the replica on node %4$d differs in %2$d blocks from all others, which agree.
         It is rebuilt from them once they are healthy, at most once a day, unless
-        ctrl.remake = off. To rebuild it now: polarj ctl remake %1$s %4$d --yes
+        ctrl.remake = off. To rebuild it now: polarj ctl rebuild %1$s %4$d --yes
       """;
 
   private CtlViews() {}

@@ -165,7 +165,7 @@ public final class LocalReplica {
   void stopWaitingForStorage() {
     Running now = running;
     if (now != null) {
-      now.access().waitNoLonger();
+      now.access().restoreTimeout();
     }
   }
 
@@ -174,7 +174,7 @@ public final class LocalReplica {
     Running old = running;
     running = null;
     if (old != null) {
-      old.access().waitNoLonger();
+      old.access().restoreTimeout();
       old.replica().waitForLease(Duration.ZERO);
       try (VolumeAccess _ = old.access();
           ReplicaNode _ = old.replica();

@@ -137,7 +137,7 @@ final class WriterTerm {
   }
 
   void stopWaitingForStorage() {
-    context.access().waitNoLonger();
+    context.access().restoreTimeout();
   }
 
   void abandon() {

@@ -114,7 +114,7 @@ final class MountCommand implements Callable<Integer> {
 
   /** The shutdown hook: unmounts, then waits for the volume to be released. */
   private static void shutDown(RemoteVolume volume, FuseMount mount, CountDownLatch done) {
-    volume.device().waitNoLonger();
+    volume.device().restoreTimeout();
     try {
       mount.unmount();
       if (!done.await(RELEASE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {

@@ -74,14 +74,14 @@ final class OtherCopies {
                 polarCtrl.routes(volume.id(), first, RouteRequest.MAX_COUNT),
                 ANSWER_LIMIT);
         for (ChunkRoute route : reply.routes()) {
-          worst = Collections.max(List.of(worst, judge(node, route, nodes)));
+          worst = Collections.max(List.of(worst, verdict(node, route, nodes)));
         }
       }
     }
     return worst;
   }
 
-  static Verdict judge(int node, ChunkRoute route, Map<Integer, NodeStatus> nodes) {
+  static Verdict verdict(int node, ChunkRoute route, Map<Integer, NodeStatus> nodes) {
     List<Integer> members = route.members().stream().map(GroupMember::node).toList();
     if (!members.contains(node)) {
       return Verdict.MAJORITY;

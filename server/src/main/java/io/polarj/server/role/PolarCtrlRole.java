@@ -61,7 +61,7 @@ public final class PolarCtrlRole implements Role {
   }
 
   /** Starts PolarCtrl without its admin API, for offline tools. */
-  public static PolarCtrlRole startAlone(
+  public static PolarCtrlRole startOffline(
       Path dataDirectory, ClusterIdentity cluster, Settings settings, Networks networks) {
     return start(dataDirectory, cluster, settings, networks, AdminExtension.NONE, false);
   }

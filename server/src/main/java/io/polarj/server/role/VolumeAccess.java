@@ -190,7 +190,7 @@ public final class VolumeAccess implements AutoCloseable {
                 new HostIdentity(VolumeLocks.CLUSTER_HOST, name), LockSettings.DEFAULT),
             new RandomStream(RANDOM.nextLong()));
     PfsVolume mount = PfsVolume.mountReadWrite(device, lock, SystemClock.INSTANCE);
-    FileNews.tellOf(mount, loop, client, volume.id());
+    FileNews.publishChanges(mount, loop, client, volume.id());
     return mount;
   }
 
@@ -266,8 +266,8 @@ public final class VolumeAccess implements AutoCloseable {
   }
 
   /** Stops waiting for unavailable storage, before shutdown. Until then, I/O waits indefinitely. */
-  public void waitNoLonger() {
-    device.waitNoLonger();
+  public void restoreTimeout() {
+    device.restoreTimeout();
   }
 
   @Override

@@ -36,7 +36,7 @@ final class PageVersions {
   }
 
   /** Checks a read that began at {@code floorBefore}. Returns the violation, or null. */
-  String judge(int page, long floorBefore, long version) {
+  String check(int page, long floorBefore, long version) {
     if (version < floorBefore) {
       String what = version == 0 ? "lost" : "stale";
       return what + ": version " + version + " although " + floorBefore + " was there before";

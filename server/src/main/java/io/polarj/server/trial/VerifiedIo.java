@@ -158,7 +158,7 @@ final class VerifiedIo {
     }
     String violation;
     try {
-      violation = versions.judge(page, floor, Page.version(memory, address(page)));
+      violation = versions.check(page, floor, Page.version(memory, address(page)));
     } catch (Page.BadPageException e) {
       LOG.debug("page {}", page, e);
       violation = e.getMessage();

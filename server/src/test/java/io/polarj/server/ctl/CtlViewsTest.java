@@ -105,10 +105,10 @@ final class CtlViewsTest {
     assertThat(CtlViews.chunks(chunk(3, 0)))
         .contains("! chunk 1.4: replicas differ in 3 blocks")
         .contains("The log of node 2")
-        .contains("polarj ctl remake 1.4 NODE --yes");
+        .contains("polarj ctl rebuild 1.4 NODE --yes");
     assertThat(CtlViews.chunks(chunk(3, 1)))
         .contains("! chunk 1.4: the replica on node 1 differs in 3 blocks from all others")
-        .contains("polarj ctl remake 1.4 1 --yes");
+        .contains("polarj ctl rebuild 1.4 1 --yes");
     assertThat(CtlViews.cluster(CtlClient.JSON.createObjectNode().put("differing", 1)))
         .contains("replicas of 1 chunks differ");
   }

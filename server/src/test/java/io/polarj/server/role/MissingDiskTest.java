@@ -116,7 +116,7 @@ class MissingDiskTest {
     Address any = cluster.polarCtrl();
     List<GroupMember> members =
         cluster.localChunkServers().stream().map(node -> new GroupMember(node, any)).toList();
-    return OtherCopies.judge(
+    return OtherCopies.verdict(
         1,
         new ChunkRoute(0, leader, members),
         Map.of(

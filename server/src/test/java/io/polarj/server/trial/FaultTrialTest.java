@@ -84,14 +84,14 @@ final class FaultTrialTest {
     PageVersions versions = new PageVersions(2);
     versions.acknowledged(0, versions.send(0));
     long inDoubt = versions.send(0);
-    assertThat(versions.judge(0, versions.floor(0), 0)).startsWith("lost");
-    assertThat(versions.judge(0, versions.floor(0), 1)).isNull();
-    assertThat(versions.judge(0, versions.floor(0), inDoubt)).isNull();
-    assertThat(versions.judge(0, versions.floor(0), 1))
+    assertThat(versions.check(0, versions.floor(0), 0)).startsWith("lost");
+    assertThat(versions.check(0, versions.floor(0), 1)).isNull();
+    assertThat(versions.check(0, versions.floor(0), inDoubt)).isNull();
+    assertThat(versions.check(0, versions.floor(0), 1))
         .as("a write in doubt that was read once has happened")
         .startsWith("stale");
-    assertThat(versions.judge(0, versions.floor(0), 3)).startsWith("made up");
-    assertThat(versions.judge(1, versions.floor(1), 0)).isNull();
+    assertThat(versions.check(0, versions.floor(0), 3)).startsWith("made up");
+    assertThat(versions.check(1, versions.floor(1), 0)).isNull();
   }
 
   private static MemorySegment page(long version) {

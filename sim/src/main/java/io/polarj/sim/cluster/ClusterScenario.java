@@ -464,8 +464,8 @@ public final class ClusterScenario {
    * PolarCtrl must return to an unchanged cluster.
    */
   private void runPolarCtrlOutage() {
-    VolumeKeeper keeper = new VolumeKeeper(adminLoop, admin, volume.id(), time);
-    newestEpoch = keeper.take();
+    WriterLeaseChecker leaseChecker = new WriterLeaseChecker(adminLoop, admin, volume.id(), time);
+    newestEpoch = leaseChecker.take();
     fencedNanos = scheduler.nowNanos();
     List<Mount> patient = addMounts(501, newestEpoch);
     adminLoop.reached(CtrlHost.Fault.POLAR_CTRL_AWAY_FOR_HOURS);
@@ -473,17 +473,17 @@ public final class ClusterScenario {
     CtrlOutage outage =
         new CtrlOutage(fabric, nodes, patient, polarCtrl, random.split("outage"), time);
     outage.run();
-    keeper.refuseRival();
+    leaseChecker.refuseRival();
     outage.checkNoRepairs(CHUNKS);
     time.pass(15_000 * MILLI); // long enough for the previous lease to expire
-    keeper.refuseRival();
+    leaseChecker.refuseRival();
     addMounts(601, newestEpoch);
     time.pass(500 * MILLI);
     mounts.forEach(Mount::stop);
     await("requests end after PolarCtrl is back", () -> settled() && replicas.converged());
     replicas.equal();
     checkHistory();
-    keeper.checkTakeover();
+    leaseChecker.checkTakeover();
   }
 
   private void createVolume() {

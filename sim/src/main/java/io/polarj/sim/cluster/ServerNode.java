@@ -30,7 +30,7 @@ final class ServerNode implements SimHost.Program {
   private final Consumer<Violation> violations;
   private final boolean flushLies;
   private final SimHost host;
-  private Consumer<SimHost> elected = somebody -> {};
+  private Consumer<SimHost> elected = _ -> {};
   private boolean led;
   private boolean formatted;
   private long checkpoints;

@@ -49,7 +49,7 @@ final class SimNode implements SimHost.Program {
   private final long chunkBytes;
   private final BufferPool buffers = new BufferPool();
   private final SimHost host;
-  private Consumer<SimHost> elected = somebody -> {};
+  private Consumer<SimHost> elected = _ -> {};
   private RaftReplica replica;
 
   SimNode(

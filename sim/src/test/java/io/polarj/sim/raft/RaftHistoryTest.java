@@ -210,7 +210,7 @@ class RaftHistoryTest {
       script.exchange(
           sent -> !(sent.message() instanceof RaftMessage.CopyPiece) || pieces[0]++ < 5);
     }
-    assertThat(pieces[0]).as("the copy is under way").isGreaterThan(5);
+    assertThat(pieces[0]).as("the copy is in progress").isGreaterThan(5);
     script.restart(C);
     for (int i = 0; i < 10; i++) {
       script.beat(A, A, B, C);

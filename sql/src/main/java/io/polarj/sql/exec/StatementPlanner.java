@@ -361,7 +361,7 @@ final class StatementPlanner {
       return (_, _) -> 0L;
     }
     return (_, execution) -> {
-      execution.lost(SqlError.NO_DEFAULT_FOR_FIELD, required.name());
+      execution.warnOrThrow(SqlError.NO_DEFAULT_FOR_FIELD, required.name());
       return required.nullable() ? null : ImplicitDefault.of(required.type());
     };
   }

@@ -79,7 +79,7 @@ public class EvalContext {
   }
 
   /** Reports a lossy conversion, either as a warning or as the statement's error. */
-  public void lost(SqlError error, Object... arguments) {
+  public void warnOrThrow(SqlError error, Object... arguments) {
     if (strict || settings == null) {
       throw error.with(arguments);
     }
@@ -105,7 +105,7 @@ public class EvalContext {
   /** Handles a division by zero, whose result is NULL. */
   public Object dividedByZero() {
     if (settings == null || settings.sqlMode(SqlMode.ERROR_FOR_DIVISION_BY_ZERO)) {
-      lost(SqlError.DIVISION_BY_ZERO);
+      warnOrThrow(SqlError.DIVISION_BY_ZERO);
     }
     return null;
   }

@@ -17,7 +17,7 @@ public final class TrialContext extends EvalContext {
   }
 
   @Override
-  public void lost(SqlError error, Object... arguments) {
+  public void warnOrThrow(SqlError error, Object... arguments) {
     // The statement raises the warning when it evaluates the same expression.
   }
 }

@@ -119,7 +119,7 @@ public final class ClientSession {
   }
 
   private void beginCommands(PacketChannel packets, Handshake handshake, int capabilities) {
-    packets.trust(
+    packets.applySessionLimits(
         Math.toIntExact(session.variable(Variables.MAX_ALLOWED_PACKET)),
         () -> session.variable(Variables.NET_WRITE_TIMEOUT));
     commands = new CommandPhase(packets, server, session, handshake, capabilities);

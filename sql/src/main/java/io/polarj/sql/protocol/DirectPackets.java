@@ -58,7 +58,7 @@ final class DirectPackets implements PacketChannel {
   }
 
   @Override
-  public void trust(int packetLimitBytes, LongSupplier netWriteTimeoutSeconds) {
+  public void applySessionLimits(int packetLimitBytes, LongSupplier netWriteTimeoutSeconds) {
     framer.limitBytes(packetLimitBytes);
     writeTimeoutSeconds = netWriteTimeoutSeconds;
   }

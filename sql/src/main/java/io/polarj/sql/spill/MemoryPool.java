@@ -7,7 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * The part of the heap that all statements and cursors share. Sizes are estimates. Thread-safe.
  *
  * <p>Buffers that can spill compete for two thirds of it. The rest is for their minimum sizes and
- * for state that cannot spill. A statement that needs more than that fails, and the others go on.
+ * for state that cannot spill. A statement that needs more than that fails, and the others
+ * continue.
  */
 public final class MemoryPool {
   /** Half of the heap. The database nodes of one process share it. */

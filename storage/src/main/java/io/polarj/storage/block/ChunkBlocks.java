@@ -33,7 +33,7 @@ public final class ChunkBlocks implements ChunkStore {
       BufferPool buffers,
       DiskGeometry geometry,
       BlockTable table,
-      SpaceWaiters room,
+      SpaceWaiters spaceWaiters,
       DirtySectors dirty,
       Consumer<IoCallback> sync,
       Set<InjectedBug> injectedBugs) {}
@@ -189,7 +189,7 @@ public final class ChunkBlocks implements ChunkStore {
   /** Ignores blocks beyond the end of the chunk. */
   @Override
   public boolean fits(BitSet blocks, int era) {
-    long free = disk.room().available();
+    long free = disk.spaceWaiters().available();
     return blocks.stream()
             .takeWhile(block -> block < versions.blockCount())
             .filter(block -> map.needsBlock(block, era))
@@ -224,7 +224,7 @@ public final class ChunkBlocks implements ChunkStore {
   public boolean admit(EntryHeader entry) {
     boolean allocates = entry.kind() == EntryKind.WRITE;
     int missing = allocates ? missingBlocks(entry.offset(), entry.length(), entry.era()) : 0;
-    return missing <= disk.room().available() && reserve(entry);
+    return missing <= disk.spaceWaiters().available() && reserve(entry);
   }
 
   @Override
@@ -234,7 +234,7 @@ public final class ChunkBlocks implements ChunkStore {
 
   @Override
   public void awaitSpace(Runnable step) {
-    disk.room().await(step);
+    disk.spaceWaiters().await(step);
   }
 
   /**

@@ -172,7 +172,7 @@ final class ChunkMap {
   /** Runs the step again when the disk may have a free block. */
   void awaitSpace(Runnable step) {
     sweep(); // a restore in progress keeps making versions obsolete
-    disk.room()
+    disk.spaceWaiters()
         .await(() -> {
           if (!gone) {
             step.run();

@@ -469,7 +469,7 @@ public final class ChunkServer {
         disk.totalBlocks(),
         disk.freeBlocks(),
         groups.size(),
-        controls.mostChunks(),
+        controls.maxChunks(),
         reports,
         metrics());
   }

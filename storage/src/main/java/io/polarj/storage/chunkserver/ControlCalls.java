@@ -411,7 +411,7 @@ final class ControlCalls {
   }
 
   /** The maximum number of replicas that the checkpoint area can hold. */
-  int mostChunks() {
+  int maxChunks() {
     return groups.size() + (int) Math.max(0, freeStateBytes() / STATE_BYTES);
   }
 

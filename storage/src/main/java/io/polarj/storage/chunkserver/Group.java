@@ -118,9 +118,9 @@ final class Group implements RaftListener {
     List<SnapshotName> batch =
         stored.info().names().stream()
             .filter(one -> one.number() > reportedUpTo)
-            .limit(SnapshotReport.MOST_NAMES)
+            .limit(SnapshotReport.MAX_NAMES)
             .toList();
-    reportedUpTo = batch.size() < SnapshotReport.MOST_NAMES ? 0 : batch.getLast().number();
+    reportedUpTo = batch.size() < SnapshotReport.MAX_NAMES ? 0 : batch.getLast().number();
     return batch;
   }
 

@@ -43,12 +43,18 @@ public record ChunkReport(
    * @param scrubbed blocks read by the scrubber
    * @param passes complete scrub passes over the replica
    * @param divergent blocks that are intact but differ between members (leader only)
-   * @param odd the only voter that differs in all of these blocks; 0 if there is none or some
+   * @param outlier the only voter that differs in all of these blocks; 0 if there is none or some
    *     members could not be compared
    */
   public record Health(
-      long damaged, long repaired, int open, long scrubbed, long passes, int divergent, int odd) {
-    public static final Health SOUND = new Health(0, 0, 0, 0, 0, 0, 0);
+      long damaged,
+      long repaired,
+      int open,
+      long scrubbed,
+      long passes,
+      int divergent,
+      int outlier) {
+    public static final Health HEALTHY = new Health(0, 0, 0, 0, 0, 0, 0);
   }
 
   public ChunkReport {

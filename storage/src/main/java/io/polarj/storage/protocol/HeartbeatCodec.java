@@ -34,7 +34,7 @@ final class HeartbeatCodec {
     out.putByte(m.disk().code());
     putText(out, m.diskMessage());
     out.putLong(m.totalBlocks()).putLong(m.freeBlocks()).putInt(m.chunkCount());
-    out.putInt(m.mostChunks());
+    out.putInt(m.maxChunks());
     out.putInt(m.reports().size());
     for (ChunkReport report : m.reports()) {
       putChunk(out, report.chunk());
@@ -65,7 +65,7 @@ final class HeartbeatCodec {
     long totalBlocks = in.getLong();
     long freeBlocks = in.getLong();
     int chunkCount = in.getInt();
-    int mostChunks = in.getInt();
+    int maxChunks = in.getInt();
     int count = limited(in.getCount(REPORT_MIN_BYTES), StorageLimits.MAX_REPORTS, "reports");
     List<ChunkReport> reports = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
@@ -102,7 +102,7 @@ final class HeartbeatCodec {
         totalBlocks,
         freeBlocks,
         chunkCount,
-        mostChunks,
+        maxChunks,
         reports,
         MetricsCodec.metrics(in));
   }
@@ -150,7 +150,7 @@ final class HeartbeatCodec {
   private static void putHealth(MessageWriter out, ChunkReport.Health health) {
     out.putLong(health.damaged()).putLong(health.repaired()).putInt(health.open());
     out.putLong(health.scrubbed()).putLong(health.passes()).putInt(health.divergent());
-    out.putInt(health.odd());
+    out.putInt(health.outlier());
   }
 
   private static ChunkReport.Health health(MessageReader in) {

@@ -13,7 +13,7 @@ import java.util.Objects;
  * @param failureDomain the node's location as a path that ends with its host, such as {@code
  *     rack-7/host-12}
  * @param chunkCount the total number of chunks on the node
- * @param mostChunks the maximum number of chunks on its disk, regardless of their size
+ * @param maxChunks the maximum number of chunks on its disk, regardless of their size
  */
 public record NodeHeartbeat(
     long clusterId,
@@ -27,7 +27,7 @@ public record NodeHeartbeat(
     long totalBlocks,
     long freeBlocks,
     int chunkCount,
-    int mostChunks,
+    int maxChunks,
     List<ChunkReport> reports,
     NodeMetrics metrics)
     implements StorageMessage {

@@ -26,7 +26,7 @@ public record SnapshotReport(
   public static final SnapshotReport NONE = newest(0);
 
   /** Names per report, which keeps heartbeats small. */
-  public static final int MOST_NAMES = 8;
+  public static final int MAX_NAMES = 8;
 
   public SnapshotReport {
     live = List.copyOf(live);

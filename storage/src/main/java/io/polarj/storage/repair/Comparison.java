@@ -87,9 +87,11 @@ final class Comparison {
   }
 
   /** The only divergent voter, or 0 if there is none or this node is not the leader. */
-  static int odd(ReplicaHealth replica) {
+  static int outlier(ReplicaHealth replica) {
     ReplicaStatus status = replica.raft.status();
-    return status.serving() ? replica.differences.odd(status.term(), replica.raft.members()) : 0;
+    return status.serving()
+        ? replica.differences.outlier(status.term(), replica.raft.members())
+        : 0;
   }
 
   /** One comparison of a whole chunk, or of its known differences. */
@@ -236,8 +238,8 @@ final class Comparison {
       }
       boolean all = digests.size() == members.nodes().length;
       boolean asBefore = known != null && known.members().equals(differing);
-      int before = asBefore ? known.odd() : 0;
-      replica.differences.put(at, differing, all ? Differences.odd(members, digests) : before);
+      int before = asBefore ? known.outlier() : 0;
+      replica.differences.put(at, differing, all ? Differences.outlier(members, digests) : before);
       return digests.size() == 1 + answers.size();
     }
 

@@ -19,9 +19,9 @@ final class Differences {
    * The difference in one block.
    *
    * @param members the members that differ from the leader; never empty
-   * @param odd the voter that differs while all others agree, or 0
+   * @param outlier the voter that differs while all others agree, or 0
    */
-  record Difference(NavigableSet<Integer> members, int odd) {}
+  record Difference(NavigableSet<Integer> members, int outlier) {}
 
   private final NavigableMap<Integer, Difference> byBlock = new TreeMap<>();
   private long term;
@@ -63,11 +63,11 @@ final class Differences {
   }
 
   /** Records the result for a block. An empty set removes the block. */
-  void put(int block, NavigableSet<Integer> differing, int odd) {
+  void put(int block, NavigableSet<Integer> differing, int outlier) {
     if (differing.isEmpty()) {
       byBlock.remove(block);
     } else {
-      byBlock.put(block, new Difference(differing, odd));
+      byBlock.put(block, new Difference(differing, outlier));
     }
   }
 
@@ -76,19 +76,19 @@ final class Differences {
   }
 
   /** The voter that is the divergent one in every differing block, or 0. */
-  int odd(long nowTerm, Membership nowMembers) {
+  int outlier(long nowTerm, Membership nowMembers) {
     if (byBlock.isEmpty() || !holds(nowTerm, nowMembers)) {
       return 0;
     }
-    int odd = byBlock.firstEntry().getValue().odd;
-    return byBlock.values().stream().allMatch(one -> one.odd == odd) ? odd : 0;
+    int outlier = byBlock.firstEntry().getValue().outlier;
+    return byBlock.values().stream().allMatch(one -> one.outlier == outlier) ? outlier : 0;
   }
 
   /**
    * Returns the voter whose digest differs from those of all other members, provided that they
    * agree and form a majority without it. Returns 0 if there is none, or if a digest is missing.
    */
-  static int odd(Membership members, Map<Integer, Integer> digests) {
+  static int outlier(Membership members, Map<Integer, Integer> digests) {
     for (int node : members.nodes()) {
       if (!digests.containsKey(node)) {
         return 0;

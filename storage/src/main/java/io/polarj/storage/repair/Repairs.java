@@ -87,7 +87,7 @@ public final class Repairs {
   public ChunkReport.Health health(ChunkId chunk) {
     ReplicaHealth replica = replicas.get(chunk);
     return replica == null
-        ? ChunkReport.Health.SOUND
+        ? ChunkReport.Health.HEALTHY
         : new ChunkReport.Health(
             replica.damaged,
             replica.repaired,
@@ -95,10 +95,10 @@ public final class Repairs {
             replica.scrubbed,
             replica.passes,
             replica.differences.blocks(),
-            Comparison.odd(replica));
+            Comparison.outlier(replica));
   }
 
-  /** The totals of all replicas. {@code passes} is their minimum, and {@code odd} is 0. */
+  /** The totals of all replicas. {@code passes} is their minimum, and {@code outlier} is 0. */
   public ChunkReport.Health total() {
     long damaged = 0;
     long repaired = 0;

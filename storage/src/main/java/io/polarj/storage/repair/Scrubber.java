@@ -28,7 +28,7 @@ public final class Scrubber {
   private boolean reading;
   private boolean busy;
   private boolean closed;
-  private boolean resting;
+  private boolean betweenPasses;
   private boolean hurried;
   private long passBeganNanos;
   private long lastTickNanos;
@@ -92,7 +92,9 @@ public final class Scrubber {
 
   /** The progress of the current pass, in thousandths. */
   public int progressPermille() {
-    return resting || passBlocks == 0 ? 1000 : (int) Math.min(1000, passDone * 1000 / passBlocks);
+    return betweenPasses || passBlocks == 0
+        ? 1000
+        : (int) Math.min(1000, passDone * 1000 / passBlocks);
   }
 
   private void beginPass() {
@@ -104,17 +106,17 @@ public final class Scrubber {
     budget = 0;
     chunk = null;
     block = 0;
-    resting = false;
+    betweenPasses = false;
   }
 
   private void tick() {
     timer = null;
-    if (closed || (resting && settings.periodMillis() == 0)) {
+    if (closed || (betweenPasses && settings.periodMillis() == 0)) {
       return;
     }
     timer = loop.schedule(TICK_NANOS, this::tick);
     long now = loop.clock().nanoTime();
-    if (resting) {
+    if (betweenPasses) {
       if (now - passBeganNanos >= settings.periodMillis() * 1_000_000L) {
         beginPass();
       }
@@ -137,13 +139,13 @@ public final class Scrubber {
   }
 
   private void next() {
-    if (closed || reading || resting || budget < 1) {
+    if (closed || reading || betweenPasses || budget < 1) {
       return;
     }
     ReplicaHealth replica = findBlock();
     if (replica == null) {
       passes++;
-      resting = true;
+      betweenPasses = true;
       hurried = false;
       return;
     }

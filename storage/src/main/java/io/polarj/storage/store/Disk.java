@@ -141,11 +141,11 @@ public final class Disk {
       table.reuseFirst();
     }
     dirty.retry();
-    shared.room().exhausted(freeBlocks() == 0);
+    shared.spaceWaiters().exhausted(freeBlocks() == 0);
     if (host.sparse()) {
       idle.advance(dirty.lacksSpace(), freeBlocks() > table.emergencyBlocks());
     }
-    shared.room().reclaimIfDue();
+    shared.spaceWaiters().reclaimIfDue();
   }
 
   /** Whether discarded blocks wait for a checkpoint. */

@@ -101,7 +101,7 @@ class ChunkServerClusterTest {
       assertThat(heartbeat.disk()).isEqualTo(DiskState.HEALTHY);
       assertThat(heartbeat.reports().getFirst().chunk()).isEqualTo(RealCluster.CHUNK);
       assertThat(heartbeat.freeBlocks()).isLessThan(heartbeat.totalBlocks());
-      assertThat(heartbeat.mostChunks()).isEqualTo(RealCluster.MAX_CHUNKS);
+      assertThat(heartbeat.maxChunks()).isEqualTo(RealCluster.MAX_CHUNKS);
     }
   }
 

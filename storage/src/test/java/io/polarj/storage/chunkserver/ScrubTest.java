@@ -92,19 +92,19 @@ class ScrubTest {
     }
     cluster.settle();
     int leader = cluster.leader();
-    for (int odd : List.of(cluster.follower(0), leader)) {
-      diverge(odd, 0);
-      diverge(odd, 2);
+    for (int outlier : List.of(cluster.follower(0), leader)) {
+      diverge(outlier, 0);
+      diverge(outlier, 2);
       cluster.loop.advance(12 * SECOND);
       assertThat(cluster.leader()).isEqualTo(leader);
       assertThat(health(leader).divergent()).isEqualTo(2);
-      assertThat(health(leader).odd()).isEqualTo(odd);
-      assertThat(health(cluster.follower(0)).odd()).isZero();
+      assertThat(health(leader).outlier()).isEqualTo(outlier);
+      assertThat(health(cluster.follower(0)).outlier()).isZero();
       cluster.write(0, page(5, 8192));
       cluster.write(2 * 65536L, page(6, 8192));
       cluster.loop.advance(12 * SECOND);
       assertThat(health(leader).divergent()).isZero();
-      assertThat(health(leader).odd()).isZero();
+      assertThat(health(leader).outlier()).isZero();
     }
   }
 
@@ -120,15 +120,15 @@ class ScrubTest {
     diverge(cluster.follower(0), 0);
     cluster.loop.advance(12 * SECOND);
     assertThat(health(leader).divergent()).isEqualTo(1);
-    assertThat(health(leader).odd()).isZero();
+    assertThat(health(leader).outlier()).isZero();
     cluster.start(away);
     cluster.loop.advance(30 * SECOND);
     assertThat(cluster.leader()).isEqualTo(leader);
-    assertThat(health(leader).odd()).isEqualTo(cluster.follower(0));
+    assertThat(health(leader).outlier()).isEqualTo(cluster.follower(0));
     diverge(away, 2);
     cluster.loop.advance(12 * SECOND);
     assertThat(health(leader).divergent()).isEqualTo(2);
-    assertThat(health(leader).odd()).isZero();
+    assertThat(health(leader).outlier()).isZero();
   }
 
   @Test

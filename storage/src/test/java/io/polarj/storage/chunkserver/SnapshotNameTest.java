@@ -111,14 +111,14 @@ class SnapshotNameTest {
 
   @Test
   void reportsRotateThroughAllNames() {
-    SnapshotName[] names = new SnapshotName[SnapshotReport.MOST_NAMES + 2];
+    SnapshotName[] names = new SnapshotName[SnapshotReport.MAX_NAMES + 2];
     for (int number = 1; number <= names.length; number++) {
       change(Action.TAKE, number);
       names[number - 1] = named(number);
     }
     assertThat(name(2, names)).isEqualTo(Status.OK);
     List<SnapshotName> reported = new ArrayList<>(report(2).names());
-    assertThat(reported).hasSize(SnapshotReport.MOST_NAMES);
+    assertThat(reported).hasSize(SnapshotReport.MAX_NAMES);
     reported.addAll(report(2).names());
     assertThat(reported).containsExactly(names);
     assertThat(report(2).names()).as("the rotation starts again").contains(named(1));

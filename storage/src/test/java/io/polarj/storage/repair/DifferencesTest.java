@@ -26,56 +26,56 @@ final class DifferencesTest {
     return new Membership(4, all.subList(0, voters), all.subList(voters, voters + learners));
   }
 
-  private static int odd(Membership members, Integer... digests) {
+  private static int outlier(Membership members, Integer... digests) {
     Map<Integer, Integer> byNode = new TreeMap<>();
     for (int i = 0; i < digests.length; i++) {
       if (digests[i] != null) {
         byNode.put(i + 1, digests[i]);
       }
     }
-    return Differences.odd(members, byNode);
+    return Differences.outlier(members, byNode);
   }
 
   @Test
   void voterThatDiffersFromAnAgreeingMajorityIsDivergent() {
-    assertThat(odd(THREE, 7, 7, 8)).isEqualTo(3);
-    assertThat(odd(THREE, 8, 7, 7)).isEqualTo(1);
-    assertThat(odd(members(5, 0), 7, 8, 7, 7, 7)).isEqualTo(2);
+    assertThat(outlier(THREE, 7, 7, 8)).isEqualTo(3);
+    assertThat(outlier(THREE, 8, 7, 7)).isEqualTo(1);
+    assertThat(outlier(members(5, 0), 7, 8, 7, 7, 7)).isEqualTo(2);
   }
 
   @Test
   void noVoterIsDivergentWithoutAnAgreeingMajority() {
-    assertThat(odd(THREE, 7, 7, 7)).isZero();
-    assertThat(odd(THREE, 7, 8, 9)).isZero();
-    assertThat(odd(THREE, 7, null, 8)).isZero();
-    assertThat(odd(members(2, 0), 7, 8)).isZero();
-    assertThat(odd(members(1, 1), 7, 8)).isZero();
-    assertThat(odd(members(5, 0), 7, 8, 8, 7, 7)).isZero();
+    assertThat(outlier(THREE, 7, 7, 7)).isZero();
+    assertThat(outlier(THREE, 7, 8, 9)).isZero();
+    assertThat(outlier(THREE, 7, null, 8)).isZero();
+    assertThat(outlier(members(2, 0), 7, 8)).isZero();
+    assertThat(outlier(members(1, 1), 7, 8)).isZero();
+    assertThat(outlier(members(5, 0), 7, 8, 8, 7, 7)).isZero();
   }
 
   @Test
   void learnersMustAgreeAndAreNeverIdentified() {
-    assertThat(odd(members(3, 1), 7, 8, 7, 7)).isEqualTo(2);
-    assertThat(odd(members(3, 1), 7, 8, 7, 8)).isZero();
-    assertThat(odd(members(3, 1), 7, 7, 7, 8)).isZero();
+    assertThat(outlier(members(3, 1), 7, 8, 7, 7)).isEqualTo(2);
+    assertThat(outlier(members(3, 1), 7, 8, 7, 8)).isZero();
+    assertThat(outlier(members(3, 1), 7, 7, 7, 8)).isZero();
   }
 
   @Test
   void divergentVoterMustBeTheSameInAllBlocksOfOneTermAndMembership() {
     Differences differences = new Differences();
     differences.renew(5, THREE);
-    assertThat(differences.odd(5, THREE)).isZero();
+    assertThat(differences.outlier(5, THREE)).isZero();
     differences.put(1, new TreeSet<>(List.of(2)), 2);
     differences.put(4, new TreeSet<>(List.of(2)), 2);
-    assertThat(differences.odd(5, THREE)).isEqualTo(2);
-    assertThat(differences.odd(6, THREE)).isZero();
-    assertThat(differences.odd(5, members(3, 1))).isZero();
+    assertThat(differences.outlier(5, THREE)).isEqualTo(2);
+    assertThat(differences.outlier(6, THREE)).isZero();
+    assertThat(differences.outlier(5, members(3, 1))).isZero();
     differences.put(9, new TreeSet<>(List.of(3)), 3);
-    assertThat(differences.odd(5, THREE)).isZero();
+    assertThat(differences.outlier(5, THREE)).isZero();
     differences.put(9, new TreeSet<>(), 0);
-    assertThat(differences.odd(5, THREE)).isEqualTo(2);
+    assertThat(differences.outlier(5, THREE)).isEqualTo(2);
     differences.renew(6, members(2, 0));
     assertThat(differences.blocks()).isEqualTo(2);
-    assertThat(differences.odd(6, members(2, 0))).isZero();
+    assertThat(differences.outlier(6, members(2, 0))).isZero();
   }
 }

@@ -199,7 +199,7 @@ public final class DaemonDevice implements FencedDevice {
   }
 
   @Override
-  public void waitNoLonger() {
+  public void restoreTimeout() {
     client.waitForStorage(false);
   }
 

@@ -257,7 +257,7 @@ final class VolumeLockTest {
   }
 
   @Test
-  void releaseOfADeposedOwnerEndsAlsoWhenARenewalIsUnderWay() {
+  void releaseOfADeposedOwnerEndsAlsoWhenARenewalIsInFlight() {
     Host alpha = new Host(1, "alpha");
     HeldBack device = new HeldBack(alpha.device);
     VolumeLock lock =

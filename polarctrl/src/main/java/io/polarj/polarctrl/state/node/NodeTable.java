@@ -225,7 +225,7 @@ public final class NodeTable {
   /** The node's replica limit; unlimited until it has reported one. */
   public int maxChunks(int number) {
     Node node = nodes.get(number);
-    return node == null || node.beat == null ? Integer.MAX_VALUE : node.beat.mostChunks();
+    return node == null || node.beat == null ? Integer.MAX_VALUE : node.beat.maxChunks();
   }
 
   /** The nodes from which replicas can be moved: all live ones, however full or slow. */

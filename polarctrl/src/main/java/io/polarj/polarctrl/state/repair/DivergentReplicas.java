@@ -75,7 +75,7 @@ public final class DivergentReplicas {
   private SortedMap<ChunkId, Suspect> suspects(long nowNanos) {
     TreeMap<ChunkId, Suspect> found = new TreeMap<>();
     for (ChunkId chunk : parts.volumes().createdChunks()) {
-      int divergent = health(chunk).odd();
+      int divergent = health(chunk).outlier();
       if (divergent != 0) {
         Suspect before = suspects.get(chunk);
         boolean same = before != null && before.node == divergent;
@@ -87,7 +87,7 @@ public final class DivergentReplicas {
 
   private ChunkReport.Health health(ChunkId chunk) {
     ReportTable.Leader leader = parts.reports().leader(chunk);
-    return leader == null ? ChunkReport.Health.SOUND : leader.report().health();
+    return leader == null ? ChunkReport.Health.HEALTHY : leader.report().health();
   }
 
   /** Whether the previous rebuild is still removing its replica or adding the new one. */

@@ -117,7 +117,7 @@ final class GroupConcat implements Accumulator {
     reservation.release();
     byte[] bytes = joined.toByteArray();
     if (bytes.length > limit) {
-      context.lost(SqlError.CUT_VALUE_GROUP_CONCAT, count);
+      context.warnOrThrow(SqlError.CUT_VALUE_GROUP_CONCAT, count);
       bytes = Arrays.copyOf(bytes, (int) limit);
     }
     return binary ? bytes : codec.validPrefix(bytes);

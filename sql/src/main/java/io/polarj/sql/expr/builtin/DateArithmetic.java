@@ -182,7 +182,7 @@ final class DateArithmetic {
   }
 
   private static Object overflow(String type, EvalContext context) {
-    context.lost(SqlError.DATETIME_FUNCTION_OVERFLOW, type);
+    context.warnOrThrow(SqlError.DATETIME_FUNCTION_OVERFLOW, type);
     return null;
   }
 

@@ -101,7 +101,7 @@ final class NumberFormats {
     String locale = Objects.requireNonNullElse(a.string(2, "en_US"), "NULL");
     Style style = STYLES.get(locale);
     if (style == null) {
-      a.context().lost(SqlError.UNKNOWN_LOCALE, locale);
+      a.context().warnOrThrow(SqlError.UNKNOWN_LOCALE, locale);
       style = STYLES.get("en_US");
     }
     int scale = Math.clamp(a.integer(1), 0, MySqlTypes.MAX_SCALE);

@@ -238,7 +238,7 @@ public final class NumericFunctions {
     if (Double.isFinite(result)) {
       return result;
     }
-    context.lost(SqlError.INVALID_ARGUMENT_FOR_LOGARITHM);
+    context.warnOrThrow(SqlError.INVALID_ARGUMENT_FOR_LOGARITHM);
     return null;
   }
 

@@ -130,7 +130,7 @@ final class StringEncodings {
   private static byte[] unhex(StringArguments a) {
     String digits = a.string(0);
     if (!digits.chars().allMatch(HexFormat::isHexDigit)) {
-      a.context().lost(SqlError.WRONG_VALUE_FOR_TYPE, "string", "'" + digits + "'", "unhex");
+      a.context().warnOrThrow(SqlError.WRONG_VALUE_FOR_TYPE, "string", "'" + digits + "'", "unhex");
       return null;
     }
     return HexFormat.of().parseHex(digits.length() % 2 == 0 ? digits : "0" + digits);
@@ -171,7 +171,7 @@ final class StringEncodings {
   private static String sha2(StringArguments a) {
     long bits = a.integer(1) == 0 ? 256 : a.integer(1);
     if (bits != 224 && bits != 256 && bits != 384 && bits != 512) {
-      a.context().lost(SqlError.WRONG_PARAMETERS_TO_NATIVE_FCT, "sha2");
+      a.context().warnOrThrow(SqlError.WRONG_PARAMETERS_TO_NATIVE_FCT, "sha2");
       return null;
     }
     return digest("SHA-" + bits, a.bytes(0));

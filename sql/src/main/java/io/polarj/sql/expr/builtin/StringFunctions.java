@@ -206,7 +206,7 @@ public final class StringFunctions {
     boolean binary = a.collation() == Collation.BINARY;
     if (count(text) > length) {
       a.context()
-          .lost(
+          .warnOrThrow(
               SqlError.TRUNCATED_WRONG_VALUE, (binary ? "BINARY(" : "CHAR(") + length + ")", text);
       return substring(text, 1, length);
     }

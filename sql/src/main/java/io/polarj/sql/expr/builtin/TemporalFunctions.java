@@ -159,11 +159,11 @@ public final class TemporalFunctions {
       String text, String format, boolean timeOnly, EvalContext context) {
     TemporalParser.ParsedDate parsed = DateFormatParser.parse(text, format);
     if (parsed == null || !(timeOnly || isAcceptable(parsed.fields(), context.settings()))) {
-      context.lost(SqlError.WRONG_VALUE_FOR_TYPE, "datetime", text, "str_to_date");
+      context.warnOrThrow(SqlError.WRONG_VALUE_FOR_TYPE, "datetime", text, "str_to_date");
       return null;
     }
     if (parsed.truncated()) {
-      context.lost(SqlError.TRUNCATED_WRONG_VALUE, timeOnly ? "time" : "datetime", text);
+      context.warnOrThrow(SqlError.TRUNCATED_WRONG_VALUE, timeOnly ? "time" : "datetime", text);
     }
     return TemporalConversion.toValue(parsed.fields());
   }

@@ -65,7 +65,7 @@ final class ComparedConstants {
     }
     String text = Values.toText(value);
     if (!text.isBlank() && !Values.isNumber(text)) {
-      context.lost(SqlError.TRUNCATED_WRONG_VALUE, "DOUBLE", text);
+      context.warnOrThrow(SqlError.TRUNCATED_WRONG_VALUE, "DOUBLE", text);
     }
     return Values.parseDecimal(text);
   }
@@ -105,7 +105,7 @@ final class ComparedConstants {
       return Values.decimal(number);
     }
     if (parsed == null || parsed.truncated()) {
-      context.lost(SqlError.WRONG_VALUE, "time", Values.toText(value));
+      context.warnOrThrow(SqlError.WRONG_VALUE, "time", Values.toText(value));
     }
     if (parsed == null) {
       // Equal to no time. MySQL compares the strings here, and letters sort after digits.

@@ -70,7 +70,7 @@ public final class Casts {
             : TemporalConversion.year(
                 value instanceof Number ? value : Long.toString(Values.toLong(text)));
     if (year < 0) {
-      context.lost(SqlError.TRUNCATED_WRONG_VALUE, "YEAR", text);
+      context.warnOrThrow(SqlError.TRUNCATED_WRONG_VALUE, "YEAR", text);
       return null;
     }
     return year;
@@ -91,7 +91,7 @@ public final class Casts {
     if (rounded.precision() <= type.length()) {
       return rounded;
     }
-    context.lost(
+    context.warnOrThrow(
         SqlError.WARN_DATA_OUT_OF_RANGE, "cast(" + value.toPlainString() + " as decimal)", 1);
     BigDecimal max =
         new BigDecimal(BigInteger.TEN.pow(type.length()).subtract(BigInteger.ONE), type.scale());

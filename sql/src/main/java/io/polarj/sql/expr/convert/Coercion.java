@@ -192,7 +192,7 @@ public enum Coercion {
     if (!found
         || !text.substring(prefix.end()).isBlank()
         || number.toBigInteger().bitLength() > Long.SIZE) {
-      context.lost(SqlError.TRUNCATED_WRONG_VALUE, "INTEGER", text);
+      context.warnOrThrow(SqlError.TRUNCATED_WRONG_VALUE, "INTEGER", text);
     }
     return number;
   }
@@ -201,7 +201,7 @@ public enum Coercion {
     if (Values.isString(value)) {
       String text = Values.toText(value);
       if (!Values.isNumber(text) && !(text.isBlank() && target.equals("DOUBLE"))) {
-        context.lost(SqlError.TRUNCATED_WRONG_VALUE, target, text);
+        context.warnOrThrow(SqlError.TRUNCATED_WRONG_VALUE, target, text);
       }
     }
     return value;

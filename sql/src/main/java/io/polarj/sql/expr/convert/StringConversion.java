@@ -91,7 +91,7 @@ public final class StringConversion {
           if (codec.firstInvalid(text) < 0) {
             return text;
           }
-          context.lost(
+          context.warnOrThrow(
               SqlError.INVALID_CHARACTER_STRING,
               target.characterSet().sqlName(),
               codec.invalidBytes(text));

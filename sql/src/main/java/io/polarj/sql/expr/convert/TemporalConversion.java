@@ -118,7 +118,7 @@ public final class TemporalConversion {
       return null;
     }
     if (parsed.truncated()) {
-      context.lost(
+      context.warnOrThrow(
           SqlError.TRUNCATED_WRONG_VALUE,
           parsed.hasTime() ? "datetime" : "date",
           Values.toText(value));
@@ -146,7 +146,7 @@ public final class TemporalConversion {
   }
 
   public static void warnInvalid(Object value, EvalContext context) {
-    context.lost(SqlError.WRONG_VALUE, "datetime", Values.toText(value));
+    context.warnOrThrow(SqlError.WRONG_VALUE, "datetime", Values.toText(value));
   }
 
   /** A TIME. A string beyond the range is limited to it; such a number is invalid. */
@@ -154,7 +154,7 @@ public final class TemporalConversion {
     ParsedTime parsed = parseTime(value, context.settings());
     boolean valid = parsed != null && Temporals.inRange(parsed.value());
     if (!valid || parsed.truncated()) {
-      context.lost(SqlError.TRUNCATED_WRONG_VALUE, "time", Values.toText(value));
+      context.warnOrThrow(SqlError.TRUNCATED_WRONG_VALUE, "time", Values.toText(value));
     }
     return parsed == null || (!valid && value instanceof Number)
         ? null
@@ -164,7 +164,7 @@ public final class TemporalConversion {
   /** Limits a computed time to the range of TIME, with a warning. */
   public static Duration clamped(Duration time, EvalContext context) {
     if (!Temporals.inRange(time)) {
-      context.lost(SqlError.TRUNCATED_WRONG_VALUE, "time", Values.toText(time));
+      context.warnOrThrow(SqlError.TRUNCATED_WRONG_VALUE, "time", Values.toText(time));
     }
     return Temporals.clamp(time);
   }

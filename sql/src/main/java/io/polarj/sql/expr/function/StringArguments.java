@@ -82,7 +82,7 @@ public final class StringArguments {
             ? MIN_PACKET_BYTES
             : context.settings().variable(Variables.MAX_ALLOWED_PACKET);
     if (bytes > limit) {
-      context.lost(SqlError.WARN_ALLOWED_PACKET_OVERFLOWED, function, limit);
+      context.warnOrThrow(SqlError.WARN_ALLOWED_PACKET_OVERFLOWED, function, limit);
     }
     return bytes <= limit;
   }

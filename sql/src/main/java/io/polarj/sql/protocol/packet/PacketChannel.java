@@ -20,7 +20,7 @@ public interface PacketChannel {
   PacketWriter writer();
 
   /** Sets the packet size limit and the write timeout after authentication. */
-  void trust(int packetLimitBytes, LongSupplier netWriteTimeoutSeconds);
+  void applySessionLimits(int packetLimitBytes, LongSupplier netWriteTimeoutSeconds);
 
   /** The next packet of the login, which must arrive completely within the timeout. */
   default PacketFramer.Packet read(long timeoutSeconds) throws Closed {

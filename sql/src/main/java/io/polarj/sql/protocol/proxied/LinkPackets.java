@@ -75,7 +75,7 @@ final class LinkPackets implements PacketChannel {
 
   /** The proxy enforces the packet limit, which it learns from each report. */
   @Override
-  public void trust(int packetLimitBytes, LongSupplier netWriteTimeoutSeconds) {
+  public void applySessionLimits(int packetLimitBytes, LongSupplier netWriteTimeoutSeconds) {
     writeTimeoutSeconds = netWriteTimeoutSeconds;
   }
 

@@ -7,8 +7,8 @@ import io.polarj.sql.temporal.TemporalParser;
 import java.util.Locale;
 
 /** The keywords that introduce temporal literals, and the units of INTERVAL. */
-public final class TemporalWords {
-  private TemporalWords() {}
+public final class TemporalKeywords {
+  private TemporalKeywords() {}
 
   /** The type of {@code DATE 'text'} and the like. Throws error 1525 if the text is invalid. */
   public static ColumnType literal(String word, String text) {

@@ -8,7 +8,7 @@ import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.sim.history.Violation;
 
 /** A writer that renews its lease. It must keep the volume until a forced takeover. */
-final class VolumeKeeper {
+final class WriterLeaseChecker {
   private static final String INVARIANT = "a writer keeps its volume while PolarCtrl is away";
 
   private final SimLoop loop;
@@ -18,7 +18,7 @@ final class VolumeKeeper {
   private WriterLease lease;
   private boolean deposed;
 
-  VolumeKeeper(SimLoop loop, PolarCtrlClient client, long volume, VirtualTime time) {
+  WriterLeaseChecker(SimLoop loop, PolarCtrlClient client, long volume, VirtualTime time) {
     this.loop = loop;
     this.client = client;
     this.volume = volume;
