@@ -1,12 +1,14 @@
 package io.polarj.polarctrl.view;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+
 /**
  * A volume, with the number of its chunks in each state.
  *
  * @param parent the volume that it was cloned from, or empty
  * @param attached the replicas that still read the parent's blocks
- * @param toMake the replicas to create before it reaches its target size
- * @param trouble what delays their creation, or empty
+ * @param pendingReplicas the replicas to create before it reaches its target size
+ * @param delayReason what delays their creation, or empty
  * @param warning about an overcommitted disk, or empty
  */
 public record VolumeView(
@@ -27,7 +29,19 @@ public record VolumeView(
     String parent,
     int parentSnapshot,
     int attached,
-    int toMake,
-    String trouble,
+    int pendingReplicas,
+    String delayReason,
     String warning,
-    IoView io) {}
+    IoView io) {
+  /** The earlier name of {@link #pendingReplicas}. */
+  @JsonProperty
+  public int toMake() {
+    return pendingReplicas;
+  }
+
+  /** The earlier name of {@link #delayReason}. */
+  @JsonProperty
+  public String trouble() {
+    return delayReason;
+  }
+}

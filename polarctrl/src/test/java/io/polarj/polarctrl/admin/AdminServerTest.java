@@ -221,6 +221,8 @@ final class AdminServerTest {
     JsonNode made = post("/v1/volumes", wanted.formatted("a", 65537, 1), 200);
     assertThat(made.path("name").asText()).isEqualTo("a");
     assertThat(made.path("targetBytes").asLong()).isEqualTo(2 * 65536);
+    assertThat(made.required("pendingReplicas")).isEqualTo(made.required("toMake"));
+    assertThat(made.required("delayReason")).isEqualTo(made.required("trouble"));
     assertThat(post("/v1/volumes/a/grow", "{\"sizeBytes\":200000}", 200).path("targetBytes"))
         .hasToString("262144");
     assertThat(post("/v1/volumes/a/grow", "{\"sizeBytes\":65536}", 400).path("error").asText())

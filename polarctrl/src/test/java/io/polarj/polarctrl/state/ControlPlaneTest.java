@@ -423,7 +423,7 @@ final class ControlPlaneTest {
     while (!toNodes.isEmpty()) {
       answerAll(Status.NO_SPACE, 1);
     }
-    assertThat(trouble("large")).isEqualTo("ChunkServer 1 answers NO_SPACE ()");
+    assertThat(delayReason("large")).isEqualTo("ChunkServer 1 answers NO_SPACE ()");
     assertThat(acquire(id, "a", false)).isEqualTo(1);
     clock.pass(10_000);
     plane.tick();
@@ -438,11 +438,11 @@ final class ControlPlaneTest {
       clock.pass(400);
       plane.tick();
     }
-    assertThat(trouble("large")).isEqualTo("ChunkServer 1 does not answer");
+    assertThat(delayReason("large")).isEqualTo("ChunkServer 1 does not answer");
   }
 
-  private String trouble(String volume) {
-    return view(volume).trouble();
+  private String delayReason(String volume) {
+    return view(volume).delayReason();
   }
 
   private VolumeView view(String volume) {

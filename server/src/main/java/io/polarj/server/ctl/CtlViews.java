@@ -242,6 +242,7 @@ final class CtlViews {
 
   private static String growthProgress(JsonNode volume, long bytes) {
     long chunks = bytes / Math.max(1, volume.path("chunkBytes").asLong());
+    // A PolarCtrl of release 0.2 knows only these names of the two fields.
     int left = volume.path("toMake").asInt();
     String problem = volume.path("trouble").asText();
     return ", of %s %s, %d replicas left to create%s"
