@@ -264,7 +264,7 @@
       <properties><excludedGroups>upgrade</excludedGroups></properties>
     </profile>
     <profile>
-      <!-- Static analysis: on unless -Dfast is given. -->
+      <!-- Static analysis, with warnings as errors: on unless -Dfast is given. -->
       <id>errorprone</id>
       <activation><property><name>!fast</name></property></activation>
       <build>
@@ -274,6 +274,7 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs combine.children="append">
+                <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <!-- docs/internals/STYLE.md gives the reason for each disabled check. -->

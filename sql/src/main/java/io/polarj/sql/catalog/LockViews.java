@@ -235,6 +235,6 @@ final class LockViews {
   }
 
   private static Duration age(Instant since) {
-    return Duration.between(since, Instant.now()).withNanos(0);
+    return Duration.ofSeconds(Duration.between(since, Instant.now()).toSeconds());
   }
 }

@@ -77,6 +77,7 @@ final class Row {
   }
 
   /** Rows hold a TIMESTAMP in UTC. A DATETIME is in the server's time zone. */
+  @SuppressWarnings("JavaInstantGetSecondsGetNano") // Only the fraction is truncated.
   private static LocalDateTime time(Instant instant, ColumnType type) {
     ZoneId zone = type.kind() == TypeKind.TIMESTAMP ? ZoneOffset.UTC : ZoneId.systemDefault();
     int step = (int) Math.pow(10, 9 - type.scale());

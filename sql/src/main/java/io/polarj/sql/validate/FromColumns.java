@@ -61,7 +61,7 @@ record FromColumns(
     }
 
     private boolean inSchema(String written) {
-      return table != null && table.virtual()
+      return (table != null && table.virtual())
           ? written.equalsIgnoreCase(schema)
           : written.equals(schema);
     }

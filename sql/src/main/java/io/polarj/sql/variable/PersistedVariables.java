@@ -21,6 +21,8 @@ public record PersistedVariables(long generation, SortedMap<String, Entry> entri
   private static final String NAME = "persisted";
 
   /**
+   * The stored value of one variable.
+   *
    * @param value the text of {@code @@name}, or null
    * @param atStartOnly whether it came from SET PERSIST_ONLY, which running nodes ignore
    * @param generation the change that wrote it

@@ -19,7 +19,8 @@ class GtidSetTest {
     for (int seed = 0; seed < 500; seed++) {
       Random random = new Random(seed);
       BitSet left = BitSet.valueOf(new long[] {random.nextLong() << 1});
-      BitSet right = BitSet.valueOf(new long[] {(random.nextLong() | random.nextLong()) << 1});
+      long half = random.nextLong();
+      BitSet right = BitSet.valueOf(new long[] {(half | random.nextLong()) << 1});
       BitSet union = (BitSet) left.clone();
       union.or(right);
       BitSet difference = (BitSet) left.clone();

@@ -31,7 +31,7 @@ import org.apache.calcite.sql.SqlKind;
  * The implicit conversions of an operand to the form that an operator or function needs. They
  * depend on the operand's type as well as its value: an ENUM is its position in numeric context,
  * and a FLOAT has six digits as a string. Lost information is reported through {@link
- * EvalContext#lost}.
+ * EvalContext#warnOrThrow}.
  */
 public enum Coercion {
   /** The value as it is. */
