@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -74,6 +75,7 @@ public final class BufferPool implements AutoCloseable {
   private final Lru lru;
   private final FlushList flushList = new FlushList();
   private final ConcurrentLinkedQueue<Frame> free = new ConcurrentLinkedQueue<>();
+  private final AtomicInteger freeCount = new AtomicInteger();
   private final Tablespaces tablespaces;
   private final PendingRedo pending;
   private final PageLoader loader;
@@ -99,7 +101,7 @@ public final class BufferPool implements AutoCloseable {
     for (int i = 0; i < frameCount; i++) {
       frames[i] =
           new Frame(memory.asSlice((long) i * PageLayout.PAGE_BYTES, PageLayout.PAGE_BYTES));
-      free.add(frames[i]);
+      addFree(frames[i]);
     }
     this.readAhead = new ReadAhead(this, loader, tablespaces, arena);
   }
@@ -202,6 +204,8 @@ public final class BufferPool implements AutoCloseable {
     return Map.of(
         "Innodb_buffer_pool_pages_total",
         (long) frameCount(),
+        "Innodb_buffer_pool_pages_free",
+        (long) freeCount.get(),
         "Innodb_buffer_pool_pages_dirty",
         (long) dirtyCount(),
         "Innodb_buffer_pool_read_requests",
@@ -390,7 +394,7 @@ public final class BufferPool implements AutoCloseable {
   }
 
   void returnFrame(Frame frame) {
-    free.add(frame);
+    addFree(frame);
   }
 
   private Frame obtainFrame() {
@@ -408,12 +412,25 @@ public final class BufferPool implements AutoCloseable {
     return frame;
   }
 
+  private void addFree(Frame frame) {
+    freeCount.incrementAndGet();
+    free.add(frame);
+  }
+
+  private Frame pollFree() {
+    Frame frame = free.poll();
+    if (frame != null) {
+      freeCount.decrementAndGet();
+    }
+    return frame;
+  }
+
   /** A free or evicted frame. Null if every page is fixed, or dirty and not yet writable. */
   Frame tryObtainFrame() {
     List<Frame> dirty = new ArrayList<>();
     int steps = Math.min(QUICK_SCAN, frames.length);
     while (true) {
-      Frame frame = free.poll();
+      Frame frame = pollFree();
       if (frame != null) {
         return frame;
       }
@@ -459,7 +476,7 @@ public final class BufferPool implements AutoCloseable {
       lru.remove(frame);
       table.remove(frame, pageId);
       frame.pageId = PageId.NONE;
-      free.add(frame);
+      addFree(frame);
     }
     try {
       if (unlink) {

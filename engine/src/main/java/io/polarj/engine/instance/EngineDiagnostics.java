@@ -28,6 +28,11 @@ public final class EngineDiagnostics {
     counters.put("Innodb_rows_deleted", rows.deleted().sum());
     counters.putAll(transactions.rowLocks().counters());
     counters.putAll(components.maintenance.counters());
+    counters.putAll(components.tables.counters());
+    counters.putAll(transactions.metadataLocks().counters());
+    counters.putAll(kernel.log().counters());
+    counters.put("Innodb_os_log_written", kernel.durableLsn() - kernel.recoveredLsn());
+    counters.put("Innodb_data_writes", kernel.pageWriteRequests());
     counters.put("Innodb_history_list_length", (long) transactions.segments().historyLength());
     counters.put("Innodb_buffer_pool_pages_flushed", kernel.pagesWritten());
     counters.put("Innodb_log_writes", kernel.logWrites());

@@ -361,6 +361,8 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   public EngineStatus status() {
     Map<String, Long> counters = new LinkedHashMap<>(kernel.pool().counters());
     counters.putAll(changeBuffer.counters());
+    counters.putAll(tables.counters());
+    counters.putAll(transactions.metadataLocks().counters());
     counters.put("Innodb_rows_read", tables.counts().read().sum());
     counters.put("Innodb_rows_inserted", 0L);
     counters.put("Innodb_rows_updated", 0L);

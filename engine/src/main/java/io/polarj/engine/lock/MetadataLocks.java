@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -26,6 +28,8 @@ public final class MetadataLocks {
 
   private final ConcurrentHashMap<ObjectName, MetadataLock> locks = new ConcurrentHashMap<>();
   private final WaitForGraph graph;
+  private final LongAdder immediate = new LongAdder();
+  private final LongAdder waited = new LongAdder();
 
   public MetadataLocks(WaitForGraph graph) {
     this.graph = graph;
@@ -51,12 +55,18 @@ public final class MetadataLocks {
           wait = lock.request(ticket);
         }
       }
+      (wait == null ? immediate : waited).increment();
       if (wait != null) {
         await(owner, wait);
       }
       owner.metadata().held.add(ticket);
       return;
     }
+  }
+
+  /** The status variables of the lock requests. */
+  public Map<String, Long> counters() {
+    return Map.of("Table_locks_immediate", immediate.sum(), "Table_locks_waited", waited.sum());
   }
 
   void await(LockOwner owner, Wait wait) {

@@ -11,8 +11,10 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -98,6 +100,8 @@ public final class LogWriter implements AutoCloseable {
   private final BackgroundThreads threads;
   private final BackgroundThread background;
   private final RemoteDurability remote = new RemoteDurability(this::durableLsn);
+  private final LongAdder groups = new LongAdder();
+  private final LongAdder bufferWaits = new LongAdder();
   private long written; // A position. Guarded by the lock.
   private volatile long writes; // Changed under the lock.
   private int staged; // The number of staged blocks not yet written. Guarded by the lock.
@@ -162,6 +166,11 @@ public final class LogWriter implements AutoCloseable {
     return writes;
   }
 
+  /** The status variables of the log buffer. */
+  public Map<String, Long> counters() {
+    return Map.of("Innodb_log_write_requests", groups.sum(), "Innodb_log_waits", bufferWaits.sum());
+  }
+
   /** The out-of-space state of the whole engine, not only of the log. */
   public OutOfSpaceState outOfSpaceState() {
     return files.outOfSpaceState();
@@ -184,6 +193,10 @@ public final class LogWriter implements AutoCloseable {
 
   /** Copies a finished group to its reserved range, waiting while the buffer is full. */
   public void publish(long position, byte[] group, int length) {
+    groups.increment();
+    if (!buffer.isFree(position, length)) {
+      bufferWaits.increment();
+    }
     while (!buffer.isFree(position, length)) {
       requireNotFailed();
       if (!writeSome()) {

@@ -11,7 +11,9 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.trx.Transactions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongFunction;
 
 /**
@@ -27,6 +29,7 @@ public final class TableRegistry {
   private final Definitions definitions;
   private final boolean counted;
   private final EngineTable.RowCounts counts = EngineTable.RowCounts.zero();
+  private final LongAdder opened = new LongAdder();
   private volatile ChangeBuffer changeBuffer;
 
   /**
@@ -57,12 +60,18 @@ public final class TableRegistry {
     return counts;
   }
 
+  /** The status variables of the open tables. */
+  public Map<String, Long> counters() {
+    return Map.of("Open_tables", (long) open.size(), "Opened_tables", opened.sum());
+  }
+
   /** Returns the table, opening it if necessary. */
   public EngineTable of(StoredTable stored) {
     EngineTable known = open.get(stored.id());
     if (known != null && known.def().version() == stored.def().version()) {
       return known;
     }
+    opened.increment();
     return open.compute(
         stored.id(),
         (id, present) ->

@@ -15,6 +15,7 @@ import io.polarj.sql.exec.StandbyEndpoint;
 import io.polarj.sql.protocol.MySqlServer;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -73,6 +74,7 @@ public final class LocalReplica {
                 replica.engine(),
                 () -> {},
                 () -> source(replica),
+                List::of,
                 StandbyEndpoint.NONE,
                 node.primarySqlAddress()));
   }

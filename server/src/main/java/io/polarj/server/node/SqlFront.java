@@ -2,14 +2,18 @@ package io.polarj.server.node;
 
 import io.netty.handler.ssl.SslContext;
 import io.polarj.engine.api.Engine;
+import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.topology.Member;
+import io.polarj.replication.primary.AttachedReplica;
+import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.security.SqlTls;
+import io.polarj.sql.exec.ConnectedReplica;
 import io.polarj.sql.exec.ReplicationSource;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.exec.SqlEngine;
@@ -24,8 +28,12 @@ import io.polarj.sql.spill.MemoryPool;
 import io.polarj.sql.variable.GlobalVariables;
 import io.polarj.sql.variable.ReplicationVariables;
 import io.polarj.sql.variable.Variables;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -57,6 +65,7 @@ final class SqlFront {
     globals.define("port", (long) node.spec().port());
     globals.define("server_id", node.serverId(node.spec().number()));
     globals.define("server_uuid", node.serverUuid(node.spec().number()));
+    defineFacts(settings);
     globals.define("max_connections", (long) settings.maxConnections());
     globals.define("innodb_lock_wait_timeout", (long) settings.primaryEngine().lockWaitSeconds());
     globals.define("default_authentication_plugin", settings.get(Keys.AUTHENTICATION).pluginName());
@@ -90,6 +99,33 @@ final class SqlFront {
     globals.define("require_secure_transport", settings.get(Keys.REQUIRE_SECURE_TRANSPORT));
   }
 
+  /** The read-only variables that describe this node. */
+  private void defineFacts(Settings settings) {
+    Path data = node.dataDirectory().toAbsolutePath();
+    EngineConfig engine = settings.primaryEngine(data);
+    Map.of(
+            "innodb_buffer_pool_size", engine.bufferPoolBytes(),
+            "innodb_buffer_pool_chunk_size", engine.bufferPoolBytes(),
+            "innodb_log_buffer_size", (long) engine.logBufferBytes(),
+            "innodb_log_file_size", engine.redoFileBytes(),
+            "innodb_log_files_in_group",
+                Math.ceilDiv(engine.maxCheckpointAgeBytes(), engine.redoFileBytes()),
+            "innodb_redo_log_capacity", engine.maxCheckpointAgeBytes(),
+            "innodb_max_dirty_pages_pct", (long) engine.dirtyPercent())
+        .forEach(globals::define);
+    globals.define("bind_address", settings.get(Keys.MYSQL_HOST));
+    globals.define("report_host", node.sqlAddress().host());
+    globals.define("datadir", data + "/");
+    globals.define("pid_file", data.resolve(DataDirectory.PID_FILE).toString());
+    globals.define("tmpdir", settings.spillDirectory(data).toString());
+    globals.define("persisted_globals_load", settings.get(Keys.PERSISTED_VARIABLES));
+    try {
+      globals.define("hostname", Files.readString(Path.of("/proc/sys/kernel/hostname")).strip());
+    } catch (IOException _) {
+      globals.define("hostname", node.sqlAddress().host());
+    }
+  }
+
   /** Records the current primary and this node's current port. On the node's loop. */
   void follow(Member next, int port) {
     boolean own = next.name().equals(node.spec().name());
@@ -106,6 +142,7 @@ final class SqlFront {
       Engine engine,
       Runnable requireCurrent,
       Supplier<Optional<ReplicationSource>> source,
+      Supplier<List<AttachedReplica>> replicas,
       StandbyEndpoint standbys,
       Address writesGoTo) {
     if (engine instanceof PrimaryEngine primary) {
@@ -150,6 +187,14 @@ final class SqlFront {
           }
 
           @Override
+          public List<ConnectedReplica> replicas() {
+            return replicas.get().stream()
+                .filter(replica -> !replica.name().equals(node.spec().name()))
+                .map(SqlFront.this::describe)
+                .toList();
+          }
+
+          @Override
           public Optional<ReplicationSource> source() {
             return source.get();
           }
@@ -162,6 +207,13 @@ final class SqlFront {
             node.settings().get(Keys.AUTHENTICATION),
             tls,
             standbyTls));
+  }
+
+  private ConnectedReplica describe(AttachedReplica replica) {
+    int number = NodeSpec.numberOf(replica.name());
+    Address address = Address.parse(replica.sqlAddress());
+    return new ConnectedReplica(
+        node.serverId(number), address.host(), address.port(), node.serverUuid(number));
   }
 
   /** When tls.certificate expires, if it is set. */

@@ -54,6 +54,7 @@ final class WriterTerm {
             service.engine(),
             () -> context.lease().await(waitNanos),
             service::source,
+            service::replicas,
             service.standbyRequests(),
             service
                 .source()

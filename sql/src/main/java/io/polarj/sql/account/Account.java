@@ -1,7 +1,12 @@
 package io.polarj.sql.account;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -13,8 +18,26 @@ public record Account(
     Set<Grant> grants,
     Set<RoleGrant> roles,
     Set<AccountName> defaultRoles) {
-  /** The conditions for logging in. */
-  public record Login(Credentials credentials, boolean requireSsl, boolean locked) {}
+  /**
+   * The conditions for logging in.
+   *
+   * @param limits only those above zero. Release 0.2 cannot read an account that has any.
+   */
+  public record Login(
+      Credentials credentials,
+      boolean requireSsl,
+      boolean locked,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<ResourceLimit, Long> limits) {
+    public Login {
+      SortedMap<ResourceLimit, Long> set = new TreeMap<>(limits == null ? Map.of() : limits);
+      set.values().removeIf(limit -> limit == 0);
+      limits = Collections.unmodifiableMap(set);
+    }
+
+    public Login(Credentials credentials, boolean requireSsl, boolean locked) {
+      this(credentials, requireSsl, locked, Map.of());
+    }
+  }
 
   /** Membership in a role. {@code admin} allows granting the role to others. */
   public record RoleGrant(AccountName role, boolean admin) {}

@@ -83,6 +83,13 @@ public final class AccountText {
         + (hash.isEmpty() ? "" : " AS '" + (withHash ? hash : "<secret>") + "'")
         + (account.defaultRoles().isEmpty() ? "" : " DEFAULT ROLE " + names(account.defaultRoles()))
         + (login.requireSsl() ? " REQUIRE SSL" : " REQUIRE NONE")
+        + limits(login)
         + (login.locked() ? " ACCOUNT LOCK" : " ACCOUNT UNLOCK");
+  }
+
+  private static String limits(Account.Login login) {
+    StringJoiner text = new StringJoiner(" ", " WITH ", "").setEmptyValue("");
+    login.limits().forEach((limit, value) -> text.add(limit + " " + value));
+    return text.toString();
   }
 }

@@ -1,11 +1,13 @@
 package io.polarj.sql.admin;
 
 import io.polarj.engine.api.CatalogObjects;
+import io.polarj.platform.FormatLevel;
 import io.polarj.sql.account.Account;
 import io.polarj.sql.account.AccountCatalog;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Credentials;
 import io.polarj.sql.account.Privilege;
+import io.polarj.sql.account.ResourceLimit;
 import io.polarj.sql.ast.AccountCommand;
 import io.polarj.sql.ast.AccountCommand.AlterUser;
 import io.polarj.sql.ast.AccountCommand.ChangePrivileges;
@@ -23,7 +25,9 @@ import io.polarj.sql.ast.AccountReference;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.Session;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
@@ -132,17 +136,26 @@ final class AccountChanges {
     AccountName name = stored(user.user(), "ALTER USER");
     Account account = accounts.find(name);
     if (account == null) {
-      fail("ALTER USER", name, alter.ifExists());
+      if (!alter.ifExists()) {
+        throw SqlError.CANNOT_USER.with("ALTER USER", name.quoted());
+      }
+      session.note(SqlError.USER_DOES_NOT_EXIST, name.quoted());
     } else {
       accounts.put(account.withLogin(login(account.login(), user, alter.options())));
     }
   }
 
-  private static Account.Login login(Account.Login old, UserSpec user, LoginOptions options) {
+  private Account.Login login(Account.Login old, UserSpec user, LoginOptions options) {
+    if (options.limits().values().stream().anyMatch(limit -> limit > 0)) {
+      session.services().engine().requireFormat(FormatLevel.V0_3, "An account limit");
+    }
+    Map<ResourceLimit, Long> limits = new HashMap<>(old.limits());
+    limits.putAll(options.limits());
     return new Account.Login(
         Objects.requireNonNullElse(user.credentials(), old.credentials()),
         Objects.requireNonNullElse(options.requireSsl(), old.requireSsl()),
-        Objects.requireNonNullElse(options.locked(), old.locked()));
+        Objects.requireNonNullElse(options.locked(), old.locked()),
+        limits);
   }
 
   private void drop(DropUser drop, AccountReference user) {

@@ -78,14 +78,14 @@ public final class AccountStatements {
   }
 
   private ShowTable createUser(Account account) {
-    if (session.security().isConfigured(account.name())) {
-      throw SqlError.CANNOT_USER.with(
-          "SHOW CREATE USER", account.name().quoted() + ": this user is defined in polarj.conf");
-    }
+    Account shown =
+        session.security().isConfigured(account.name())
+            ? session.security().withCredentials(account)
+            : account;
     boolean withHash =
         session.privileges().allows(Privilege.SELECT, Resource.table("mysql", "user"));
     return new ShowTable()
         .longText("CREATE USER for " + account.name())
-        .row(AccountText.createUser(account, withHash));
+        .row(AccountText.createUser(shown, withHash));
   }
 }

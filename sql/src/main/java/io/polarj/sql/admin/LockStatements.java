@@ -8,8 +8,10 @@ import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.catalog.StoredViews;
 import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.error.EngineErrors;
+import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionLocks.TableId;
+import io.polarj.sql.session.SessionRegistry;
 import io.polarj.sql.view.ViewDefinition;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,16 +58,27 @@ final class LockStatements {
   /** Tables and accounts are always current, so flushing them only commits and takes locks. */
   static void flush(SessionCommand.Flush flush, Session session, StoredViews views) {
     session.implicitCommit();
-    if (flush.status()) {
-      session.statistics().reset();
-      session.services().sessions().statistics().resetMaxUsedConnections();
-    } else if (flush.withReadLock() && flush.tables().isEmpty()) {
+    flush.options().forEach(option -> flush(option, session));
+    if (flush.withReadLock() && flush.tables().isEmpty()) {
       session.locks().lockAllTables();
     } else if (flush.withReadLock()) {
       lock(
           flush.tables().stream().map(table -> new SessionCommand.TableLock(table, false)).toList(),
           session,
           views);
+    }
+  }
+
+  private static void flush(SessionCommand.FlushOption option, Session session) {
+    SessionRegistry sessions = session.services().sessions();
+    switch (option) {
+      case TABLES -> session.count(StatusCounter.FLUSH_COMMANDS);
+      case STATUS -> {
+        session.statistics().reset();
+        sessions.statistics().flush(session.services().clock().wallMillis());
+      }
+      case PRIVILEGES, USER_RESOURCES -> sessions.accountUsage().reset();
+      default -> {} // There is no such cache, and no log file stays open.
     }
   }
 }

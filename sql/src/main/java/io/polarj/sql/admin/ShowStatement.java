@@ -87,6 +87,8 @@ public final class ShowStatement {
       case SLAVE_STATUS -> ShowReplicaStatus.table(engine.server().source(), true);
       case MASTER_STATUS -> new ShowTable().text("File").number("Position").text("Binlog_Do_DB");
       case BINARY_LOGS -> throw SqlError.NO_BINARY_LOGGING.with();
+      case REPLICAS -> ShowReplicas.table(engine.server().replicas(), session, false);
+      case SLAVE_HOSTS -> ShowReplicas.table(engine.server().replicas(), session, true);
       case PLUGINS -> new ShowTable().text("Name", "Status", "Type", "Library", "License");
       case PRIVILEGES -> privileges();
       case PROFILES -> new ShowTable().number("Query_ID").text("Duration", "Query");

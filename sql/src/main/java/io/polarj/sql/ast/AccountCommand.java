@@ -5,7 +5,9 @@ import io.polarj.sql.account.Credentials;
 import io.polarj.sql.account.Grant;
 import io.polarj.sql.account.Privilege;
 import io.polarj.sql.account.Resource;
+import io.polarj.sql.account.ResourceLimit;
 import java.util.List;
+import java.util.Map;
 
 /** A statement about users, roles or privileges. */
 public sealed interface AccountCommand extends Statement.Command {
@@ -87,9 +89,13 @@ public sealed interface AccountCommand extends Statement.Command {
   /** {@code credentials} is null without IDENTIFIED. */
   record UserSpec(AccountReference user, Credentials credentials) {}
 
-  /** Null means unchanged. */
-  record LoginOptions(Boolean requireSsl, Boolean locked) {
+  /** Null, like a limit that is not listed, means unchanged. */
+  record LoginOptions(Boolean requireSsl, Boolean locked, Map<ResourceLimit, Long> limits) {
     public static final LoginOptions NONE = new LoginOptions(null, null);
+
+    public LoginOptions(Boolean requireSsl, Boolean locked) {
+      this(requireSsl, locked, Map.of());
+    }
   }
 
   record Renaming(AccountReference from, AccountName to) {}

@@ -2,6 +2,7 @@ package io.polarj.sql.ast;
 
 import io.polarj.engine.api.Xid;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A statement that controls the session, its transaction or its locks. A null Boolean is an omitted
@@ -38,7 +39,7 @@ public sealed interface SessionCommand extends Statement.Command {
 
   record UnlockTables() implements SessionCommand {}
 
-  record Flush(List<TableName> tables, boolean withReadLock, boolean status)
+  record Flush(Set<FlushOption> options, List<TableName> tables, boolean withReadLock)
       implements SessionCommand {}
 
   record Maintain(Maintenance operation, List<TableName> tables) implements SessionCommand {}
@@ -51,6 +52,23 @@ public sealed interface SessionCommand extends Statement.Command {
   record Standby(String verb, List<String> arguments) implements SessionCommand {}
 
   record TableLock(TableName table, boolean write) {}
+
+  /** The name of a constant is its spelling, with an underscore for the space before LOGS. */
+  enum FlushOption {
+    TABLES,
+    PRIVILEGES,
+    STATUS,
+    USER_RESOURCES,
+    HOSTS,
+    OPTIMIZER_COSTS,
+    LOGS,
+    BINARY_LOGS,
+    ENGINE_LOGS,
+    ERROR_LOGS,
+    GENERAL_LOGS,
+    RELAY_LOGS,
+    SLOW_LOGS
+  }
 
   enum XaVerb {
     START,

@@ -236,6 +236,10 @@ final class Authorizer {
       case SessionCommand.LockTables lock -> lock.locks().forEach(each -> lock(each.table()));
       case SessionCommand.Flush flush -> {
         privileges.requireGlobal(RELOAD, FLUSH_TABLES);
+        if (flush.options().contains(SessionCommand.FlushOption.PRIVILEGES)
+            || flush.options().contains(SessionCommand.FlushOption.USER_RESOURCES)) {
+          privileges.requireGlobal(RELOAD); // These restart the counts of account limits.
+        }
         if (flush.withReadLock()) {
           flush.tables().forEach(this::lock);
         }
@@ -281,6 +285,7 @@ final class Authorizer {
           case COLUMNS, INDEXES -> () -> privileges.requireVisible(tableOrTemporary(show.object()));
           case CREATE_TABLE -> () -> requireAnyOnWholeTable(tableOrTemporary(show.object()));
           case CREATE_VIEW -> () -> require(show.object(), SELECT, Privilege.SHOW_VIEW);
+          case REPLICAS, SLAVE_HOSTS -> () -> privileges.requireGlobal(REPLICATION_SLAVE);
           case ENGINE_INNODB_STATUS -> () -> privileges.requireGlobal(PROCESS);
           case REPLICA_STATUS, SLAVE_STATUS, MASTER_STATUS, BINARY_LOGS ->
               () -> privileges.requireGlobal(SUPER, REPLICATION_CLIENT);

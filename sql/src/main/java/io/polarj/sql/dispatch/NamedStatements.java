@@ -12,20 +12,21 @@ import io.polarj.sql.session.StateKey;
 import io.polarj.sql.session.StateReader;
 import io.polarj.sql.session.StateWriter;
 import io.polarj.sql.variable.CharsetVariables;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The statements that a session has created with PREPARE. */
 final class NamedStatements implements SessionState.Part {
   private final StatementExecutor executor;
   private final Session session;
-  private final Map<String, DeferredPlan> statements = new HashMap<>();
+  private final Map<String, DeferredPlan> statements = new ConcurrentHashMap<>();
 
   NamedStatements(StatementExecutor executor, Session session) {
     this.executor = executor;
     this.session = session;
+    session.statistics().countPreparedStatements(statements::size);
   }
 
   void run(NamedCommand command, ResultSink sink) {

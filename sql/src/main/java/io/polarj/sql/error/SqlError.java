@@ -233,6 +233,9 @@ public enum SqlError {
       1227,
       "42000",
       "Access denied; you need (at least one of) the %s privilege(s) for this operation"),
+  TOO_MANY_USER_CONNECTIONS(
+      1203, "42000", "User %s already has more than 'max_user_connections' active connections"),
+  USER_LIMIT_REACHED(1226, "42000", "User '%s' has exceeded the '%s' resource (current value: %d)"),
   PROCACCESS_DENIED(1370, "42000", "%s command denied to user %s for routine '%s'"),
   REVOKE_GRANTS(
       1269, "HY000", "Can't revoke all privileges for one or more of the requested users"),

@@ -16,12 +16,16 @@ public final class NodeStatistics {
   private final SlowQueryLog slowLog = new SlowQueryLog(SlowQueryLog.DEFAULT_MAX_BYTES);
   private final RecentStatements recent = new RecentStatements();
   private long maxConnected;
+  private long maxConnectedMillis;
+  private long flushedMillis;
 
   /** Called by the session's thread. */
   public synchronized void connect(SessionStatistics session) {
     connected.add(session);
     session.increment(StatusCounter.CONNECTIONS);
-    maxConnected = Math.max(maxConnected, connected.size());
+    if (connected.size() > maxConnected) {
+      resetMaxUsedConnections();
+    }
   }
 
   public synchronized void disconnect(SessionStatistics session) {
@@ -32,6 +36,23 @@ public final class NodeStatistics {
 
   public synchronized void resetMaxUsedConnections() {
     maxConnected = connected.size();
+    maxConnectedMillis = System.currentTimeMillis();
+  }
+
+  /** FLUSH STATUS. */
+  public synchronized void flush(long nowMillis) {
+    resetMaxUsedConnections();
+    flushedMillis = nowMillis;
+  }
+
+  /** When Max_used_connections got its value. */
+  public synchronized long maxConnectedMillis() {
+    return maxConnectedMillis;
+  }
+
+  /** The time of the latest FLUSH STATUS, or 0. */
+  public synchronized long flushedMillis() {
+    return flushedMillis;
   }
 
   /** The values of SHOW GLOBAL STATUS that sessions contribute. */
@@ -42,6 +63,9 @@ public final class NodeStatistics {
       values.put(counter.variableName(), totals.get(counter));
     }
     values.put("Max_used_connections", maxConnected);
+    values.put(
+        "Prepared_stmt_count",
+        connected.stream().mapToLong(SessionStatistics::preparedStatements).sum());
     values.put("Threads_connected", (long) connected.size());
     values.put("Threads_created", totals.get(StatusCounter.CONNECTIONS));
     values.put("Threads_running", connected.stream().filter(SessionStatistics::running).count());

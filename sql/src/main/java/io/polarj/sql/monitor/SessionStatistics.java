@@ -1,7 +1,10 @@
 package io.polarj.sql.monitor;
 
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,6 +19,7 @@ public final class SessionStatistics {
   private final Counters counters = new Counters();
   private final AtomicBoolean running = new AtomicBoolean();
   private Counters atReset = new Counters();
+  private final List<IntSupplier> preparedStatements = new CopyOnWriteArrayList<>();
   private volatile boolean internal;
   private String text;
   private Explainable plan;
@@ -30,6 +34,15 @@ public final class SessionStatistics {
 
   public void add(StatusCounter counter, long amount) {
     counters.add(counter, amount);
+  }
+
+  /** Adds a source of Prepared_stmt_count, which other threads will call. */
+  public void countPreparedStatements(IntSupplier count) {
+    preparedStatements.add(count);
+  }
+
+  long preparedStatements() {
+    return preparedStatements.stream().mapToLong(IntSupplier::getAsInt).sum();
   }
 
   public void addLockWait(long nanos) {

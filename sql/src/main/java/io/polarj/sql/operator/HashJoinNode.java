@@ -1,6 +1,7 @@
 package io.polarj.sql.operator;
 
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.spill.HashKey;
 import io.polarj.sql.spill.RowMultimap;
 import java.util.List;
@@ -94,6 +95,7 @@ public record HashJoinNode(
   }
 
   private RowMultimap build(Execution execution) {
+    execution.count(StatusCounter.SELECT_FULL_JOIN);
     RowMultimap table = new RowMultimap(execution.memory());
     try (RowSource rows = right.open(execution)) {
       for (Object[] row = rows.next(); row != null; row = rows.next()) {

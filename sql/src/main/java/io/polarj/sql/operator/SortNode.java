@@ -23,6 +23,7 @@ public record SortNode(PlanNode input, RowOrder order, Limits limits) implements
       return RowSource.EMPTY;
     }
     long kept = limit > Long.MAX_VALUE - offset ? Long.MAX_VALUE : limit + offset;
+    execution.count(readsRange(input) ? StatusCounter.SORT_RANGE : StatusCounter.SORT_SCAN);
     RowSorter sorter = new RowSorter(execution.memory(), order);
     try (RowSource source = input.open(execution)) {
       if (kept > HEAP_LIMIT || !addTop((int) kept, source, sorter, execution)) {
@@ -54,6 +55,13 @@ public record SortNode(PlanNode input, RowOrder order, Limits limits) implements
         sorter.close();
       }
     };
+  }
+
+  /** Whether the first table of a plan is read by a condition on an index. */
+  private static boolean readsRange(PlanNode node) {
+    return node instanceof ScanNode scan
+        ? scan.access().type() != AccessType.SCAN
+        : !node.inputs().isEmpty() && readsRange(node.inputs().getFirst());
   }
 
   /**

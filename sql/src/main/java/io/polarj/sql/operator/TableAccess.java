@@ -82,6 +82,9 @@ public record TableAccess(
   Scan scan(Execution execution, Object[] outer, Savepoint opened) {
     execution.count(
         type == AccessType.SCAN ? StatusCounter.SELECT_SCAN : StatusCounter.HANDLER_READ_KEY);
+    if (type == AccessType.RANGE) {
+      execution.count(StatusCounter.SELECT_RANGE);
+    }
     KeyRanges ranges =
         keys == null
             ? KeyRanges.of(List.of(KeyRange.ALL), false)

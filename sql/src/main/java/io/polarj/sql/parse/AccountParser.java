@@ -2,6 +2,7 @@ package io.polarj.sql.parse;
 
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Credentials;
+import io.polarj.sql.account.ResourceLimit;
 import io.polarj.sql.ast.AccountCommand;
 import io.polarj.sql.ast.AccountCommand.AlterUser;
 import io.polarj.sql.ast.AccountCommand.CreateUser;
@@ -20,9 +21,12 @@ import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.TokenKind;
 import java.nio.charset.StandardCharsets;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Parses the statements about users and roles, after their first word. */
 final class AccountParser {
@@ -224,11 +228,14 @@ final class AccountParser {
   private LoginOptions options() {
     Boolean ssl = null;
     Boolean locked = null;
+    Map<ResourceLimit, Long> limits = new EnumMap<>(ResourceLimit.class);
     while (tokens.peek().kind() == TokenKind.WORD) {
       if (tokens.acceptAll("REQUIRE", "SSL")) {
         ssl = true;
       } else if (tokens.acceptAll("REQUIRE", "NONE")) {
         ssl = false;
+      } else if (tokens.accept("WITH")) {
+        readLimits(limits);
       } else if (tokens.acceptAll("ACCOUNT", "LOCK")) {
         locked = true;
       } else if (tokens.acceptAll("ACCOUNT", "UNLOCK")) {
@@ -240,6 +247,22 @@ final class AccountParser {
             "the account option " + tokens.peek().upper() + second);
       }
     }
-    return new LoginOptions(ssl, locked);
+    return new LoginOptions(ssl, locked, limits);
+  }
+
+  private void readLimits(Map<ResourceLimit, Long> limits) {
+    for (ResourceLimit limit = limitName(); limit != null; limit = limitName()) {
+      limits.put(limit, Math.min(tokens.number(), 0xffff_ffffL));
+    }
+    if (limits.isEmpty()) {
+      throw tokens.syntaxError();
+    }
+  }
+
+  private ResourceLimit limitName() {
+    return Stream.of(ResourceLimit.values())
+        .filter(limit -> tokens.accept(limit.name()))
+        .findFirst()
+        .orElse(null);
   }
 }

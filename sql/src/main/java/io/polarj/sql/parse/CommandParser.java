@@ -2,6 +2,7 @@ package io.polarj.sql.parse;
 
 import io.polarj.sql.ast.NamedCommand;
 import io.polarj.sql.ast.SessionCommand;
+import io.polarj.sql.ast.SessionCommand.FlushOption;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
@@ -17,8 +18,6 @@ import java.util.function.Supplier;
  * word as a name, and drivers send them often. Their expressions go through the generated parser.
  */
 final class CommandParser {
-  private static final Set<String> FLUSHED =
-      Set.of("TABLES", "TABLE", "PRIVILEGES", "STATUS", "LOGS", "HOSTS");
 
   private static final Set<String> EXPLAIN_OPTIONS = Set.of("FORMAT", "EXTENDED", "PARTITIONS");
 
@@ -144,18 +143,26 @@ final class CommandParser {
 
   private SessionCommand flush() {
     skipBinlogOption();
-    if (tokens.peek(1).is("LOGS")) {
-      tokens.accept("BINARY"); // as in MySQL without a binary log, there is nothing to rotate
+    if (!tokens.accept("TABLES") && !tokens.accept("TABLE")) {
+      return new SessionCommand.Flush(Set.copyOf(tokens.list(this::flushOption)), List.of(), false);
     }
-    String what = tokens.name().toUpperCase(Locale.ROOT);
-    if (!FLUSHED.contains(what)) {
-      throw SqlError.NOT_SUPPORTED_YET.with("FLUSH " + what);
+    boolean named = !tokens.atEnd() && !tokens.peek().is("WITH");
+    List<TableName> tables = named ? tokens.list(tokens::tableName) : List.of();
+    if (named && tokens.acceptAll("FOR", "EXPORT")) {
+      throw SqlError.NOT_SUPPORTED_YET.with("FLUSH TABLES FOR EXPORT");
     }
-    boolean named = what.startsWith("TABLE") && !tokens.atEnd() && !tokens.peek().is("WITH");
     return new SessionCommand.Flush(
-        named ? tokens.list(tokens::tableName) : List.of(),
-        tokens.acceptAll("WITH", "READ", "LOCK"),
-        what.equals("STATUS"));
+        Set.of(FlushOption.TABLES), tables, tokens.acceptAll("WITH", "READ", "LOCK"));
+  }
+
+  private FlushOption flushOption() {
+    for (FlushOption option : FlushOption.values()) {
+      if (option != FlushOption.TABLES
+          && tokens.acceptAll(option.name().replace("_LOGS", " LOGS").split(" "))) {
+        return option;
+      }
+    }
+    throw tokens.syntaxError();
   }
 
   private SessionCommand maintain(SessionCommand.Maintenance operation) {

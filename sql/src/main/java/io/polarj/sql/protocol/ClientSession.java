@@ -38,6 +38,7 @@ public final class ClientSession {
     this.readOnly = readOnly;
     this.session = new Session(connectionId, server.services(), readOnly);
     session.security().tlsOffered(server.tls() != null);
+    session.security().configuredCredentials(server.accounts()::configuredCredentials);
   }
 
   public Session session() {

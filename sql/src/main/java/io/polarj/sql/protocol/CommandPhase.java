@@ -21,6 +21,7 @@ import io.polarj.sql.protocol.reply.TextRowWriter;
 import io.polarj.sql.protocol.statement.MeasuredStatements;
 import io.polarj.sql.protocol.statement.PreparedStatements;
 import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.result.RowCollector;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionState;
 import io.polarj.sql.session.StateChange;
@@ -42,6 +43,7 @@ public final class CommandPhase implements AutoCloseable {
   private static final int INIT_DB = 0x02;
   private static final int QUERY = 0x03;
   private static final int FIELD_LIST = 0x04;
+  private static final int REFRESH = 0x07;
   private static final int STATISTICS = 0x09;
   private static final int PROCESS_KILL = 0x0c;
   private static final int DEBUG = 0x0d;
@@ -196,6 +198,7 @@ public final class CommandPhase implements AutoCloseable {
       case STMT_FETCH -> session.count(StatusCounter.COM_STMT_FETCH);
       case STMT_RESET -> session.count(StatusCounter.COM_STMT_RESET);
       case STMT_CLOSE -> session.count(StatusCounter.COM_STMT_CLOSE);
+      case STMT_SEND_LONG_DATA -> session.count(StatusCounter.COM_STMT_SEND_LONG_DATA);
       case INIT_DB -> session.count(StatusCounter.COM_CHANGE_DB);
       case PING, DEBUG, CHANGE_USER, RESET_CONNECTION ->
           session.count(StatusCounter.COM_ADMIN_COMMANDS);
@@ -228,6 +231,7 @@ public final class CommandPhase implements AutoCloseable {
       }
       case FIELD_LIST -> fieldList(in);
       case STATISTICS -> statistics();
+      case REFRESH -> refresh(in.readByte());
       case PROCESS_KILL -> {
         session.killSession(in.readInt() & 0xffffffffL, true);
         reply.ok(session, 0, 0, 0, "");
@@ -319,6 +323,20 @@ public final class CommandPhase implements AutoCloseable {
           true);
     }
     reply.eof(session, 0);
+  }
+
+  /** COM_REFRESH, the older form of FLUSH. Its higher bits reset replication. */
+  private void refresh(int bits) {
+    List<String> options = List.of("PRIVILEGES", "LOGS", "TABLES", "HOSTS", "STATUS", "HOSTS");
+    if (bits >> options.size() != 0) {
+      throw SqlError.NOT_SUPPORTED_YET.with("COM_REFRESH for replication");
+    }
+    for (int bit = 0; bit < options.size(); bit++) {
+      if ((bits & 1 << bit) != 0) {
+        executor.execute("FLUSH " + options.get(bit), new RowCollector());
+      }
+    }
+    reply.ok(session, 0, 0, 0, "");
   }
 
   private void statistics() {

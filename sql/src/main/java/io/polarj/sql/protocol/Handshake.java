@@ -9,6 +9,7 @@ import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.protocol.auth.Accounts;
 import io.polarj.sql.protocol.auth.AuthPlugin;
 import io.polarj.sql.protocol.packet.Capabilities;
@@ -34,8 +35,6 @@ import java.util.Objects;
  */
 public final class Handshake {
   private static final int UTF8MB4 = 255;
-
-  private static final int ANSWER_TIMEOUT_SECONDS = 10;
 
   /** The contents of the client's handshake response. */
   record Result(int capabilities, String user, String schema) {}
@@ -102,8 +101,16 @@ public final class Handshake {
         throw SqlError.ACCESS_DENIED.with(user, host, answer.length > 0 ? "YES" : "NO");
       }
       if (account.login().locked()) {
+        session.count(StatusCounter.LOCKED_CONNECTS);
         throw SqlError.ACCOUNT_LOCKED.with(new AccountName(user, host).quoted());
       }
+      boolean configured = server.accounts().configuredUsers().contains(user);
+      session
+          .services()
+          .sessions()
+          .accountUsage()
+          .logIn(
+              session, account, configured ? 0 : session.variable(Variables.MAX_USER_CONNECTIONS));
       if (plugin == AuthPlugin.SHA2 && answer.length > 0) {
         channel.writer().begin().writeByte(1).writeByte(3).end(); // fast authentication succeeded
       }
@@ -137,7 +144,7 @@ public final class Handshake {
   }
 
   private Response readResponse() throws PacketChannel.Closed {
-    PacketFramer.Packet packet = channel.read(ANSWER_TIMEOUT_SECONDS);
+    PacketFramer.Packet packet = channel.read(session.variable(Variables.CONNECT_TIMEOUT));
     try {
       channel.writer().sequence(packet.sequence() + 1);
       PacketReader in = packet.reader();
@@ -205,7 +212,7 @@ public final class Handshake {
     out.begin().writeByte(0xfe).writeNulTerminated(plugin.pluginName());
     out.writeBytes(nonce).writeByte(0).end();
     channel.flush();
-    PacketFramer.Packet packet = channel.read(ANSWER_TIMEOUT_SECONDS);
+    PacketFramer.Packet packet = channel.read(session.variable(Variables.CONNECT_TIMEOUT));
     try {
       out.sequence(packet.sequence() + 1);
       return withoutTerminator(packet.reader().readRest());

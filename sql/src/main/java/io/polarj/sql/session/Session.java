@@ -466,6 +466,15 @@ public final class Session implements SessionContext, Client {
   }
 
   @Override
+  public long takeInsertId() {
+    long id = variable(Variables.INSERT_ID);
+    if (id != 0) {
+      variables.set(Variables.INSERT_ID, 0L);
+    }
+    return id;
+  }
+
+  @Override
   public long lastInsertId() {
     return counters.lastInsertId;
   }

@@ -130,6 +130,11 @@ public interface SessionContext extends EvalSettings, StatementEffects, DdlSessi
         : variable(Variables.SQL_SELECT_LIMIT);
   }
 
+  /** Returns the value of SET insert_id and clears it. Zero if there is none. */
+  default long takeInsertId() {
+    return variable(Variables.INSERT_ID);
+  }
+
   /** Whether UPDATE and DELETE require a key condition or a LIMIT (sql_safe_updates). */
   default boolean safeUpdates() {
     return variable(Variables.SQL_SAFE_UPDATES);

@@ -101,6 +101,9 @@ final class SessionParts {
         roles.add(new AccountName(in.text(), in.text()));
       }
       session.security().restore(account, roles);
+      if (!session.placement().offloaded()) {
+        session.services().sessions().accountUsage().resume(session, account);
+      }
     }
   }
 

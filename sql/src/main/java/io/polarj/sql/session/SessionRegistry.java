@@ -20,6 +20,7 @@ public final class SessionRegistry {
   private final UserLocks userLocks = new UserLocks();
 
   private final AtomicLong temporaryBytes = new AtomicLong();
+  private final AccountUsage accountUsage = new AccountUsage();
 
   private record Entry(Session session, Runnable disconnect, Runnable onCancel) {}
 
@@ -51,12 +52,17 @@ public final class SessionRegistry {
   }
 
   public void remove(Session session) {
+    accountUsage.logOut(session);
     statistics.disconnect(session.statistics());
     sessions.remove(key(session));
   }
 
   public NodeStatistics statistics() {
     return statistics;
+  }
+
+  public AccountUsage accountUsage() {
+    return accountUsage;
   }
 
   public int size() {

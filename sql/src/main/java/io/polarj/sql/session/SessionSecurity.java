@@ -13,6 +13,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.variable.Variables;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +34,7 @@ public final class SessionSecurity {
   private long loadedVersion;
   private ClientTls tls = ClientTls.NONE;
   private boolean tlsOffered;
+  private Function<String, Credentials> configuredCredentials = _ -> Credentials.NONE;
 
   SessionSecurity(Engine engine, SessionVariables variables) {
     this.engine = engine;
@@ -87,6 +89,16 @@ public final class SessionSecurity {
   /** For a session whose login happened on another node. */
   public void configuredUsers(Set<String> configured) {
     configuredUsers = configured;
+  }
+
+  public void configuredCredentials(Function<String, Credentials> byUser) {
+    configuredCredentials = byUser;
+  }
+
+  /** A user of the settings file with its verifiers, for SHOW CREATE USER. */
+  public Account withCredentials(Account configured) {
+    return configured.withLogin(
+        new Account.Login(configuredCredentials.apply(configured.name().user()), false, false));
   }
 
   /** Continues as the account. Its grants are loaded at the next use. */

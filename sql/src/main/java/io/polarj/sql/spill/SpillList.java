@@ -1,6 +1,7 @@
 package io.polarj.sql.spill;
 
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.monitor.StatusCounter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -31,6 +32,9 @@ public final class SpillList<T> implements AutoCloseable {
     if (size == Integer.MAX_VALUE) {
       throw SqlError.RECORD_FILE_FULL.with("intermediate result");
     }
+    if (size == 0) {
+      memory.count(StatusCounter.CREATED_TMP_TABLES);
+    }
     if (file == null && !reservation.tryGrow(HeapSize.of(value))) {
       spill();
     }
@@ -44,6 +48,7 @@ public final class SpillList<T> implements AutoCloseable {
 
   private void spill() {
     file = new ListFile<>(memory, type);
+    memory.count(StatusCounter.CREATED_TMP_DISK_TABLES);
     for (int i = 0; i < size; i++) {
       file.append(i, heap.set(i, null));
     }

@@ -160,6 +160,13 @@ public final class StatementMemory implements AutoCloseable {
     return space;
   }
 
+  /** Does nothing in a parallel worker. */
+  void count(StatusCounter counter) {
+    if (effects != null) {
+      effects.count(counter);
+    }
+  }
+
   void countMerge() {
     effects.count(StatusCounter.SORT_MERGE_PASSES);
   }

@@ -76,7 +76,11 @@ final class CompatibilityVariables {
       List.of(
           readOnly("version_comment", GLOBAL, TEXT, "PolarJ"),
           readOnly("version_compile_os", GLOBAL, TEXT, "Linux"),
-          readOnly("version_compile_machine", GLOBAL, TEXT, "x86_64"),
+          readOnly(
+              "version_compile_machine",
+              GLOBAL,
+              TEXT,
+              System.getProperty("os.arch").replace("amd64", "x86_64")),
           readOnly("innodb_ft_min_token_size", GLOBAL, UNSIGNED, (long) Tokenizer.MIN_WORD_LENGTH),
           readOnly("innodb_ft_max_token_size", GLOBAL, UNSIGNED, (long) Tokenizer.MAX_WORD_LENGTH),
           readOnly("protocol_version", GLOBAL, UNSIGNED, 10L),

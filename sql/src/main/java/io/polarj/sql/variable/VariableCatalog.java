@@ -27,6 +27,7 @@ public final class VariableCatalog {
               ReplicationVariables.ALL,
               SlowLogVariables.ALL,
               TableVariables.ALL,
+              ServerFacts.ALL,
               CompatibilityVariables.DEFAULT_ONLY,
               CompatibilityVariables.HARMLESS,
               CompatibilityVariables.FACTS)

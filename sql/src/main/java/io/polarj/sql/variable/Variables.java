@@ -102,6 +102,8 @@ public final class Variables {
       declare(implemented("auto_increment_offset", BOTH, integer(1, 65_535), 1L));
   public static final SystemVariable<Long> LAST_INSERT_ID =
       declare(implemented("last_insert_id", SESSION, UNSIGNED, 0L));
+  public static final SystemVariable<Long> INSERT_ID =
+      declare(implemented("insert_id", SESSION, UNSIGNED, 0L));
   public static final SystemVariable<Boolean> FOREIGN_KEY_CHECKS =
       declare(implemented("foreign_key_checks", BOTH, BOOLEAN, true));
   public static final SystemVariable<Boolean> RESTRICT_FK_ON_NON_STANDARD_KEY =
@@ -139,6 +141,12 @@ public final class Variables {
       declare(implemented("activate_all_roles_on_login", GLOBAL, BOOLEAN, false));
   public static final SystemVariable<Long> MAX_CONNECTIONS =
       declare(implemented("max_connections", GLOBAL, integer(1, Integer.MAX_VALUE), 512L));
+  public static final SystemVariable<Long> MAX_USER_CONNECTIONS =
+      declare(implemented("max_user_connections", GLOBAL, integer(0, 0xffff_ffffL), 0L));
+  public static final SystemVariable<Long> MAX_PREPARED_STMT_COUNT =
+      declare(implemented("max_prepared_stmt_count", GLOBAL, integer(0, 4 << 20), 16_382L));
+  public static final SystemVariable<Long> CONNECT_TIMEOUT =
+      declare(implemented("connect_timeout", GLOBAL, integer(2, 31_536_000), 10L));
   public static final SystemVariable<Long> MAX_ALLOWED_PACKET =
       declare(implemented("max_allowed_packet", BOTH, integer(1024, 1 << 30), 64L << 20));
   public static final SystemVariable<Long> WAIT_TIMEOUT =

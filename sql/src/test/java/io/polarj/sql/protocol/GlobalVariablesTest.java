@@ -178,4 +178,30 @@ class GlobalVariablesTest {
         .map(name -> globals.values().show(VariableCatalog.require(name)))
         .toList();
   }
+
+  @Test
+  void statusCountsWhatStatementsDo() throws SQLException {
+    app.run(
+        "INSERT INTO t VALUES (1), (2), (3)",
+        "UPDATE t SET id = 4 WHERE id = 3",
+        "DELETE FROM t WHERE id = 1",
+        "SELECT * FROM t WHERE id > 1 ORDER BY id % 3",
+        "SELECT * FROM t ORDER BY id % 3",
+        "SELECT id % 2, COUNT(*) FROM t GROUP BY 1",
+        "SET polarj_work_memory = 0",
+        "SELECT id % 2, COUNT(*) FROM t GROUP BY 1",
+        "PREPARE p FROM 'SELECT 1'");
+    assertThat(app.rows("SHOW SESSION STATUS"))
+        .contains(
+            "Handler_write 3",
+            "Handler_update 1",
+            "Handler_delete 1",
+            "Select_range 1",
+            "Sort_range 1",
+            "Sort_scan 1",
+            "Created_tmp_tables 2",
+            "Created_tmp_disk_tables 1",
+            "Prepared_stmt_count 1",
+            "Open_tables 1");
+  }
 }

@@ -35,6 +35,10 @@ public final class GeneratedIds {
   private long next;
   private long reservedEnd;
   private boolean rowIsGenerated;
+
+  /** Whether the values count up from SET insert_id, instead of coming from the counter. */
+  private boolean forced;
+
   private long firstGenerated;
 
   public GeneratedIds(TableDef table, Counter counter, SessionContext session, int expectedRows) {
@@ -72,6 +76,9 @@ public final class GeneratedIds {
     if (rowIsGenerated) {
       firstGenerated = firstGenerated == 0 ? next : firstGenerated;
       next = sequence.skip(next, 1);
+      if (forced) {
+        continueAfter(row[column]);
+      }
     } else if (column >= 0) {
       continueAfter(row[column]);
     }
@@ -116,6 +123,13 @@ public final class GeneratedIds {
   }
 
   private void reserve() {
+    long forcedId = session.takeInsertId();
+    if (forcedId != 0) {
+      forced = true;
+      next = forcedId;
+      reservedEnd = -1;
+      return;
+    }
     if (rowsLeftInBatch == 0) {
       rowsLeftInBatch = batchSize;
       batchSize = Math.min(2 * batchSize, MAX_BATCH);

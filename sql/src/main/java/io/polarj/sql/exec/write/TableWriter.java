@@ -10,6 +10,7 @@ import io.polarj.engine.error.EngineException.DuplicateKey;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.program.Trigger;
 import java.util.Arrays;
@@ -121,6 +122,7 @@ public final class TableWriter {
   public boolean update(Row current, Object[] row) {
     return write(() -> {
       target.checks().require(row, execution);
+      execution.session().count(StatusCounter.HANDLER_UPDATE);
       store.update(current, row);
       ids.updated(current, row);
       triggers.fire(Trigger.Point.AFTER_UPDATE, current, row);
@@ -137,6 +139,7 @@ public final class TableWriter {
     // If IGNORE skips the row, the trigger's changes remain.
     fireBefore(Trigger.Point.BEFORE_DELETE, current, null);
     return write(() -> {
+      execution.session().count(StatusCounter.HANDLER_DELETE);
       store.delete(current);
       triggers.fire(Trigger.Point.AFTER_DELETE, current, null);
       return true;
@@ -186,6 +189,7 @@ public final class TableWriter {
 
   private void insertRow(Object[] row, LockMode onDuplicate) {
     try {
+      execution.session().count(StatusCounter.HANDLER_WRITE);
       store.insert(row, onDuplicate);
     } catch (DuplicateKey e) {
       ids.rejectedAsDuplicate(row);

@@ -37,6 +37,11 @@ public final class Accounts {
     return configured.keySet();
   }
 
+  /** The verifiers of a user of the settings file. */
+  public Credentials configuredCredentials(String user) {
+    return configured.get(user);
+  }
+
   public static String hostName(InetAddress client) {
     return client.isLoopbackAddress() ? "localhost" : client.getHostAddress();
   }

@@ -14,6 +14,7 @@ import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.Redirect;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.StatementQuota;
 import io.polarj.sql.variable.SlowLogVariables;
 import io.polarj.sql.variable.VariableValues;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ public final class MeasuredStatements {
   private final StatementExecutor executor;
   private final Session session;
   private final NodeStatistics node;
+  private final StatementQuota quota;
   private VariableValues variables;
   private LexerOptions lexer;
   private long slowNanos;
@@ -34,6 +36,7 @@ public final class MeasuredStatements {
   public MeasuredStatements(StatementExecutor executor, Session session) {
     this.executor = executor;
     this.session = session;
+    this.quota = new StatementQuota(session);
     this.node = session.services().sessions().statistics();
   }
 
@@ -41,6 +44,7 @@ public final class MeasuredStatements {
     String schema = session.currentSchema();
     begin(sql);
     try {
+      quota.charge(sql, lexer);
       executor.execute(sql, sink);
     } catch (SqlException e) {
       end(sql, digest(schema).failedWith(e.error()), true);
@@ -56,6 +60,7 @@ public final class MeasuredStatements {
     String sql = handle.statement().sql();
     begin(sql);
     try {
+      quota.charge(sql, lexer);
       executor.execute(handle.statement(), parameters, sink);
     } catch (SqlException e) {
       end(sql, handle.digest(), true);

@@ -22,20 +22,20 @@ import io.polarj.sql.session.StateKey.Kind;
 import io.polarj.sql.session.StateReader;
 import io.polarj.sql.variable.Variables;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** COM_STMT_*: a connection's prepared statements. Owned by the connection's thread. */
 public final class PreparedStatements {
-  private static final int MAX_STATEMENTS = 16382;
+
   private static final int CURSOR_READ_ONLY = 1;
 
   private final ReplyWriter reply;
   private final Session session;
   private final StatementExecutor executor;
   private final MeasuredStatements measured;
-  private final Map<Integer, PreparedHandle> handles = new HashMap<>();
+  private final Map<Integer, PreparedHandle> handles = new ConcurrentHashMap<>();
   private int lastId;
 
   public PreparedStatements(ReplyWriter reply, Session session, StatementExecutor executor) {
@@ -43,12 +43,14 @@ public final class PreparedStatements {
     this.session = session;
     this.executor = executor;
     this.measured = new MeasuredStatements(executor, session);
+    session.statistics().countPreparedStatements(handles::size);
   }
 
   public void prepare(String sql) {
-    if (handles.size() >= MAX_STATEMENTS) {
+    long limit = session.variable(Variables.MAX_PREPARED_STMT_COUNT);
+    if (handles.size() >= limit) {
       throw SqlError.UNKNOWN.with(
-          "Can't create more than " + MAX_STATEMENTS + " prepared statements in a connection");
+          "Can't create more than " + limit + " prepared statements in a connection");
     }
     List<String> statements = StatementSplitter.split(sql, ParserOptions.of(session).lexer());
     PreparedPlan statement = executor.prepare(statements.size() == 1 ? statements.get(0) : sql);

@@ -1,0 +1,32 @@
+package io.polarj.sql.admin;
+
+import io.polarj.sql.exec.ConnectedReplica;
+import io.polarj.sql.session.Session;
+import java.util.Comparator;
+import java.util.List;
+
+/** SHOW REPLICAS. */
+final class ShowReplicas {
+  private ShowReplicas() {}
+
+  /** {@code legacyNames} selects the column names of SHOW SLAVE HOSTS. */
+  static ShowTable table(List<ConnectedReplica> replicas, Session session, boolean legacyNames) {
+    ShowTable table =
+        new ShowTable()
+            .number(legacyNames ? "Server_id" : "Server_Id")
+            .text("Host")
+            .number("Port", legacyNames ? "Master_id" : "Source_Id")
+            .text(legacyNames ? "Slave_UUID" : "Replica_UUID");
+    Object sourceId = session.systemVariable("server_id");
+    replicas.stream()
+        .sorted(Comparator.comparingLong(ConnectedReplica::serverId))
+        .forEach(replica ->
+            table.row(
+                replica.serverId(),
+                replica.host(),
+                (long) replica.port(),
+                sourceId,
+                replica.serverUuid()));
+    return table;
+  }
+}
