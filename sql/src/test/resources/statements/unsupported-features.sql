@@ -1,4 +1,4 @@
-# Partitions, events and spatial analysis are refused by name.
+# Partitions and spatial analysis are refused by name.
 CREATE TABLE t (id INT PRIMARY KEY);
 = rows 0
 CREATE TABLE p (id INT) PARTITION BY HASH (id) PARTITIONS 2;
@@ -31,26 +31,6 @@ differs: partitions are not supported
 ALTER TABLE t REMOVE PARTITIONING;
 differs: partitions are not supported
 = error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
-CREATE EVENT e ON SCHEDULE EVERY 1 DAY DISABLE DO DELETE FROM t;
-differs: events are not supported
-= error 1235 42000: This version of PolarJ doesn't yet support 'CREATE EVENT'
-CREATE DEFINER = CURRENT_USER EVENT f ON SCHEDULE EVERY 1 DAY DISABLE DO BEGIN DELETE FROM t; END;
-differs: events are not supported
-= error 1235 42000: This version of PolarJ doesn't yet support 'CREATE EVENT'
-ALTER EVENT e DISABLE;
-differs: events are not supported
-= error 1235 42000: This version of PolarJ doesn't yet support 'ALTER EVENT'
-SHOW CREATE EVENT e;
-differs: events are not supported
-= error 1235 42000: This version of PolarJ doesn't yet support 'SHOW CREATE EVENT'
-DROP EVENT e;
-differs: events are not supported
-= error 1235 42000: This version of PolarJ doesn't yet support 'DROP EVENT'
-DROP EVENT f;
-differs: events are not supported
-= error 1235 42000: This version of PolarJ doesn't yet support 'DROP EVENT'
-SHOW EVENTS;
-= Db | Name | Definer | Time zone | Type | Execute at | Interval value | Interval field | Starts | Ends | Status | Originator | character_set_client | collation_connection | Database Collation
 SELECT ST_Distance(POINT(0, 0), POINT(3, 4));
 differs: spatial analysis is not supported
 = error 1235 42000: This version of PolarJ doesn't yet support 'spatial analysis: ST_DISTANCE'

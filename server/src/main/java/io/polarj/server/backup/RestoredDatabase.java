@@ -7,6 +7,7 @@ import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.disk.ByteSize;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.CopyMarker;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.SecurityDirectory;
@@ -118,6 +119,7 @@ public final class RestoredDatabase {
 
   /** Moves the files into the volume. An interrupted import starts over at the next start. */
   public void importInto(FileSystem volume, Consumer<String> output) throws IOException {
+    CopyMarker.write(volume);
     files.importInto(volume, output);
   }
 }

@@ -9,6 +9,7 @@ import io.polarj.server.cluster.RoleSpec;
 import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.CopyMarker;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
@@ -42,6 +43,7 @@ final class BranchProcess {
       try (VolumeAccess access =
           VolumeAccess.readWrite("branch-setup", cluster, networks, null, 0, 0, () -> {})) {
         StandbyRoles.detachClone(access.fileSystem());
+        CopyMarker.write(access.fileSystem());
       }
     }
     branch.recordPort(port);

@@ -14,7 +14,9 @@ import io.polarj.replication.primary.AttachedReplica;
 import io.polarj.replication.primary.PrimaryReplication;
 import io.polarj.replication.standby.RedoSource;
 import io.polarj.server.backup.BackupTargets;
+import io.polarj.server.config.CopyMarker;
 import io.polarj.server.config.StartException;
+import io.polarj.sql.scheduler.EventScheduler;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -54,6 +56,8 @@ final class PrimaryService implements WriterService {
       if (!node.cluster().multiHost() && shipper.standbys().isEmpty()) {
         engine.raiseFormatLevel(FormatLevel.NEWEST);
       }
+      CopyMarker.consume(
+          context.access().fileSystem(), () -> EventScheduler.switchOffInCopy(engine));
     } catch (IOException | RuntimeException e) {
       engine.abandon();
       throw e;

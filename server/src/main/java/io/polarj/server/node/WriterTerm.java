@@ -16,6 +16,7 @@ import io.polarj.server.config.StopProgress;
 import io.polarj.server.role.VolumeAccess;
 import io.polarj.sql.exec.ReplicationSource;
 import io.polarj.sql.protocol.MySqlServer;
+import io.polarj.sql.scheduler.EventScheduler;
 import io.polarj.sql.session.UserLocks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,6 +41,7 @@ final class WriterTerm {
   private final WriterContext context;
   private final WriterService service;
   private final MySqlServer server;
+  private final EventScheduler events;
   private final MemorySegment probeBlock =
       Arena.ofAuto().allocate(VolumeDevice.ALIGNMENT, VolumeDevice.ALIGNMENT);
   private volatile boolean serving;
@@ -60,6 +62,7 @@ final class WriterTerm {
                 .source()
                 .map(ReplicationSource::address)
                 .orElse(context.node().primarySqlAddress()));
+    events = new EventScheduler(server);
   }
 
   private static WriterService openService(WriterContext context) {
@@ -91,6 +94,9 @@ final class WriterTerm {
       userLocks().beginGrace(USER_LOCK_GRACE);
     }
     serving = true;
+    if (!service.engine().readOnly()) {
+      events.start();
+    }
   }
 
   private UserLocks userLocks() {
@@ -131,6 +137,7 @@ final class WriterTerm {
   /** Disconnects the clients and stops writing. Call {@link #abandon} next. */
   void halt(boolean drain) {
     serving = false;
+    events.close();
     boolean idle = drain && server.drain(context.node().settings().get(Keys.DRAIN_TIMEOUT));
     server.disconnect();
     stopWaitingForStorage();
@@ -162,6 +169,7 @@ final class WriterTerm {
   /** Ends the sessions at shutdown, while the engines that they use are still open. */
   void closeClients() {
     serving = false;
+    events.close();
     service.abortCommitWaits();
     reporting(() -> "ending client sessions", server::closeClients);
   }

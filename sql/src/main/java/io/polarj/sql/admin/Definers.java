@@ -6,6 +6,7 @@ import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Privilege;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.event.Event;
 import io.polarj.sql.object.ObjectIndex;
 import io.polarj.sql.program.RoutineKind;
 import io.polarj.sql.program.TableTriggers;
@@ -17,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The privilege rules that involve the definer of a view, routine or trigger. They keep an account
+ * The privilege rules that involve the definer of a view or stored program. They keep an account
  * from running its own code with the privileges of another.
  */
 public final class Definers {
@@ -81,6 +82,9 @@ public final class Definers {
     Catalog catalog = session.services().engine().catalog();
     if (RoutineKind.anyDefinedBy(catalog.objects(), account)) {
       return Optional.of("stored routine");
+    }
+    if (Event.anyDefinedBy(catalog.objects(), account)) {
+      return Optional.of("event");
     }
     if (!VIEWS.find(catalog.objects(), List.of(account.key())).isEmpty()) {
       return Optional.of("view");

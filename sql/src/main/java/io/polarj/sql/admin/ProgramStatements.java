@@ -62,6 +62,10 @@ public final class ProgramStatements {
           changeRoutine(drop.kind(), drop.name(), drop.ifExists(), ProgramStatements::dropRoutine);
       case ProgramDdl.CreateTrigger create -> createTrigger(create);
       case ProgramDdl.DropTrigger drop -> dropTrigger(drop);
+      case ProgramDdl.CreateEvent create ->
+          new EventStatements(engine, session, this).create(create);
+      case ProgramDdl.AlterEvent alter -> new EventStatements(engine, session, this).alter(alter);
+      case ProgramDdl.DropEvent drop -> new EventStatements(engine, session, this).drop(drop);
     }
     sink.ok(0, 0, "");
   }
@@ -75,14 +79,14 @@ public final class ProgramStatements {
   }
 
   /** IF EXISTS and IF NOT EXISTS turn an error into a note. */
-  private void report(boolean tolerated, SqlError error, Object... arguments) {
+  void report(boolean tolerated, SqlError error, Object... arguments) {
     if (!tolerated) {
       throw error.with(arguments);
     }
     session.note(error, arguments);
   }
 
-  private CreationContext context(String schema, AccountReference written) {
+  CreationContext context(String schema, AccountReference written) {
     if (!catalog.schemaExists(schema)) {
       throw SqlError.BAD_DB.with(schema);
     }
@@ -161,7 +165,7 @@ public final class ProgramStatements {
     });
   }
 
-  private void changeObjects(UnaryOperator<CatalogObjects> change) {
+  void changeObjects(UnaryOperator<CatalogObjects> change) {
     if (session.tablesLocked()) {
       throw SqlError.LOCK_OR_ACTIVE_TRANSACTION.with();
     }

@@ -9,6 +9,8 @@ import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.catalog.TypeText;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.event.Event;
+import io.polarj.sql.event.Schedule;
 import io.polarj.sql.parse.Programs;
 import io.polarj.sql.program.CreationContext;
 import io.polarj.sql.program.Routine;
@@ -17,10 +19,11 @@ import io.polarj.sql.program.TableTriggers;
 import io.polarj.sql.program.Trigger;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.type.MySqlTypes;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.StringJoiner;
 
-/** The SHOW statements for routines and triggers. */
+/** The SHOW statements for routines, triggers and events. */
 final class ShowPrograms {
   private static final String[] CONTEXT = {
     "character_set_client", "collation_connection", "Database Collation"
@@ -200,5 +203,74 @@ final class ShowPrograms {
             context.connectionCollation(),
             context.databaseCollation(),
             context.created(session.timeZone()));
+  }
+
+  ShowTable events(String schema) {
+    ShowTable table =
+        new ShowTable()
+            .text("Db", "Name")
+            .matchesPattern()
+            .text("Definer", "Time zone", "Type")
+            .time("Execute at", 0)
+            .text("Interval value", "Interval field")
+            .time("Starts", 0)
+            .time("Ends", 0)
+            .text("Status")
+            .number("Originator")
+            .text(CONTEXT);
+    for (Event event : Event.list(catalog.objects(), schema)) {
+      Schedule schedule = event.schedule();
+      boolean once = schedule.every() == null;
+      LocalDateTime start = schedule.local(schedule.startSecond());
+      CreationContext context = event.context();
+      table.row(
+          schema,
+          event.name(),
+          context.definer().toString(),
+          schedule.timeZone(),
+          once ? "ONE TIME" : "RECURRING",
+          once ? start : null,
+          once ? null : schedule.every().amountSql(),
+          once ? null : schedule.every().unit(),
+          once ? null : start,
+          schedule.local(schedule.endSecond()),
+          event.options().status().name(),
+          event.originator(),
+          context.clientCharset().sqlName(),
+          context.connectionCollation(),
+          context.databaseCollation());
+    }
+    return table;
+  }
+
+  ShowTable createEvent(TableName written) {
+    TableName name = written.qualified(session.currentSchema());
+    Event event = Event.find(catalog.objects(), name.schema(), name.name());
+    if (event == null) {
+      throw SqlError.EVENT_DOES_NOT_EXIST.with(name.name());
+    }
+    CreationContext context = event.context();
+    Event.Options options = event.options();
+    String definition =
+        "%s ON SCHEDULE %s ON COMPLETION %s %s%s DO %s"
+            .formatted(
+                header(context, "EVENT", event.name()),
+                event.schedule().toSql(),
+                options.onCompletion(),
+                options.status().clause(),
+                options.comment().isEmpty() ? "" : " COMMENT " + TypeText.quote(options.comment()),
+                event.body());
+    return new ShowTable()
+        .text("Event", "sql_mode", "time_zone")
+        .longText("Create Event")
+        .text(CONTEXT)
+        .row(
+            event.name(),
+            context.modes().toString(),
+            event.schedule().timeZone(),
+            definition,
+            context.clientCharset().sqlName(),
+            context.connectionCollation(),
+            context.databaseCollation());
   }
 }

@@ -68,7 +68,8 @@ public final class ShowStatement {
       case INDEXES -> indexes();
       case TRIGGERS -> programs().triggers(visibleTables());
       case CREATE_TRIGGER -> programs().createTrigger(show.object());
-      case EVENTS -> events();
+      case EVENTS -> programs().events(show.object().qualified(session.currentSchema()).schema());
+      case CREATE_EVENT -> programs().createEvent(show.object());
       case PROCEDURE_STATUS -> programs().status(RoutineKind.PROCEDURE);
       case CREATE_PROCEDURE -> programs().createRoutine(RoutineKind.PROCEDURE, show.object());
       case FUNCTION_STATUS -> programs().status(RoutineKind.FUNCTION);
@@ -368,13 +369,5 @@ public final class ShowStatement {
 
   private ShowPrograms programs() {
     return new ShowPrograms(session, catalog);
-  }
-
-  private ShowTable events() {
-    return new ShowTable()
-        .text("Db", "Name", "Definer", "Time zone", "Type", "Execute at")
-        .text("Interval value", "Interval field", "Starts", "Ends", "Status")
-        .number("Originator")
-        .text("character_set_client", "collation_connection", "Database Collation");
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.sql.ast;
 
+import io.polarj.sql.event.Event;
 import io.polarj.sql.program.Routine;
 import io.polarj.sql.program.RoutineKind;
 import io.polarj.sql.program.Trigger;
@@ -32,6 +33,30 @@ public sealed interface ProgramDdl extends Statement.Command {
       implements ProgramDdl {}
 
   record DropTrigger(TableName name, boolean ifExists) implements ProgramDdl {}
+
+  record CreateEvent(
+      TableName name,
+      AccountReference definer,
+      boolean ifNotExists,
+      WrittenSchedule schedule,
+      Event.Options options,
+      String body)
+      implements ProgramDdl {}
+
+  /** The schedule, the new name and the body are null if they stay. */
+  record AlterEvent(
+      TableName name,
+      AccountReference definer,
+      WrittenSchedule schedule,
+      TableName newName,
+      Event.Options options,
+      String body)
+      implements ProgramDdl {}
+
+  record DropEvent(TableName name, boolean ifExists) implements ProgramDdl {}
+
+  /** AT, which has only a start, or EVERY. A clause that was omitted is null. */
+  record WrittenSchedule(Expression every, String unit, Expression start, Expression end) {}
 
   /** FOLLOWS or PRECEDES. */
   record Order(boolean follows, String other) {}

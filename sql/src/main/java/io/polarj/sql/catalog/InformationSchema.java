@@ -33,7 +33,7 @@ public final class InformationSchema {
       add(table);
     }
     new GrantViews(engine.catalog()).tables().forEach(this::add);
-    VariableViews.tables(sqlStatus).forEach(this::add);
+    VariableViews.tables(catalog, sqlStatus).forEach(this::add);
     LockViews.tables().forEach(this::add);
   }
 

@@ -4,18 +4,22 @@ import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.Program;
+import io.polarj.sql.event.Event;
+import io.polarj.sql.event.Schedule;
 import io.polarj.sql.parse.Programs;
 import io.polarj.sql.program.CreationContext;
 import io.polarj.sql.program.Routine;
 import io.polarj.sql.program.RoutineKind;
 import io.polarj.sql.program.TableTriggers;
 import io.polarj.sql.program.Trigger;
+import io.polarj.sql.session.SessionContext;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The ROUTINES, PARAMETERS and TRIGGERS tables of information_schema. */
+/** The ROUTINES, PARAMETERS, TRIGGERS and EVENTS tables of information_schema. */
 final class ProgramViews {
   private final Catalog catalog;
 
@@ -31,6 +35,7 @@ final class ProgramViews {
         VirtualTable.named("PARAMETERS")
             .selectedRows((_, selection) ->
                 routines(selection).flatMap(ProgramViews::parameterRows).toList()),
+        VirtualTable.named("EVENTS").namedRows(this::eventRows),
         VirtualTable.named("TRIGGERS").selectedRows((_, selection) -> triggerRows(selection)));
   }
 
@@ -132,5 +137,44 @@ final class ProgramViews {
         trigger.context().created(ZoneOffset.UTC).withNano(0),
         trigger.context().modes().toString(),
         context(trigger.context()));
+  }
+
+  private Stream<Row> eventRows(SessionContext session) {
+    return Event.all(catalog.objects()).stream()
+        .filter(event -> event.visibleTo(session.privileges()))
+        .map(ProgramViews::eventRow);
+  }
+
+  private static Row eventRow(Event event) {
+    Schedule schedule = event.schedule();
+    CreationContext context = event.context();
+    Row row =
+        Row.of("EVENT_CATALOG", "def")
+            .and("EVENT_SCHEMA", event.schema())
+            .and("EVENT_NAME", event.name())
+            .and("DEFINER", context.definer().toString())
+            .and("TIME_ZONE", schedule.timeZone())
+            .and("EVENT_BODY", "SQL")
+            .and("EVENT_DEFINITION", event.body())
+            .and("SQL_MODE", context.modes().toString())
+            .and("STATUS", event.options().status().name())
+            .and("ON_COMPLETION", event.options().onCompletion())
+            .and("CREATED", Instant.ofEpochMilli(context.createdMillis()))
+            .and("LAST_ALTERED", Instant.ofEpochMilli(event.alteredMillis()))
+            .and("LAST_EXECUTED", schedule.local(event.progress().executedSecond()))
+            .and("EVENT_COMMENT", event.options().comment())
+            .and("ORIGINATOR", event.originator())
+            .and("CHARACTER_SET_CLIENT", context.clientCharset().sqlName())
+            .and("COLLATION_CONNECTION", context.connectionCollation())
+            .and("DATABASE_COLLATION", context.databaseCollation());
+    if (schedule.every() == null) {
+      return row.and("EVENT_TYPE", "ONE TIME")
+          .and("EXECUTE_AT", schedule.local(schedule.startSecond()));
+    }
+    return row.and("EVENT_TYPE", "RECURRING")
+        .and("INTERVAL_VALUE", schedule.every().amountSql())
+        .and("INTERVAL_FIELD", schedule.every().unit())
+        .and("STARTS", schedule.local(schedule.startSecond()))
+        .and("ENDS", schedule.local(schedule.endSecond()));
   }
 }

@@ -1,6 +1,8 @@
 package io.polarj.sql.catalog;
 
+import io.polarj.engine.api.Catalog;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.variable.PersistedVariables;
 import io.polarj.sql.variable.VariableScope;
 import java.util.List;
 import java.util.Map;
@@ -13,10 +15,11 @@ final class VariableViews {
   private VariableViews() {}
 
   /** {@code sqlStatus} supplies the status variables that no session knows. */
-  static List<VirtualTable> tables(Supplier<Map<String, Long>> sqlStatus) {
+  static List<VirtualTable> tables(Catalog catalog, Supplier<Map<String, Long>> sqlStatus) {
     return List.of(
         table("global_variables", session -> session.shownVariables(VariableScope.GLOBAL)),
         table("session_variables", session -> session.shownVariables(VariableScope.SESSION)),
+        table("persisted_variables", _ -> PersistedVariables.of(catalog.objects()).shown()),
         table("global_status", session -> merged(session.status(true), sqlStatus.get())),
         table("session_status", session -> merged(session.status(false), sqlStatus.get())));
   }

@@ -49,6 +49,7 @@ import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.VariableScope;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The privilege rule of every statement kind. The switches have no default branch, so a new kind
@@ -213,8 +214,19 @@ final class Authorizer {
             Privilege.TRIGGER, table(create.table().qualified(table(create.name()).schema())));
         new Definers(session).requireAssignable(create.definer().resolve(privileges.account()));
       }
+      case ProgramDdl.CreateEvent create -> event(create.name(), create.definer());
+      case ProgramDdl.AlterEvent alter -> {
+        event(alter.name(), alter.definer());
+        event(Objects.requireNonNullElse(alter.newName(), alter.name()), alter.definer());
+      }
+      case ProgramDdl.DropEvent drop -> event(drop.name(), AccountReference.CURRENT_USER);
       case ProgramDdl.DropTrigger _ -> {} // checked once the trigger's table is known
     }
+  }
+
+  private void event(TableName name, AccountReference definer) {
+    privileges.require(Privilege.EVENT, database(name.schema()));
+    new Definers(session).requireAssignable(definer.resolve(privileges.account()));
   }
 
   private void sessionCommand(SessionCommand command) {
@@ -281,7 +293,8 @@ final class Authorizer {
         switch (show.kind()) {
           case TABLES, TABLE_STATUS, CREATE_DATABASE, CREATE_DATABASE_IF_NOT_EXISTS, TRIGGERS ->
               () -> privileges.requireVisible(database(show.schema()));
-          case EVENTS -> () -> privileges.require(Privilege.EVENT, database(show.schema()));
+          case EVENTS, CREATE_EVENT ->
+              () -> privileges.require(Privilege.EVENT, database(show.schema()));
           case COLUMNS, INDEXES -> () -> privileges.requireVisible(tableOrTemporary(show.object()));
           case CREATE_TABLE -> () -> requireAnyOnWholeTable(tableOrTemporary(show.object()));
           case CREATE_VIEW -> () -> require(show.object(), SELECT, Privilege.SHOW_VIEW);

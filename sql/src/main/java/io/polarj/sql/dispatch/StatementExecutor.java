@@ -20,6 +20,7 @@ import io.polarj.sql.ast.ViewCommand;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.event.Event;
 import io.polarj.sql.exec.PreparedPlan;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.interpreter.ProgramRuntime;
@@ -121,6 +122,10 @@ public final class StatementExecutor {
   public void execute(PreparedPlan prepared, Object[] parameters, ResultSink sink) {
     around(
         prepared.sql(), keepsWarnings(prepared.statement()), () -> run(prepared, parameters, sink));
+  }
+
+  public void execute(Event event) {
+    around(event.body(), false, () -> programs.runEvent(event));
   }
 
   public PreparedPlan prepare(String sql) {

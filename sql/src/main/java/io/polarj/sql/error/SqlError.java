@@ -684,6 +684,24 @@ public enum SqlError {
       "HY000",
       "Recursive limit %d (as set by the max_sp_recursion_depth variable) was exceeded for routine %s"),
   SP_WRONG_NAME(1458, "42000", "Incorrect routine name '%s'"),
+  EVENT_ALREADY_EXISTS(1537, "HY000", "Event '%s' already exists"),
+  EVENT_DOES_NOT_EXIST(1539, "HY000", "Unknown event '%s'"),
+  EVENT_INTERVAL_NOT_POSITIVE_OR_TOO_BIG(
+      1542, "HY000", "INTERVAL is either not positive or too big"),
+  EVENT_ENDS_BEFORE_STARTS(1543, "HY000", "ENDS is either invalid or before STARTS"),
+  EVENT_EXEC_TIME_IN_THE_PAST(
+      1544, "HY000", "Event execution time is in the past. Event has been disabled"),
+  EVENT_SAME_NAME(1551, "HY000", "Same old and new event name"),
+  EVENT_RECURSION_FORBIDDEN(
+      1576, "HY000", "Recursion of EVENT DDL statements is forbidden when body is present"),
+  EVENT_CANNOT_CREATE_IN_THE_PAST(
+      1588,
+      "HY000",
+      "Event execution time is in the past and ON COMPLETION NOT PRESERVE is set. The event was dropped immediately after creation."),
+  EVENT_CANNOT_ALTER_IN_THE_PAST(
+      1589,
+      "HY000",
+      "Event execution time is in the past and ON COMPLETION NOT PRESERVE is set. The event was not changed. Specify a time in the future."),
   NATIVE_FCT_NAME_COLLISION(
       1585, "HY000", "This function '%s' has the same name as a native function"),
   DUP_SIGNAL_SET(1641, "42000", "Duplicate condition information item '%s'"),

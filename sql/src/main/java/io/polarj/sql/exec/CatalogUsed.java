@@ -2,21 +2,27 @@ package io.polarj.sql.exec;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.CatalogObjects;
+import io.polarj.engine.api.ObjectKey;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.BoundStatement;
 import io.polarj.sql.validate.PolarTable;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The definitions on which a plan is based: its tables, and all views, routines and accounts. DDL
  * on other tables leaves the plan valid. Thread-safe.
  */
 final class CatalogUsed {
+  /** No plan depends on these, and each run of an event changes the event. */
+  private static final Set<ObjectKey.Kind> UNUSED =
+      Set.of(ObjectKey.Kind.EVENT, ObjectKey.Kind.VARIABLES);
+
   private final Catalog catalog;
   private final List<TableDef> tables;
 
   /** Null if any DDL statement invalidates the plan. */
-  private final CatalogObjects objects;
+  private volatile CatalogObjects objects;
 
   private volatile long verifiedVersion;
 
@@ -44,11 +50,16 @@ final class CatalogUsed {
     if (version == verifiedVersion) {
       return true;
     }
-    if (objects == null
-        || objects != catalog.objects()
+    CatalogObjects verified = objects;
+    if (verified == null) {
+      return false;
+    }
+    CatalogObjects now = catalog.objects();
+    if (!now.differences(verified).stream().allMatch(key -> UNUSED.contains(key.kind()))
         || !tables.stream().allMatch(this::exists)) {
       return false;
     }
+    objects = now;
     verifiedVersion = version;
     return true;
   }

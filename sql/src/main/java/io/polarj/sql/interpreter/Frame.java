@@ -15,7 +15,7 @@ import java.util.List;
 final class Frame {
   final Program program;
 
-  /** Null for a trigger. */
+  /** Null for a trigger or an event. */
   final Routine routine;
 
   final Object[] values;

@@ -4,11 +4,13 @@ import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.account.Privilege;
+import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.Expression;
 import io.polarj.sql.ast.Instruction;
 import io.polarj.sql.ast.Program;
 import io.polarj.sql.ast.ProgramCommand;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.event.Event;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.parse.ProgramRules;
 import io.polarj.sql.parse.Programs;
@@ -157,6 +159,15 @@ public final class ProgramRuntime implements StoredPrograms {
     } finally {
       ascend(PROCEDURE_DEPTH);
     }
+  }
+
+  /** Runs the body of an event in a session of its definer. Its result sets are discarded. */
+  public void runEvent(Event event) {
+    session.privileges().require(Privilege.EVENT, Resource.database(event.schema()));
+    withSettings(
+        event.schema(),
+        event.context(),
+        () -> interpret(new Frame(Programs.of(event), null), new DiscardedResults()));
   }
 
   void runTrigger(Frame frame, String schema, CreationContext context) {

@@ -2,12 +2,16 @@ package io.polarj.sql.lex;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 
 /**
  * Splits a text into statements one at a time, because one can change the sql_mode for the next.
  */
 public final class StatementSplitter {
+  private static final Set<StatementKind> DEFINITIONS =
+      Set.of(StatementKind.CREATE, StatementKind.ALTER);
+
   private final String sql;
   private int position;
 
@@ -56,7 +60,7 @@ public final class StatementSplitter {
   public String next(LexerOptions options, ToIntFunction<String> programLength) {
     int end = sql.indexOf(';', position) < 0 ? sql.length() : statementEnd(options, position);
     if (end < sql.length()
-        && StatementKind.of(sql.substring(position, end), options) == StatementKind.CREATE) {
+        && DEFINITIONS.contains(StatementKind.of(sql.substring(position, end), options))) {
       end = statementEnd(options, position + programLength.applyAsInt(rest()));
     }
     String statement = sql.substring(position, end);

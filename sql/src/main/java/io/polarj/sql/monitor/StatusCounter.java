@@ -30,6 +30,8 @@ public enum StatusCounter {
   SORT_RANGE,
   SORT_SCAN,
   SORT_ROWS,
+  POLARJ_EVENTS_EXECUTED,
+  POLARJ_EVENTS_FAILED,
   POLARJ_PARALLEL_PARTS,
   POLARJ_ROWS_EXAMINED,
   POLARJ_ROWS_SENT,
@@ -141,6 +143,8 @@ public enum StatusCounter {
           CONNECTION_ERRORS_MAX_CONNECTIONS,
           LOCKED_CONNECTS,
           FLUSH_COMMANDS,
+          POLARJ_EVENTS_EXECUTED,
+          POLARJ_EVENTS_FAILED,
           QUERIES ->
           false;
       default -> true;

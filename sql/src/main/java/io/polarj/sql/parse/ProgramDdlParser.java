@@ -34,6 +34,14 @@ final class ProgramDdlParser {
    * clause; otherwise null.
    */
   static String objectKind(TokenCursor tokens, int skip) {
+    return Stream.of("PROCEDURE", "FUNCTION", "TRIGGER")
+        .filter(objectWord(tokens, skip)::is)
+        .findAny()
+        .orElse(null);
+  }
+
+  /** The token that comes after {@code skip} tokens and any DEFINER clause. */
+  static Token objectWord(TokenCursor tokens, int skip) {
     int start = tokens.mark();
     if (tokens.peek(skip).is("DEFINER")
         && tokens.peek(skip + 1).isOperator("=")
@@ -43,23 +51,22 @@ final class ProgramDdlParser {
     }
     Token word = tokens.peek(tokens.mark() == start ? skip : 0);
     tokens.rewind(start);
-    return Stream.of("PROCEDURE", "FUNCTION", "TRIGGER").filter(word::is).findAny().orElse(null);
+    return word;
   }
 
   /**
-   * The length of the CREATE statement for a stored program with which the text starts, or 0 for
-   * another statement. A malformed one, or an event, takes the whole text, so that no part of its
-   * body runs.
+   * The length of the CREATE or ALTER of a stored program with which the text starts, or 0 for
+   * another statement. A malformed one takes the whole text, so that no part of its body runs.
    */
   static int length(String text, ParserOptions options) {
     try {
       TokenCursor tokens = new TokenCursor(text, options);
-      tokens.expect("CREATE");
-      if (objectKind(tokens, 0) == null) {
-        AccountParser.definer(tokens);
-        return tokens.peek().is("EVENT") ? text.length() : 0;
+      Supplier<Statement.Command> production =
+          new ProgramDdlParser(tokens).production(tokens.next().upper());
+      if (production == null) {
+        return 0;
       }
-      new ProgramDdlParser(tokens).create();
+      var _ = production.get();
       return tokens.peek().start();
     } catch (SqlException | StackOverflowError e) {
       return text.length(); // the statement reports the error when it runs
@@ -78,7 +85,9 @@ final class ProgramDdlParser {
           case "DROP" -> this::drop;
           default -> null;
         };
-    return production != null && objectKind(tokens, 0) != null ? production : null;
+    return production != null && objectKind(tokens, 0) != null
+        ? production
+        : new EventParser(tokens).production(first);
   }
 
   private RoutineKind routineKind() {
@@ -101,6 +110,13 @@ final class ProgramDdlParser {
     AccountReference definer = AccountParser.definer(tokens);
     RoutineKind kind = tokens.accept("TRIGGER") ? null : routineKind();
     boolean ifNotExists = tokens.acceptAll("IF", "NOT", "EXISTS");
+    TableName name = newName(tokens);
+    return kind == null
+        ? trigger(name, definer, ifNotExists)
+        : routine(kind, name, definer, ifNotExists);
+  }
+
+  static TableName newName(TokenCursor tokens) {
     TableName name = tokens.tableName();
     if (name.name().isEmpty() || name.name().endsWith(" ")) {
       throw SqlError.SP_WRONG_NAME.with(name.name());
@@ -108,9 +124,7 @@ final class ProgramDdlParser {
     if (name.name().length() > MAX_NAME_LENGTH) {
       throw SqlError.TOO_LONG_IDENT.with(name.name());
     }
-    return kind == null
-        ? trigger(name, definer, ifNotExists)
-        : routine(kind, name, definer, ifNotExists);
+    return name;
   }
 
   private ProgramDdl routine(

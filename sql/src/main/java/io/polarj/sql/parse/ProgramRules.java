@@ -19,6 +19,7 @@ public final class ProgramRules {
     if (Set.of("USE", "LOCK", "UNLOCK", "LOAD").contains(first)) {
       throw SqlError.SP_BADSTATEMENT.with(first.equals("LOAD") ? "LOAD DATA" : first);
     }
+    EventParser.requireNoBody(tokens);
     String kind = ProgramDdlParser.objectKind(tokens, 1);
     if (kind != null && first.equals("CREATE")) {
       throw SqlError.SP_NO_RECURSIVE_CREATE.with(kind);

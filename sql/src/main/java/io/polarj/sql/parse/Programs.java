@@ -6,6 +6,7 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.Program;
 import io.polarj.sql.charset.ConnectionCharsets;
+import io.polarj.sql.event.Event;
 import io.polarj.sql.program.CreationContext;
 import io.polarj.sql.program.Routine;
 import io.polarj.sql.program.RoutineKind;
@@ -14,15 +15,19 @@ import io.polarj.sql.type.Collations;
 import java.util.List;
 import java.util.function.Function;
 
-/** Parses the stored text of routines and triggers, and caches the trees. Thread-safe. */
+/** Parses the stored text of routines, triggers and events, and caches the trees. Thread-safe. */
 public final class Programs {
   private static final int CACHED_CHARACTERS = 2 << 20;
   private static final int ENTRY_OVERHEAD = 256;
+
+  private record EventKey(String body, CreationContext context) {}
 
   private record TriggerKey(Trigger trigger, List<ColumnDef> columns) {}
 
   private static final Cache<Routine, Program> ROUTINES = cache(routine -> routine.source().body());
   private static final Cache<TriggerKey, Program> TRIGGERS = cache(key -> key.trigger().body());
+
+  private static final Cache<EventKey, Program> EVENTS = cache(EventKey::body);
 
   private Programs() {}
 
@@ -37,6 +42,13 @@ public final class Programs {
 
   public static Program of(Routine routine) {
     return ROUTINES.get(routine, Programs::parse);
+  }
+
+  public static Program of(Event event) {
+    return EVENTS.get(
+        new EventKey(event.body(), event.context()),
+        key ->
+            parser(key.body(), key.context(), new ProgramScope(null, null)).procedure(List.of()));
   }
 
   /** Throws error 1054 if the trigger uses a column that the table lacks. */

@@ -61,12 +61,11 @@ final class CompatibilityVariables {
           harmless("innodb_flush_method", GLOBAL, integer(0, 0), 0L),
           harmless("query_cache_size", GLOBAL, integer(0, 0), 0L),
           harmless("query_cache_type", GLOBAL, oneOf(List.of("OFF", "ON", "DEMAND")), "OFF"),
-          // These control features that PolarJ does not offer: the binary log, events, profiles,
+          // These control features that PolarJ does not offer: the binary log, profiles,
           // session tracking and InnoDB's row formats.
           harmless("log_bin_trust_function_creators", GLOBAL, BOOLEAN, false),
           defaultOnly("automatic_sp_privileges", GLOBAL, BOOLEAN, true),
           harmless("sql_log_bin", SESSION, BOOLEAN, true),
-          harmless("event_scheduler", GLOBAL, oneOf(List.of("OFF", "ON")), "OFF"),
           harmless("profiling", BOTH, BOOLEAN, false),
           harmless("innodb_strict_mode", BOTH, BOOLEAN, true),
           // This repeats the warning count of a single-row INSERT in the OK packet's message.

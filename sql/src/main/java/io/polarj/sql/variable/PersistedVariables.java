@@ -5,6 +5,7 @@ import io.polarj.engine.api.ObjectKey;
 import io.polarj.sql.object.ObjectType;
 import java.math.BigDecimal;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,6 +29,10 @@ public record PersistedVariables(long generation, SortedMap<String, Entry> entri
    * @param generation the change that wrote it
    */
   public record Entry(String value, boolean numeric, boolean atStartOnly, long generation) {
+    private <T> String shownFor(SystemVariable<T> variable) {
+      return variable.type().show(variable.parse(given(), () -> {}));
+    }
+
     /** The value as SET would give it. */
     public Object given() {
       if (!numeric) {
@@ -55,6 +60,14 @@ public record PersistedVariables(long generation, SortedMap<String, Entry> entri
     SortedMap<String, Entry> changed = new TreeMap<>(entries);
     changed.keySet().removeAll(names);
     return new PersistedVariables(generation + 1, changed);
+  }
+
+  /** The values as SHOW VARIABLES prints them, by name. */
+  public Map<String, String> shown() {
+    Map<String, String> shown = new TreeMap<>();
+    entries.forEach((name, entry) ->
+        shown.put(name, VariableCatalog.find(name).map(entry::shownFor).orElse(entry.value())));
+    return shown;
   }
 
   public CatalogObjects storeIn(CatalogObjects objects) {

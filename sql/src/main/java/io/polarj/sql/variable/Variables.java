@@ -123,6 +123,8 @@ public final class Variables {
 
   public static final SystemVariable<Long> MAX_SP_RECURSION_DEPTH =
       declare(implemented("max_sp_recursion_depth", BOTH, integer(0, 255), 0L));
+  public static final SystemVariable<String> EVENT_SCHEDULER =
+      declare(implemented("event_scheduler", GLOBAL, oneOf(List.of("OFF", "ON")), "ON"));
 
   // Diagnostics
   public static final SystemVariable<Boolean> SQL_NOTES =

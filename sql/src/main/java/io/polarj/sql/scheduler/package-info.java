@@ -1,0 +1,2 @@
+/** Runs the scheduled events of the primary. */
+package io.polarj.sql.scheduler;
