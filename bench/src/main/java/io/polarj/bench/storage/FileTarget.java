@@ -3,6 +3,7 @@ package io.polarj.bench.storage;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.OpenMode;
 import io.polarj.pfs.file.PolarFile;
+import io.polarj.platform.disk.ExtendedOptions;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
@@ -113,7 +114,7 @@ interface FileTarget {
 
       private FileChannel channel(String path, OpenOption... more) throws IOException {
         Set<OpenOption> options = new HashSet<>(Set.of(more));
-        options.add(com.sun.nio.file.ExtendedOpenOption.DIRECT);
+        options.add(ExtendedOptions.DIRECT);
         return FileChannel.open(at(path), options);
       }
 

@@ -1,10 +1,10 @@
 package io.polarj.pfs.local;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.FileStat;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.file.PolarFile;
+import io.polarj.platform.disk.ExtendedOptions;
 import io.polarj.platform.disk.FileAccess;
 import io.polarj.platform.disk.IoCallback;
 import java.io.IOException;
@@ -68,7 +68,7 @@ final class LocalFile implements PolarFile {
   private FileChannel openDirect() {
     try {
       List<OpenOption> options = options();
-      options.add(ExtendedOpenOption.DIRECT);
+      options.add(ExtendedOptions.DIRECT);
       return FileChannel.open(local, options.toArray(OpenOption[]::new));
     } catch (IOException | UnsupportedOperationException e) {
       return null; // no direct I/O here; everything uses the page cache

@@ -1,6 +1,6 @@
 package io.polarj.pfs.nio;
 
-import com.sun.nio.file.ExtendedCopyOption;
+import io.polarj.platform.disk.ExtendedOptions;
 import java.nio.file.CopyOption;
 import java.nio.file.LinkOption;
 import java.nio.file.StandardCopyOption;
@@ -39,7 +39,7 @@ record CopyOptions(boolean replace, boolean attributes, boolean atomic, boolean 
         atomic = true;
       } else if (option == LinkOption.NOFOLLOW_LINKS) {
         followLinks = false;
-      } else if (option != ExtendedCopyOption.INTERRUPTIBLE) {
+      } else if (option != ExtendedOptions.INTERRUPTIBLE) {
         throw new UnsupportedOperationException(option + " not supported");
       }
     }

@@ -1,8 +1,8 @@
 package io.polarj.pfs.nio;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import io.polarj.pfs.file.Access;
 import io.polarj.pfs.file.OpenMode;
+import io.polarj.platform.disk.ExtendedOptions;
 import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.StandardOpenOption;
@@ -29,7 +29,7 @@ record OpenOptions(
         standard.add(known);
       } else if (option == LinkOption.NOFOLLOW_LINKS) {
         followLinks = false;
-      } else if (option != ExtendedOpenOption.DIRECT) {
+      } else if (option != ExtendedOptions.DIRECT) {
         throw new UnsupportedOperationException(option + " not supported");
       }
     }

@@ -1,6 +1,5 @@
 package io.polarj.platform.disk;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.OpenOption;
@@ -36,7 +35,7 @@ public enum FileAccess {
   FileChannel open(Path file, OpenOption... options) throws IOException {
     Set<OpenOption> all = new HashSet<>(List.of(options));
     if (this == DIRECT) {
-      all.add(ExtendedOpenOption.DIRECT);
+      all.add(ExtendedOptions.DIRECT);
     }
     return FileChannel.open(file, all);
   }
