@@ -53,7 +53,20 @@ differs: all privileges are shown as ALL PRIVILEGES, and root may connect from a
 = GRANT ALL PRIVILEGES ON *.* TO `root`@`%` WITH GRANT OPTION
 SHOW MASTER STATUS;
 differs: the statement of MySQL 8.0, which 8.4 has removed, is accepted
-= File | Position | Binlog_Do_DB
+= File | Position | Binlog_Do_DB | Binlog_Ignore_DB | Executed_Gtid_Set
+SHOW BINARY LOG STATUS;
+= File | Position | Binlog_Do_DB | Binlog_Ignore_DB | Executed_Gtid_Set
+SHOW BINLOG EVENTS;
+= Log_name | Pos | Event_type | Server_id | End_log_pos | Info
+SHOW REPLICAS;
+= Server_Id | Host | Port | Source_Id | Replica_UUID
+FLUSH BINARY LOGS;
+= rows 0
+PURGE BINARY LOGS TO 'binlog.000001';
+= rows 0
+SELECT @@log_bin, @@gtid_mode, @@global.gtid_executed, @@global.gtid_purged, @@binlog_format, @@binlog_checksum;
+= @@log_bin | @@gtid_mode | @@global.gtid_executed | @@global.gtid_purged | @@binlog_format | @@binlog_checksum
+= 0 | OFF |  |  | ROW | CRC32
 SHOW BINARY LOGS;
 = error 1381 HY000: You are not using binary logging
 SHOW SLAVE STATUS;

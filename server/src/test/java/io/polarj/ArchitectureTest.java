@@ -86,6 +86,7 @@ class ArchitectureTest {
           "trx",
           "reclaim",
           "dictionary",
+          "binlog",
           "table",
           "partition",
           "statistics",

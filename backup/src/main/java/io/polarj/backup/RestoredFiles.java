@@ -5,6 +5,7 @@ import io.polarj.engine.recovery.CheckpointFile;
 import io.polarj.engine.redo.RedoFiles;
 import io.polarj.engine.redo.RedoFormat;
 import io.polarj.engine.replay.BaseCopy;
+import io.polarj.engine.replay.ForkMarker;
 import io.polarj.engine.replay.LogSummary;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.OpenMode;
@@ -83,6 +84,7 @@ public final class RestoredFiles {
       Workers.forEach(
           sizes.keySet(), Workers.VOLUME_COPIES, path -> copy(files, volume, path, progress));
     }
+    ForkMarker.write(volume);
     PrivateFiles.rename(data.resolve(READY), data.resolve(IMPORTED));
     Directories.delete(data.resolve(IMPORTED));
   }

@@ -262,6 +262,10 @@ public interface Engine extends TableStore, AutoCloseable {
     return Statistics.NONE;
   }
 
+  default Binlog binlog() {
+    return Binlog.OFF;
+  }
+
   default LockMonitor lockMonitor() {
     return LockMonitor.NONE;
   }

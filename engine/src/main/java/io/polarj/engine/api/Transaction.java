@@ -1,5 +1,8 @@
 package io.polarj.engine.api;
 
+import io.polarj.engine.error.EngineException;
+import java.nio.ByteBuffer;
+
 /** A transaction. Used by one thread at a time; {@link #interrupt} is thread-safe. */
 public interface Transaction {
   /** The transaction id, which is unique and increasing. It is 0 until the first write. */
@@ -96,6 +99,14 @@ public interface Transaction {
 
   /** Called after the other threads have stopped. Throws if the transaction was pre-empted. */
   default void endParallelReads() {}
+
+  /**
+   * Adds a row change to the binary log, to be published if the change commits. The images extend
+   * the body of {@code rows}. Consecutive calls with the same {@code rows} object share one event.
+   */
+  default void logRow(BinlogEvent tableMap, BinlogEvent rows, ByteBuffer images) {
+    throw new EngineException.NotSupported("the binary log");
+  }
 
   /** The LSN of the commit record, or 0 unless the transaction has committed a write. */
   long commitLsn();

@@ -22,6 +22,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The dictionary's tree. Each change of a schema or table commits with one row, so it is atomic.
@@ -37,6 +39,7 @@ import java.util.TreeSet;
  * 'R'            {u32 length, table}...: definitions that supersede older 'T' rows
  * 'A' u64 id     u64 AUTO_INCREMENT bound of a table
  * 'D' u64 id     u64 LSN of the table's drop, or NOT_YET; its file must be removed
+ * 'B'            the files of the binary log, see BinlogIndex
  * 'O', 'P'       views, routines, triggers and accounts, see ObjectRows
  * </pre>
  */
@@ -58,6 +61,7 @@ public final class Dictionary {
   private final BTree tree;
   private final ObjectRows objects;
   private long version;
+  private Consumer<Mtr> atCommitPoint;
 
   private UnpublishedChanges unpublished = new UnpublishedChanges();
 
@@ -126,12 +130,16 @@ public final class Dictionary {
     }
   }
 
-  /** Reserves ids and returns the first. */
+  /** Reserves ids and returns the first. Thread-safe. */
   public long reserveIds(int count) {
-    byte[] next = tree.get(key('N'));
-    long first = next == null ? FIRST_ID : number(next);
-    tree.put(key('N'), number(first + count));
-    return first;
+    long[] first = new long[1];
+    tree.modify(
+        key('N'),
+        next -> {
+          first[0] = next == null ? FIRST_ID : number(next);
+          return number(first[0] + count);
+        });
+    return first[0];
   }
 
   /** Ensures that an id is never assigned again, although a crash lost its reservation. */
@@ -300,7 +308,27 @@ public final class Dictionary {
           scope.appendTo(LogicalPayload.of(tableId, version, System.currentTimeMillis()));
       noteChange(payload);
       mtr.logical(LogicalType.DICTIONARY, payload);
+      if (atCommitPoint != null) {
+        atCommitPoint.accept(mtr);
+        atCommitPoint = null;
+      }
     }
+  }
+
+  /** Runs a change, and the action inside the mini-transaction that commits it, if one does. */
+  public <T> T withCommitAction(Consumer<Mtr> action, Supplier<T> change) {
+    Consumer<Mtr> enclosing = atCommitPoint;
+    atCommitPoint = action;
+    try {
+      return change.get();
+    } finally {
+      atCommitPoint = enclosing;
+    }
+  }
+
+  /** Stores a definition in a step that is not the commit point of the running change. */
+  private void putTableInPreparation(StoredTable table) {
+    withCommitAction(null, () -> putTable(table));
   }
 
   /** Marks a dictionary of format 1 as current before it gets a row that format 1 cannot hold. */
@@ -320,7 +348,7 @@ public final class Dictionary {
       Map<String, String> options = new HashMap<>(table.def().options());
       if (!options.containsKey("CHARSET") && !options.containsKey("COLLATE")) {
         options.put("COLLATE", view.schemas().get(name).sqlName());
-        putTable(table.withDef(table.def().withOptions(options)));
+        putTableInPreparation(table.withDef(table.def().withOptions(options)));
       }
     }
     return putSchema(name, collation);
@@ -411,7 +439,7 @@ public final class Dictionary {
     Map<Long, StoredTable> batch = pendingBatch();
     for (long id : batch.keySet()) {
       StoredTable current = table(id);
-      putTable(current == null ? batch.get(id) : newest(current, batch));
+      putTableInPreparation(current == null ? batch.get(id) : newest(current, batch));
     }
     tree.remove(key('R'));
   }

@@ -80,6 +80,15 @@ public sealed class EngineException extends RuntimeException {
     }
   }
 
+  /** The binary log cannot do what was asked at the moment. The message has cause and remedy. */
+  public static final class BinlogUnavailable extends EngineException {
+    private static final long serialVersionUID = 1L;
+
+    public BinlogUnavailable(String message) {
+      super(message);
+    }
+  }
+
   /** A commit position comes from another database, or from commits that a promotion discarded. */
   public static final class UnknownPosition extends EngineException {
     private static final long serialVersionUID = 1L;

@@ -9,6 +9,7 @@ import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.TableChange.Verifier;
 import io.polarj.engine.api.TableRename;
+import io.polarj.engine.binlog.PrimaryBinlog;
 import io.polarj.engine.btree.BTree;
 import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.CatalogView;
@@ -64,6 +65,7 @@ final class DataDefinition {
   private final TreePages treePages;
   private final TableFiles files;
   private final Purge purge;
+  private final PrimaryBinlog binlog;
   private final DdlRunner statements;
   private final Object dictionaryLock = new Object();
   private volatile SortSpace sortSpace;
@@ -76,6 +78,7 @@ final class DataDefinition {
       TableRegistry tables,
       TreePages treePages,
       Purge purge,
+      PrimaryBinlog binlog,
       DdlRunner statements,
       SortSpace sortSpace) {
     this.kernel = kernel;
@@ -87,6 +90,7 @@ final class DataDefinition {
     this.treePages = treePages;
     this.files = new TableFiles(kernel);
     this.purge = purge;
+    this.binlog = binlog;
     this.statements = statements;
     this.sortSpace = sortSpace;
   }
@@ -111,7 +115,7 @@ final class DataDefinition {
     long lsn;
     synchronized (dictionaryLock) {
       try {
-        result = work.get();
+        result = binlog.withDdlEvent(work);
       } finally {
         dictionary.publishChanges(catalog, dictionary.version());
       }
@@ -157,7 +161,7 @@ final class DataDefinition {
           CatalogObjects changed = edit.apply(catalog.objects());
           List<ObjectKey> keys = changed.differences(catalog.objects());
           keys.stream().filter(key -> changed.definition(key) != null).forEach(this::requireValid);
-          return dictionary.putObjects(keys, changed);
+          return keys.isEmpty() ? 0 : dictionary.putObjects(keys, changed);
         });
   }
 
@@ -480,12 +484,12 @@ final class DataDefinition {
   }
 
   private void removeOrphans(FileSystem fileSystem, CatalogView view) {
-    Set<Long> dropped = new HashSet<>();
-    dictionary.dropped().forEach(entry -> dropped.add(entry.tableId()));
+    Set<Long> known = new HashSet<>(binlog.spaceIds());
+    dictionary.dropped().forEach(entry -> known.add(entry.tableId()));
     try {
       for (FileStat file : fileSystem.readdir("/data")) {
         long id = TableDefinitions.tableIdOf(file.name());
-        if (id >= Dictionary.FIRST_ID && !view.byId().containsKey(id) && !dropped.contains(id)) {
+        if (id >= Dictionary.FIRST_ID && !view.byId().containsKey(id) && !known.contains(id)) {
           dictionary.skipId(id);
           kernel.dropSpace(Math.toIntExact(id));
         }

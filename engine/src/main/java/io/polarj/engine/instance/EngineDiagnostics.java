@@ -5,6 +5,7 @@ import io.polarj.engine.check.EngineCheck;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.trx.Transactions;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ public final class EngineDiagnostics {
     counters.putAll(kernel.log().counters());
     counters.put("Innodb_os_log_written", kernel.durableLsn() - kernel.recoveredLsn());
     counters.put("Innodb_data_writes", kernel.pageWriteRequests());
+    counters.putAll(components.binlog.counters());
     counters.put("Innodb_history_list_length", (long) transactions.segments().historyLength());
     counters.put("Innodb_buffer_pool_pages_flushed", kernel.pagesWritten());
     counters.put("Innodb_log_writes", kernel.logWrites());
@@ -51,7 +53,9 @@ public final class EngineDiagnostics {
   }
 
   List<String> check() {
-    return components.purge.paused(newCheck()::run);
+    List<String> findings = new ArrayList<>(components.purge.paused(newCheck()::run));
+    findings.addAll(components.binlog.check());
+    return findings;
   }
 
   /**

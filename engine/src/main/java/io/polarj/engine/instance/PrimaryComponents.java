@@ -1,6 +1,7 @@
 package io.polarj.engine.instance;
 
 import io.polarj.engine.alter.SortSpace;
+import io.polarj.engine.binlog.PrimaryBinlog;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.dictionary.CatalogCache;
@@ -13,6 +14,7 @@ import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.recovery.CheckpointParticipant;
 import io.polarj.engine.recovery.RedoRetention;
+import io.polarj.engine.replay.ForkMarker;
 import io.polarj.engine.space.SpaceReserve;
 import io.polarj.engine.statistics.StatisticsStore;
 import io.polarj.engine.table.AutoIncrement;
@@ -21,6 +23,7 @@ import io.polarj.engine.table.RowHistory;
 import io.polarj.engine.table.TableData;
 import io.polarj.engine.table.TableRegistry;
 import io.polarj.engine.trx.BackgroundRollbacks;
+import io.polarj.engine.trx.LoggedDdl;
 import io.polarj.engine.trx.PreparedTransactions;
 import io.polarj.engine.trx.Purge;
 import io.polarj.engine.trx.TransactionTable;
@@ -46,6 +49,7 @@ final class PrimaryComponents {
   final CatalogCache catalog;
   final TableRegistry tables;
   final Purge purge;
+  final PrimaryBinlog binlog;
   final PreparedTransactions prepared;
   final BackgroundRollbacks rollbacks;
   final DdlRunner ddlStatements;
@@ -66,7 +70,7 @@ final class PrimaryComponents {
 
     @Override
     public byte[] payload() {
-      return LogicalPayload.of(transactions.table().nextId());
+      return LogicalPayload.of(transactions.table().nextId(), transactions.table().newestEnd());
     }
   }
 
@@ -129,11 +133,14 @@ final class PrimaryComponents {
     if (held) {
       purge.remoteBound(() -> 0);
     }
-    transactions.onEnd(purge::wake);
+    binlog = new PrimaryBinlog(kernel, transactions, dictionary);
+    transactions.onEnd(this::transactionEnded);
     prepared = new PreparedTransactions(transactions, kernel::newestLsn);
     rollbacks = transactions.backgroundRollbacks();
     prepared
-        .recover(found.get(0).losers(), lock -> tableById(lock.tableId()).index(lock.indexId()))
+        .recover(
+            LoggedDdl.recover(transactions, found.get(0).losers()),
+            lock -> tableById(lock.tableId()).index(lock.indexId()))
         .forEach(transactions::rollBackLater);
 
     hooks.ddlLocks = new DdlLockLog(kernel);
@@ -154,6 +161,7 @@ final class PrimaryComponents {
             tables,
             maintenance.treePages,
             purge,
+            binlog,
             ddlStatements,
             SortSpace.of(SpillSpace.inSystemDirectory(), config.bufferPoolBytes()));
     statistics = StatisticsStore.ofPrimary(dictionary.tree(), kernel);
@@ -163,10 +171,16 @@ final class PrimaryComponents {
   private void start() {
     kernel.start();
     SpaceReserve.use(() -> ddl.cleanUp(fileSystem));
+    ForkMarker.consume(fileSystem, binlog::start);
     purge.afterRound(this::releaseSpace);
     rollbacks.start();
     purge.start();
     maintenance.start(catalog.view(), transactions.rowLocks());
+  }
+
+  private void transactionEnded() {
+    purge.wake();
+    binlog.wake();
   }
 
   private void releaseSpace() {
@@ -204,6 +218,7 @@ final class PrimaryComponents {
 
   /** Stops the background work, then flushes all pages and takes a final checkpoint. */
   void close() {
+    binlog.close();
     rollbacks.close();
     purge.close();
     try {
@@ -218,6 +233,7 @@ final class PrimaryComponents {
 
   /** See {@link PrimaryEngine#halt}. */
   void halt(boolean idle) {
+    binlog.stop();
     rollbacks.stop();
     purge.stop();
     kernel.abortSpaceWaits();
@@ -233,10 +249,12 @@ final class PrimaryComponents {
 
   /** Stops without writing anything more. */
   void abandon() {
+    binlog.stop();
     rollbacks.stop();
     purge.stop();
     maintenance.abandon();
     kernel.abandon();
+    binlog.close();
     rollbacks.close();
     purge.close();
   }

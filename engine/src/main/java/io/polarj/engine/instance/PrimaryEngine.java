@@ -17,6 +17,7 @@ import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.TableRename;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.XaBranches;
+import io.polarj.engine.binlog.PrimaryBinlog;
 import io.polarj.engine.changebuffer.ChangeBuffer;
 import io.polarj.engine.codec.RowLayout;
 import io.polarj.engine.dictionary.CatalogCache;
@@ -178,6 +179,9 @@ public final class PrimaryEngine implements Engine {
     for (String schema : catalog.schemas()) {
       catalog.tables(schema).forEach(table -> lockTable(holder, schema, table.name(), false));
     }
+    // A commit releases its locks before it is durable, and snapshots see it only then.
+    kernel.waitDurable(
+        transactions.table().newestEnd(), ((EngineTransaction) holder).lockOwner()::killed);
   }
 
   private StoredTable lock(
@@ -311,6 +315,11 @@ public final class PrimaryEngine implements Engine {
     if (statement != null) {
       statement.interrupt();
     }
+  }
+
+  @Override
+  public PrimaryBinlog binlog() {
+    return components.binlog;
   }
 
   @Override

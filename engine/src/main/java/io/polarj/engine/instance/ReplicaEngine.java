@@ -1,5 +1,6 @@
 package io.polarj.engine.instance;
 
+import io.polarj.engine.api.Binlog;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.IsolationLevel;
@@ -9,6 +10,7 @@ import io.polarj.engine.api.ReadOnlyEngine;
 import io.polarj.engine.api.Statistics;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.binlog.ReplicaBinlog;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.changebuffer.ReplicaChangeBuffer;
 import io.polarj.engine.dictionary.CatalogCache;
@@ -64,6 +66,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   private final CatalogCache catalog;
   private final TableRegistry tables;
   private final StatisticsStore statistics;
+  private final ReplicaBinlog binlog;
 
   /** The tables whose statistics the current step of redo changed. */
   private final Set<Long> analyzedTables = new HashSet<>();
@@ -108,6 +111,9 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     transactions.lockWaitMillis(config.lockWaitSeconds() * 1000L);
     dictionary = new Dictionary(SystemPages.dictionaryTree(kernel, kernel.treeLatches()), 0);
     statistics = StatisticsStore.ofReplica(dictionary.tree());
+    byte[] state = kernel.startCheckpoint().payload();
+    long newestCommitLsn = state.length > Long.BYTES ? LogicalPayload.field(state, 1) : 0;
+    binlog = new ReplicaBinlog(kernel, transactions, dictionary, newestCommitLsn);
     catalog = new CatalogCache();
     tables =
         new TableRegistry(
@@ -132,6 +138,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   private void logical(long startLsn, long endLsn, int type, byte[] payload) {
     ByteBuffer in = ByteBuffer.wrap(payload).order(ByteOrder.LITTLE_ENDIAN);
     if (type == LogicalType.TRX_COMMIT.code() || type == LogicalType.TRX_ROLLBACK.code()) {
+      binlog.committed(endLsn);
       if (stateKnown) {
         table.end(in.getLong(), endLsn);
       }
@@ -148,6 +155,8 @@ public final class ReplicaEngine implements ReadOnlyEngine {
       analyzedTables.add(LogicalPayload.field(payload, 0));
     } else if (type == LogicalType.CHANGE_BUFFER.code()) {
       changeBuffer.open((int) LogicalPayload.field(payload, 0));
+    } else if (type == LogicalType.FILE_DROP.code()) {
+      binlog.spaceDropped(LogicalPayload.spaceId(payload));
     } else if (type == LogicalType.TIMELINE.code()) {
       changedDdlLocks = List.of();
     }
@@ -187,6 +196,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
       analyzedTables.forEach(statistics::reload);
     }
     analyzedTables.clear();
+    binlog.releaseDroppedFiles();
     if (changedDdlLocks != null) {
       locks.install(changedDdlLocks);
       changedDdlLocks = null;
@@ -311,6 +321,11 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   @Override
   public Statistics statistics() {
     return statistics;
+  }
+
+  @Override
+  public Binlog binlog() {
+    return binlog;
   }
 
   @Override

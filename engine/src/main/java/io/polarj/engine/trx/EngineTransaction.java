@@ -1,5 +1,6 @@
 package io.polarj.engine.trx;
 
+import io.polarj.engine.api.BinlogEvent;
 import io.polarj.engine.api.Client;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.ObjectName;
@@ -11,6 +12,7 @@ import io.polarj.engine.lock.KeyRangeLocks;
 import io.polarj.engine.lock.LockOwner;
 import io.polarj.engine.lock.MetadataMode;
 import io.polarj.engine.lock.RowLockHolder;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -35,6 +37,7 @@ public final class EngineTransaction implements Transaction {
   private EngineTransaction snapshotSource;
   private long id;
   private UndoLease lease;
+  private EventBuffer events;
   private final RollbackClaim claim = new RollbackClaim();
   private boolean victim;
 
@@ -57,7 +60,8 @@ public final class EngineTransaction implements Transaction {
     this.lockHolder = new RowLockHolder(owner, isolation, this.readOnly);
   }
 
-  private record Point(EngineTransaction of, long position, int metadataLocks)
+  private record Point(
+      EngineTransaction of, long position, int metadataLocks, EventBuffer.Mark events)
       implements Savepoint {}
 
   @Override
@@ -156,7 +160,11 @@ public final class EngineTransaction implements Transaction {
   public Savepoint savepoint() {
     requireActive();
     deferral.write();
-    return new Point(this, lease == null ? 0 : lease.segment().end(), owner.metadata().count());
+    return new Point(
+        this,
+        lease == null ? 0 : lease.segment().end(),
+        owner.metadata().count(),
+        events == null ? EventBuffer.Mark.START : events.mark());
   }
 
   @Override
@@ -176,18 +184,21 @@ public final class EngineTransaction implements Transaction {
       return;
     }
     long limit = point.position == 0 ? lease.start() : point.position;
-    if (limit != lease.segment().end()) {
-      lease.markUndone();
-      try {
+    try {
+      if (events != null) {
+        events.rollBackTo(point.events, limit);
+      }
+      if (limit != lease.segment().end()) {
+        lease.markUndone();
         // Aborting discards earlier statements too, so if there are any, only KILL ends the wait.
         shared.undoTo(
             lease,
             limit,
             undoneInserts(),
             () -> limit == lease.start() || owner.takeInterrupt() || owner.killed());
-      } catch (RuntimeException e) {
-        throw abandon(e); // A statement that is half undone must never commit.
       }
+    } catch (RuntimeException e) {
+      throw abandon(e); // A statement that is half undone must never commit.
     }
   }
 
@@ -211,6 +222,12 @@ public final class EngineTransaction implements Transaction {
       rollBackAll();
       throw new IllegalStateException("a statement did not finish its row changes");
     }
+    try {
+      writeEvents();
+    } catch (RuntimeException e) {
+      rollBackAll();
+      throw e;
+    }
     long newest = shared.table().newestEnd();
     try {
       if (lease != null) {
@@ -224,6 +241,21 @@ public final class EngineTransaction implements Transaction {
       shared.log().awaitDurable(commitLsn, owner::killed);
     } else if (readNewest) {
       shared.log().awaitDurable(newest, owner::killed);
+    }
+  }
+
+  @Override
+  public void logRow(BinlogEvent tableMap, BinlogEvent rows, ByteBuffer images) {
+    if (events == null) {
+      writeId();
+      events = new EventBuffer(shared.undoLog(), lease, id);
+    }
+    events.addRow(tableMap, rows, images);
+  }
+
+  private void writeEvents() {
+    if (events != null) {
+      events.write();
     }
   }
 
@@ -319,6 +351,7 @@ public final class EngineTransaction implements Transaction {
   UndoSegment detach() {
     requireActive();
     assignId();
+    writeEvents();
     closeSnapshot();
     owner.client(null);
     return lease.segment();

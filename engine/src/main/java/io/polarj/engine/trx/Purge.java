@@ -146,7 +146,10 @@ public final class Purge implements AutoCloseable {
     if (transactions.segments().historyLength() == 0 || yields()) {
       return OptionalInt.empty();
     }
-    PurgeBatch batch = new PurgeBatch(transactions.undoLog(), transactions.segments().all(), limit);
+    // The binary log holds back only undo. It may be waiting for the space of a dropped table.
+    long undoLimit = Math.min(limit, transactions.unpublished().publishedLsn());
+    PurgeBatch batch =
+        new PurgeBatch(transactions.undoLog(), transactions.segments().all(), undoLimit);
     if (batch.records() == 0) {
       return OptionalInt.empty();
     }

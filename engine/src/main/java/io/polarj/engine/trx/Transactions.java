@@ -75,6 +75,7 @@ public final class Transactions {
   private final DurableEnds durableEnds;
   private final BackgroundRollbacks backgroundRollbacks;
   private final Object endOrder = new Object();
+  private final UnpublishedCommits unpublished = new UnpublishedCommits(this, endOrder);
   private final LongAdder commits = new LongAdder();
   private final LongAdder rollbacks = new LongAdder();
   private volatile RowChanges rowChanges;
@@ -196,6 +197,10 @@ public final class Transactions {
     return backgroundRollbacks;
   }
 
+  public UnpublishedCommits unpublished() {
+    return unpublished;
+  }
+
   public boolean writable() {
     return segments != null;
   }
@@ -238,7 +243,9 @@ public final class Transactions {
           LogicalPayload.of(trxId, System.currentTimeMillis()));
       // A reader of the segment's groups that sees this commit must find its group (RowLog).
       synchronized (segment) {
-        lsn = mtr.commit(endOrder, endLsn -> publishEnd(trxId, endLsn));
+        lsn =
+            mtr.commit(
+                endOrder, endLsn -> publishEnd(trxId, endLsn, rolledBack ? 0 : lease.firstEvent()));
         segment.add(
             new UndoSegment.Group(
                 trxId, lsn, undone, lease.start(), segment.end(), lease.records()));
@@ -251,7 +258,10 @@ public final class Transactions {
     return lsn;
   }
 
-  private void publishEnd(long trxId, long lsn) {
+  private void publishEnd(long trxId, long lsn, long firstEvent) {
+    if (firstEvent != 0) {
+      unpublished.add(trxId, lsn, firstEvent);
+    }
     durableEnds.add(lsn, log.durableLsn());
     table.end(trxId, lsn);
   }

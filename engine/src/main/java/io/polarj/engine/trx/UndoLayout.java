@@ -20,6 +20,8 @@ import io.polarj.engine.page.PageLayout;
  *   kind 1..4: a row change, see UndoRecord; with flag 1 the body is in a chain and the
  *     record holds {u32 bytes, u32 first page}. Purge frees the chain from its first page,
  *     so a chain that ends early (0xffffffff: no page) has been purged
+ *   kind 9:    row events for the binary log, see EventRecord; 10 once they are undone
+ *   kind 11:   the event of committed DDL, see LoggedDdl; 10 until the dictionary has changed
  *   kind 12:   explicit row locks of a prepared transaction, see PrepareRecord
  *   kind 13:   the transaction is prepared, see PrepareRecord; 14 once its rollback has begun
  *   kind 15:   end of the transaction {u8 flags: 1 rolled back, 2 something was undone; u64 LSN}
@@ -42,6 +44,9 @@ final class UndoLayout {
   static final int RECORD_BODY = 12;
   static final int FRAME = 14;
   static final int FLAG_LONG = 1;
+  static final int KIND_EVENTS = 9;
+  static final int KIND_INACTIVE_EVENTS = 10;
+  static final int KIND_DDL_EVENT = 11;
   static final int KIND_LOCKS = 12;
   static final int KIND_PREPARE = 13;
   static final int KIND_PREPARE_ABORTED = 14;

@@ -17,6 +17,9 @@ final class UndoLease {
   /** Where an interrupted rollback continues, or 0. */
   private long rollbackPosition;
 
+  /** A position at or before the first event for the binary log, or 0 if there is none. */
+  private long firstEvent;
+
   UndoLease(UndoSegment segment, long start, int records) {
     this.segment = segment;
     this.start = start;
@@ -25,6 +28,7 @@ final class UndoLease {
 
   UndoLease(UndoSegments.Loser found) {
     this(found.segment(), found.start(), found.records());
+    firstEvent = start;
   }
 
   UndoSegment segment() {
@@ -44,6 +48,17 @@ final class UndoLease {
     if (UndoLayout.page(position) != UndoLayout.page(start)) {
       laterPages.putIfAbsent(UndoLayout.page(position), laterPages.size() + 1);
     }
+  }
+
+  void addedEvents(long position) {
+    added(position);
+    if (firstEvent == 0) {
+      firstEvent = position;
+    }
+  }
+
+  long firstEvent() {
+    return firstEvent;
   }
 
   /** Maps this transaction's undo positions to numbers that increase in stream order. */

@@ -135,12 +135,16 @@ public final class UndoLog {
   void changeKind(long position, int kind) {
     Mtr mtr = begin();
     try {
-      PageRef page = fix(mtr, page(position), PageType.UNDO, Latch.EXCLUSIVE);
-      mtr.putByte(page, offset(position) + UndoLayout.RECORD_KIND, kind);
+      changeKind(mtr, position, kind);
       mtr.commit();
     } finally {
       mtr.close();
     }
+  }
+
+  void changeKind(Mtr mtr, long position, int kind) {
+    PageRef page = fix(mtr, page(position), PageType.UNDO, Latch.EXCLUSIVE);
+    mtr.putByte(page, offset(position) + UndoLayout.RECORD_KIND, kind);
   }
 
   /** Appends a transaction's END record, which is stamped with the mini-transaction's end LSN. */
@@ -229,7 +233,7 @@ public final class UndoLog {
     }
 
     boolean isRowChange() {
-      return kind < UndoLayout.KIND_LOCKS || kind > UndoLayout.KIND_END;
+      return kind < UndoLayout.KIND_EVENTS || kind > UndoLayout.KIND_END;
     }
 
     /** The row change, or null for another kind of record or a purged body. */
@@ -261,7 +265,7 @@ public final class UndoLog {
     return entry.isEnd() ? null : entry.record();
   }
 
-  private Entry withFullBody(Entry entry) {
+  Entry withFullBody(Entry entry) {
     if (!entry.hasLongBody()) {
       return entry;
     }

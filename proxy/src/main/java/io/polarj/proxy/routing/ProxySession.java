@@ -171,6 +171,8 @@ public final class ProxySession {
     }
     if (!closed && running == null) {
       checkTimeouts(now);
+    } else if (!closed && draining && request != null && request.dumpsBinlog()) {
+      close(true); // The consumer resumes from its position.
     }
   }
 

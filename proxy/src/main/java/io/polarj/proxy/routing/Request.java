@@ -14,10 +14,12 @@ final class Request {
   private static final int INIT_DB = 0x02;
   private static final int QUERY = 0x03;
   private static final int PING = 0x0e;
+  private static final int BINLOG_DUMP = 0x12;
   private static final int STMT_PREPARE = 0x16;
   private static final int STMT_EXECUTE = 0x17;
   private static final int STMT_CLOSE = 0x19;
   private static final int STMT_RESET = 0x1a;
+  private static final int BINLOG_DUMP_GTID = 0x1e;
   private static final int RESET_CONNECTION = 0x1f;
 
   /** The command byte, the statement ID and the cursor flags. */
@@ -45,6 +47,11 @@ final class Request {
 
   boolean quits() {
     return command() == QUIT;
+  }
+
+  /** Whether the reply has no end. */
+  boolean dumpsBinlog() {
+    return command() == BINLOG_DUMP || command() == BINLOG_DUMP_GTID;
   }
 
   Intent intent(SessionStore store) {

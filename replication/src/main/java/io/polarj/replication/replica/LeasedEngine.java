@@ -1,5 +1,6 @@
 package io.polarj.replication.replica;
 
+import io.polarj.engine.api.Binlog;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.EngineStatus;
@@ -38,6 +39,7 @@ final class LeasedEngine implements ReadOnlyEngine {
   private final Runnable close;
   private final Catalog catalog = new CurrentCatalog();
   private final Statistics statistics = new CurrentStatistics();
+  private final Binlog binlog = new LeasedBinlog(this);
 
   LeasedEngine(
       ServingGate gate, ReplicaApplier applier, ConsistentReads consistentReads, Runnable close) {
@@ -149,6 +151,11 @@ final class LeasedEngine implements ReadOnlyEngine {
   @Override
   public Statistics statistics() {
     return statistics;
+  }
+
+  @Override
+  public Binlog binlog() {
+    return binlog;
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.polarj.replication.standby;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;
+import io.polarj.engine.replay.ForkMarker;
 import io.polarj.engine.replay.LogSummary;
 import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.pfs.file.FileSystem;
@@ -52,6 +53,9 @@ public final class StandbyRoles {
           fileSystem,
           holds.stream().map(hold -> new RedoHold(hold.standby(), hold.lsn(), false)).toList());
     }
+    if (!planned) {
+      ForkMarker.write(fileSystem);
+    }
     StandbyMarker.remove(fileSystem);
   }
 
@@ -65,6 +69,7 @@ public final class StandbyRoles {
     if (hasStandbys(fileSystem)) {
       HoldFile.write(fileSystem, List.of());
     }
+    ForkMarker.write(fileSystem);
   }
 
   public static boolean hasStandbys(FileSystem fileSystem) throws IOException {

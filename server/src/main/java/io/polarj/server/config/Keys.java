@@ -163,6 +163,25 @@ public final class Keys {
           "Threads that one scan may use: the default of polarj_parallel_degree. 0 means one per"
               + " core, up to 8.");
 
+  public static final Setting<Boolean> BINLOG =
+      declare(
+          "binlog",
+          flag(),
+          "off",
+          "Keep a binary log for MySQL replicas and change capture. Turning it off removes the log.");
+  public static final Setting<Duration> BINLOG_RETENTION =
+      declare(
+          "binlog.retention",
+          duration(SECONDS, "0", "3650d"),
+          "7d",
+          "How long the binary log keeps a file: the default of binlog_expire_logs_seconds. 0 means no limit.");
+  public static final Setting<Long> BINLOG_SIZE_MAX =
+      declare(
+          "binlog.size.max",
+          size().where(bytes -> bytes == 0 || bytes >= 1 << 20, "0 or at least 1M"),
+          "0",
+          "Size of the binary log above which its oldest files are removed: the default of polarj_binlog_size_max. 0 means a tenth of volume.size.");
+
   public static final Setting<Boolean> SLOW_QUERY_LOG =
       declare(
           "slow.query.log",

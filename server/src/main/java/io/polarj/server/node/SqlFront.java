@@ -48,6 +48,7 @@ final class SqlFront {
   private final GlobalVariables globals = new GlobalVariables();
   private final long startedMillis = SystemClock.INSTANCE.wallMillis();
   private final Accounts accounts;
+  private final BinlogSetup binlog;
   private final SslContext tls;
   private final SslContext standbyTls;
   private Member primary;
@@ -57,6 +58,7 @@ final class SqlFront {
     this.node = node;
     Settings settings = node.settings();
     accounts = Accounts.of(settings.users());
+    binlog = new BinlogSetup(settings, globals);
     tls = SqlTls.forClients(settings);
     standbyTls = SqlTls.forStandbys(settings);
     if (!settings.get(Keys.PERSISTED_VARIABLES)) {
@@ -148,6 +150,7 @@ final class SqlFront {
     if (engine instanceof PrimaryEngine primary) {
       globals.follow(engine.catalog());
       primary.spillSpace(node.spillSpace());
+      binlog.applyTo(primary);
       primary
           .bounds()
           .purgeHorizon()

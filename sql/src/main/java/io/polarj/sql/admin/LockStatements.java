@@ -77,6 +77,7 @@ final class LockStatements {
         session.statistics().reset();
         sessions.statistics().flush(session.services().clock().wallMillis());
       }
+      case LOGS, BINARY_LOGS -> session.binlog().rotate();
       case PRIVILEGES, USER_RESOURCES -> sessions.accountUsage().reset();
       default -> {} // There is no such cache, and no log file stays open.
     }

@@ -4,8 +4,9 @@ import io.polarj.sql.exec.ConnectedReplica;
 import io.polarj.sql.session.Session;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** SHOW REPLICAS. */
+/** SHOW REPLICAS: the read replicas, and the consumers of the binary log that have registered. */
 final class ShowReplicas {
   private ShowReplicas() {}
 
@@ -18,7 +19,11 @@ final class ShowReplicas {
             .number("Port", legacyNames ? "Master_id" : "Source_Id")
             .text(legacyNames ? "Slave_UUID" : "Replica_UUID");
     Object sourceId = session.systemVariable("server_id");
-    replicas.stream()
+    Stream<ConnectedReplica> consumers =
+        session.services().sessions().replicas().stream()
+            .map(each ->
+                new ConnectedReplica(each.serverId(), each.host(), each.port(), each.uuid()));
+    Stream.concat(replicas.stream(), consumers)
         .sorted(Comparator.comparingLong(ConnectedReplica::serverId))
         .forEach(replica ->
             table.row(

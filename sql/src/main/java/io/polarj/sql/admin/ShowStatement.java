@@ -86,8 +86,6 @@ public final class ShowStatement {
 
       case REPLICA_STATUS -> ShowReplicaStatus.table(engine.server().source(), false);
       case SLAVE_STATUS -> ShowReplicaStatus.table(engine.server().source(), true);
-      case MASTER_STATUS -> new ShowTable().text("File").number("Position").text("Binlog_Do_DB");
-      case BINARY_LOGS -> throw SqlError.NO_BINARY_LOGGING.with();
       case REPLICAS -> ShowReplicas.table(engine.server().replicas(), session, false);
       case SLAVE_HOSTS -> ShowReplicas.table(engine.server().replicas(), session, true);
       case PLUGINS -> new ShowTable().text("Name", "Status", "Type", "Library", "License");

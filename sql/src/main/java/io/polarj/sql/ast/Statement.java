@@ -28,6 +28,7 @@ public sealed interface Statement {
           LoadData,
           ViewCommand,
           AccountCommand,
+          BinlogCommand,
           NamedCommand,
           Show {}
 

@@ -80,6 +80,13 @@ public final class GtidSet {
     return normalize(Map.of(source, List.of(new Interval(first, last))));
   }
 
+  /** The first transactions of each source, as many as the map says. */
+  public static GtidSet ofCounts(Map<UUID, Long> counts) {
+    Map<Source, List<Interval>> all = new TreeMap<>();
+    counts.forEach((uuid, count) -> all.put(new Source(uuid), List.of(new Interval(1, count))));
+    return normalize(all);
+  }
+
   /** Parses {@code uuid:1-5:tag:7,uuid:1}. Fails with error 1772. */
   public static GtidSet parse(String text) {
     Map<Source, List<Interval>> parsed = new TreeMap<>();
@@ -191,11 +198,17 @@ public final class GtidSet {
   }
 
   public boolean contains(Source source, long number) {
+    return nextMissing(source, number) != number;
+  }
+
+  /** The lowest number from that one on that the set lacks. */
+  public long nextMissing(Source source, long number) {
     List<Interval> list = intervals.getOrDefault(source, List.of());
     int found =
         Collections.binarySearch(
             list, new Interval(number, number), Comparator.comparingLong(Interval::first));
-    return found >= 0 || (found < -1 && list.get(-found - 2).last() >= number);
+    int before = found >= 0 ? found : -found - 2;
+    return before < 0 ? number : Math.max(number, list.get(before).last() + 1);
   }
 
   public boolean containsAll(GtidSet other) {

@@ -34,6 +34,7 @@ import io.polarj.sql.admin.Definers;
 import io.polarj.sql.ast.AccountCommand;
 import io.polarj.sql.ast.AccountReference;
 import io.polarj.sql.ast.Assignment;
+import io.polarj.sql.ast.BinlogCommand;
 import io.polarj.sql.ast.LoadData;
 import io.polarj.sql.ast.NamedCommand;
 import io.polarj.sql.ast.ProgramCommand;
@@ -77,6 +78,7 @@ final class Authorizer {
       case Statement.Ddl ddl -> ddl(ddl);
       case SessionCommand command -> sessionCommand(command);
       case AccountCommand command -> account(command);
+      case BinlogCommand command -> binlog(command);
       case ProgramDdl ddl -> programDdl(ddl);
       case ProgramCommand.Call call ->
           privileges.require(Privilege.EXECUTE, routine(RoutineKind.PROCEDURE, call.name()));
@@ -248,6 +250,10 @@ final class Authorizer {
       case SessionCommand.LockTables lock -> lock.locks().forEach(each -> lock(each.table()));
       case SessionCommand.Flush flush -> {
         privileges.requireGlobal(RELOAD, FLUSH_TABLES);
+        if (flush.options().contains(SessionCommand.FlushOption.LOGS)
+            || flush.options().contains(SessionCommand.FlushOption.BINARY_LOGS)) {
+          privileges.requireGlobal(RELOAD);
+        }
         if (flush.options().contains(SessionCommand.FlushOption.PRIVILEGES)
             || flush.options().contains(SessionCommand.FlushOption.USER_RESOURCES)) {
           privileges.requireGlobal(RELOAD); // These restart the counts of account limits.
@@ -265,6 +271,16 @@ final class Authorizer {
         privileges.requireGlobal(REPLICATION_SLAVE);
         privileges.requireGlobal(SUPER);
       }
+    }
+  }
+
+  private void binlog(BinlogCommand command) {
+    switch (command) {
+      case BinlogCommand.ShowStatus _, BinlogCommand.ShowFiles _ ->
+          privileges.requireGlobal(SUPER, REPLICATION_CLIENT);
+      case BinlogCommand.ShowEvents _ -> privileges.requireGlobal(REPLICATION_SLAVE);
+      case BinlogCommand.Reset _ -> privileges.requireGlobal(RELOAD);
+      case BinlogCommand.PurgeTo _, BinlogCommand.PurgeBefore _ -> privileges.requireGlobal(SUPER);
     }
   }
 
@@ -300,7 +316,7 @@ final class Authorizer {
           case CREATE_VIEW -> () -> require(show.object(), SELECT, Privilege.SHOW_VIEW);
           case REPLICAS, SLAVE_HOSTS -> () -> privileges.requireGlobal(REPLICATION_SLAVE);
           case ENGINE_INNODB_STATUS -> () -> privileges.requireGlobal(PROCESS);
-          case REPLICA_STATUS, SLAVE_STATUS, MASTER_STATUS, BINARY_LOGS ->
+          case REPLICA_STATUS, SLAVE_STATUS ->
               () -> privileges.requireGlobal(SUPER, REPLICATION_CLIENT);
           // These list only the rows that the account may see.
           case DATABASES,

@@ -4,11 +4,13 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.platform.spill.SpillException;
 import io.polarj.sql.account.Passwords;
 import io.polarj.sql.admin.AccountStatements;
+import io.polarj.sql.admin.BinlogStatements;
 import io.polarj.sql.admin.ProgramStatements;
 import io.polarj.sql.admin.SessionStatements;
 import io.polarj.sql.admin.ShowStatement;
 import io.polarj.sql.admin.ViewStatements;
 import io.polarj.sql.ast.AccountCommand;
+import io.polarj.sql.ast.BinlogCommand;
 import io.polarj.sql.ast.LoadData;
 import io.polarj.sql.ast.NamedCommand;
 import io.polarj.sql.ast.ProgramCommand;
@@ -17,6 +19,7 @@ import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.ast.Show;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.ViewCommand;
+import io.polarj.sql.binlog.capture.ChangeCapture;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
@@ -186,8 +189,15 @@ public final class StatementExecutor {
       session.requirePrimary();
     }
     new Authorizer(session).check(statement);
+    new ChangeCapture(engine.engine(), session)
+        .statement(
+            session.statementText(), statement, () -> dispatch(sql, statement, parameters, sink));
+  }
+
+  private void dispatch(String sql, Statement statement, Object[] parameters, ResultSink sink) {
     switch (statement) {
       case AccountCommand command -> new AccountStatements(engine, session).run(command, sink);
+      case BinlogCommand command -> new BinlogStatements(engine, session).run(command, sink);
       case SessionCommand command -> sessionStatements.run(command, sink);
       case ViewCommand command -> views.run(command, sink);
       case Statement.RenameTable rename when views.renamesViews(rename) ->

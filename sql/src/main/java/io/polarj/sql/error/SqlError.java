@@ -380,6 +380,17 @@ public enum SqlError {
   TRUNCATED_WRONG_VALUE_FOR_FIELD(
       1366, "HY000", "Incorrect %s value: '%s' for column '%s' at row %d"),
   NO_BINARY_LOGGING(1381, "HY000", "You are not using binary logging"),
+  SOURCE_FATAL_ERROR_READING_BINLOG(1236, "HY000", "%s"),
+  UNKNOWN_TARGET_BINLOG(1373, "HY000", "Target log not found in binlog index"),
+  ERROR_WHEN_EXECUTING_COMMAND(1220, "HY000", "Error when executing command %s: %s"),
+  BINLOG_UNSAFE_SYSTEM_FUNCTION(
+      1674,
+      "HY000",
+      "Statement is unsafe because it uses a system function that may return a different value on the replica. Add the column without the default, fill it with UPDATE, then set the default."),
+  INSIDE_TRANSACTION_PREVENTS_SWITCH_SQL_LOG_BIN(
+      1694, "HY000", "Cannot modify @@session.sql_log_bin inside a transaction"),
+  STORED_FUNCTION_PREVENTS_SWITCH_SQL_LOG_BIN(
+      1695, "HY000", "Cannot change the sql_log_bin inside a stored function or trigger"),
   DATA_TOO_LONG(1406, "22001", "Data too long for column '%s' at row %d"),
   XAER_NOTA(1397, "XAE04", "XAER_NOTA: Unknown XID"),
   XAER_INVAL(1398, "XAE05", "XAER_INVAL: Invalid arguments (or unsupported command)"),

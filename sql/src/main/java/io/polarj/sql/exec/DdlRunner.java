@@ -8,6 +8,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.bind.Binder;
 import io.polarj.sql.bind.BoundQuery;
+import io.polarj.sql.binlog.capture.ChangeCapture;
 import io.polarj.sql.catalog.CatalogTables;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
@@ -138,7 +139,9 @@ public final class DdlRunner {
       commit.run();
     } catch (RuntimeException e) {
       commit.run();
-      store.dropTable(schema, create.name().name(), 1);
+      String name = create.name().name();
+      new ChangeCapture(engine, session)
+          .dropTable(schema, name, () -> store.dropTable(schema, name, 1));
       throw e;
     }
   }

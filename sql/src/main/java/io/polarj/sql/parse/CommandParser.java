@@ -52,6 +52,10 @@ final class CommandParser {
     if (account != null) {
       return account;
     }
+    Supplier<Statement.Command> binlog = new BinlogParser(tokens).production(first);
+    if (binlog != null) {
+      return binlog;
+    }
     Supplier<Statement.Command> view = new ViewParser(tokens).production(first);
     if (view != null) {
       return view;

@@ -1,6 +1,7 @@
 package io.polarj.sql.parse;
 
 import io.polarj.sql.ast.Assignment;
+import io.polarj.sql.ast.BinlogCommand;
 import io.polarj.sql.ast.NamedCommand;
 import io.polarj.sql.ast.ProgramCommand;
 import io.polarj.sql.ast.SessionCommand;
@@ -37,6 +38,7 @@ public final class ProgramRules {
           Statement.Explain _,
           Show _,
           SessionCommand.Diagnostics _,
+          BinlogCommand.Listing _,
           SessionCommand.Maintain _ ->
           throw SqlError.SP_NO_RETSET.with(kind);
       case NamedCommand _ -> throw SqlError.STMT_NOT_ALLOWED_IN_SF_OR_TRG.with("Dynamic SQL");

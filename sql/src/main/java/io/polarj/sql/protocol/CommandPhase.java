@@ -7,6 +7,7 @@ import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.dispatch.StatementExecutor;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.lex.StatementSplitter;
 import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.parse.MySqlParser;
@@ -35,6 +36,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Serves the commands of an authenticated client in order. Owned by the connection's thread. */
@@ -49,6 +51,8 @@ public final class CommandPhase implements AutoCloseable {
   private static final int DEBUG = 0x0d;
   private static final int PING = 0x0e;
   private static final int CHANGE_USER = 0x11;
+  private static final int BINLOG_DUMP = 0x12;
+  private static final int REGISTER_SLAVE = 0x15;
   private static final int STMT_PREPARE = 0x16;
   private static final int STMT_EXECUTE = 0x17;
   private static final int STMT_SEND_LONG_DATA = 0x18;
@@ -56,10 +60,12 @@ public final class CommandPhase implements AutoCloseable {
   private static final int STMT_RESET = 0x1a;
   private static final int SET_OPTION = 0x1b;
   private static final int STMT_FETCH = 0x1c;
+  private static final int BINLOG_DUMP_GTID = 0x1e;
   private static final int RESET_CONNECTION = 0x1f;
 
   private final PacketChannel channel;
   private final Session session;
+  private final ServerInfo server;
   private final Handshake handshake;
   private final ReplyWriter reply;
   private final MeasuredStatements executor;
@@ -70,6 +76,7 @@ public final class CommandPhase implements AutoCloseable {
   private final SessionState.Part namedStatements;
   private Runnable betweenStatements = () -> {};
   private Supplier<byte[]> unfinished;
+  private BinlogDump dump;
   private boolean multiStatements;
   private boolean ended;
 
@@ -77,6 +84,7 @@ public final class CommandPhase implements AutoCloseable {
       PacketChannel channel, ServerContext server, Session session, Handshake handshake, int caps) {
     this.channel = channel;
     this.session = session;
+    this.server = server.engine().server();
     this.handshake = handshake;
     this.reply = new ReplyWriter(channel.writer(), caps);
     StatementExecutor statements =
@@ -191,6 +199,17 @@ public final class CommandPhase implements AutoCloseable {
     unfinished = null;
   }
 
+  /** Whether the last command has asked for the binary log, which {@link #dump} then sends. */
+  public boolean dumpRequested() {
+    return dump != null;
+  }
+
+  /** Sends events until {@code leaving} holds at the latest. The connection must end afterwards. */
+  public void dump(BooleanSupplier leaving) throws PacketChannel.Closed {
+    ended = true;
+    dump.run(server, leaving);
+  }
+
   private void count(int command) {
     switch (command) {
       case STMT_PREPARE -> session.count(StatusCounter.COM_STMT_PREPARE);
@@ -247,6 +266,12 @@ public final class CommandPhase implements AutoCloseable {
         reply.ok(session, 0, 0, 0, "");
       }
       case CHANGE_USER -> changeUser(in);
+      case REGISTER_SLAVE -> {
+        BinlogDump.register(session, in);
+        reply.ok(session, 0, 0, 0, "");
+      }
+      case BINLOG_DUMP, BINLOG_DUMP_GTID ->
+          dump = new BinlogDump(channel, reply, session, in, command == BINLOG_DUMP_GTID);
       case DEBUG -> reply.eof(session, 0);
       default -> throw SqlError.UNKNOWN_COM.with();
     }

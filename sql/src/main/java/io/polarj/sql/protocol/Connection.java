@@ -59,6 +59,9 @@ final class Connection implements ServedConnection, Runnable {
       commands.answer(command);
       packets.flush();
       work.open(session.placement().holdsNode());
+      if (commands.dumpRequested()) {
+        commands.dump(() -> draining);
+      }
     }
     client.endsInOrder();
   }

@@ -116,6 +116,13 @@ final class DirectPackets implements PacketChannel {
   }
 
   @Override
+  public void pause(long nanos) throws Closed {
+    flush();
+    io.awaitWritable(writeTimeoutSeconds);
+    io.pause(nanos);
+  }
+
+  @Override
   public void close() {
     io.close();
   }

@@ -27,7 +27,7 @@ public final class ReportedVariables {
         && scope != variable.scope()) {
       throw SqlError.INCORRECT_GLOBAL_LOCAL_VAR.with(variable, variable.scope());
     }
-    return source(session, variable, scope).toSql(variable);
+    return source(session, variable, scope, true).toSql(variable);
   }
 
   /** The rows of SHOW VARIABLES, ordered by name. */
@@ -35,7 +35,7 @@ public final class ReportedVariables {
     Map<String, String> rows = new TreeMap<>();
     for (SystemVariable<?> variable : VariableCatalog.all()) {
       if (scope != VariableScope.GLOBAL || variable.scope() != VariableScope.SESSION) {
-        rows.put(variable.name(), source(session, variable, scope).show(variable));
+        rows.put(variable.name(), source(session, variable, scope, false).show(variable));
       }
     }
     return rows;
@@ -43,7 +43,7 @@ public final class ReportedVariables {
 
   /** A snapshot that has the variable's current value. */
   private static VariableValues source(
-      Session session, SystemVariable<?> variable, VariableScope scope) {
+      Session session, SystemVariable<?> variable, VariableScope scope, boolean mayWait) {
     boolean global = scope == VariableScope.GLOBAL || variable.scope() == VariableScope.GLOBAL;
     VariableValues stored =
         global ? session.services().globals().values() : session.variables().values();
@@ -52,6 +52,8 @@ public final class ReportedVariables {
       case "super_read_only" ->
           session.refusesWrites() ? stored.with(Variables.SUPER_READ_ONLY, true) : stored;
       case "innodb_read_only" -> stored.with(Variables.INNODB_READ_ONLY, session.refusesWrites());
+      case "log_bin", "gtid_mode", "gtid_executed", "gtid_purged" ->
+          session.binlog().report(stored, variable, mayWait);
       case "last_insert_id" -> stored.with(Variables.LAST_INSERT_ID, session.lastInsertId());
       case "polarj_commit_position" ->
           stored.with(ReplicationVariables.COMMIT_POSITION, session.consistency().position());

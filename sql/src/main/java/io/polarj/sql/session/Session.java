@@ -53,6 +53,7 @@ public final class Session implements SessionContext, Client {
   private final SessionConsistency consistency;
   private final SessionTracker tracker;
   private final SessionXa xa;
+  private final SessionBinlog binlog = new SessionBinlog(this);
   private final TemporaryTables temporaryTables;
   private final SessionSecurity security;
   private final WriteAdmission writes;
@@ -191,6 +192,10 @@ public final class Session implements SessionContext, Client {
   @Override
   public void waitedForRowLock(long nanos) {
     statistics.addLockWait(nanos);
+  }
+
+  public SessionBinlog binlog() {
+    return binlog;
   }
 
   public SessionXa xa() {
@@ -619,7 +624,12 @@ public final class Session implements SessionContext, Client {
 
   /** This session's row in the process list. Thread-safe. */
   public ProcessInfo process() {
-    return statement.process(connectionId, user, database.name());
+    return binlog.process(statement.process(connectionId, user, database.name()));
+  }
+
+  /** The innermost running statement as it was written, with any passwords. */
+  public String statementText() {
+    return statement.text();
   }
 
   /** Shows the prepared statement in place of the running EXECUTE, as MySQL does. */

@@ -73,6 +73,14 @@ public final class SessionRegistry {
     return sessions.values().stream().map(entry -> entry.session().process()).toList();
   }
 
+  /** The consumers of the binary log that have registered. */
+  public List<SessionBinlog.Replica> replicas() {
+    return sessions.values().stream()
+        .map(entry -> entry.session().binlog().replica())
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
   public List<ClientInfo> clients() {
     return sessions.values().stream()
         .flatMap(entry -> ClientInfo.of(entry.session()).stream())

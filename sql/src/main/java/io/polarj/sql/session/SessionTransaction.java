@@ -36,6 +36,7 @@ public final class SessionTransaction {
   private boolean locksAllReads;
   private ReadLocking.Caller caller = ReadLocking.Caller.SNAPSHOT;
   private boolean explicit;
+  private boolean withSnapshot;
   private int substatements;
   private boolean statementOpenedTables;
 
@@ -164,7 +165,13 @@ public final class SessionTransaction {
     if (withSnapshot) {
       transaction.openSnapshot();
       used = true;
+      this.withSnapshot = !transaction.isolation().snapshotPerStatement();
     }
+  }
+
+  /** The transaction, if it began WITH CONSISTENT SNAPSHOT and keeps that snapshot; else null. */
+  Transaction consistentSnapshot() {
+    return withSnapshot ? current : null;
   }
 
   /** COMMIT or ROLLBACK. A chained transaction keeps the isolation level and the access mode. */
@@ -400,6 +407,7 @@ public final class SessionTransaction {
     statementStart = null;
     explicit = false;
     used = false;
+    withSnapshot = false;
     characteristics = null;
     savepoints.clear();
     temporaryUndo.commit();

@@ -2,6 +2,7 @@ package io.polarj.sql.session;
 
 import io.polarj.engine.api.LogPosition;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.variable.BinlogVariables;
 import io.polarj.sql.variable.ReplicationVariables;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.SystemVariable;
@@ -106,6 +107,8 @@ public final class VariableAssignments {
     T value = sessionValue(variable, given);
     if (variable == Variables.AUTOCOMMIT) {
       commits |= (Boolean) value && !session.variable(Variables.AUTOCOMMIT);
+    } else if (variable == BinlogVariables.SQL_LOG_BIN) {
+      session.binlog().requireSwitchable();
     } else if (variable == Variables.LAST_INSERT_ID) {
       changes.add(() -> session.lastInsertId((Long) value));
     } else if (variable == ReplicationVariables.COMMIT_POSITION) {

@@ -5,7 +5,6 @@ import static io.polarj.sql.variable.SystemVariable.harmless;
 import static io.polarj.sql.variable.SystemVariable.readOnly;
 import static io.polarj.sql.variable.VariableScope.BOTH;
 import static io.polarj.sql.variable.VariableScope.GLOBAL;
-import static io.polarj.sql.variable.VariableScope.SESSION;
 import static io.polarj.sql.variable.VariableTypes.BOOLEAN;
 import static io.polarj.sql.variable.VariableTypes.TEXT;
 import static io.polarj.sql.variable.VariableTypes.UNSIGNED;
@@ -65,7 +64,6 @@ final class CompatibilityVariables {
           // session tracking and InnoDB's row formats.
           harmless("log_bin_trust_function_creators", GLOBAL, BOOLEAN, false),
           defaultOnly("automatic_sp_privileges", GLOBAL, BOOLEAN, true),
-          harmless("sql_log_bin", SESSION, BOOLEAN, true),
           harmless("profiling", BOTH, BOOLEAN, false),
           harmless("innodb_strict_mode", BOTH, BOOLEAN, true),
           // This repeats the warning count of a single-row INSERT in the OK packet's message.
@@ -93,12 +91,10 @@ final class CompatibilityVariables {
           readOnly("lower_case_file_system", GLOBAL, TEXT, "OFF"),
           readOnly("system_time_zone", GLOBAL, TEXT, systemTimeZone()),
           readOnly("performance_schema", GLOBAL, BOOLEAN, false),
-          readOnly("log_bin", GLOBAL, BOOLEAN, false),
           readOnly("have_ssl", GLOBAL, TEXT, "DISABLED"),
           readOnly("have_openssl", GLOBAL, TEXT, "DISABLED"),
           readOnly("have_profiling", GLOBAL, TEXT, "NO"),
           readOnly("default_authentication_plugin", GLOBAL, TEXT, "mysql_native_password"),
-          readOnly("gtid_mode", GLOBAL, TEXT, "OFF"),
           readOnly("innodb_version", GLOBAL, TEXT, Variables.VERSION.initial()),
           readOnly("innodb_page_size", GLOBAL, UNSIGNED, 16384L),
           readOnly("innodb_file_per_table", GLOBAL, BOOLEAN, true),

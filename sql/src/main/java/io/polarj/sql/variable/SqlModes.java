@@ -38,6 +38,10 @@ public record SqlModes(long bits) {
     return (bits & flag.mask) != 0;
   }
 
+  public SqlModes without(SqlMode flag) {
+    return new SqlModes(bits & ~flag.mask);
+  }
+
   public boolean strict() {
     return has(SqlMode.STRICT_TRANS_TABLES) || has(SqlMode.STRICT_ALL_TABLES);
   }

@@ -22,6 +22,7 @@ public final class VariableCatalog {
   private static final Map<String, SystemVariable<?>> BY_NAME =
       Stream.of(
               Variables.ALL,
+              BinlogVariables.ALL,
               CharsetVariables.ALL,
               QueryVariables.ALL,
               ReplicationVariables.ALL,

@@ -26,6 +26,7 @@ import io.polarj.sql.ast.Statement.DropTable;
 import io.polarj.sql.ast.Statement.RenameTable;
 import io.polarj.sql.ast.Statement.Truncate;
 import io.polarj.sql.ast.TableName;
+import io.polarj.sql.binlog.capture.ChangeCapture;
 import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.SqlError;
@@ -223,7 +224,12 @@ public final class DdlExecutor {
     TableDef definition = table.withConstraints(constraints);
     defaults.checks(definition, session);
     rules(store).validate(definition, constraints);
-    store.createTable(TableOptions.createdAt(definition, session.statementTime()), waitSeconds);
+    TableDef stamped = TableOptions.createdAt(definition, session.statementTime());
+    capture().createTable(definition, () -> store.createTable(stamped, waitSeconds));
+  }
+
+  private ChangeCapture capture() {
+    return new ChangeCapture(engine, session);
   }
 
   private ConstraintRules rules(TableStore store) {
@@ -272,7 +278,13 @@ public final class DdlExecutor {
       prepareToDrop(permanent);
     }
     unknown.forEach(name -> session.note(SqlError.BAD_TABLE, name));
-    tables.forEach(t -> store(t.temporary()).dropTable(t.schema(), t.name(), waitSeconds));
+    for (TableDef t : tables) {
+      capture()
+          .dropTable(
+              t.schema(),
+              t.name(),
+              () -> store(t.temporary()).dropTable(t.schema(), t.name(), waitSeconds));
+    }
   }
 
   /** Refuses to drop referenced tables, and locks the parents that lose a child. */

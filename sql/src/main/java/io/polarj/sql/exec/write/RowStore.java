@@ -16,6 +16,8 @@ import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.ForeignKey.Action;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.binlog.capture.ChangeCapture;
+import io.polarj.sql.binlog.encode.RowEvents;
 import io.polarj.sql.catalog.ForeignKeyText;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.ValueText;
@@ -52,6 +54,10 @@ final class RowStore {
   private final RowStore cause;
 
   private final int depth;
+
+  /** Null if the changes are not for the binary log. */
+  private final RowEvents logged;
+
   private List<Children> children;
 
   /** Takes the changes after which no foreign key is checked. */
@@ -73,6 +79,7 @@ final class RowStore {
     depth = cause == null ? 1 : cause.depth + 1;
     transaction = execution.transaction();
     batch = RowBatch.immediate(table, transaction);
+    logged = new ChangeCapture(engine, execution.session()).rows(table.def(), transaction);
     enforced =
         !table.def().temporary() && execution.session().variable(Variables.FOREIGN_KEY_CHECKS);
     if (enforced) {
@@ -90,6 +97,10 @@ final class RowStore {
 
   void finish() {
     batch.finish();
+  }
+
+  boolean logsRows() {
+    return logged != null;
   }
 
   boolean hasForeignKeys() {
@@ -110,6 +121,9 @@ final class RowStore {
       batch.insert(row, index -> lockParents(index, row));
     } else {
       table.insert(transaction, row, onDuplicate, index -> lockParents(index, row));
+    }
+    if (logged != null) {
+      logged.inserted(row);
     }
   }
 
@@ -141,6 +155,9 @@ final class RowStore {
           .forEach(c -> c.parentChanged(before, after));
       throw e;
     }
+    if (logged != null) {
+      logged.updated(before, after);
+    }
     children().forEach(rows -> rows.parentChanged(before, after));
     // In a table that references itself, the update may have removed the parent that was found.
     if (!parentsLocked || referencesItself) {
@@ -154,6 +171,9 @@ final class RowStore {
       batch.delete(row);
     } else {
       table.delete(transaction, row);
+    }
+    if (logged != null) {
+      logged.deleted(row);
     }
     children().forEach(rows -> rows.parentChanged(row, null));
   }

@@ -63,10 +63,13 @@ public final class TableWriter {
   public TableWriter batched() {
     if (!triggers.any() && !(target.ignore() && store.hasForeignKeys())) {
       needsSavepoints = false;
-      store.beginBatch(duplicate -> {
-        reject(violation(duplicate));
-        lateDuplicates++;
-      });
+      // IGNORE could discard a deferred row that is already in the binary log.
+      if (!(target.ignore() && store.logsRows())) {
+        store.beginBatch(duplicate -> {
+          reject(violation(duplicate));
+          lateDuplicates++;
+        });
+      }
     }
     return this;
   }

@@ -130,6 +130,14 @@ public final class BlockingChannel<M> {
     }
   }
 
+  /** Runs the event loop for at most that long. Throws if the peer has closed or sent a message. */
+  public void pause(long nanos) throws Closed {
+    loop.run(nanos);
+    if (ended || !inbox.isEmpty()) {
+      throw new Closed(failure == null ? "closed" : failure.toString(), failure);
+    }
+  }
+
   /** Makes {@link #read} evaluate its stop condition. */
   public void wakeUp() {
     loop.wakeup();

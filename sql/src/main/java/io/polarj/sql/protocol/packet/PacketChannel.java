@@ -46,6 +46,12 @@ public interface PacketChannel {
   /** Sends the buffered output. */
   void flush();
 
+  /**
+   * Sends the buffered output, and waits for at most that long, during a reply that has no end.
+   * Throws if the client has disconnected.
+   */
+  void pause(long nanos) throws Closed;
+
   /** Ends the client's connection. Thread-safe; the owner notices at its next read. */
   void close();
 

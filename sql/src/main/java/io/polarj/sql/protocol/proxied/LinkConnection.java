@@ -116,6 +116,10 @@ final class LinkConnection implements ServedConnection, Runnable {
           work.open(true);
           execute(command);
           work.open(placement.holdsNode());
+          if (commands.dumpRequested()) {
+            commands.dump(() -> draining);
+            packets.send(Signal.CLOSE);
+          }
         }
         case LinkFrame.Activity(String node, String sql, long elapsedMillis) ->
             session.runsElsewhere(node, sql, elapsedMillis);
@@ -178,6 +182,9 @@ final class LinkConnection implements ServedConnection, Runnable {
     if (client.closed() && placement.offloaded() && packets.writer().rewind(mark)) {
       throw new PacketChannel.Closed("the replica stops", null); // The proxy repeats the read.
     }
+    if (commands.dumpRequested()) {
+      return;
+    } // The reply has no end to report.
     if (commands.ended() && !client.closed()) {
       packets.send(Signal.CLOSE);
       return;

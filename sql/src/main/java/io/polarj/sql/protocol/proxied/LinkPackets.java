@@ -105,6 +105,14 @@ final class LinkPackets implements PacketChannel {
   }
 
   @Override
+  public void pause(long nanos) throws Closed {
+    writer.handOver();
+    io.flush();
+    io.awaitWritable(writeTimeoutSeconds);
+    io.pause(nanos);
+  }
+
+  @Override
   public void close() {
     signal(Signal.CLOSE);
     io.close();

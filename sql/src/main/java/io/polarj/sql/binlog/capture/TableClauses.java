@@ -1,0 +1,43 @@
+package io.polarj.sql.binlog.capture;
+
+import io.polarj.sql.lex.Token;
+import io.polarj.sql.lex.TokenKind;
+
+/** Neutralizes the clauses of table DDL that choose how PolarJ stores or alters a table. */
+final class TableClauses {
+  private TableClauses() {}
+
+  static void rewrite(StatementText text) {
+    int depth = 0;
+    boolean inPartitions = false;
+    for (int i = 0; i < text.size(); i++) {
+      depth += text.at(i).isOperator("(") ? 1 : text.at(i).isOperator(")") ? -1 : 0;
+      inPartitions |= depth == 0 && text.at(i).is("PARTITION");
+      // These words are followed by the name of a column or a table.
+      if (text.isAny(i - 1, "ADD", "CHANGE", "MODIFY", "COLUMN", "TABLE", "TO", "AFTER")
+          || text.at(i - 1).isOperator(".")) {
+        continue;
+      }
+      int value = text.at(i + 1).isOperator("=") ? i + 2 : i + 1;
+      if (depth == 0 && choosesMethod(text, i, value)) {
+        text.replace(value, value, "DEFAULT");
+      } else if ((depth == 0 || inPartitions)
+          && text.at(i).is("ENGINE")
+          && namesOtherEngine(text.at(value))) {
+        text.replace(value, value, "InnoDB");
+      }
+    }
+  }
+
+  /** MySQL cannot make every change with the algorithm or the lock that PolarJ can. */
+  private static boolean choosesMethod(StatementText text, int option, int value) {
+    return (text.at(option).is("ALGORITHM") && text.isAny(value, "INSTANT", "INPLACE", "COPY"))
+        || (text.at(option).is("LOCK") && text.isAny(value, "NONE", "SHARED", "EXCLUSIVE"));
+  }
+
+  /** Every table of PolarJ is transactional, whatever engine its statement names. */
+  private static boolean namesOtherEngine(Token value) {
+    return (value.isName() || value.kind() == TokenKind.STRING)
+        && !value.text().equalsIgnoreCase("InnoDB");
+  }
+}

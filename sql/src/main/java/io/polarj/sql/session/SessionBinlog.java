@@ -1,0 +1,121 @@
+package io.polarj.sql.session;
+
+import io.polarj.engine.api.Binlog;
+import io.polarj.engine.api.BinlogFile;
+import io.polarj.engine.api.Transaction;
+import io.polarj.sql.account.Privilege;
+import io.polarj.sql.binlog.GtidSet;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.variable.BinlogVariables;
+import io.polarj.sql.variable.SystemVariable;
+import io.polarj.sql.variable.VariableValues;
+import io.polarj.sql.variable.Variables;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * A session's view of the binary log. Other threads may call {@link #replica} and {@link #process}.
+ */
+public final class SessionBinlog {
+  /** What a consumer has registered about itself. */
+  public record Replica(long serverId, String host, int port, String uuid) {}
+
+  private final Session session;
+  private volatile Replica replica;
+  private volatile String dumpCommand;
+
+  SessionBinlog(Session session) {
+    this.session = session;
+  }
+
+  private Binlog log() {
+    return session.services().engine().binlog();
+  }
+
+  /**
+   * The end of the log once it has all commits so far, or null if it is off. After START
+   * TRANSACTION WITH CONSISTENT SNAPSHOT, it is the position of that snapshot, so that a dump and
+   * the stream that follows it neither overlap nor leave a gap on any node.
+   */
+  public BinlogFile position() {
+    Transaction snapshot = session.transactions().consistentSnapshot();
+    if (snapshot == null) {
+      session.awaitReadable();
+    }
+    Duration timeout = Duration.ofSeconds(session.variable(Variables.INNODB_LOCK_WAIT_TIMEOUT));
+    return log().awaitPosition(snapshot, timeout, session::checkInterrupted);
+  }
+
+  /** Gives a variable of the log its value. Only with {@code exact} does this wait for the log. */
+  VariableValues report(VariableValues stored, SystemVariable<?> variable, boolean exact) {
+    if (variable == BinlogVariables.LOG_BIN) {
+      return stored.with(BinlogVariables.LOG_BIN, log().enabled());
+    }
+    if (variable == BinlogVariables.GTID_MODE) {
+      return stored.with(BinlogVariables.GTID_MODE, log().enabled() ? "ON" : "OFF");
+    }
+    List<BinlogFile> files = log().files();
+    if (files.isEmpty()) {
+      return stored;
+    }
+    if (variable == BinlogVariables.GTID_PURGED) {
+      return stored.with(
+          BinlogVariables.GTID_PURGED, GtidSet.ofCounts(files.getFirst().previous()).toString());
+    }
+    BinlogFile end = Objects.requireNonNullElse(exact ? position() : null, files.getLast());
+    return stored.with(BinlogVariables.GTID_EXECUTED, GtidSet.ofCounts(end.executed()).toString());
+  }
+
+  /**
+   * Checks SET sql_log_bin. While the log is off, the variable has no effect and anyone may set it.
+   */
+  void requireSwitchable() {
+    if (log().enabled()) {
+      session.privileges().requireGlobal(Privilege.SUPER, Privilege.SYSTEM_VARIABLES_ADMIN);
+      if (session.transactions().inSubstatement()) {
+        throw SqlError.STORED_FUNCTION_PREVENTS_SWITCH_SQL_LOG_BIN.with();
+      }
+      if (session.transactions().open()) {
+        throw SqlError.INSIDE_TRANSACTION_PREVENTS_SWITCH_SQL_LOG_BIN.with();
+      }
+    }
+  }
+
+  /** FLUSH BINARY LOGS. A replica writes no file, so it has none to close. */
+  public void rotate() {
+    if (!session.services().engine().readOnly() && log().enabled()) {
+      log().rotate();
+    }
+  }
+
+  public void register(Replica registered) {
+    replica = registered;
+  }
+
+  /** Null unless the client has registered. */
+  Replica replica() {
+    return replica;
+  }
+
+  /** From now on the connection only receives events. */
+  public void dumping(boolean byGtid) {
+    dumpCommand = byGtid ? "Binlog Dump GTID" : "Binlog Dump";
+  }
+
+  /** The session's row in the process list, given the row of its statements. */
+  ProcessInfo process(ProcessInfo idle) {
+    String command = dumpCommand;
+    return command == null
+        ? idle
+        : new ProcessInfo(
+            idle.id(),
+            idle.user(),
+            idle.host(),
+            idle.schema(),
+            command,
+            idle.seconds(),
+            "Sending binlog events",
+            null);
+  }
+}
