@@ -3,7 +3,7 @@
 SqlNode SqlInsert() :
 {
     Statement.InsertMode mode = Statement.InsertMode.INSERT;
-    final SqlIdentifier table;
+    SqlIdentifier table;
     SqlNodeList columns = null;
     SqlNode source;
     SqlIdentifier alias = null;
@@ -24,6 +24,7 @@ SqlNode SqlInsert() :
     )
     [ <INTO> ]
     table = CompoundTableIdentifier()
+    [ LOOKAHEAD(<PARTITION>) { table = new TableReference(table); } PartitionNames((TableReference) table) ]
     (
         <SET> Assignments(targets, values)
         {
@@ -175,6 +176,8 @@ SqlNode SqlDelete() :
     |
         <FROM> table = FromClause()
         { require((table.getKind() == SqlKind.AS ? ((SqlCall) table).operand(0) : table) instanceof SqlIdentifier); }
+        // Here the clause follows the alias.
+        [ LOOKAHEAD({ getToken(1).kind == PARTITION && table.getKind() == SqlKind.AS }) PartitionNames((TableReference) ((SqlCall) table).operand(0)) ]
     |
         targets = DeleteTargets() <FROM> table = FromClause()
     )

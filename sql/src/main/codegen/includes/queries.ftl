@@ -333,6 +333,7 @@ SqlNode TableRef3(ExprContext exprContext, boolean lateral) :
 {
     (
         name = CompoundTableIdentifier() { table = reference = new TableReference(name); }
+        [ LOOKAHEAD(1) PartitionNames(reference) ]
     |
         table = JsonTableReference()
     |
@@ -354,6 +355,15 @@ SqlNode TableRef3(ExprContext exprContext, boolean lateral) :
     ]
     ( LOOKAHEAD(2) [ <COMMA> ] AddIndexHint(reference) )*
     { variables().tableParsed(table); return table; }
+}
+
+void PartitionNames(TableReference table) :
+{
+    SqlIdentifier name;
+}
+{
+    <PARTITION> <LPAREN> name = SimpleIdentifier() { table.partitions().add(name.getSimple()); }
+    ( <COMMA> name = SimpleIdentifier() { table.partitions().add(name.getSimple()); } )* <RPAREN>
 }
 
 /** A table's alias and the names of its columns. */

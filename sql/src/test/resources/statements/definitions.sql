@@ -121,9 +121,6 @@ DROP TABLE exported, ;
 = error 1064 42000: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near '' at line 1
 RENAME TABLE exported;
 = error 1064 42000: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near '' at line 1
-CREATE TABLE split (a INT) PARTITION BY HASH (a) PARTITIONS 4;
-differs: partitions are not supported
-= error 1235 42000: This version of PolarJ doesn't yet support 'partitions'
 CREATE TABLE wrong (a INT, FULLTEXT KEY words (a));
 = error 1283 HY000: Column 'a' cannot be part of FULLTEXT index
 ALTER DATABASE definitions CHARACTER SET utf8mb4;

@@ -31,7 +31,7 @@ public interface Statistics {
    */
   TableStatistics of(TableDef table);
 
-  /** Like {@link #of(TableDef)}, for a leaf of a partitioned table. */
+  /** Like {@link #of(TableDef)}, for a leaf. Its indexes have the ids of the partitioned table. */
   default TableStatistics of(Partition leaf) {
     return null;
   }

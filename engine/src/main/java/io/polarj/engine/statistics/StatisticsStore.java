@@ -131,11 +131,27 @@ public final class StatisticsStore implements Statistics {
       TableSampler sampler = new TableSampler(leaf.data(), table.leafCount());
       TableStatistics summary = sampler.statistics(now);
       store(
-          leaf.def().id(), summary, StatisticsCodec.encodeSample(leaf.def().version(), List.of()));
+          leaf.def().id(),
+          withIndexIds(summary, leaf.def(), table.def()),
+          StatisticsCodec.encodeSample(leaf.def().version(), List.of()));
       combined.add(leaf.data(), summary, sampler.sampleRows());
     }
     byte[] sample = StatisticsCodec.encodeSample(table.def().version(), combined.sampleRows());
     kernel.log().waitDurable(store(table.def().id(), combined.statistics(now), sample));
+  }
+
+  private static TableStatistics withIndexIds(
+      TableStatistics summary, TableDef leaf, TableDef table) {
+    Map<Long, TableStatistics.Index> indexes = new HashMap<>();
+    for (int i = 0; i < table.indexes().size(); i++) {
+      indexes.put(table.indexes().get(i).id(), summary.indexes().get(leaf.indexes().get(i).id()));
+    }
+    return new TableStatistics(
+        summary.definitionVersion(),
+        summary.sampledMillis(),
+        summary.rows(),
+        indexes,
+        summary.distinctValues());
   }
 
   private synchronized long store(long tableId, TableStatistics summary, byte[] sample) {

@@ -3,6 +3,7 @@ package io.polarj.sql.admin;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.api.PartitionChange;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Table;
@@ -12,6 +13,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.KeyVersions;
+import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.ast.TableName;
@@ -19,11 +21,15 @@ import io.polarj.sql.catalog.StoredViews;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.partition.PlacementCheck;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.validate.PartitionNames;
 import io.polarj.sql.view.ViewDefinition;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * ANALYZE, CHECK and OPTIMIZE TABLE. ANALYZE stores new statistics; CHECK reads every index to its
@@ -45,7 +51,8 @@ final class TableMaintenance {
 
   void run(SessionCommand.Maintain command, ResultSink sink) {
     String operation = command.operation().name();
-    String named = operation.toLowerCase(Locale.ROOT);
+    SessionCommand.Partitions partitions = command.partitions();
+    String named = (partitions == null ? operation : partitions.verb()).toLowerCase(Locale.ROOT);
     ShowTable result = new ShowTable().text("Table", "Op", "Msg_type", "Msg_text");
     for (TableName written : command.tables()) {
       TableName name = written.qualified(session.currentSchema());
@@ -65,14 +72,42 @@ final class TableMaintenance {
       } else if (table == null) {
         result.row(full, named, "Error", "Table '" + full + "' doesn't exist");
         result.row(full, named, "status", "Operation failed");
+      } else if (partitions != null && !hasPartitions(table, partitions.names())) {
+        result.row(
+            full, named, "Error", SqlError.DROP_PARTITION_NON_EXISTENT.with(full).getMessage());
+        result.row(full, named, "status", "Operation failed");
       } else {
-        run(operation, table, full, named, result);
+        run(
+            operation,
+            table,
+            partitions == null ? List.of() : partitions.names(),
+            full,
+            named,
+            result);
       }
     }
     result.send(sink);
   }
 
-  private void run(String operation, TableDef table, String full, String named, ShowTable result) {
+  private static boolean hasPartitions(TableDef table, List<String> names) {
+    if (Partitioning.of(table) == null) {
+      throw SqlError.PARTITION_MGMT_ON_NONPARTITIONED.with();
+    }
+    try {
+      PartitionNames.leaves(table, names);
+      return true;
+    } catch (SqlException _) {
+      return false;
+    }
+  }
+
+  private void run(
+      String operation,
+      TableDef table,
+      List<String> partitions,
+      String full,
+      String named,
+      ShowTable result) {
     String problem = null;
     if (operation.equals("CHECK")) {
       problem = check(table);
@@ -98,7 +133,7 @@ final class TableMaintenance {
       }
       session.requireWritesAllowed();
       session.implicitCommit();
-      rebuild(ObjectName.of(table));
+      rebuild(ObjectName.of(table), partitions);
     }
     if (problem != null) {
       result.row(full, named, "Error", problem);
@@ -107,7 +142,7 @@ final class TableMaintenance {
   }
 
   /** An online rebuild. The definition is read under the lock, so that it is current. */
-  private void rebuild(ObjectName name) {
+  private void rebuild(ObjectName name, List<String> partitions) {
     session.runDdl(
         List.of(name),
         false,
@@ -117,11 +152,24 @@ final class TableMaintenance {
             throw SqlError.NO_SUCH_TABLE.with(name.schema(), name.table());
           }
           engine.alterTables(
-              List.of(new TableChange(name, current, row -> row)),
+              List.of(
+                  partitions.isEmpty()
+                      ? new TableChange(name, current, row -> row)
+                      : rebuilding(current, partitions)),
               TableChange.Verifier.NONE,
               WAIT_SECONDS);
           return 0;
         });
+  }
+
+  private static TableChange rebuilding(TableDef table, List<String> partitions) {
+    List<Long> ids = Partitioning.tableIds(table);
+    Set<Long> named =
+        PartitionNames.leaves(table, partitions).stream()
+            .mapToObj(ids::get)
+            .collect(Collectors.toSet());
+    return new TableChange(ObjectName.of(table), table, null)
+        .withPartitions(PartitionChange.rebuilding(named));
   }
 
   /** Returns a description of the problem, or null. Pages are verified when they are read. */
@@ -149,7 +197,8 @@ final class TableMaintenance {
       }
       expected = rows;
     }
-    return null;
+    List<String> misplaced = PlacementCheck.run(table, transaction, session);
+    return misplaced.isEmpty() ? null : misplaced.getFirst();
   }
 
   private String check(ViewDefinition view) {

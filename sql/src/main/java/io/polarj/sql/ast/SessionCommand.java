@@ -42,7 +42,16 @@ public sealed interface SessionCommand extends Statement.Command {
   record Flush(Set<FlushOption> options, List<TableName> tables, boolean withReadLock)
       implements SessionCommand {}
 
-  record Maintain(Maintenance operation, List<TableName> tables) implements SessionCommand {}
+  /** {@code partitions} is null unless the statement is an ALTER TABLE. */
+  record Maintain(Maintenance operation, List<TableName> tables, Partitions partitions)
+      implements SessionCommand {
+    public Maintain(Maintenance operation, List<TableName> tables) {
+      this(operation, tables, null);
+    }
+  }
+
+  /** ANALYZE, CHECK, OPTIMIZE or REPAIR PARTITION. No names mean ALL. */
+  record Partitions(String verb, List<String> names) {}
 
   /** SHOW WARNINGS or SHOW ERRORS, which leave the diagnostics area unchanged. */
   record Diagnostics(boolean errorsOnly, boolean countOnly, long offset, long limit)

@@ -119,11 +119,58 @@ public sealed interface Statement {
       List<Constraint> constraints,
       Map<String, String> options,
       Set<String> collated,
-      Rows rows)
+      Rows rows,
+      PartitionClause partitioning)
       implements Ddl {
+    public CreateTable(
+        TableName name,
+        boolean ifNotExists,
+        boolean temporary,
+        List<ColumnDef> columns,
+        List<IndexSpec> indexes,
+        List<Constraint> constraints,
+        Map<String, String> options,
+        Set<String> collated,
+        Rows rows) {
+      this(
+          name,
+          ifNotExists,
+          temporary,
+          columns,
+          indexes,
+          constraints,
+          options,
+          collated,
+          rows,
+          null);
+    }
+
     public CreateTable withRows(Rows newRows) {
       return new CreateTable(
-          name, ifNotExists, temporary, columns, indexes, constraints, options, collated, newRows);
+          name,
+          ifNotExists,
+          temporary,
+          columns,
+          indexes,
+          constraints,
+          options,
+          collated,
+          newRows,
+          partitioning);
+    }
+
+    public CreateTable withPartitioning(PartitionClause clause) {
+      return new CreateTable(
+          name,
+          ifNotExists,
+          temporary,
+          columns,
+          indexes,
+          constraints,
+          options,
+          collated,
+          rows,
+          clause);
     }
 
     /** {@code elements} are the parenthesized definitions, expressed as ALTER TABLE actions. */
@@ -210,6 +257,9 @@ public sealed interface Statement {
         List<IndexSpec> indexes,
         Place place)
         implements AlterAction {}
+
+    /** A clause that concerns partitions. */
+    record Partitions(PartitionAction action) implements AlterAction {}
 
     /** FORCE. */
     record Rebuild() implements AlterAction {}

@@ -14,6 +14,7 @@ import org.apache.calcite.sql.parser.SqlParserPos;
  */
 public final class TableReference extends SqlIdentifier {
   private final List<IndexHint> indexHints = new ArrayList<>(0);
+  private final List<String> partitions = new ArrayList<>(0);
   private LockMode programLock = LockMode.NONE;
   private final List<AccessHint> accessHints = new ArrayList<>(0);
   private TableHints hints = TableHints.NONE;
@@ -25,6 +26,11 @@ public final class TableReference extends SqlIdentifier {
 
   public List<IndexHint> indexHints() {
     return indexHints;
+  }
+
+  /** The names in the PARTITION clause. */
+  public List<String> partitions() {
+    return partitions;
   }
 
   public List<AccessHint> accessHints() {
@@ -75,6 +81,7 @@ public final class TableReference extends SqlIdentifier {
   public SqlNode clone(SqlParserPos position) {
     TableReference copy = new TableReference(new SqlIdentifier(names, position));
     copy.indexHints.addAll(indexHints);
+    copy.partitions.addAll(partitions);
     copy.programLock = programLock;
     copy.accessHints.addAll(accessHints);
     copy.hints = hints;

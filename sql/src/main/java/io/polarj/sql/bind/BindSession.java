@@ -6,6 +6,7 @@ import io.polarj.sql.type.MySqlTypeFactory;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.type.ParameterType;
 import io.polarj.sql.validate.MySqlValidator;
+import io.polarj.sql.validate.PartitionNames;
 import io.polarj.sql.validate.PolarTable;
 import io.polarj.sql.validate.TableLookup;
 import java.util.ArrayList;
@@ -72,6 +73,7 @@ final class BindSession {
   /** The table as a name in FROM refers to it. */
   PolarTable reference(PolarTable table, SqlIdentifier name) {
     PolarTable referenced = table.referencedBy(name);
+    PartitionNames.leaves(table.def(), referenced.partitions());
     if (referenced.lockingClause() != null && !table.virtual()) {
       lockedTables.add(referenced);
     }

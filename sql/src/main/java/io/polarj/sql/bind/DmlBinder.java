@@ -104,13 +104,14 @@ final class DmlBinder {
   private FromResult insertTarget(SqlIdentifier name) {
     FromBinder binder = new FromBinder(bind, queries, null);
     return bind.validator.views().find(name) == null
-        ? binder.scan(bind.validator.table(TableNames.of(name)), name.names.getLast())
+        ? binder.scan(
+            bind.reference(bind.validator.table(TableNames.of(name)), name), name.names.getLast())
         : binder.bind(
             bind.validator
                 .feed(
                     List.of(Privilege.INSERT),
                     List.of(),
-                    new TableReference(name),
+                    name instanceof TableReference ? name : new TableReference(name),
                     null,
                     null,
                     null)

@@ -104,7 +104,12 @@ final class FromBinder {
       return FromResult.of(
           scan.rel(),
           new Source(
-              table.def().schema(), alias, 0, scan.sources().getFirst().fields(), table, null));
+              table.def().schema(),
+              alias,
+              0,
+              scan.sources().getFirst().fields(),
+              table.referencedBy(name),
+              null));
     }
     SqlWithItem common = bind.validator.commonTable(name);
     FromResult result = commonTable(common, (SqlCall) item, alias);

@@ -35,6 +35,7 @@ final class CatalogViews {
     List<VirtualTable> tables = new ArrayList<>();
     tables.add(VirtualTable.named("SCHEMATA").rows(s -> schemata()));
     tables.add(new TableStatus(engine).table());
+    tables.add(new PartitionRows(engine.statistics()).table());
     tables.add(VirtualTable.named("COLUMNS").selectedRows(this::columnRows));
     tables.add(
         VirtualTable.named("STATISTICS").selectedRows((_, selection) -> statistics(selection)));

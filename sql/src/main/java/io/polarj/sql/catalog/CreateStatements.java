@@ -9,6 +9,7 @@ import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.IndexOptions;
+import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.geometry.GeometryType;
@@ -95,6 +96,9 @@ public final class CreateStatements {
     String comment = table.options().getOrDefault("COMMENT", "");
     if (!comment.isEmpty()) {
       text.append(" COMMENT=").append(TypeText.quote(comment));
+    }
+    if (Partitioning.of(table) != null) {
+      text.append('\n').append(new PartitionText(Partitioning.of(table), quote).clause());
     }
     return text.toString();
   }

@@ -267,13 +267,17 @@ public final class QueryText {
     SqlIdentifier alias = (SqlIdentifier) operands.get(1);
     String label = name(alias.getSimple());
     if (alias instanceof ViewAlias view) {
-      return table(view.view().schema(), view.view().name(), alias.getSimple());
+      return table(view.view().schema(), view.view().name(), List.of(), alias.getSimple());
     }
     if (source instanceof SqlIdentifier id) {
       PolarTable table = validator.table(id);
       return table == null
           ? name(id.getSimple()) + (id.names.equals(alias.names) ? "" : " " + label)
-          : table(table.def().schema(), table.def().name(), alias.getSimple())
+          : table(
+                  table.def().schema(),
+                  table.def().name(),
+                  table.referencedBy(id).partitions(),
+                  alias.getSimple())
               + hints(table.referencedBy(id));
     }
     if (alias instanceof LateralAlias lateral && lateral.jsonTable() != null) {
@@ -309,11 +313,13 @@ public final class QueryText {
         + ")";
   }
 
-  private String table(String schema, String table, String alias) {
+  private String table(String schema, String table, List<String> partitions, String alias) {
     if (alias.equals(table)) {
       unaliased.add(List.of(schema, table));
     }
-    return object(schema, table) + (alias.equals(table) ? "" : " " + name(alias));
+    return object(schema, table)
+        + (partitions.isEmpty() ? "" : " PARTITION" + nameList(partitions))
+        + (alias.equals(table) ? "" : " " + name(alias));
   }
 
   private static String hints(PolarTable table) {

@@ -4,6 +4,7 @@ import io.polarj.engine.api.Statistics;
 import io.polarj.engine.api.TableStatistics;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
+import io.polarj.engine.schema.Partition;
 import io.polarj.engine.schema.TableDef;
 
 /**
@@ -19,6 +20,12 @@ public final class ReportedStatistics {
   public ReportedStatistics(Statistics statistics, TableDef table) {
     this.table = table;
     this.stored = statistics.of(table);
+  }
+
+  /** Those of one leaf of a partitioned table. */
+  ReportedStatistics(Statistics statistics, TableDef table, Partition leaf) {
+    this.table = table;
+    this.stored = statistics.of(leaf);
   }
 
   public long rows() {

@@ -2,6 +2,7 @@ package io.polarj.sql.catalog;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.type.Collations;
 import java.time.Instant;
@@ -91,7 +92,8 @@ public final class TableOptions {
 
   /** CREATE_OPTIONS of information_schema.TABLES. */
   public static String createOptions(TableDef table) {
-    return print(table, CREATE_OPTIONS);
+    String options = print(table, CREATE_OPTIONS);
+    return Partitioning.of(table) == null ? options : (options + " partitioned").strip();
   }
 
   /** The hints as SHOW CREATE TABLE prints them. */

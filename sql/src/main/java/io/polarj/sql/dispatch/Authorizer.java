@@ -37,6 +37,7 @@ import io.polarj.sql.ast.Assignment;
 import io.polarj.sql.ast.BinlogCommand;
 import io.polarj.sql.ast.LoadData;
 import io.polarj.sql.ast.NamedCommand;
+import io.polarj.sql.ast.PartitionAction;
 import io.polarj.sql.ast.ProgramCommand;
 import io.polarj.sql.ast.ProgramDdl;
 import io.polarj.sql.ast.SessionCommand;
@@ -169,6 +170,13 @@ final class Authorizer {
 
   private void alterTable(Statement.AlterTable alter) {
     require(alter.table(), ALTER);
+    switch (PartitionAction.of(alter.actions())) {
+      case PartitionAction.Drop _, PartitionAction.Truncate _ -> require(alter.table(), DROP);
+      case PartitionAction.Exchange exchange ->
+          List.of(alter.table(), exchange.other())
+              .forEach(name -> require(name, ALTER, INSERT, CREATE, DROP));
+      case null, default -> {}
+    }
     List<TableName> names = new ArrayList<>(List.of(alter.table()));
     for (Statement.AlterAction action : alter.actions()) {
       if (action instanceof Statement.AlterAction.RenameTo rename) {

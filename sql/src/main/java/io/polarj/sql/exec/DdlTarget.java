@@ -2,6 +2,7 @@ package io.polarj.sql.exec;
 
 import io.polarj.engine.api.ObjectName;
 import io.polarj.sql.ast.AlterMethod.Lock;
+import io.polarj.sql.ast.PartitionAction;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
@@ -21,7 +22,12 @@ final class DdlTarget {
     switch (ddl) {
       case Statement.CreateIndex create -> requireLock(create.table(), session);
       case Statement.DropIndex drop -> requireLock(drop.table(), session);
-      case Statement.AlterTable alter -> requireLock(alter.table(), session);
+      case Statement.AlterTable alter -> {
+        requireLock(alter.table(), session);
+        if (PartitionAction.of(alter.actions()) instanceof PartitionAction.Exchange exchange) {
+          requireLock(exchange.other(), session);
+        }
+      }
       case Statement.Truncate truncate -> requireLock(truncate.table(), session);
       case Statement.DropTable drop ->
           permanentTables(drop, session).forEach(name -> requireLock(name, session));
@@ -116,15 +122,18 @@ final class DdlTarget {
           rename.renames().stream().flatMap(step -> Stream.of(step.from(), step.to()));
       case Statement.AlterTable alter ->
           Stream.concat(
-              Stream.of(alter.table()), alter.actions().stream().flatMap(DdlTarget::newName));
+              Stream.of(alter.table()), alter.actions().stream().flatMap(DdlTarget::otherName));
       default -> Stream.empty();
     };
   }
 
-  private static Stream<TableName> newName(Statement.AlterAction action) {
-    return action instanceof Statement.AlterAction.RenameTo rename
-        ? Stream.of(rename.name())
-        : Stream.empty();
+  private static Stream<TableName> otherName(Statement.AlterAction action) {
+    return switch (action) {
+      case Statement.AlterAction.RenameTo rename -> Stream.of(rename.name());
+      case Statement.AlterAction.Partitions(PartitionAction.Exchange exchange) ->
+          Stream.of(exchange.other());
+      default -> Stream.empty();
+    };
   }
 
   /** The table name to use in error messages. */

@@ -1,6 +1,7 @@
 package io.polarj.sql.exec;
 
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.exec.ddl.StorageSizes;
 import io.polarj.sql.operator.AccessType;
@@ -36,6 +37,7 @@ import java.util.stream.Stream;
 /** The rows of tabular EXPLAIN, with the columns of {@link Explanation#COLUMNS}. Single-use. */
 final class ExplainRows {
   private static final int SELECT_TYPE = 1;
+  private static final int PARTITIONS = 3;
   private static final int POSSIBLE_KEYS = 5;
   private static final int KEY = 6;
   private static final int KEY_LENGTH = 7;
@@ -237,6 +239,12 @@ final class ExplainRows {
       row(null, null, "Impossible WHERE");
       return;
     }
+    if (access.partitions() != null
+        && access.partitions().explained().isEmpty()
+        && block.rows.isEmpty()) {
+      row(null, null, "No matching rows after partition pruning");
+      return;
+    }
     IndexDef index = access.index();
     String type =
         switch (access.type()) {
@@ -270,6 +278,12 @@ final class ExplainRows {
       extra = with(extra, "Using filesort");
     }
     Object[] row = row(access.alias(), type, extra);
+    if (access.partitions() != null && !access.partitions().explained().isEmpty()) {
+      row[PARTITIONS] =
+          access.partitions().explained().stream()
+              .mapToObj(leaf -> Partitioning.of(access.def()).nameOf(leaf).toString())
+              .collect(Collectors.joining(","));
+    }
     if (keyed) {
       row[POSSIBLE_KEYS] = keys;
       row[KEY] = keys;

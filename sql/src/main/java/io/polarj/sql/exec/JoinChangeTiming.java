@@ -1,5 +1,6 @@
 package io.polarj.sql.exec;
 
+import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.BoundAssignment;
 import io.polarj.sql.bind.BoundJoinChange;
@@ -56,6 +57,9 @@ final class JoinChangeTiming {
   private static boolean changesRowKey(Target target) {
     RowChange change = target.change();
     TableDef table = target.rows().table();
+    if (Partitioning.of(table) != null && !table.hasPrimaryKey()) {
+      return change != null; // A row gets a new row id in another partition.
+    }
     List<Integer> key = Arrays.stream(table.rowKeyColumns()).boxed().toList();
     return change != null
         && (change.touches(key) || change.stamps(key) || change.hasBeforeTrigger());

@@ -32,6 +32,7 @@ import io.polarj.sql.operator.ProjectNode;
 import io.polarj.sql.operator.ScanNode;
 import io.polarj.sql.operator.SortNode;
 import io.polarj.sql.operator.TableAccess;
+import io.polarj.sql.partition.Partitioner;
 import io.polarj.sql.plan.PlanContext;
 import io.polarj.sql.plan.QueryPlanner;
 import io.polarj.sql.plan.ScanLocking;
@@ -204,7 +205,10 @@ final class StatementPlanner {
     TableDef def = insert.table().def();
     WriteTarget table =
         target(
-            def, viewChecks(insert.table(), context), insert.mode() == InsertMode.IGNORE, context);
+            insert.table(),
+            viewChecks(insert.table(), context),
+            insert.mode() == InsertMode.IGNORE,
+            context);
     requireNoGeneratedValues(insert);
     Expr[] defaults = expressions(insert.defaults(), context);
     InsertTarget target =
@@ -311,12 +315,14 @@ final class StatementPlanner {
   }
 
   private WriteTarget target(
-      TableDef def, RowChecks viewChecks, boolean ignore, PlanContext context) {
+      PolarTable table, RowChecks viewChecks, boolean ignore, PlanContext context) {
+    TableDef def = table.def();
     RowChecks checks = viewChecks.andThen(RowChecks.of(def, binder, context.peek().session()));
     return new WriteTarget(
         engine,
         def,
         context.ordinal(def),
+        table.namedLeaves(),
         new GeneratedColumns(def, context.peek().session()),
         checks,
         ignore);
@@ -369,7 +375,8 @@ final class StatementPlanner {
   private StatementPlan update(BoundUpdate update, PlanContext context, Origin origin) {
     requireStored(update.table());
     TableDef def = update.table().def();
-    WriteTarget target = target(def, viewChecks(update.table(), context), update.ignore(), context);
+    WriteTarget target =
+        target(update.table(), viewChecks(update.table(), context), update.ignore(), context);
     SetList list = SetList.of(update);
     RowChange change =
         change(def, 0, list.assignments(), expressions(update.defaults(), context), context);
@@ -386,18 +393,19 @@ final class StatementPlanner {
         target,
         source,
         change,
-        readsItself ? Integer.MAX_VALUE : moves(source, change, def) ? movedAhead : 0,
+        readsItself ? Integer.MAX_VALUE : moves(source, change, context) ? movedAhead : 0,
         list.hoisted().stream().map(node -> expression(node, context)).toList(),
         list.readsTable(),
         modifiesWithoutKey(source, target.ordinal()));
   }
 
   /** Whether the scan may encounter an updated row again (the Halloween problem). */
-  private static boolean moves(PlanNode source, RowChange change, TableDef def) {
+  private static boolean moves(PlanNode source, RowChange change, PlanContext context) {
     if (source instanceof SortNode || (source instanceof ScanNode scan && scan.access().point())) {
       return false;
     }
-    List<Integer> read = new ArrayList<>();
+    TableDef def = change.table();
+    List<Integer> read = new ArrayList<>(Partitioner.columnsOf(def, context.peek().session()));
     def.primary().columns().stream().map(IndexColumn::column).forEach(read::add);
     for (TableAccess access : accesses(source)) {
       access.indexes().stream()
@@ -409,7 +417,7 @@ final class StatementPlanner {
 
   private StatementPlan delete(BoundDelete delete, PlanContext context, Origin origin) {
     requireStored(delete.table());
-    WriteTarget target = target(delete.table().def(), RowChecks.NONE, delete.ignore(), context);
+    WriteTarget target = target(delete.table(), RowChecks.NONE, delete.ignore(), context);
     context.prefersIndexes(context.peek().session().safeUpdates());
     PlanNode source = QueryPlanner.changes(context, delete.source());
     return new DeletePlan(
@@ -438,7 +446,7 @@ final class StatementPlanner {
           Arrays.stream(def.rowKeyColumns()).map(column -> target.offset() + column).toArray();
       targets.add(
           new JoinChangePlan.Target(
-              target(def, RowChecks.NONE, change.ignore(), context),
+              target(target.table(), RowChecks.NONE, change.ignore(), context),
               key,
               row,
               viewChecks(target.table(), context),

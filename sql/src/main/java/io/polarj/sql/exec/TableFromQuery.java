@@ -58,7 +58,8 @@ final class TableFromQuery {
                 !written.columns().contains(column) || written.collated().contains(column.name()))
             .map(ColumnDef::name)
             .collect(Collectors.toSet()),
-        null);
+        null,
+        written.partitioning());
   }
 
   private static boolean same(ResultColumn column, ColumnDef declared) {

@@ -17,6 +17,11 @@ public final class TrialContext extends EvalContext {
   }
 
   @Override
+  public Object[] outerRow(int correlationId) {
+    return statement.outerRow(correlationId);
+  }
+
+  @Override
   public void warnOrThrow(SqlError error, Object... arguments) {
     // The statement raises the warning when it evaluates the same expression.
   }

@@ -18,7 +18,11 @@ public record LooseScanNode(TableAccess access, boolean lowest, boolean highest,
   public RowSource open(Execution execution) {
     Supplier<GroupedKeyPlan.Group> groups =
         ((GroupedKeyPlan) access.keys())
-            .groups(Execution.NO_ROW, execution, access.reverse(), access.probe(execution));
+            .groups(
+                Execution.NO_ROW,
+                execution,
+                access.reverse(),
+                access.probe(execution, Execution.NO_ROW));
     Deque<Object[]> rows = new ArrayDeque<>();
     return RowSource.of(() -> {
       while (rows.isEmpty()) {

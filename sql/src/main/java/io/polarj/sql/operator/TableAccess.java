@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
  * @param table the ordinal of {@link Execution#table}
  * @param alias the name by which the statement refers to the table
  * @param keys null reads the whole index
+ * @param partitions null unless the table is partitioned
  * @param search null except for a FULLTEXT index
  * @param union the branches of an index union, and otherwise empty
  * @param updates whether an UPDATE changes the rows while they are read. The scan is then
@@ -37,6 +38,7 @@ public record TableAccess(
     IndexDef index,
     AccessType type,
     KeyPlan keys,
+    PartitionPlan partitions,
     FullTextScan search,
     List<TableAccess> union,
     boolean reverse,
@@ -74,6 +76,14 @@ public record TableAccess(
     };
   }
 
+  /** The table, without the partitions that cannot hold a matching row. */
+  private Table source(Execution execution, Object[] outer) {
+    Table whole = execution.table(table);
+    return partitions == null
+        ? whole
+        : whole.partitions(partitions.leaves(outer, execution), partitions.ordered());
+  }
+
   Scan scan(Execution execution, Object[] outer) {
     return scan(execution, outer, savepoint(execution));
   }
@@ -88,7 +98,7 @@ public record TableAccess(
     KeyRanges ranges =
         keys == null
             ? KeyRanges.of(List.of(KeyRange.ALL), false)
-            : keys.open(outer, execution, reverse, probe(execution));
+            : keys.open(outer, execution, reverse, probe(execution, outer));
     return new Scan(execution, outer, ranges, reverse, opened);
   }
 
@@ -113,11 +123,11 @@ public record TableAccess(
   }
 
   /** A locking probe also locks the gap before its entry, so that no group can appear there. */
-  KeyPlan.IndexProbe probe(Execution execution) {
+  KeyPlan.IndexProbe probe(Execution execution, Object[] outer) {
     return (range, backward) -> {
       execution.tick();
       execution.count(StatusCounter.HANDLER_READ_KEY);
-      Table source = execution.table(table);
+      Table source = source(execution, outer);
       int locks = locks(execution);
       try (RowCursor entries =
           source.scan(execution.transaction(), index, range, backward, indexOnly, mode)) {
@@ -146,7 +156,11 @@ public record TableAccess(
   }
 
   private Row lookUp(Execution execution, Object[] key) {
-    Table source = execution.table(table);
+    Table whole = execution.table(table);
+    Table source =
+        partitions == null
+            ? whole
+            : whole.partitions(partitions.leavesOf(index, key, execution), false);
     if (!indexOnly || mode.lock() != LockMode.SHARED) {
       return source.get(execution.transaction(), index, key, mode);
     }
@@ -241,7 +255,7 @@ public record TableAccess(
     private final Execution execution;
     private final Object[] outer;
     private final KeyRanges ranges;
-    private final Table source;
+    private Table source;
     private final boolean backward;
     private final Savepoint opened;
     private Predicate<Row> wanted;
@@ -254,7 +268,6 @@ public record TableAccess(
       this.execution = execution;
       this.outer = outer;
       this.ranges = ranges;
-      this.source = execution.table(table);
       this.backward = backward;
       this.opened = opened;
     }
@@ -280,6 +293,9 @@ public record TableAccess(
     }
 
     private RowCursor open(KeyRange range) {
+      if (source == null) {
+        source = source(execution, outer);
+      }
       return search != null
           ? search.open(execution, source, mode)
           : source.scan(execution.transaction(), index, range, backward, indexOnly, mode);
@@ -316,7 +332,9 @@ public record TableAccess(
             type == AccessType.SCAN && index.primary()
                 ? StatusCounter.HANDLER_READ_RND_NEXT
                 : StatusCounter.HANDLER_READ_NEXT);
-        Object[] values = read(row, outer, execution, locks);
+        // Locks that were taken for later rows must not be released with this one.
+        Object[] values =
+            read(row, outer, execution, cursor.readsAhead() ? locks(execution) : locks);
         if (values != null && (wanted == null || wanted.test(row))) {
           return values;
         }

@@ -23,6 +23,7 @@ final class GeneratedParser {
   private final String sql;
   private final List<Token> tokens;
   private final LexerOptions lexerOptions;
+  private final PartitionSyntax partitions;
   private final MySqlTokenSource source;
   private final SqlParserImpl parser;
 
@@ -36,7 +37,8 @@ final class GeneratedParser {
     this.tokens = tokens;
     this.lexerOptions = options.lexer();
     checkNesting(tokens);
-    this.source = new MySqlTokenSource(tokens, options);
+    this.partitions = PartitionSyntax.of(sql, tokens, options);
+    this.source = new MySqlTokenSource(partitions.rest(), options);
     this.parser = new SqlParserImpl(source);
     parser.setUnquotedCasing(Casing.UNCHANGED);
     parser.setQuotedCasing(Casing.UNCHANGED);
@@ -70,7 +72,7 @@ final class GeneratedParser {
 
   Statement statement() {
     Statement statement = parse(() -> parser.StatementEof(source.targets()));
-    return HintResolver.apply(statement, sql, tokens, lexerOptions);
+    return partitions.completion().apply(HintResolver.apply(statement, sql, tokens, lexerOptions));
   }
 
   SqlNode expression() {

@@ -5,7 +5,7 @@ import io.polarj.sql.ast.AssignedColumn;
 import io.polarj.sql.ast.LoadData;
 import io.polarj.sql.ast.MySqlInsert;
 import io.polarj.sql.ast.Statement.InsertMode;
-import io.polarj.sql.ast.TableName;
+import io.polarj.sql.ast.TableReference;
 import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.Token;
@@ -56,9 +56,11 @@ final class LoadDataParser {
             : tokens.accept("IGNORE") || local ? InsertMode.IGNORE : InsertMode.INSERT;
     tokens.expect("INTO");
     tokens.expect("TABLE");
-    TableName table = tokens.tableName();
-    if (tokens.peek().is("PARTITION")) {
-      throw SqlError.NOT_SUPPORTED_YET.with("partitions");
+    TableReference table = new TableReference(new SqlIdentifier(tokens.nameParts(), POS));
+    if (tokens.accept("PARTITION")) {
+      tokens.expectSymbol("(");
+      table.partitions().addAll(tokens.list(tokens::name));
+      tokens.expectSymbol(")");
     }
     CharacterSet charset =
         tokens.acceptAll("CHARACTER", "SET") || tokens.accept("CHARSET")
@@ -155,7 +157,7 @@ final class LoadDataParser {
     return new LoadData.Field(variable ? tokens.next().text() : tokens.name(), variable);
   }
 
-  private MySqlInsert insert(TableName table, InsertMode mode, List<LoadData.Field> fields) {
+  private MySqlInsert insert(TableReference table, InsertMode mode, List<LoadData.Field> fields) {
     List<String> names =
         new ArrayList<>(
             fields.stream().filter(field -> !field.variable()).map(LoadData.Field::name).toList());
@@ -178,9 +180,7 @@ final class LoadDataParser {
     return new MySqlInsert(
         POS,
         mode,
-        new SqlIdentifier(
-            table.schema() == null ? List.of(table.name()) : List.of(table.schema(), table.name()),
-            POS),
+        table,
         SqlStdOperatorTable.VALUES.createCall(POS, row),
         names.isEmpty()
             ? null

@@ -314,26 +314,14 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
   /** Rejects MySQL features that PolarJ does not support. */
   private void refuse(String word) {
     Token next = ahead(1);
-    // The grammar would reject the verb of REORGANIZE PARTITION before it reads the next word.
-    if (definition
-        && (next.is("PARTITION")
-            || (word.equals("REMOVE")
-                && next.is("PARTITIONING")
-                && tokens.getFirst().is("ALTER")))) {
-      throw unsupported("partitions");
-    }
     boolean unknown =
         switch (word) {
-          case "PARTITION" -> depth == 0 || !next.is("BY");
-
           case "INTO" -> !intoTable() && next.kind() != TokenKind.USER_VARIABLE;
           default -> definition && index == 1 && isOtherObject(word);
         };
     if (unknown) {
       throw unsupported(
           switch (word) {
-            case "PARTITION" -> "partitions";
-
             case "INTO" -> "SELECT ... INTO a file";
 
             default -> index == 1 && definition ? before(1).upper() + " " + objectKind(word) : word;
@@ -418,6 +406,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
           "TIMESTAMPADD",
           "GROUP_CONCAT" ->
           KINDS.get(word);
+      case "PARTITION" -> SqlParserImplConstants.PARTITION;
       case "INTERVAL" -> hasSeveralArguments() ? SqlParserImplConstants.IDENTIFIER : -1;
       case "SUBSTRING", "SUBSTR", "MID" -> SqlParserImplConstants.SUBSTRING_FUNCTION;
       case "CHAR" -> SqlParserImplConstants.CHAR_FUNCTION;

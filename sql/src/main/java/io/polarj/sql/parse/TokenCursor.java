@@ -7,6 +7,7 @@ import io.polarj.sql.ast.VariableResolver;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.Lexer;
+import io.polarj.sql.lex.PortableText;
 import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
@@ -37,6 +38,12 @@ final class TokenCursor {
     this.lexer = new Lexer(sql, options.lexer());
   }
 
+  /** A cursor over tokens that are already read. The last one is END. */
+  TokenCursor(String sql, List<Token> all, ParserOptions options) {
+    this(sql, options);
+    tokens.addAll(all);
+  }
+
   /** Makes the following expressions see the variables of a stored program. */
   void resolveIn(VariableResolver variables) {
     options = new ParserOptions(options.modes(), options.charsets(), variables);
@@ -48,7 +55,8 @@ final class TokenCursor {
 
   Token peek(int ahead) {
     try {
-      while (tokens.size() <= position + ahead && lexer.kind() != TokenKind.END) {
+      while (tokens.size() <= position + ahead
+          && (tokens.isEmpty() || tokens.getLast().kind() != TokenKind.END)) {
         lexer.advance();
         tokens.add(lexer.token());
         StatementLimits.checkSize(tokens.size());
@@ -86,6 +94,15 @@ final class TokenCursor {
       text.append(sql, token.start(), token.end());
     }
     return text.toString();
+  }
+
+  /** The expression that was read since the mark, as a table definition stores it. */
+  String portableTextFrom(int mark) {
+    List<Token> read = tokens.subList(mark, position);
+    Token end = new Token(TokenKind.END, "", "", null, peek().start(), peek().start());
+    new GeneratedParser(sql, Stream.concat(read.stream(), Stream.of(end)).toList(), options)
+        .expression();
+    return PortableText.of(sql, read);
   }
 
   int parametersFrom(int mark) {

@@ -11,6 +11,7 @@ import org.apache.calcite.rex.RexNode;
  * @param ranges null for a union and for a FULLTEXT index
  * @param union the branches of an index union, and otherwise empty
  * @param match null except for a FULLTEXT index
+ * @param terms the restrictions that all rows satisfy, on any columns
  * @param rest the conditions still to be evaluated on each row
  * @param size what is read, of which {@code rows} rows remain
  */
@@ -23,6 +24,7 @@ record AccessPath(
     boolean reverse,
     boolean indexOnly,
     boolean ordered,
+    List<Term> terms,
     List<RexNode> rest,
     RangeSize size,
     double rows,
@@ -42,7 +44,7 @@ record AccessPath(
   /** The same ranges, read in another way or at another cost. */
   AccessPath as(AccessType newType, List<RexNode> newRest, double newRows, double newCost) {
     return new AccessPath(
-        index, newType, ranges, union, match, reverse, indexOnly, ordered, newRest, size, newRows,
-        newCost);
+        index, newType, ranges, union, match, reverse, indexOnly, ordered, terms, newRest, size,
+        newRows, newCost);
   }
 }

@@ -75,6 +75,7 @@ final class AccessPaths {
   private final ReadMode mode;
   private final boolean updates;
   private final IndexChoice choice;
+  private final PolarTable table;
   private final TableDef def;
   private final TableKeys keys;
   private final String alias;
@@ -85,7 +86,7 @@ final class AccessPaths {
   private final Compilation compilation;
 
   AccessPaths(TableScan scan, int offset, PlanContext context, Compilation compilation) {
-    PolarTable table = scan.getTable().unwrap(PolarTable.class);
+    this.table = scan.getTable().unwrap(PolarTable.class);
     this.mode = context.locking().resolve(scan);
     this.updates = context.locking().updates(scan);
     this.choice = IndexChoice.of(table);
@@ -312,6 +313,7 @@ final class AccessPaths {
         direction < 0,
         covering,
         direction != 0 || type == AccessType.POINT,
+        goal.terms(),
         rest,
         size,
         rows,
@@ -353,6 +355,7 @@ final class AccessPaths {
         false,
         false,
         false,
+        List.of(),
         rest,
         new RangeSize(rows, 1, false),
         rows,
@@ -427,6 +430,7 @@ final class AccessPaths {
         path.index(),
         path.type(),
         ranges,
+        PartitionPlanner.plan(table, path, context, compilation),
         path.match() == null ? null : path.match().compile(compilation),
         path.union().stream().map(branch -> access(branch, reader, residual, true)).toList(),
         path.reverse(),

@@ -136,6 +136,7 @@ final class IndexUnions {
         false,
         false,
         false,
+        goal.terms(),
         goal.conditions(),
         new RangeSize(scanned, ranges, false),
         Math.max(0.1, rows),

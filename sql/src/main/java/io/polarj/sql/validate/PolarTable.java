@@ -12,6 +12,7 @@ import io.polarj.sql.ast.TableHints;
 import io.polarj.sql.ast.TableReference;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import org.apache.calcite.plan.RelOptAbstractTable;
 import org.apache.calcite.prepare.Prepare;
@@ -102,6 +103,16 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
 
   public List<IndexHint> indexHints() {
     return reference == null ? List.of() : reference.indexHints();
+  }
+
+  /** The names in the PARTITION clause. */
+  public List<String> partitions() {
+    return reference == null ? List.of() : reference.partitions();
+  }
+
+  /** The leaves of the PARTITION clause, or null if there is none. */
+  public BitSet namedLeaves() {
+    return PartitionNames.leaves(def, partitions());
   }
 
   public List<AccessHint> accessHints() {

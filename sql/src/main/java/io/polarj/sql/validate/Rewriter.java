@@ -45,6 +45,9 @@ final class Rewriter extends SqlShuttle {
     if (id instanceof TableReference table && !commonTables.reference(id)) {
       return views.expand(table, this);
     }
+    if (id instanceof TableReference common && !common.partitions().isEmpty()) {
+      throw SqlError.PARTITION_CLAUSE_ON_NONPARTITIONED.with();
+    }
     return id.clone(id.getParserPosition());
   }
 

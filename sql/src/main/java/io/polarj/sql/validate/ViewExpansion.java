@@ -150,6 +150,9 @@ public final class ViewExpansion {
     if (open.stream().anyMatch(alias -> alias.view().equals(view))) {
       throw SqlError.VIEW_RECURSIVE.with(view.schema(), view.name());
     }
+    if (!name.partitions().isEmpty()) {
+      throw SqlError.PARTITION_CLAUSE_ON_NONPARTITIONED.with();
+    }
     name.indexHints().stream()
         .flatMap(hint -> hint.indexes().stream())
         .findFirst()

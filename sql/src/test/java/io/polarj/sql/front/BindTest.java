@@ -259,7 +259,6 @@ class BindTest {
   @ValueSource(
       strings = {
         "SELECT LAG(a) IGNORE NULLS OVER () FROM t",
-        "SELECT a FROM t PARTITION (p0)",
       })
   void unsupportedFeaturesAreRejected(String sql) {
     assertThatThrownBy(() -> MySqlParser.parse(sql)).hasMessageContaining("doesn't yet support");

@@ -21,6 +21,7 @@ final class AlterPlan {
     /** The table is copied in any case, and no other session uses it. */
     TEMPORARY_TABLE(Algorithm.COPY, Lock.NONE, null),
     CHANGE_TYPE(Algorithm.COPY, Lock.NONE, "Cannot change column type INPLACE"),
+    REPARTITION(Algorithm.COPY, Lock.SHARED, null),
     DROP_PRIMARY_KEY(
         Algorithm.COPY,
         Lock.SHARED,
@@ -94,7 +95,9 @@ final class AlterPlan {
 
   private void requireOnline() {
     Work locking = first(kind -> kind.lock != Lock.NONE);
-    if (method.algorithm() == Algorithm.COPY || locking == Work.VERIFY_CHECK) {
+    if (method.algorithm() == Algorithm.COPY
+        || locking == Work.VERIFY_CHECK
+        || locking == Work.REPARTITION) {
       throw refusal("LOCK=NONE", COPY_NEEDS_LOCK, "LOCK=SHARED");
     }
     if (locking != null) {
@@ -115,6 +118,7 @@ final class AlterPlan {
   boolean rebuilds() {
     return method.algorithm() == Algorithm.COPY
         || work.contains(Work.REBUILD)
+        || work.contains(Work.REPARTITION)
         || work.contains(Work.RESET_ROW_VERSIONS);
   }
 

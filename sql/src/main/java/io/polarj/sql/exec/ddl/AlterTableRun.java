@@ -60,6 +60,7 @@ final class AlterTableRun {
 
   /** Returns the affected rows: all rows where MySQL needs ALGORITHM=COPY, and otherwise 0. */
   long run(List<AlterAction> actions, AlterMethod method, int waitSeconds) {
+    PartitionAlteration.requireColumnsKept(old, actions, session);
     ConstraintAlteration constraints = new ConstraintAlteration(old, actions, edit, rules);
     List<AlterAction> clauses = new ArrayList<>(actions);
     clauses.addAll(constraints.droppedIndexes());
@@ -69,9 +70,15 @@ final class AlterTableRun {
     List<ObjectName> affected = affectedTables(constraints, columns);
     store.blockDdl(affected, waitSeconds);
     List<Constraint> verified = constraints.apply(columns).stream().filter(this::applies).toList();
+    PartitionAlteration partitions =
+        PartitionAlteration.of(edit.table(old.schema(), old.name()), columns, actions, session);
+    rules.validatePartitioning(partitions.definition());
     AlterPlan plan =
-        new AlterPlan(work(alteration, columns, verified), method, old.schema() + "/" + old.name());
-    redefine(columns, plan);
+        new AlterPlan(
+            work(alteration, columns, verified, partitions),
+            method,
+            old.schema() + "/" + old.name());
+    redefine(columns, partitions, plan);
     if (plan.blocksWriters()) {
       store.blockWriters(affected, waitSeconds);
     }
@@ -106,13 +113,17 @@ final class AlterTableRun {
   }
 
   private EnumSet<Work> work(
-      TableAlteration alteration, ColumnMapping columns, List<Constraint> verified) {
+      TableAlteration alteration,
+      ColumnMapping columns,
+      List<Constraint> verified,
+      PartitionAlteration partitions) {
     EnumSet<Work> work = EnumSet.noneOf(Work.class);
     for (Work kind : Work.values()) {
       boolean needed =
           switch (kind) {
             case TEMPORARY_TABLE -> old.temporary();
             case CHANGE_TYPE -> columns.changesTypes();
+            case REPARTITION -> partitions.movesRows();
             case DROP_PRIMARY_KEY -> old.hasPrimaryKey() && !columns.after().hasPrimaryKey();
             case ADD_AUTO_INCREMENT -> columns.addsAutoIncrement();
             case EVALUATE_DEFAULT -> columns.addsExpressionDefault();
@@ -136,8 +147,8 @@ final class AlterTableRun {
     return work;
   }
 
-  private void redefine(ColumnMapping columns, AlterPlan plan) {
-    TableDef definition = edit.table(old.schema(), old.name());
+  private void redefine(ColumnMapping columns, PartitionAlteration partitions, AlterPlan plan) {
+    TableDef definition = partitions.definition();
     if (plan.rebuilds()) {
       edit.redefine(
           definition,
@@ -146,6 +157,7 @@ final class AlterTableRun {
       edit.redefineInPlace(
           definition, new TableChange.Columns(columns.sources(), addedValues(columns)));
     }
+    edit.repartition(oldName, partitions.change(session));
     if (!newName.equals(oldName)) {
       TableTriggers.requireMovable(old, newName.schema());
       edit.rename(oldName, newName);

@@ -96,6 +96,15 @@ record ColumnMapping(
         : (column.nullable() || !old.nullable()) && keepsEncoding(old.type(), column.type());
   }
 
+  /** Whether a column keeps its type and values, and so the partition that they select. */
+  boolean keepsHashedValues(int ordinal) {
+    ColumnDef old = before.columns().get(sources.get(ordinal));
+    ColumnDef column = after.columns().get(ordinal);
+    return keepsValues(ordinal)
+        && old.type().equals(column.type())
+        && (old.autoIncrement() || !column.autoIncrement());
+  }
+
   private static boolean keepsEncoding(ColumnType from, ColumnType to) {
     // An empty member would give a second number to the error value of an ENUM or the empty SET.
     return from.equals(to)

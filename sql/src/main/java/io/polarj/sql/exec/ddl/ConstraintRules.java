@@ -11,6 +11,7 @@ import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
+import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
@@ -45,6 +46,7 @@ record ConstraintRules(
         && table.indexes().stream().anyMatch(index -> index.kind() == IndexKind.FULLTEXT)) {
       throw SqlError.FULLTEXT_ON_TEMPORARY_TABLE.with();
     }
+    validatePartitioning(table);
     validateNames(table);
     for (ForeignKey key : table.foreignKeys()) {
       validateChild(table, key, added.contains(key));
@@ -54,6 +56,18 @@ record ConstraintRules(
     }
     for (CheckConstraint check : table.checks()) {
       validateCheck(table, check, added.contains(check));
+    }
+  }
+
+  void validatePartitioning(TableDef table) {
+    if (Partitioning.of(table) == null) {
+      return;
+    }
+    if (temporary) {
+      throw SqlError.PARTITION_NO_TEMPORARY.with();
+    }
+    if (!table.foreignKeys().isEmpty() || !catalog.referencesTo(ObjectName.of(table)).isEmpty()) {
+      throw SqlError.FOREIGN_KEY_ON_PARTITIONED.with();
     }
   }
 
@@ -131,6 +145,9 @@ record ConstraintRules(
     }
     TableDef parent =
         key.references(child) ? child : catalog.table(key.parentSchema(), key.parentTable());
+    if (parent != null && Partitioning.of(parent) != null) {
+      throw SqlError.FOREIGN_KEY_ON_PARTITIONED.with();
+    }
     if (parent != null) {
       validateParent(new Reference(child, key), parent, added);
     } else if (added && checksEnabled()) {

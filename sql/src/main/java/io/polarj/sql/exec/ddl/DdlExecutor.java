@@ -12,6 +12,7 @@ import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.temporary.TemporaryTables;
 import io.polarj.sql.ast.AlterMethod;
+import io.polarj.sql.ast.PartitionAction;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.Statement.AlterAction;
 import io.polarj.sql.ast.Statement.AlterTable;
@@ -212,7 +213,10 @@ public final class DdlExecutor {
                 null),
             schema,
             session);
-    create(store(create.temporary()), definition, create.constraints());
+    create(
+        store(create.temporary()),
+        new PartitionDefinition(definition, session).with(create.partitioning()),
+        create.constraints());
   }
 
   private void create(TableStore store, TableDef table, List<Constraint> written) {
@@ -320,6 +324,19 @@ public final class DdlExecutor {
 
   private long alter(TableName name, List<AlterAction> actions, AlterMethod method) {
     TableDef table = existing(name);
+    switch (PartitionAction.of(actions)) {
+      case null -> {}
+      case PartitionAction.Repartition _ -> {}
+      case PartitionAction.Exchange exchange -> {
+        new ExchangeRun(engine, session, table, existing(exchange.other()))
+            .run(exchange, waitSeconds);
+        return 0;
+      }
+      case PartitionAction command -> {
+        new PartitionCommands(engine, session, table, method, waitSeconds).run(command);
+        return 0;
+      }
+    }
     ObjectName newName = ObjectName.of(table);
     for (AlterAction action : actions) {
       if (action instanceof AlterAction.RenameTo rename) {

@@ -46,7 +46,7 @@ final class EngineOption {
     }
   }
 
-  private static void check(TableName table, Map<String, String> options, SessionContext session) {
+  static void check(TableName table, Map<String, String> options, SessionContext session) {
     String engine = options.getOrDefault("ENGINE", "InnoDB");
     if (engine.equalsIgnoreCase("InnoDB")) {
       return;

@@ -33,6 +33,7 @@ public final class TableWriter {
   private final Execution execution;
   private final Transaction transaction;
   private final Table table;
+  private final Placement placement;
   private final RowStore store;
   private final GeneratedIds ids;
   private final RowTriggers triggers;
@@ -48,7 +49,8 @@ public final class TableWriter {
     this.execution = execution;
     needsSavepoints = target.ignore();
     transaction = execution.transaction();
-    table = execution.table(target.ordinal());
+    placement = Placement.of(target.table(), target.namedLeaves(), execution);
+    table = placement.writable(execution.table(target.ordinal()));
     triggers = new RowTriggers(table.def(), execution.session());
     store = new RowStore(target.engine(), table, execution);
     ids =
@@ -178,7 +180,11 @@ public final class TableWriter {
 
   /** Locks and returns the row with these values in its row key columns, or returns null. */
   public Row find(Object[] key) {
-    return table.get(transaction, table.def().primary(), key, ReadMode.FOR_UPDATE);
+    return find(table.def().primary(), key);
+  }
+
+  private Row find(IndexDef unique, Object[] key) {
+    return placement.holding(table, unique, key).get(transaction, unique, key, ReadMode.FOR_UPDATE);
   }
 
   /** The first AUTO_INCREMENT value that was generated for an inserted row, or 0. */
@@ -227,7 +233,7 @@ public final class TableWriter {
             .findFirst()
             .orElseThrow();
     Object[] key = index.columns().stream().map(part -> row[part.column()]).toArray();
-    return table.get(transaction, index, key, ReadMode.FOR_UPDATE);
+    return find(index, key);
   }
 
   /** Runs one row's change. With IGNORE, a violation undoes the change and its cascades. */

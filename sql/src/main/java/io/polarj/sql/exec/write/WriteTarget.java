@@ -3,17 +3,20 @@ package io.polarj.sql.exec.write;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.operator.Execution;
+import java.util.BitSet;
 
 /**
  * A table that a plan changes. Immutable.
  *
  * @param ordinal the table's position among those that the plan opens
+ * @param namedLeaves the leaves of the PARTITION clause, or null
  * @param ignore whether a row that violates a constraint is skipped with a warning
  */
 public record WriteTarget(
     Engine engine,
     TableDef table,
     int ordinal,
+    BitSet namedLeaves,
     GeneratedColumns generated,
     RowChecks checks,
     boolean ignore) {

@@ -1,0 +1,103 @@
+package io.polarj.sql.exec.ddl;
+
+import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.api.TableChange;
+import io.polarj.engine.schema.CheckConstraint;
+import io.polarj.engine.schema.PartitionName;
+import io.polarj.engine.schema.Partitioning;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.ast.PartitionAction;
+import io.polarj.sql.catalog.TableOptions;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.expr.EvalContext;
+import io.polarj.sql.partition.Partitioner;
+import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.validate.PartitionNames;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Validates and runs EXCHANGE PARTITION. */
+record ExchangeRun(Engine engine, SessionContext session, TableDef table, TableDef other) {
+
+  void run(PartitionAction.Exchange exchange, int waitSeconds) {
+    Partitioning partitioning = PartitionCommands.partitioningOf(table);
+    requireOrdinaryTable();
+    int leaf = PartitionNames.leaves(table, List.of(exchange.name())).nextSetBit(0);
+    if (!partitioning.leaves().get(leaf).name().equalsIgnoreCase(exchange.name())) {
+      throw SqlError.PARTITION_INSTEAD_OF_SUBPARTITION.with();
+    }
+    TableDef stored =
+        partitioning.leafDefinition(table, leaf).withExtension(PartitionName.class, null);
+    if (!shape(stored).equals(shape(other)) || !checks(table).equals(checks(other))) {
+      throw SqlError.TABLES_DIFFERENT_METADATA.with();
+    }
+    if (!TableOptions.rowFormat(table).equals(TableOptions.rowFormat(other))) {
+      throw SqlError.PARTITION_EXCHANGE_DIFFERENT_OPTION.with("ROW_FORMAT");
+    }
+    engine.exchangePartition(
+        ObjectName.of(table),
+        leaf,
+        ObjectName.of(other),
+        rows -> {
+          if (exchange.validates()) {
+            requireRowsIn(leaf, rows);
+          }
+        },
+        waitSeconds);
+  }
+
+  private void requireOrdinaryTable() {
+    if (Partitioning.of(other) != null) {
+      throw SqlError.PARTITION_EXCHANGE_PART_TABLE.with(other.name());
+    }
+    if (other.temporary()) {
+      throw SqlError.PARTITION_EXCHANGE_TEMP_TABLE.with(other.name());
+    }
+    if (!engine.catalog().relatedTables(ObjectName.of(other)).isEmpty()) {
+      throw SqlError.PARTITION_EXCHANGE_FOREIGN_KEY.with(other.name());
+    }
+  }
+
+  /** Everything that decides how rows and keys are stored. */
+  private static List<Object> shape(TableDef def) {
+    List<List<Object>> columns =
+        def.columns().stream()
+            .map(c ->
+                Arrays.<Object>asList(
+                    c.name().toLowerCase(Locale.ROOT),
+                    c.type(),
+                    c.nullable(),
+                    c.generation(),
+                    c.autoIncrement()))
+            .toList();
+    Set<List<Object>> indexes =
+        def.indexes().stream()
+            .map(i ->
+                List.<Object>of(
+                    i.name().toLowerCase(Locale.ROOT), i.unique(), i.kind(), i.columns()))
+            .collect(Collectors.toSet());
+    return List.of(columns, indexes, def.extensions());
+  }
+
+  private static Set<String> checks(TableDef def) {
+    return def.checks().stream()
+        .filter(CheckConstraint::enforced)
+        .map(CheckConstraint::condition)
+        .collect(Collectors.toSet());
+  }
+
+  private void requireRowsIn(int leaf, TableChange.Contents rows) {
+    Partitioner partitioner = Partitioner.of(table, session);
+    EvalContext context = new EvalContext(null, session);
+    rows.forEachRow(row -> {
+      session.checkInterrupted();
+      if (partitioner.leafOf(row, context) != leaf) {
+        throw SqlError.ROW_DOES_NOT_MATCH_PARTITION.with();
+      }
+    });
+  }
+}

@@ -1,0 +1,70 @@
+package io.polarj.sql.plan;
+
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.operator.Execution;
+import io.polarj.sql.operator.KeyPlan;
+import io.polarj.sql.operator.PartitionPlan;
+import io.polarj.sql.partition.LevelPruning;
+import io.polarj.sql.partition.Partitioner;
+import io.polarj.sql.partition.Pruning;
+import io.polarj.sql.range.KeyCondition;
+import io.polarj.sql.range.KeyLayout;
+import io.polarj.sql.range.RangePlan;
+import io.polarj.sql.validate.PolarTable;
+import java.util.BitSet;
+import java.util.List;
+import org.apache.calcite.util.ImmutableBitSet;
+
+/** Compiles the conditions on partitioning columns. The scan still checks each of them. */
+final class PartitionPlanner {
+  private PartitionPlanner() {}
+
+  /** Returns null if the table is not partitioned. */
+  static PartitionPlan plan(
+      PolarTable table, AccessPath path, PlanContext context, Compilation compilation) {
+    TableDef def = table.def();
+    Partitioner partitioner = Partitioner.of(def, context.peek().session());
+    if (partitioner == null) {
+      return null;
+    }
+    // A subquery would be planned and run a second time.
+    List<Term> terms =
+        path.terms().stream()
+            .filter(term -> !compilation.references(term.origin()).hasSubQuery())
+            .filter(term -> !compilation.references(term.origin()).callsStoredFunction())
+            .toList();
+    List<Term> known =
+        terms.stream()
+            .filter(term -> context.parametersKnown() && term.peekable(compilation))
+            .toList();
+    BitSet named = table.namedLeaves();
+    boolean skips = path.ranges() != null && path.ranges().skipped() > 0;
+    return new Pruning(
+        partitioner,
+        levels(def, partitioner, terms, compilation),
+        named,
+        path.ordered() || skips,
+        Pruning.leaves(
+            levels(def, partitioner, known, compilation), named, Execution.NO_ROW, context.peek()));
+  }
+
+  private static List<LevelPruning> levels(
+      TableDef table, Partitioner partitioner, List<Term> terms, Compilation compilation) {
+    return partitioner.functions().stream()
+        .map(function ->
+            new LevelPruning(
+                table, function, ranges(table, function.columns(), terms, compilation)))
+        .toList();
+  }
+
+  private static KeyPlan ranges(
+      TableDef table, List<Integer> columns, List<Term> terms, Compilation compilation) {
+    Restriction restriction = Term.conjunction(terms).on(ImmutableBitSet.of(columns));
+    if (restriction.columns().isEmpty()) {
+      return null;
+    }
+    KeyLayout layout = KeyLayout.of(table, columns);
+    KeyCondition condition = new RestrictionCompiler(layout, compilation).condition(restriction);
+    return new RangePlan(layout, KeyCondition.ALWAYS, condition, RangePlan.MAX_RANGES, 0);
+  }
+}
