@@ -227,6 +227,7 @@ boolean Visibility() :
 IndexOptions MoreIndexOptions(IndexOptions options) :
 {
     boolean visible;
+    String parser;
 }
 {
     (
@@ -236,7 +237,8 @@ IndexOptions MoreIndexOptions(IndexOptions options) :
     |
         <KEY_BLOCK_SIZE> [ <EQ> ] Size()
     |
-        <WITH> { require(lexed(1).is("PARSER")); unsupported("full-text parsers"); }
+        <WITH> { require(options.kind() == IndexKind.FULLTEXT && lexed(1).is("PARSER")); getNextToken(); }
+        parser = Name() { options = Statement.IndexSpec.withParser(options, parser); }
     |
         visible = Visibility() { options = options.withVisible(visible); }
     )*
@@ -403,6 +405,7 @@ void ColumnAttribute(ColumnBuilder column, List<AlterAction> elements) :
 {
     String text = null;
     final int srid;
+    final boolean visible;
 }
 {
     <NOT> <NULL> { column.nullable(false); }
@@ -427,9 +430,7 @@ void ColumnAttribute(ColumnBuilder column, List<AlterAction> elements) :
 |
     ( <COLUMN_FORMAT> | <STORAGE> ) Word()
 |
-    <VISIBLE>
-|
-    <INVISIBLE> { unsupported("invisible columns"); }
+    visible = Visibility() { column.visible(visible); }
 |
     // As in MySQL, an inline REFERENCES clause is parsed and ignored.
     References()
@@ -512,7 +513,7 @@ void AlterAction(List<AlterAction> actions) :
 |
     <RENAME> RenameAction(actions)
 |
-    <ALTER> ( AlterIndex(actions) | AlterCheck(actions) | [ <COLUMN> ] SetDefault(actions) )
+    <ALTER> ( AlterIndex(actions) | AlterCheck(actions) | [ <COLUMN> ] AlterColumn(actions) )
 |
     <CONVERT> <TO> CharacterSetWords() charset = Word() [ <COLLATE> collation = Word() ]
     { actions.add(new AlterAction.Convert(Collations.of(charset, collation, null))); }
@@ -594,13 +595,24 @@ void RenameAction(List<AlterAction> actions) :
     [ <TO> | <AS> ] table = TableName() { actions.add(new AlterAction.RenameTo(table)); }
 }
 
-void SetDefault(List<AlterAction> actions) :
+void AlterColumn(List<AlterAction> actions) :
 {
     final String column;
+    final boolean visible;
     String text = null;
 }
 {
-    column = Name() ( <SET> <DEFAULT_> text = DefaultText() | <DROP> <DEFAULT_> )
+    column = Name()
+    (
+        <SET>
+        (
+            <DEFAULT_> text = DefaultText()
+        |
+            visible = Visibility() { actions.add(new AlterAction.ColumnVisibility(column, visible)); return; }
+        )
+    |
+        <DROP> <DEFAULT_>
+    )
     { actions.add(new AlterAction.SetDefault(column, text)); }
 }
 

@@ -418,7 +418,7 @@ SqlNode BuiltinFunctionCall() :
     final Span s;
     final SqlNode e;
     final SqlNode e2;
-    final SqlDataTypeSpec type;
+    SqlDataTypeSpec type;
     final SqlIdentifier id;
     final SqlLiteral unit;
     final List<SqlNode> args = new ArrayList<SqlNode>();
@@ -427,7 +427,8 @@ SqlNode BuiltinFunctionCall() :
     SqlNode what = null;
 }
 {
-    <CAST> { s = span(); } <LPAREN> e = Expression(ExprContext.ACCEPT_SUB_QUERY) <AS> type = MySqlCastType() <RPAREN>
+    <CAST> { s = span(); } <LPAREN> e = Expression(ExprContext.ACCEPT_SUB_QUERY) <AS> type = MySqlCastType()
+    [ LOOKAHEAD({ lexed(1).is("ARRAY") }) <IDENTIFIER> { type = CastType.arrayOf(type); } ] <RPAREN>
     { return SqlStdOperatorTable.CAST.createCall(s.end(this), e, type); }
 |
     <CONVERT> { s = span(); } <LPAREN> e = Expression(ExprContext.ACCEPT_SUB_QUERY)

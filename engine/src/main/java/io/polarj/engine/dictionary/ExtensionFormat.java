@@ -24,11 +24,12 @@ record ExtensionFormat<T extends TableExtension>(
       List.of(
           new ExtensionFormat<>(1, Partitioning.class, PartitionCodec::write, PartitionCodec::read),
           new ExtensionFormat<>(
-              5, PartitionName.class, PartitionCodec::writeName, PartitionCodec::readName)
+              5, PartitionName.class, PartitionCodec::writeName, PartitionCodec::readName),
 
           // 2: storage structure
 
-          // 3: columns
+          new ExtensionFormat<>(
+              3, ColumnAttributes.class, ColumnAttributes::write, ColumnAttributes::read)
 
           // 4: indexes
           );

@@ -15,6 +15,7 @@ import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.IndexOptions;
 import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TableExtension;
 import io.polarj.engine.schema.TypeKind;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -49,7 +50,9 @@ final class TableCodec {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(512);
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       TableDef def = table.def();
-      out.writeByte(def.extensions().isEmpty() ? FORMAT : EXTENDED_FORMAT);
+      List<TableExtension> extensions = new ArrayList<>(def.extensions());
+      ColumnAttributes.of(def).ifPresent(extensions::add);
+      out.writeByte(extensions.isEmpty() ? FORMAT : EXTENDED_FORMAT);
       out.writeLong(def.id());
       out.writeLong(def.version());
       string(out, def.schema());
@@ -72,8 +75,8 @@ final class TableCodec {
         constraint(out, constraint);
       }
       layout(out, table.layout());
-      if (!def.extensions().isEmpty()) {
-        ExtensionFormat.writeAll(out, def.extensions(), ExtensionFormat.ALL);
+      if (!extensions.isEmpty()) {
+        ExtensionFormat.writeAll(out, extensions, ExtensionFormat.ALL);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -204,13 +207,25 @@ final class TableCodec {
       RowLayout layout = format == 1 ? RowLayout.initial(columns) : layout(in, columns.size());
       if (format == EXTENDED_FORMAT) {
         def =
-            def.withExtensions(
-                ExtensionFormat.readAll(in, schema + "." + name, ExtensionFormat.ALL));
+            withExtensions(
+                def, ExtensionFormat.readAll(in, schema + "." + name, ExtensionFormat.ALL));
       }
       return new StoredTable(KeyVersions.upgradeUnindexed(def), stored, layout);
     } catch (IOException | IllegalArgumentException e) {
       throw new EngineException.Corruption("table definition cannot be read: " + e.getMessage());
     }
+  }
+
+  private static TableDef withExtensions(TableDef table, List<TableExtension> stored) {
+    TableDef def = table;
+    List<TableExtension> others = new ArrayList<>();
+    for (TableExtension extension : stored) {
+      switch (extension) {
+        case ColumnAttributes columns -> def = columns.applyTo(def);
+        default -> others.add(extension);
+      }
+    }
+    return def.withExtensions(others);
   }
 
   private static ColumnDef column(DataInputStream in, int format) throws IOException {

@@ -22,6 +22,7 @@ import io.polarj.engine.lock.MetadataMode;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.KeyVersions;
+import io.polarj.engine.schema.NewFeatures;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.space.SpaceReserve;
@@ -207,11 +208,13 @@ final class DataDefinition {
     purge.wake();
   }
 
-  /** Release 0.2 cannot read a definition that has extensions. */
   private void requireFormat(TableDef def) {
-    if (!def.extensions().isEmpty() && !kernel.formatLevel().atLeast(FormatLevel.V0_3)) {
-      throw new EngineException.UpgradeRequired(
-          def.extensions().getFirst().feature(), FormatLevel.V0_3);
+    NewFeatures.firstIn(def).ifPresent(this::requireFormat);
+  }
+
+  private void requireFormat(String feature) {
+    if (!kernel.formatLevel().atLeast(FormatLevel.V0_3)) {
+      throw new EngineException.UpgradeRequired(feature, FormatLevel.V0_3);
     }
   }
 

@@ -8,6 +8,7 @@ package io.polarj.engine.schema;
  * @param onUpdateNow whether it has ON UPDATE CURRENT_TIMESTAMP
  * @param explicitCollation whether the definition named a character set or collation
  * @param generation null unless the column is generated
+ * @param invisible whether {@code *} and INSERT without a column list leave the column out
  */
 public record ColumnDef(
     String name,
@@ -18,7 +19,31 @@ public record ColumnDef(
     boolean onUpdateNow,
     String comment,
     boolean explicitCollation,
-    Generation generation) {
+    Generation generation,
+    boolean invisible) {
+  public ColumnDef(
+      String name,
+      ColumnType type,
+      boolean nullable,
+      String defaultSql,
+      boolean autoIncrement,
+      boolean onUpdateNow,
+      String comment,
+      boolean explicitCollation,
+      Generation generation) {
+    this(
+        name,
+        type,
+        nullable,
+        defaultSql,
+        autoIncrement,
+        onUpdateNow,
+        comment,
+        explicitCollation,
+        generation,
+        false);
+  }
+
   public ColumnDef(
       String name,
       ColumnType type,
@@ -65,7 +90,8 @@ public record ColumnDef(
         onUpdateNow,
         comment,
         explicitCollation,
-        generation);
+        generation,
+        invisible);
   }
 
   public ColumnDef withType(ColumnType value) {
@@ -78,7 +104,8 @@ public record ColumnDef(
         onUpdateNow,
         comment,
         explicitCollation,
-        generation);
+        generation,
+        invisible);
   }
 
   public ColumnDef withNullable(boolean value) {
@@ -91,7 +118,8 @@ public record ColumnDef(
         onUpdateNow,
         comment,
         explicitCollation,
-        generation);
+        generation,
+        invisible);
   }
 
   public ColumnDef withDefault(String value) {
@@ -104,12 +132,22 @@ public record ColumnDef(
         onUpdateNow,
         comment,
         explicitCollation,
-        generation);
+        generation,
+        invisible);
   }
 
   public ColumnDef withExplicitCollation(boolean value) {
     return new ColumnDef(
-        name, type, nullable, defaultSql, autoIncrement, onUpdateNow, comment, value, generation);
+        name,
+        type,
+        nullable,
+        defaultSql,
+        autoIncrement,
+        onUpdateNow,
+        comment,
+        value,
+        generation,
+        invisible);
   }
 
   public ColumnDef withGeneration(Generation value) {
@@ -122,6 +160,21 @@ public record ColumnDef(
         onUpdateNow,
         comment,
         explicitCollation,
+        value,
+        invisible);
+  }
+
+  public ColumnDef withInvisible(boolean value) {
+    return new ColumnDef(
+        name,
+        type,
+        nullable,
+        defaultSql,
+        autoIncrement,
+        onUpdateNow,
+        comment,
+        explicitCollation,
+        generation,
         value);
   }
 

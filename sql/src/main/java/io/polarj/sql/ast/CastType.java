@@ -1,6 +1,7 @@
 package io.polarj.sql.ast;
 
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.error.SqlError;
 import io.polarj.sql.type.MySqlTypes;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlDataTypeSpec;
@@ -25,6 +26,10 @@ public final class CastType extends SqlTypeNameSpec {
 
   public static SqlDataTypeSpec spec(ColumnType type, SqlParserPos pos) {
     return new SqlDataTypeSpec(new CastType(type, pos), pos);
+  }
+
+  public static SqlDataTypeSpec arrayOf(SqlDataTypeSpec element) {
+    throw SqlError.NOT_SUPPORTED_YET.with("multi-valued indexes");
   }
 
   public ColumnType type() {

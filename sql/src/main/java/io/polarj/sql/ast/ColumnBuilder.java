@@ -46,6 +46,7 @@ public final class ColumnBuilder {
   private Generation generation;
   private boolean autoIncrement;
   private boolean updatedNow;
+  private boolean invisible;
   private String comment = "";
 
   public ColumnBuilder(String name, WrittenType written) {
@@ -138,6 +139,10 @@ public final class ColumnBuilder {
     indexes.add(new IndexSpec(primary ? "PRIMARY" : null, primary, true, parts));
   }
 
+  public void visible(boolean given) {
+    invisible = !given;
+  }
+
   public void comment(String text) {
     comment = text;
   }
@@ -171,7 +176,8 @@ public final class ColumnBuilder {
             updatedNow,
             comment,
             collated || binary,
-            generation);
+            generation,
+            invisible);
     return new PutColumn(
         replaced, column, collated, (explicitNull || nothing) && !autoIncrement, indexes, place);
   }

@@ -4,6 +4,7 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.IndexOptions;
+import io.polarj.sql.error.SqlError;
 import io.polarj.sql.program.VariableTarget;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -81,6 +82,10 @@ public sealed interface Statement {
       String name, boolean primary, boolean unique, List<IndexPart> parts, IndexOptions options) {
     public IndexSpec(String name, boolean primary, boolean unique, List<IndexPart> parts) {
       this(name, primary, unique, parts, IndexOptions.DEFAULT);
+    }
+
+    public static IndexOptions withParser(IndexOptions options, String parser) {
+      throw SqlError.NOT_SUPPORTED_YET.with("full-text parsers");
     }
   }
 
@@ -265,6 +270,8 @@ public sealed interface Statement {
     record Rebuild() implements AlterAction {}
 
     record IndexVisibility(String name, boolean visible) implements AlterAction {}
+
+    record ColumnVisibility(String column, boolean visible) implements AlterAction {}
 
     record DropColumn(String name) implements AlterAction {}
 

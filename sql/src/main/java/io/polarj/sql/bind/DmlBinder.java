@@ -128,8 +128,11 @@ final class DmlBinder {
   private static List<Integer> targets(TableDef def, List<String> names) {
     List<Integer> targets = new ArrayList<>();
     if (names.isEmpty()) {
-      for (int i = 0; i < def.columns().size() && !def.columns().get(i).hidden(); i++) {
-        targets.add(i);
+      List<ColumnDef> declared = def.declaredColumns();
+      for (int i = 0; i < declared.size(); i++) {
+        if (!declared.get(i).invisible()) {
+          targets.add(i);
+        }
       }
       return targets;
     }

@@ -81,7 +81,10 @@ public final class CreateStatements {
     StringBuilder text =
         new StringBuilder(table.temporary() ? "CREATE TEMPORARY TABLE " : "CREATE TABLE ")
             .append(name(table.name()));
-    text.append(" (\n").append(String.join(",\n", lines)).append("\n) ENGINE=InnoDB");
+    text.append(" (\n")
+        .append(String.join(",\n", lines))
+        .append("\n) ENGINE=")
+        .append(TableOptions.engine(table));
     if (Long.compareUnsigned(nextAutoIncrement, 1) > 0) {
       text.append(" AUTO_INCREMENT=").append(Long.toUnsignedString(nextAutoIncrement));
     }
@@ -137,6 +140,9 @@ public final class CreateStatements {
     }
     if (column.autoIncrement()) {
       line.append(" AUTO_INCREMENT");
+    }
+    if (column.invisible()) {
+      line.append(" /*!80023 INVISIBLE */");
     }
     if (!column.comment().isEmpty()) {
       line.append(" COMMENT ").append(TypeText.quote(column.comment()));

@@ -152,6 +152,9 @@ public final class TableDescription {
     if (column.onUpdateNow()) {
       words.add("on update " + currentTimestamp(column));
     }
+    if (column.invisible()) {
+      words.add("INVISIBLE");
+    }
     return String.join(" ", words);
   }
 

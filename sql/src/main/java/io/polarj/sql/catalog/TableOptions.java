@@ -85,6 +85,15 @@ public final class TableOptions {
     return millis == null ? null : Instant.ofEpochMilli(Long.parseLong(millis));
   }
 
+  /** The engine that the table reports. MyISAM and MEMORY are only names: nothing else differs. */
+  public static String engine(TableDef table) {
+    return switch (table.options().getOrDefault("ENGINE", "").toUpperCase(Locale.ROOT)) {
+      case "MYISAM" -> "MyISAM";
+      case "MEMORY", "HEAP" -> "MEMORY";
+      default -> "InnoDB";
+    };
+  }
+
   public static String rowFormat(TableDef table) {
     String format = Objects.requireNonNullElse(hint(table, "ROW_FORMAT"), "DYNAMIC");
     return format.charAt(0) + format.substring(1).toLowerCase(Locale.ROOT);

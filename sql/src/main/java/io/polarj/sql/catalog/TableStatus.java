@@ -58,7 +58,7 @@ final class TableStatus {
   private Row stored(TableDef table) {
     ReportedStatistics sizes = new ReportedStatistics(engine.statistics(), table);
     return withoutData(table)
-        .and("ENGINE", "InnoDB")
+        .and("ENGINE", TableOptions.engine(table))
         .and("ROW_FORMAT", TableOptions.rowFormat(table))
         .and("TABLE_ROWS", sizes.rows())
         .and("AVG_ROW_LENGTH", sizes.averageRowBytes())

@@ -410,6 +410,7 @@ public enum SqlError {
   WARN_ALLOWED_PACKET_OVERFLOWED(
       1301, "HY000", "Result of %s() was larger than max_allowed_packet (%s) - truncated"),
   NO_SUCH_DB(3503, "42Y07", "Database '%s' doesn't exist"),
+  TABLE_MUST_HAVE_A_VISIBLE_COLUMN(4028, "HY000", "A table must have at least one visible column."),
   PK_INDEX_CANT_BE_INVISIBLE(3522, "HY000", "A primary key index cannot be invisible"),
   CANNOT_CONVERT_STRING(3854, "HY000", "Cannot convert string '%s' from %s to %s"),
   REGEXP_ILLEGAL_ARGUMENT(3685, "HY000", "Illegal argument to a regular expression."),

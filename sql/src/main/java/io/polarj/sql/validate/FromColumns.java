@@ -4,6 +4,7 @@ import io.polarj.sql.account.Resource;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.view.ViewDefinition;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,15 +20,19 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /**
  * The columns of FROM, or of one join in it. Immutable.
  *
- * @param star the columns that {@code *} and unqualified names see, after USING and NATURAL
+ * @param star the columns that unqualified names see, after USING and NATURAL. {@code *} omits the
+ *     invisible ones, unless they are {@code joined}.
+ * @param joined the invisible columns that USING names
  * @param preferred by lower-case name, the columns that win over others of the same name
  */
 record FromColumns(
     List<Item> items,
     List<Column> star,
+    Set<Column> joined,
     Map<String, Column> preferred,
     List<JoinCondition> conditions) {
-  static final FromColumns NONE = new FromColumns(List.of(), List.of(), Map.of(), List.of());
+  static final FromColumns NONE =
+      new FromColumns(List.of(), List.of(), Set.of(), Map.of(), List.of());
 
   /**
    * An ON condition. It restricts the rows of the {@code filtered} tables, among which the {@code
@@ -73,6 +78,10 @@ record FromColumns(
       return item.rowType().getFieldList().get(ordinal).getName();
     }
 
+    boolean invisible() {
+      return item.table() != null && item.table().def().columns().get(ordinal).invisible();
+    }
+
     /** The fully qualified name. */
     SqlIdentifier identifier(SqlParserPos pos) {
       return new SqlIdentifier(
@@ -90,7 +99,7 @@ record FromColumns(
         star.add(new Column(item, i));
       }
     }
-    return new FromColumns(List.of(item), star, Map.of(), List.of());
+    return new FromColumns(List.of(item), star, Set.of(), Map.of(), List.of());
   }
 
   /** Returns a view in which unqualified names resolve to the first item before the others. */
@@ -99,7 +108,7 @@ record FromColumns(
     for (Column column : of(items.get(0)).star()) {
       preferred.put(column.name().toLowerCase(Locale.ROOT), column);
     }
-    return new FromColumns(items, star, preferred, conditions);
+    return new FromColumns(items, star, joined, preferred, conditions);
   }
 
   /** Adds the condition, which may be null, to the result of {@link #join}. */
@@ -110,7 +119,7 @@ record FromColumns(
     } else {
       all.add(new JoinCondition(condition, outer ? second.items : items, second.conditions));
     }
-    return new FromColumns(items, star, preferred, all);
+    return new FromColumns(items, star, joined, preferred, all);
   }
 
   /**
@@ -120,24 +129,32 @@ record FromColumns(
     List<Item> items = new ArrayList<>(first.items);
     items.addAll(second.items);
     List<Column> star = new ArrayList<>(first.star.size() + second.star.size());
+    Set<Column> joined = new HashSet<>(first.joined);
+    joined.addAll(second.joined);
     if (common.isEmpty()) {
       star.addAll(first.star);
       star.addAll(second.star);
     } else {
       List<Column> kept = common.stream().map(first::joined).toList();
       List<Column> hidden = common.stream().map(second::joined).toList();
+      kept.stream().filter(Column::invisible).forEach(joined::add);
       first.star.stream().filter(kept::contains).forEach(star::add);
       first.star.stream().filter(c -> !kept.contains(c)).forEach(star::add);
       second.star.stream().filter(c -> !hidden.contains(c)).forEach(star::add);
     }
-    return new FromColumns(items, star, Map.of(), List.of());
+    return new FromColumns(items, star, joined, Map.of(), List.of());
+  }
+
+  /** The columns of {@code *}. */
+  List<Column> visible() {
+    return star.stream().filter(column -> !column.invisible() || joined.contains(column)).toList();
   }
 
   /** The unqualified column names common to both sides. */
   static List<String> common(FromColumns left, FromColumns right) {
     Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-    right.star.forEach(column -> names.add(column.name()));
-    return left.star.stream().map(Column::name).filter(names::contains).toList();
+    right.visible().forEach(column -> names.add(column.name()));
+    return left.visible().stream().map(Column::name).filter(names::contains).toList();
   }
 
   /** The column that USING or NATURAL names. */
@@ -189,7 +206,7 @@ record FromColumns(
   List<Column> starOf(ColumnName qualifier) {
     for (Item item : items) {
       if (item.named(qualifier)) {
-        return of(item).star();
+        return of(item).visible();
       }
     }
     String schema = qualifier.schema() == null ? "" : qualifier.schema() + ".";

@@ -139,7 +139,7 @@ final class SelectValidation {
     } else if (select.getFrom() == null) {
       throw SqlError.NO_TABLES_USED.with();
     } else {
-      for (Column column : name.table() == null ? scope.from.star() : scope.from.starOf(name)) {
+      for (Column column : name.table() == null ? scope.from.visible() : scope.from.starOf(name)) {
         add(column.name(), true, () -> validator.starColumn(column));
       }
     }

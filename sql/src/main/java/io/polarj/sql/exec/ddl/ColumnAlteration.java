@@ -94,6 +94,7 @@ final class ColumnAlteration {
         switch (clause) {
           case AlterAction.RenameColumn rename -> column.withName(rename.to());
           case AlterAction.SetDefault set -> withDefault(column, set.defaultSql());
+          case AlterAction.ColumnVisibility alter -> column.withInvisible(!alter.visible());
           case null, default -> column;
         };
     return Optional.of(new Column(altered, source, clause));
@@ -104,6 +105,7 @@ final class ColumnAlteration {
     return switch (clause) {
       case AlterAction.RenameColumn rename -> rename.from();
       case AlterAction.SetDefault set -> set.column();
+      case AlterAction.ColumnVisibility alter -> alter.column();
       default -> null;
     };
   }

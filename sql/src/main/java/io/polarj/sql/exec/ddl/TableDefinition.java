@@ -40,6 +40,9 @@ public final class TableDefinition {
     }
     List<ColumnDef> columns = new ArrayList<>(create.columns());
     checkNames(columns);
+    if (columns.stream().allMatch(ColumnDef::invisible)) {
+      throw SqlError.TABLE_MUST_HAVE_A_VISIBLE_COLUMN.with();
+    }
     if (create.indexes().stream().filter(IndexSpec::primary).count() > 1) {
       throw SqlError.MULTIPLE_PRI_KEY.with();
     }

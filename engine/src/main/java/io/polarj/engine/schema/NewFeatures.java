@@ -1,0 +1,21 @@
+package io.polarj.engine.schema;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the parts of a table definition that release 0.2 cannot read. */
+public final class NewFeatures {
+  private NewFeatures() {}
+
+  /** The name of the first such part, for an error message. */
+  public static Optional<String> firstIn(TableDef table) {
+    return Stream.concat(
+            table.extensions().stream().map(TableExtension::feature),
+            table.columns().stream().flatMap(NewFeatures::in))
+        .findFirst();
+  }
+
+  private static Stream<String> in(ColumnDef column) {
+    return column.invisible() ? Stream.of("an invisible column") : Stream.empty();
+  }
+}
