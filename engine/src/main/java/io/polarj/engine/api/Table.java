@@ -32,8 +32,8 @@ public interface Table {
    * the caller must check the complete value.
    *
    * <p>With {@code indexOnly}, the caller reads only columns of the index and the primary key that
-   * can be decoded from the key. That excludes character columns, prefixes and floating-point
-   * numbers.
+   * can be decoded from the key. That excludes character columns, prefixes, floating-point numbers
+   * and long binary columns.
    *
    * <p>For a FULLTEXT index, the bounds are the bytes of word keys and each result is a {@link
    * Posting}.

@@ -3,6 +3,7 @@ package io.polarj.engine.btree;
 import static io.polarj.engine.page.PageLayout.PAGE_BYTES;
 
 import io.polarj.engine.btree.TreeSearch.Leaf;
+import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.PageRef;
@@ -68,12 +69,23 @@ public final class TreeCursor {
    * at the end and for a reverse cursor.
    */
   public Supplier<TreeCursor> splitOff() {
+    return splitOff(Integer.MAX_VALUE);
+  }
+
+  /**
+   * Like {@link #splitOff()}, but keys that share {@code groupBytes} leading bytes stay together.
+   */
+  public Supplier<TreeCursor> splitOff(int groupBytes) {
     if (reverse || ended) {
       return null;
     }
     // A key followed by a zero byte is the lowest one above it.
     byte[] from = remaining > 0 ? Arrays.copyOf(key(), key().length + 1) : position;
-    byte[] boundary = partBoundary(from);
+    byte[] separator = partBoundary(from);
+    byte[] boundary =
+        separator == null || separator.length <= groupBytes
+            ? separator
+            : KeyBounds.after(Arrays.copyOf(separator, groupBytes));
     ended = boundary == null || (high != null && atOrAfter(boundary, high));
     remaining = 0;
     position = boundary;

@@ -1,5 +1,7 @@
 package io.polarj.engine.codec;
 
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /** A growable byte array for encoding keys. Not thread-safe. */
@@ -64,6 +66,23 @@ final class ByteSink {
     }
     length += count;
     return count;
+  }
+
+  /** Replaces the bytes from {@code start} on by their SHA-256 digest. */
+  void digestFrom(int start) {
+    MessageDigest digest;
+    try {
+      digest = MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has SHA-256", e);
+    }
+    digest.update(bytes, start, length - start);
+    length = start;
+    putAll(digest.digest());
+  }
+
+  void truncate(int maxLength) {
+    length = Math.min(length, maxLength);
   }
 
   void invertFrom(int start) {

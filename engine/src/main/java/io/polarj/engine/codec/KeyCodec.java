@@ -10,8 +10,12 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
+import io.polarj.engine.schema.PartialDates;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -19,7 +23,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.function.BiFunction;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /**
  * Encodes the keys of one index so that their unsigned lexicographic order is the SQL order.
@@ -44,26 +50,74 @@ public final class KeyCodec {
   private final KeyPart[] primary;
   private final boolean hiddenPrimary;
 
+  /** The least cut of all parts. A key up to this length has no shortened part. */
+  private final int leastCut;
+
+  private final int maxBytes;
+
   public KeyCodec(TableDef table, IndexDef index) {
+    this(table, index, KeyParts::of, table.temporary() ? Integer.MAX_VALUE : MAX_KEY_BYTES);
+  }
+
+  private KeyCodec(
+      TableDef table,
+      IndexDef index,
+      BiFunction<TableDef, IndexDef, KeyPart[]> parts,
+      int maxBytes) {
+    this.maxBytes = maxBytes;
     this.table = table;
     this.index = index;
     this.own =
-        index.kind() == IndexKind.FULLTEXT ? new KeyPart[] {WORD, FREQUENCY} : parts(table, index);
-    this.primary = index.primary() ? new KeyPart[0] : parts(table, table.primary());
+        index.kind() == IndexKind.FULLTEXT
+            ? new KeyPart[] {WORD, FREQUENCY}
+            : parts.apply(table, index);
+    this.primary = index.primary() ? new KeyPart[0] : parts.apply(table, table.primary());
     this.hiddenPrimary = table.primary().columns().isEmpty();
+    this.leastCut =
+        Stream.concat(Arrays.stream(own), Arrays.stream(primary))
+            .mapToInt(KeyPart::cut)
+            .min()
+            .orElse(KeyPart.NO_CUT);
+  }
+
+  /** A codec that shortens no part. Its keys are only for comparisons. */
+  KeyCodec whole() {
+    return new KeyCodec(table, index, KeyParts::whole, Integer.MAX_VALUE);
+  }
+
+  /** Keys that tie in a shortened part share at least this many leading bytes. */
+  public int leastCut() {
+    return leastCut;
+  }
+
+  /** Whether scans of the index need an {@link ExactScan}. */
+  public boolean shortensKeys() {
+    return leastCut != KeyPart.NO_CUT && index.kind() == IndexKind.BTREE;
+  }
+
+  /**
+   * The number of leading bytes of the key that are in the order of its values, ignoring the first
+   * {@code equalParts} parts. Returns -1 if no later part is shortened.
+   */
+  int orderedLength(byte[] key, int equalParts) {
+    int at = 0;
+    for (int i = 0; key.length > leastCut && i < own.length + primary.length; i++) {
+      int end = part(i).skip(key, at);
+      if (i >= equalParts && part(i).isShortened(end - at)) {
+        return at + part(i).cut();
+      }
+      at = end;
+    }
+    return -1;
+  }
+
+  /** Whether a part of the key is shortened, so that an {@link ExactScan} needs the whole row. */
+  public boolean isShortened(byte[] key) {
+    return shortensKeys() && orderedLength(key, 0) >= 0;
   }
 
   private static KeyPart postingPart(String name, TypeKind kind) {
     return new KeyPart(ColumnDef.of(name, ColumnType.of(kind), false), new IndexColumn(-1, 0));
-  }
-
-  private static KeyPart[] parts(TableDef table, IndexDef index) {
-    KeyPart[] parts = new KeyPart[index.columns().size()];
-    for (int i = 0; i < parts.length; i++) {
-      IndexColumn part = index.columns().get(i);
-      parts[i] = new KeyPart(table.columns().get(part.column()), part);
-    }
-    return parts;
   }
 
   public TableDef table() {
@@ -100,7 +154,16 @@ public final class KeyCodec {
     StringJoiner key = new StringJoiner("-");
     for (KeyPart part : own) {
       Object value = row[part.column()];
-      key.add(value instanceof byte[] b ? HexFormat.of().formatHex(b) : String.valueOf(value));
+      key.add(
+          switch (value) {
+            case byte[] bytes -> HexFormat.of().formatHex(bytes);
+            case LocalDate date -> PartialDates.text(date);
+            case LocalDateTime time ->
+                PartialDates.text(time.toLocalDate())
+                    + " "
+                    + DateTimeFormatter.ISO_LOCAL_TIME.format(time);
+            case null, default -> String.valueOf(value);
+          });
     }
     return new EngineException.DuplicateKey(
         table.name(), index.primary() ? "PRIMARY" : index.name(), key.toString());
@@ -161,7 +224,12 @@ public final class KeyCodec {
   private byte[] key(IntFunction<Object> row, long rowId) {
     ByteSink sink = new ByteSink(32);
     for (KeyPart part : own) {
-      part.write(sink, row.apply(part.column()));
+      Object value = row.apply(part.column());
+      if (part.lacks(value)) {
+        throw new EngineException.RebuildRequired(
+            table.name(), index.name(), "dates with a zero month or day");
+      }
+      part.write(sink, value);
     }
     return withClusteredKey(sink, row, rowId);
   }
@@ -255,9 +323,14 @@ public final class KeyCodec {
 
   /** The length of the index columns in an entry's key. The clustered key follows them. */
   public int ownLength(byte[] key) {
+    return prefixLength(key, own.length);
+  }
+
+  /** The length of the leading index columns in an entry's key. */
+  public int prefixLength(byte[] key, int columns) {
     int at = 0;
-    for (KeyPart part : own) {
-      at = part.skip(key, at);
+    for (int i = 0; i < columns; i++) {
+      at = own[i].skip(key, at);
     }
     return at;
   }
@@ -267,12 +340,12 @@ public final class KeyCodec {
     return index.primary() ? key : Arrays.copyOfRange(key, ownLength(key), key.length);
   }
 
-  /** The encoded bounds of a range. For a prefix index they may cover more than the range. */
+  /**
+   * The encoded bounds of a range. For a prefix index and for shortened keys, they may cover more
+   * than the range.
+   */
   public KeyBounds bounds(KeyRange values) {
-    KeyRange range = inKeyOrder(values);
-    byte[] low = range.low() == null ? null : bound(range.low(), range.lowInclusive(), true);
-    byte[] high = range.high() == null ? null : bound(range.high(), range.highInclusive(), false);
-    return new KeyBounds(low, high);
+    return new BoundEncoder(this, inKeyOrder(values)).bounds();
   }
 
   /** Exchanges the ends of a range whose last bounded part is descending. */
@@ -288,38 +361,6 @@ public final class KeyCodec {
             /* high= */ range.low(),
             /* highInclusive= */ range.lowInclusive())
         : range;
-  }
-
-  private byte[] bound(Object[] values, boolean inclusive, boolean low) {
-    ByteSink sink = new ByteSink(32);
-    boolean includesPrefix = inclusive;
-    for (int i = 0; i < values.length; i++) {
-      KeyPart part = part(i);
-      if (values[i] == null && !part.nullable()) {
-        // NULL is less than every value of this column.
-        includesPrefix = low != part.descending();
-        break;
-      }
-      part.writeBound(sink, values[i]);
-      if (part.truncates(values[i])) {
-        includesPrefix = true;
-        break;
-      }
-    }
-    byte[] bytes = sink.toArray();
-    return low == includesPrefix
-        ? bytes
-        : KeyBounds.after(bytes) == null ? aboveAllKeys(low) : KeyBounds.after(bytes);
-  }
-
-  /** A bound above all keys: no upper bound, or a lower bound that makes the range empty. */
-  private static byte[] aboveAllKeys(boolean low) {
-    if (!low) {
-      return null;
-    }
-    byte[] highest = new byte[MAX_KEY_BYTES + 1];
-    Arrays.fill(highest, (byte) 0xff);
-    return highest;
   }
 
   private int decodablePart(int column) {
@@ -359,7 +400,7 @@ public final class KeyCodec {
   }
 
   private byte[] checked(ByteSink sink) {
-    if (sink.length() > MAX_KEY_BYTES) {
+    if (sink.length() > maxBytes) {
       throw new EngineException.TooLarge(
           "key of "
               + sink.length()
@@ -368,7 +409,8 @@ public final class KeyCodec {
               + "."
               + index.name()
               + "; the maximum is "
-              + MAX_KEY_BYTES);
+              + MAX_KEY_BYTES
+              + ". At format level 0.3, ALTER TABLE ... FORCE lifts this limit");
     }
     return sink.toArray();
   }

@@ -6,8 +6,13 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.IndexColumn;
+import io.polarj.engine.schema.PartialDates;
+import io.polarj.engine.schema.TypeKind;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
 
 /**
  * Encodes one column of a key. The encoding is prefix-free, so parts can be concatenated. Nullable
@@ -16,8 +21,19 @@ import java.nio.charset.StandardCharsets;
  * <p>Numbers are big-endian with the sign flipped. Bytes and characters are escaped (0 becomes 1 1,
  * 1 becomes 1 2) and end with 0, except for self-terminating sort keys. A descending part has all
  * bits inverted.
+ *
+ * <p>Extended keys differ in two ways. Dates are numbered by {@link PartialDates#ordinal}. Of bytes
+ * and characters that take more than {@code cut} bytes, the rest is replaced by its digest. Such
+ * shortened parts are still equal exactly when their values are, but those with the same first
+ * bytes are not in the order of their values; see {@link ExactScan}.
  */
 final class KeyPart {
+  static final int DIGEST_BYTES = 32;
+
+  /** The cut of a part that is never shortened. */
+  static final int NO_CUT = Integer.MAX_VALUE / 2;
+
+  private static final long MICROS_PER_DAY = 86_400_000_000L;
   private static final int END = 0;
   private static final int ESCAPE = 1;
 
@@ -26,8 +42,15 @@ final class KeyPart {
   private final boolean nullable;
   private final boolean descending;
   private final ColumnForm form;
+  private final boolean extended;
+  private final int cut;
 
   KeyPart(ColumnDef definition, IndexColumn part) {
+    this(definition, part, false, NO_CUT);
+  }
+
+  KeyPart(ColumnDef definition, IndexColumn part, boolean extended, int cut) {
+    this.extended = extended;
     this.column = part.column();
     this.descending = part.descending();
     this.nullable = definition.nullable();
@@ -35,6 +58,25 @@ final class KeyPart {
     int length = definition.type().length();
     boolean whole = part.prefixLength() == length && length > 0;
     this.prefixLength = whole ? 0 : part.prefixLength();
+    this.cut = maxBytes() > cut ? cut : NO_CUT;
+  }
+
+  /** An upper limit for the encoding of a value with a variable length, and otherwise 0. */
+  private long maxBytes() {
+    TypeKind kind = form.type().kind();
+    if (kind == TypeKind.BINARY || kind == TypeKind.VARBINARY) {
+      return 2L * form.type().length() + 2;
+    }
+    return form.width() > 0 ? 0 : Long.MAX_VALUE;
+  }
+
+  int cut() {
+    return cut;
+  }
+
+  /** Whether a part of this length in a key ends with a digest. */
+  boolean isShortened(int length) {
+    return length > cut;
   }
 
   int column() {
@@ -50,8 +92,8 @@ final class KeyPart {
     return switch (form.shape()) {
       case NUMBER -> !floating();
       case DECIMAL -> true;
-      case BYTES -> prefixLength == 0;
-      case CHARACTERS -> prefixLength == 0 && collation() == Collation.BINARY;
+      case BYTES -> prefixLength == 0 && cut == NO_CUT;
+      case CHARACTERS -> prefixLength == 0 && collation() == Collation.BINARY && cut == NO_CUT;
     };
   }
 
@@ -72,9 +114,29 @@ final class KeyPart {
   void write(ByteSink sink, Object value) {
     int start = sink.length();
     writeAscending(sink, value);
+    if (isShortened(sink.length() - start)) {
+      sink.digestFrom(start + cut);
+    }
     if (descending) {
       sink.invertFrom(start);
     }
+  }
+
+  /** Whether the value is a partial date, which only extended keys can hold. */
+  boolean lacks(Object value) {
+    return !extended
+        && switch (value) {
+          case LocalDate date -> PartialDates.isPartial(date);
+          case LocalDateTime time -> PartialDates.isPartial(time.toLocalDate());
+          case null, default -> false;
+        };
+  }
+
+  /** The first value of the column above one that it {@link #lacks}. */
+  Object next(Object lacking) {
+    return lacking instanceof LocalDateTime time
+        ? PartialDates.nextInCalendar(time.toLocalDate()).atStartOfDay()
+        : PartialDates.nextInCalendar((LocalDate) lacking);
   }
 
   /** Writes a value of a range's bound, which can be a {@link PartialValue}. */
@@ -116,7 +178,7 @@ final class KeyPart {
       sink.put(1);
     }
     switch (form.shape()) {
-      case NUMBER -> writeNumber(sink, form.toNumber(value));
+      case NUMBER -> writeNumber(sink, toNumber(value));
       case DECIMAL -> {
         byte[] bytes = new byte[form.width()];
         form.writeDecimal((BigDecimal) value, bytes, 0);
@@ -128,6 +190,29 @@ final class KeyPart {
       }
       case CHARACTERS -> writeCharacters(sink, shortened((String) value));
     }
+  }
+
+  private long toNumber(Object value) {
+    if (extended && form.type().kind() == TypeKind.DATE) {
+      return PartialDates.ordinal((LocalDate) value);
+    }
+    if (extended && form.type().kind() == TypeKind.DATETIME) {
+      LocalDateTime time = (LocalDateTime) value;
+      return PartialDates.ordinal(time.toLocalDate()) * MICROS_PER_DAY
+          + time.toLocalTime().toNanoOfDay() / 1000;
+    }
+    return form.toNumber(value);
+  }
+
+  private Object fromNumber(long number) {
+    if (extended && form.type().kind() == TypeKind.DATE) {
+      return PartialDates.ofOrdinal(number);
+    }
+    if (extended && form.type().kind() == TypeKind.DATETIME) {
+      return PartialDates.ofOrdinal(number / MICROS_PER_DAY)
+          .atTime(LocalTime.ofNanoOfDay(number % MICROS_PER_DAY * 1000));
+    }
+    return form.fromNumber(number);
   }
 
   private boolean floating() {
@@ -211,20 +296,15 @@ final class KeyPart {
     }
     boolean padded =
         form.shape() == Shape.CHARACTERS && CollationOrder.selfTerminating(collation());
-    while (true) {
+    for (boolean afterSpace = false; at < offset + cut; at++) {
       require(key, at, 1);
-      if (!padded && key[at] == END) {
+      if (padded ? afterSpace && key[at] == 2 : key[at] == END) {
         return at + 1;
       }
-      if (padded && key[at] == ' ') {
-        require(key, at, 2);
-        at++;
-        if (key[at] == 2) {
-          return at + 1;
-        }
-      }
-      at++;
+      afterSpace = !afterSpace && key[at] == ' ';
     }
+    require(key, at, DIGEST_BYTES);
+    return at + DIGEST_BYTES;
   }
 
   boolean isNull(byte[] key, int offset) {
@@ -239,7 +319,7 @@ final class KeyPart {
     byte[] key = ascending(stored, offset);
     int at = nullable ? offset + 1 : offset;
     return switch (form.shape()) {
-      case NUMBER -> form.fromNumber(readNumber(key, at));
+      case NUMBER -> fromNumber(readNumber(key, at));
       case DECIMAL -> {
         require(key, at, form.width());
         yield form.readDecimal(key, at);

@@ -29,10 +29,9 @@ record ExtensionFormat<T extends TableExtension>(
           // 2: storage structure
 
           new ExtensionFormat<>(
-              3, ColumnAttributes.class, ColumnAttributes::write, ColumnAttributes::read)
-
-          // 4: indexes
-          );
+              3, ColumnAttributes.class, ColumnAttributes::write, ColumnAttributes::read),
+          new ExtensionFormat<>(
+              4, IndexAttributes.class, IndexAttributes::write, IndexAttributes::read));
 
   interface Writer<T> {
     void write(DataOutputStream out, T extension) throws IOException;

@@ -52,6 +52,7 @@ final class TableCodec {
       TableDef def = table.def();
       List<TableExtension> extensions = new ArrayList<>(def.extensions());
       ColumnAttributes.of(def).ifPresent(extensions::add);
+      IndexAttributes.of(def).ifPresent(extensions::add);
       out.writeByte(extensions.isEmpty() ? FORMAT : EXTENDED_FORMAT);
       out.writeLong(def.id());
       out.writeLong(def.version());
@@ -222,6 +223,7 @@ final class TableCodec {
     for (TableExtension extension : stored) {
       switch (extension) {
         case ColumnAttributes columns -> def = columns.applyTo(def);
+        case IndexAttributes indexes -> def = indexes.applyTo(def);
         default -> others.add(extension);
       }
     }

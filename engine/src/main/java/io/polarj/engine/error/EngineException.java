@@ -230,6 +230,17 @@ public sealed class EngineException extends RuntimeException {
     }
   }
 
+  /** An index that was built before format level 0.3 cannot hold a value. */
+  public static final class RebuildRequired extends EngineException {
+    private static final long serialVersionUID = 1L;
+
+    public RebuildRequired(String table, String index, String values) {
+      super(
+          "index %s.%s was built before format level 0.3 and cannot hold %s; rebuild the table with ALTER TABLE ... FORCE"
+              .formatted(table, index, values));
+    }
+  }
+
   /** The requested feature needs a higher format level. */
   public static final class UpgradeRequired extends EngineException {
     private static final long serialVersionUID = 1L;

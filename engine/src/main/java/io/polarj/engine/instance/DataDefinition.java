@@ -249,7 +249,8 @@ final class DataDefinition {
     long first = dictionary.reserveIds(1 + given.indexes().size());
     List<IndexDef> indexes = new ArrayList<>();
     for (int i = 0; i < given.indexes().size(); i++) {
-      indexes.add(TableDefinitions.withId(given.indexes().get(i), first + 1 + i));
+      IndexDef index = KeyVersions.created(given, given.indexes().get(i), kernel.formatLevel());
+      indexes.add(TableDefinitions.withId(index, first + 1 + i));
     }
     return TableDefinitions.with(
         KeyVersions.upgradeAll(given), first, dictionary.nextVersion(), indexes);

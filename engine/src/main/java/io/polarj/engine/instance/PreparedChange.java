@@ -9,6 +9,7 @@ import io.polarj.engine.dictionary.StoredTable.StoredIndex;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.schema.AutoIncrementSequence;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.table.BuildTarget;
 import io.polarj.engine.table.EngineTable;
@@ -93,13 +94,23 @@ final class PreparedChange {
     for (IndexDef index : def.indexes()) {
       StoredIndex root = index.id() == 0 ? createIndex() : existingIndex(index);
       roots.add(root);
-      indexes.add(TableDefinitions.withId(index, root.indexId()));
+      indexes.add(TableDefinitions.withId(withKeyFormat(def, index), root.indexId()));
     }
     result = new StoredTable(TableDefinitions.with(def, old.id(), 0, indexes), roots, layout);
     return newIndexes.isEmpty()
         ? Optional.empty()
         : Optional.of(
             BuildTarget.indexes(preview(), newIndexes.stream().map(StoredIndex::indexId).toList()));
+  }
+
+  /** An existing index keeps the format of its keys. */
+  private IndexDef withKeyFormat(TableDef def, IndexDef index) {
+    return old.def().indexes().stream()
+        .filter(existing -> existing.id() == index.id())
+        .findFirst()
+        .map(existing ->
+            index.withOptions(index.options().withExtendedKeys(existing.options().extendedKeys())))
+        .orElseGet(() -> KeyVersions.created(def, index, kernel.formatLevel()));
   }
 
   private RowLayout layout(TableDef def) {

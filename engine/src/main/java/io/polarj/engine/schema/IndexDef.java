@@ -23,6 +23,10 @@ public record IndexDef(
     this(id, name, primary, unique, columns, IndexOptions.DEFAULT);
   }
 
+  public IndexDef withOptions(IndexOptions value) {
+    return new IndexDef(id, name, primary, unique, columns, value);
+  }
+
   public IndexKind kind() {
     return options.kind();
   }

@@ -1,39 +1,61 @@
 package io.polarj.engine.schema;
 
 /**
- * The declared properties of an index other than its columns and uniqueness.
+ * The properties of an index other than its columns and uniqueness.
  *
  * @param visible whether the planner may use the index; an invisible index is still maintained
  * @param usingBtree whether the definition included USING BTREE
  * @param implicit whether the index was created for a foreign key; another suitable index replaces
  *     it
+ * @param words how a FULLTEXT index finds its words
+ * @param extendedKeys whether the keys can hold partial dates and values of any length. The engine
+ *     sets this when it creates the index; see {@link KeyVersions#created}.
  */
 public record IndexOptions(
-    String comment, boolean visible, boolean usingBtree, boolean implicit, IndexKind kind) {
+    String comment,
+    boolean visible,
+    boolean usingBtree,
+    boolean implicit,
+    IndexKind kind,
+    WordRules words,
+    boolean extendedKeys) {
   public static final IndexOptions DEFAULT = new IndexOptions("", true, false, false);
   public static final IndexOptions IMPLICIT = new IndexOptions("", true, false, true);
+
+  public IndexOptions(
+      String comment, boolean visible, boolean usingBtree, boolean implicit, IndexKind kind) {
+    this(comment, visible, usingBtree, implicit, kind, WordRules.DEFAULT, false);
+  }
 
   public IndexOptions(String comment, boolean visible, boolean usingBtree, boolean implicit) {
     this(comment, visible, usingBtree, implicit, IndexKind.BTREE);
   }
 
   public IndexOptions withKind(IndexKind value) {
-    return new IndexOptions(comment, visible, usingBtree, implicit, value);
+    return new IndexOptions(comment, visible, usingBtree, implicit, value, words, extendedKeys);
   }
 
   public IndexOptions withComment(String text) {
-    return new IndexOptions(text, visible, usingBtree, implicit, kind);
+    return new IndexOptions(text, visible, usingBtree, implicit, kind, words, extendedKeys);
   }
 
   public IndexOptions withVisible(boolean value) {
-    return new IndexOptions(comment, value, usingBtree, implicit, kind);
+    return new IndexOptions(comment, value, usingBtree, implicit, kind, words, extendedKeys);
   }
 
   public IndexOptions withUsingBtree() {
-    return new IndexOptions(comment, visible, true, implicit, kind);
+    return new IndexOptions(comment, visible, true, implicit, kind, words, extendedKeys);
   }
 
   public IndexOptions explicit() {
-    return new IndexOptions(comment, visible, usingBtree, false, kind);
+    return new IndexOptions(comment, visible, usingBtree, false, kind, words, extendedKeys);
+  }
+
+  public IndexOptions withWords(WordRules value) {
+    return new IndexOptions(comment, visible, usingBtree, implicit, kind, value, extendedKeys);
+  }
+
+  public IndexOptions withExtendedKeys(boolean value) {
+    return new IndexOptions(comment, visible, usingBtree, implicit, kind, words, value);
   }
 }

@@ -1,11 +1,13 @@
 package io.polarj.engine.schema;
 
+import io.polarj.platform.FormatLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
- * Tracks which indexes still hold sort keys of version 1, whose weights only approximate MySQL's.
+ * Chooses the key format of new indexes, and tracks which indexes still hold sort keys of version
+ * 1, whose weights only approximate MySQL's.
  *
  * <p>The key version is part of a column's collation. A column keeps its outdated collation for as
  * long as an index contains it, and every comparison of the column uses that collation. Index
@@ -13,6 +15,28 @@ import java.util.function.IntPredicate;
  */
 public final class KeyVersions {
   private KeyVersions() {}
+
+  /**
+   * The definition with which a new index is created. Extended keys need format level 0.3, and
+   * differ only for dates and strings.
+   */
+  public static IndexDef created(TableDef table, IndexDef index, FormatLevel level) {
+    boolean extended =
+        level.atLeast(FormatLevel.V0_3)
+            && index.kind() != IndexKind.FULLTEXT
+            && index.kind() != IndexKind.SPATIAL
+            && index.columns().stream()
+                .anyMatch(part -> hasExtendedForm(table.columns().get(part.column()).type()));
+    return index.withOptions(index.options().withExtendedKeys(extended));
+  }
+
+  private static boolean hasExtendedForm(ColumnType type) {
+    return switch (type.kind()) {
+      case DATE, DATETIME, CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT -> true;
+      case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> true;
+      default -> false;
+    };
+  }
 
   /** The indexes on a column with an outdated collation. */
   public static List<IndexDef> outdatedIndexes(TableDef table) {

@@ -6,7 +6,8 @@ package io.polarj.engine.schema;
  * (with the column's scale), {@code Float}, {@code Double}, {@code String} for characters, ENUM,
  * SET and JSON, {@code byte[]} for binaries, {@code java.time.LocalDate}, {@code
  * java.time.Duration} for TIME, {@code java.time.LocalDateTime} for DATETIME and (in UTC)
- * TIMESTAMP. SQL NULL is {@code null}.
+ * TIMESTAMP. SQL NULL is {@code null}. {@link PartialDates} describes dates with a zero month or
+ * day.
  */
 public enum TypeKind {
   TINYINT,

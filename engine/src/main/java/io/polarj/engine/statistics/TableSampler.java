@@ -7,7 +7,6 @@ import io.polarj.engine.api.TableStatistics;
 import io.polarj.engine.btree.TreeSample.Entry;
 import io.polarj.engine.btree.TreeSample.Leaf;
 import io.polarj.engine.codec.KeyCodec;
-import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.table.IndexTree;
 import io.polarj.engine.table.RecordSamples;
@@ -69,7 +68,7 @@ final class TableSampler {
     int columns = index.def().kind() == IndexKind.BTREE ? index.def().columns().size() : 0;
     double records = records(leaves);
     for (int prefix = 1; prefix <= columns; prefix++) {
-      double keys = distinctKeys(prefixCodec(index.def(), prefix), leaves);
+      double keys = distinctKeys(index.codec(), prefix, leaves);
       // The indexes have different samples. Scaling makes a unique key agree with the row count.
       double scaled = keys > records / 10 ? keys / records * rows : keys;
       long shorter = distinct.isEmpty() ? 0 : distinct.getLast();
@@ -78,17 +77,11 @@ final class TableSampler {
     return new TableStatistics.Index(Math.round(pages) * PAGE_BYTES, distinct);
   }
 
-  private KeyCodec prefixCodec(IndexDef index, int columns) {
-    return new KeyCodec(
-        table.def(),
-        new IndexDef(index.id(), index.name(), false, false, index.columns().subList(0, columns)));
-  }
-
   /**
    * Extrapolates how often adjacent keys differ. If most sampled leaves hold a single key, the
    * sample has probably seen every key, and the number seen is more accurate.
    */
-  private static double distinctKeys(KeyCodec prefix, List<Leaf> leaves) {
+  private static double distinctKeys(KeyCodec codec, int parts, List<Leaf> leaves) {
     long seen = 0;
     double extrapolated = 0;
     boolean complete = true;
@@ -98,7 +91,7 @@ final class TableSampler {
       int changes = 0;
       for (int i = 0; i < size; i++) {
         byte[] key = leaf.entries().get(i).key();
-        key = Arrays.copyOf(key, prefix.ownLength(key));
+        key = Arrays.copyOf(key, codec.prefixLength(key, parts));
         if (!Arrays.equals(previous, key)) {
           seen++;
           changes += i > 0 ? 1 : 0;

@@ -10,6 +10,7 @@ import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.btree.TreeCursor;
+import io.polarj.engine.codec.ExactScan;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.codec.KeyCodec;
 import io.polarj.engine.error.EngineException;
@@ -167,10 +168,18 @@ public final class EngineTable implements Table {
       ScanLocks rules =
           new ScanLocks(
               tree, tree.codec().inKeyOrder(range), bounds, reverse, mode.lock(), own.isolation());
-      return new LockingCursor(table, tree, reader, own, rules, mode, indexOnly, counts.read);
+      return ExactScan.of(
+          tree.codec(),
+          range,
+          reverse,
+          new LockingCursor(table, tree, reader, own, rules, mode, indexOnly, counts.read));
     }
     TreeCursor cursor = tree.tree().scan(bounds, reverse);
-    return new SnapshotCursor(table, tree, reader, own, cursor, snapshot, indexOnly, counts.read);
+    return ExactScan.of(
+        tree.codec(),
+        range,
+        reverse,
+        new SnapshotCursor(table, tree, reader, own, cursor, snapshot, indexOnly, counts.read));
   }
 
   private static final class EmptyCursor implements RowCursor {

@@ -4,10 +4,10 @@ import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.LockWait;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
-import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.btree.LatchedLeaf;
 import io.polarj.engine.btree.ScanAhead;
+import io.polarj.engine.codec.EntryCursor;
 import io.polarj.engine.lock.RowLockMode;
 import io.polarj.engine.trx.EngineTransaction;
 import java.util.Arrays;
@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  * therefore found. No latch is held between steps, and a step descends the tree only if its leaf
  * has changed. Not thread-safe.
  */
-final class LockingCursor implements RowCursor {
+final class LockingCursor implements EntryCursor {
   private enum Step {
     LOCKED,
     BLOCKED,
@@ -121,6 +121,25 @@ final class LockingCursor implements RowCursor {
       transaction.releaseUnmatchedRowLocks(locksBefore);
     }
     return null;
+  }
+
+  @Override
+  public byte[] key() {
+    return key;
+  }
+
+  @Override
+  public Row reread(byte[] entryKey, Row earlier) {
+    if (!(earlier instanceof VersionedRow stored)) {
+      return earlier;
+    }
+    byte[] version = reader.locked(transaction, stored.key(), mode);
+    Row row = version == null ? null : new VersionedRow(table, stored.key(), version);
+    return row != null
+            && !alreadyWritten(row)
+            && index.codec().isEntryOf(entryKey, row, table.rowId(stored.key()))
+        ? row
+        : null;
   }
 
   /** Makes one attempt. Returns true if it has locked a live record of the range. */
@@ -233,7 +252,7 @@ final class LockingCursor implements RowCursor {
     if (index.def().primary()) {
       return new VersionedRow(table, key, value);
     }
-    if (covering) {
+    if (covering && !index.codec().isShortened(key)) {
       return index.codec().row(key);
     }
     // The lock on the entry keeps any change of its key from committing, so the row matches it.

@@ -3,6 +3,7 @@ package io.polarj.engine.table;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.btree.TreeCursor;
+import io.polarj.engine.codec.EntryCursor;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.trx.EngineTransaction;
 import java.util.concurrent.atomic.LongAdder;
@@ -13,7 +14,7 @@ import java.util.function.Supplier;
  * of a secondary entry, the entry's own delete mark is valid. Any other entry counts only if the
  * visible version of its row still has the entry's key. Not thread-safe.
  */
-final class SnapshotCursor implements RowCursor {
+final class SnapshotCursor implements EntryCursor {
   private final TableData table;
   private final IndexTree index;
   private final VersionReader reader;
@@ -23,6 +24,7 @@ final class SnapshotCursor implements RowCursor {
   private final boolean indexOnly;
   private final LongAdder reads;
   private final int statement;
+  private byte[] entryKey;
   private boolean closed;
 
   SnapshotCursor(
@@ -62,13 +64,24 @@ final class SnapshotCursor implements RowCursor {
   }
 
   @Override
+  public byte[] key() {
+    return entryKey;
+  }
+
+  @Override
   public Supplier<RowCursor> splitOff() {
+    Supplier<EntryCursor> part = splitOff(Integer.MAX_VALUE);
+    return part == null ? null : part::get;
+  }
+
+  @Override
+  public Supplier<EntryCursor> splitOff(int groupBytes) {
     if (closed) {
       return null;
     }
     transaction.requireActive();
     try {
-      Supplier<TreeCursor> part = cursor.splitOff();
+      Supplier<TreeCursor> part = cursor.splitOff(groupBytes);
       return part == null
           ? null
           : () ->
@@ -82,6 +95,7 @@ final class SnapshotCursor implements RowCursor {
   private Row nextVisible() {
     while (cursor.next()) {
       table.requireUsable();
+      entryKey = cursor.key();
       Row row = index == table.clustered() ? clusteredRow() : secondaryRow();
       if (row != null) {
         reader.requireReadable(snapshot);
@@ -95,20 +109,19 @@ final class SnapshotCursor implements RowCursor {
   }
 
   private Row clusteredRow() {
-    byte[] key = cursor.key();
-    byte[] version = reader.visible(transaction, snapshot, key, cursor.value());
-    return version == null ? null : new VersionedRow(table, key, version);
+    byte[] version = reader.visible(transaction, snapshot, entryKey, cursor.value());
+    return version == null ? null : new VersionedRow(table, entryKey, version);
   }
 
   private Row secondaryRow() {
-    byte[] entryKey = cursor.key();
+
     byte[] entry = cursor.value();
     boolean deleted = Version.entryDeleted(entry);
     boolean writerVisible = transaction.visible(Version.trx(entry), snapshot);
     if (writerVisible && deleted) {
       return null;
     }
-    if (writerVisible && indexOnly) {
+    if (writerVisible && indexOnly && !index.codec().isShortened(entryKey)) {
       return index.codec().row(entryKey);
     }
     byte[] key = index.codec().clusteredKey(entryKey);

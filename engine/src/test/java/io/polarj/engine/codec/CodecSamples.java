@@ -125,7 +125,7 @@ final class CodecSamples {
           pick(random, 0.0f, -0.0f, Float.MIN_VALUE, -1.5f, (float) random.nextGaussian());
       case DOUBLE ->
           pick(random, 0.0, -0.0, -Double.MAX_VALUE, 1e-300, random.nextGaussian() * 1e9);
-      case DATE -> LocalDate.ofEpochDay(random.nextInt(-800_000, 2_000_000));
+      case DATE -> LocalDate.ofEpochDay(random.nextLong(-719_529, 2_932_897));
       case TIME -> Duration.ofNanos(random.nextLong(-3_020_399, 3_020_400) * 1_000_001_000L);
       case DATETIME, TIMESTAMP ->
           LocalDateTime.ofEpochSecond(

@@ -13,6 +13,7 @@ import io.polarj.engine.instance.Ledger.Change;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.spill.SpillException;
 import io.polarj.platform.spill.SpillSpace;
 import java.io.IOException;
@@ -43,7 +44,7 @@ class OnlineDdlTest {
           "applying changes");
 
   private final FaultyFileSystem files = new FaultyFileSystem();
-  private final PrimaryEngine engine = PrimaryEngine.create(files, EngineConfig.small());
+  private PrimaryEngine engine = PrimaryEngine.create(files, EngineConfig.small());
 
   @AfterEach
   void stop() {
@@ -325,6 +326,8 @@ class OnlineDdlTest {
 
   @Test
   void purgeAcceptsADeletedRowWhoseKeyIsTooLongForANewIndex() {
+    engine.abandon();
+    engine = PrimaryEngine.create(new FaultyFileSystem(), EngineConfig.small(), FormatLevel.V0_2);
     Fixture.createTable(engine);
     IndexDef index = definition().indexes().get(2);
     engine.dropIndex(SCHEMA, TABLE, index.name(), 5);

@@ -25,6 +25,7 @@ import io.polarj.engine.page.PageType;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.pfs.local.LocalFileSystem;
+import io.polarj.platform.FormatLevel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -164,10 +165,8 @@ class PrimaryEngineTest {
     run(engine, t -> setN(engine, t, 1, 11L));
     assertThat(n(engine, old, 1)).isEqualTo(10L);
     old.commit();
-    assertThatThrownBy(
-            () -> run(engine, t -> Fixture.open(engine, t).insert(t, new Object[] {2L, 20L, huge})))
-        .isInstanceOf(EngineException.TooLarge.class);
-    run(engine, t -> assertThat(ids(engine, t, 0, KeyRange.ALL)).containsExactly(1L));
+    run(engine, t -> Fixture.open(engine, t).insert(t, new Object[] {2L, 20L, huge}));
+    run(engine, t -> assertThat(ids(engine, t, 2, KeyRange.ALL)).containsExactly(2L, 1L));
   }
 
   @Test
@@ -298,7 +297,12 @@ class PrimaryEngineTest {
   }
 
   @Test
-  void rowWhoseIndexKeyIsTooLongIsRefusedAndLeavesNothing() {
+  void rowWhoseIndexKeyIsTooLongIsRefusedAndLeavesNothing(@TempDir Path older) throws Exception {
+    engine.close();
+    engine =
+        PrimaryEngine.create(
+            new LocalFileSystem(older, false), EngineConfig.small(), FormatLevel.V0_2);
+    createTable(engine);
     Transaction transaction = begin(engine);
     assertThatThrownBy(() -> insert(engine, transaction, 950, 1L, "k".repeat(9_000)))
         .isInstanceOf(EngineException.TooLarge.class)

@@ -28,6 +28,7 @@ public final class CastType extends SqlTypeNameSpec {
     return new SqlDataTypeSpec(new CastType(type, pos), pos);
   }
 
+  @SuppressWarnings("DoNotCallSuggester")
   public static SqlDataTypeSpec arrayOf(SqlDataTypeSpec element) {
     throw SqlError.NOT_SUPPORTED_YET.with("multi-valued indexes");
   }

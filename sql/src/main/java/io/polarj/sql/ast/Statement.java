@@ -84,6 +84,7 @@ public sealed interface Statement {
       this(name, primary, unique, parts, IndexOptions.DEFAULT);
     }
 
+    @SuppressWarnings("DoNotCallSuggester")
     public static IndexOptions withParser(IndexOptions options, String parser) {
       throw SqlError.NOT_SUPPORTED_YET.with("full-text parsers");
     }

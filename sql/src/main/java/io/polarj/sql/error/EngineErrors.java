@@ -98,8 +98,8 @@ public final class EngineErrors {
                   + silent.getMessage()
                   + ". Reconnect and retry.",
               e);
-      case EngineException.UpgradeRequired required ->
-          new SqlException(SqlError.NOT_SUPPORTED_YET, required.getMessage(), e);
+      case EngineException.UpgradeRequired _, EngineException.RebuildRequired _ ->
+          new SqlException(SqlError.NOT_SUPPORTED_YET, e.getMessage(), e);
       case EngineException.NotSupported unsupported ->
           error(e, SqlError.NOT_SUPPORTED_YET, unsupported.getMessage());
       default -> error(e, SqlError.INTERNAL, e.getMessage());

@@ -3,6 +3,7 @@ package io.polarj.sql.expr;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.engine.codec.CollationOrder;
 import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.PartialDates;
 import io.polarj.sql.json.JsonOrder;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -24,8 +25,8 @@ public final class Comparison {
     }
     return switch (a) {
       case Number x -> numbers(x, (Number) b);
-      case LocalDateTime x -> x.compareTo((LocalDateTime) b);
-      case LocalDate x -> x.compareTo((LocalDate) b);
+      case LocalDateTime x -> PartialDates.compare(x, (LocalDateTime) b);
+      case LocalDate x -> PartialDates.compare(x, (LocalDate) b);
       case Duration x -> x.compareTo((Duration) b);
       case JsonNode x -> JsonOrder.INSTANCE.compare(x, (JsonNode) b);
       default -> Arrays.compareUnsigned(Values.toBytes(a), Values.toBytes(b));

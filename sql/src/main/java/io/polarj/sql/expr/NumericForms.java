@@ -1,5 +1,6 @@
 package io.polarj.sql.expr;
 
+import io.polarj.engine.schema.PartialDates;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.temporal.TemporalParser;
 import java.math.BigDecimal;
@@ -13,7 +14,7 @@ import java.util.function.LongFunction;
  * Duration for TIME, and a LocalDateTime for the other kinds.
  */
 public final class NumericForms {
-  private static final LocalDateTime END = LocalDateTime.of(10_000, 1, 1, 0, 0);
+  private static final long MICROS_PER_DAY = 86_400_000_000L;
 
   private NumericForms() {}
 
@@ -39,9 +40,11 @@ public final class NumericForms {
       last = 2 * maxMicros;
       values = i -> Duration.of(i - maxMicros, ChronoUnit.MICROS);
     } else {
-      ChronoUnit unit = kind == TypeKind.DATE ? ChronoUnit.DAYS : ChronoUnit.MICROS;
-      last = unit.between(Temporals.ZERO, END) - 1;
-      values = i -> Temporals.ZERO.plus(i, unit);
+      long perDay = kind == TypeKind.DATE ? 1 : MICROS_PER_DAY;
+      last = PartialDates.END * perDay - 1;
+      values =
+          i ->
+              PartialDates.ofOrdinal(i / perDay).atStartOfDay().plus(i % perDay, ChronoUnit.MICROS);
     }
     long low = 0;
     for (long high = last + 1; low < high; ) {

@@ -1,5 +1,6 @@
 package io.polarj.sql.expr;
 
+import io.polarj.engine.schema.PartialDates;
 import io.polarj.sql.temporal.DateFields;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -12,11 +13,11 @@ import java.time.temporal.ChronoField;
 import java.time.zone.ZoneOffsetTransition;
 
 /**
- * Date and time values: their ranges, time zones, and numeric and text forms. {@code 0000-00-00} is
- * represented by the day before the year 0, so it sorts first.
+ * Date and time values: their ranges, time zones, and numeric and text forms. {@link PartialDates}
+ * represents the dates with a zero month or day.
  */
 public final class Temporals {
-  public static final LocalDateTime ZERO = LocalDateTime.of(-1, 12, 31, 0, 0);
+  public static final LocalDateTime ZERO = PartialDates.ZERO.atStartOfDay();
 
   static final Duration MAX_TIME = Duration.ofHours(839).minusSeconds(1);
 
@@ -24,7 +25,7 @@ public final class Temporals {
 
   /** Whether the date is {@code 0000-00-00}. */
   public static boolean isZero(LocalDate date) {
-    return date.getYear() < 0;
+    return date.equals(PartialDates.ZERO);
   }
 
   public static boolean inRange(LocalDateTime time) {
@@ -91,7 +92,7 @@ public final class Temporals {
   }
 
   static String format(LocalDate date) {
-    return isZero(date) ? "0000-00-00" : date.toString();
+    return PartialDates.text(date);
   }
 
   static String format(LocalDateTime time) {

@@ -5,6 +5,7 @@ import io.polarj.engine.codec.CollationOrder;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.expr.Comparison;
 import io.polarj.sql.expr.compare.ComparisonType;
 import io.polarj.sql.json.JsonOrder;
 import io.polarj.sql.spill.HashKey;
@@ -50,7 +51,6 @@ public final class ValueOrder implements Comparator<Object> {
   }
 
   @Override
-  @SuppressWarnings({"unchecked", "rawtypes"})
   public int compare(Object a, Object b) {
     if (a == null || b == null) {
       return a == b ? 0 : a == null ? -1 : 1;
@@ -76,7 +76,7 @@ public final class ValueOrder implements Comparator<Object> {
     if (a instanceof JsonNode x && b instanceof JsonNode y) {
       return JsonOrder.INSTANCE.compare(x, y);
     }
-    return ((Comparable) a).compareTo(b);
+    return Comparison.compare(a, b, type.collation());
   }
 
   /** Sorting and grouping ignore the digits of a quotient that its type does not show. */

@@ -2,6 +2,7 @@ package io.polarj.sql.plan;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
+import io.polarj.engine.codec.KeyCodec;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
@@ -36,7 +37,10 @@ final class TableKeys {
     for (IndexDef index : table.indexes()) {
       Stream<IndexColumn> parts =
           Stream.concat(index.columns().stream(), table.primary().columns().stream());
-      covered.put(index, columns(parts.filter(part -> holdsValue(table, part))));
+      KeyCodec codec = new KeyCodec(table, index);
+      covered.put(
+          index,
+          columns(parts.filter(part -> holdsValue(table, part) && codec.decodable(part.column()))));
     }
   }
 

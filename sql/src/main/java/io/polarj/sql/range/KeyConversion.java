@@ -5,6 +5,7 @@ import io.polarj.engine.codec.CollationOrder;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.PartialDates;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.NumericForms;
@@ -17,6 +18,7 @@ import io.polarj.sql.type.NumericTypes;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
@@ -225,13 +227,21 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
 
   private Limit ofDateTime(
       LocalDateTime time, boolean inclusive, boolean low, EvalContext context) {
-    ChronoUnit unit = column.kind() == TypeKind.DATE ? ChronoUnit.DAYS : ChronoUnit.MICROS;
-    LocalDateTime floor = time.truncatedTo(unit);
-    boolean moved = !floor.equals(time);
-    LocalDateTime bound = moved && low ? floor.plus(1, unit) : floor;
-    if (column.kind() != TypeKind.TIMESTAMP) {
+    if (column.kind() == TypeKind.DATE) {
+      boolean moved = !time.toLocalTime().equals(LocalTime.MIDNIGHT);
+      long floor = PartialDates.ordinal(time.toLocalDate());
       return new Limit(
-          column.kind() == TypeKind.DATE ? bound.toLocalDate() : bound, inclusive || moved);
+          PartialDates.ofOrdinal(moved && low ? floor + 1 : floor), inclusive || moved);
+    }
+    if (column.kind() == TypeKind.TIMESTAMP && PartialDates.isPartial(time.toLocalDate())) {
+      return ofDateTime(
+          PartialDates.nextInCalendar(time.toLocalDate()).atStartOfDay(), low, low, context);
+    }
+    LocalDateTime floor = time.truncatedTo(ChronoUnit.MICROS);
+    boolean moved = !floor.equals(time);
+    LocalDateTime bound = moved && low ? floor.plus(1, ChronoUnit.MICROS) : floor;
+    if (column.kind() == TypeKind.DATETIME) {
+      return new Limit(bound, inclusive || moved);
     }
     // A local time occurs twice when the clocks go back: the range covers both occurrences.
     ZoneId zone = context.settings().timeZone();

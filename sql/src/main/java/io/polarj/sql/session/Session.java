@@ -11,6 +11,7 @@ import io.polarj.engine.api.TransactionStatus;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.temporary.TemporaryMemory;
 import io.polarj.engine.temporary.TemporaryTables;
+import io.polarj.platform.FormatLevel;
 import io.polarj.sql.account.Account;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Privileges;
@@ -562,6 +563,11 @@ public final class Session implements SessionContext, Client {
   @Override
   public Savepoint beforeWrites() {
     return transaction.beforeWrites();
+  }
+
+  @Override
+  public void requireFormat(FormatLevel needed, String feature) {
+    services.engine().requireFormat(needed, feature);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.polarj.sql.session;
 
 import io.polarj.engine.schema.Collation;
+import io.polarj.platform.FormatLevel;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.monitor.Explainable;
 import io.polarj.sql.monitor.StatusCounter;
@@ -17,6 +18,9 @@ public interface StatementEffects {
   void note(SqlError error, Object... arguments);
 
   int warningCount();
+
+  /** Throws unless the database may store what the feature writes. */
+  void requireFormat(FormatLevel needed, String feature);
 
   /** Adds one to a status counter. */
   void count(StatusCounter counter);

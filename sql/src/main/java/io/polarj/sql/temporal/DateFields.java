@@ -1,5 +1,6 @@
 package io.polarj.sql.temporal;
 
+import io.polarj.engine.schema.PartialDates;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -13,12 +14,19 @@ import java.time.Year;
 public record DateFields(int year, int month, int day, LocalTime time) {
   public static final DateFields ZERO = new DateFields(0, 0, 0, LocalTime.MIDNIGHT);
 
-  /** Splits a value. Any day before the year 0 stands for {@code 0000-00-00}. */
+  /** Splits the value of a DATE or DATETIME; see {@link PartialDates}. */
   public static DateFields of(LocalDateTime value) {
-    return value.getYear() < 0
-        ? new DateFields(0, 0, 0, value.toLocalTime())
-        : new DateFields(
-            value.getYear(), value.getMonthValue(), value.getDayOfMonth(), value.toLocalTime());
+    long date = PartialDates.ordinal(value.toLocalDate());
+    return new DateFields(
+        PartialDates.year(date),
+        PartialDates.month(date),
+        PartialDates.day(date),
+        value.toLocalTime());
+  }
+
+  /** The inverse of {@link #of}. */
+  public LocalDateTime toValue() {
+    return PartialDates.of(year, month, day).atTime(time);
   }
 
   /** Expands a two-digit year to the range 1970 to 2069. */

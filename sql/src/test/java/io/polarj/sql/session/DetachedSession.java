@@ -8,6 +8,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.TransactionStatus;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.temporary.TemporaryTables;
+import io.polarj.platform.FormatLevel;
 import io.polarj.sql.account.Account;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Privileges;
@@ -35,6 +36,9 @@ public abstract class DetachedSession implements SessionContext {
 
   @Override
   public void runs(Explainable plan) {}
+
+  @Override
+  public void requireFormat(FormatLevel needed, String feature) {}
 
   @Override
   public Privileges privileges() {

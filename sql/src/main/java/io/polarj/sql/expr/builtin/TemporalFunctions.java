@@ -165,7 +165,7 @@ public final class TemporalFunctions {
     if (parsed.truncated()) {
       context.warnOrThrow(SqlError.TRUNCATED_WRONG_VALUE, timeOnly ? "time" : "datetime", text);
     }
-    return TemporalConversion.toValue(parsed.fields());
+    return parsed.fields().toValue();
   }
 
   /** In STR_TO_DATE, NO_ZERO_DATE forbids a zero in any part. */

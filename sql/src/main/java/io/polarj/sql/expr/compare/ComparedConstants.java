@@ -93,10 +93,8 @@ final class ComparedConstants {
     if (column.kind() == TypeKind.DATE) {
       return fields.dateNumber();
     }
-    return fields.isCalendarDate()
-        ? Values.toNumber(
-            TemporalConversion.rounded(fields.toDateTime(), column.scale(), context.settings()))
-        : (Object) (fields.dateNumber() * 1_000_000);
+    return Values.toNumber(
+        TemporalConversion.rounded(fields.toValue(), column.scale(), context.settings()));
   }
 
   private static Object time(Object value, ColumnType column, EvalContext context) {

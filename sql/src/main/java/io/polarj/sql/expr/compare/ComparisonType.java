@@ -137,7 +137,7 @@ public record ComparisonType(
       }
       DateFields fields = TemporalConversion.fields(value, context);
       if (fields != null && TemporalConversion.isAllowed(fields, context.settings())) {
-        return position(fields);
+        return fields.toValue();
       }
       if (fields != null) {
         TemporalConversion.warnInvalid(value, context);
@@ -147,14 +147,6 @@ public record ComparisonType(
       }
       return Temporals.ZERO;
     };
-  }
-
-  /** A date that is not in the calendar sorts a nanosecond before the next one that is. */
-  private static LocalDateTime position(DateFields fields) {
-    if (fields.isCalendarDate() || fields.isZeroDate()) {
-      return TemporalConversion.toValue(fields);
-    }
-    return LocalDate.of(fields.year(), Math.max(1, fields.month()), 1).atStartOfDay().minusNanos(1);
   }
 
   /** Converts a literal or parameter once per statement, so that it also warns only once. */

@@ -128,7 +128,7 @@ public enum Coercion {
       return value;
     }
     return date.hasTime()
-        ? Temporals.number(TemporalConversion.toValue(date.fields()))
+        ? Temporals.number(date.fields().toValue())
         : (Object) date.fields().dateNumber();
   }
 

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.PartialDates;
 import io.polarj.engine.schema.SetValues;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.platform.FormatLevel;
 import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Comparison;
@@ -430,7 +432,7 @@ public final class StoreConversion {
     if (parsed.truncated()) {
       invalidTemporal(what, value, null);
     }
-    LocalDateTime given = TemporalConversion.toValue(parsed.fields());
+    LocalDateTime given = parsed.fields().toValue();
     if (type.kind() == TypeKind.TIMESTAMP && !given.equals(Temporals.ZERO)) {
       if (session.timeZone().getRules().getValidOffsets(given).isEmpty()) {
         invalidTemporal(what, value, null);
@@ -440,8 +442,11 @@ public final class StoreConversion {
           value);
     }
     LocalDateTime time = (LocalDateTime) TemporalConversion.rounded(given, type.scale(), session);
-    if (time.getYear() > 9999) {
+    if (time.getYear() > 9999 || (time.equals(Temporals.ZERO) && !parsed.fields().isZeroDate())) {
       return invalidTemporal(what, value, zero());
+    }
+    if (PartialDates.isPartial(time.toLocalDate())) {
+      effects.get().requireFormat(FormatLevel.V0_3, "storing a date with a zero month or day");
     }
     return type.kind() == TypeKind.DATE ? time.toLocalDate() : time;
   }

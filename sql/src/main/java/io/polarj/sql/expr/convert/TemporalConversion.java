@@ -7,11 +7,9 @@ import io.polarj.sql.expr.Temporals;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.session.EvalSettings;
 import io.polarj.sql.temporal.DateFields;
-import io.polarj.sql.temporal.DateFormatter;
 import io.polarj.sql.temporal.TemporalParser;
 import io.polarj.sql.temporal.TemporalParser.ParsedDate;
 import io.polarj.sql.temporal.TemporalParser.ParsedTime;
-import io.polarj.sql.temporal.TimeNames;
 import io.polarj.sql.variable.SqlMode;
 import java.time.Duration;
 import java.time.Instant;
@@ -94,19 +92,6 @@ public final class TemporalConversion {
             fields.equals(DateFields.ZERO) ? SqlMode.NO_ZERO_DATE : SqlMode.NO_ZERO_IN_DATE);
   }
 
-  /** The value of a DATE or DATETIME, which holds only calendar dates and the zero date. */
-  public static LocalDateTime toValue(DateFields fields) {
-    if (fields.isZeroDate()) {
-      return Temporals.ZERO.with(fields.time());
-    }
-    if (!fields.isCalendarDate()) {
-      throw SqlError.NOT_SUPPORTED_YET.with(
-          "dates that are not in the calendar, such as "
-              + DateFormatter.format(fields, "%Y-%m-%d", TimeNames.ENGLISH));
-    }
-    return fields.toDateTime();
-  }
-
   /** A date whose month or day can be zero. */
   public static DateFields fields(Object value, EvalContext context) {
     ParsedDate parsed = parseDate(value, context.settings());
@@ -142,7 +127,7 @@ public final class TemporalConversion {
       warnInvalid(value, context);
       return null;
     }
-    return fields == null ? null : toValue(fields);
+    return fields == null ? null : fields.toValue();
   }
 
   public static void warnInvalid(Object value, EvalContext context) {
@@ -173,13 +158,21 @@ public final class TemporalConversion {
   public static Object rounded(Object value, int digits, EvalSettings settings) {
     return switch (value) {
       case LocalDateTime time ->
-          time.plusNanos(roundingStep(time.get(ChronoField.NANO_OF_SECOND), digits, settings));
+          plusNanos(time, roundingStep(time.get(ChronoField.NANO_OF_SECOND), digits, settings));
       case Duration time ->
           time.plusNanos(
               roundingStep(time.abs().toNanosPart(), digits, settings)
                   * (time.isNegative() ? -1 : 1));
       default -> value;
     };
+  }
+
+  /** A partial date has no next day, so rounding it past midnight gives the zero date. */
+  private static LocalDateTime plusNanos(LocalDateTime time, long nanos) {
+    LocalDateTime sum = time.plusNanos(nanos);
+    return time.getYear() < 0 && !sum.toLocalDate().equals(time.toLocalDate())
+        ? Temporals.ZERO
+        : sum;
   }
 
   private static long roundingStep(int nanos, int digits, EvalSettings settings) {

@@ -47,7 +47,7 @@ public final class BinaryRowWriter implements RowWriter {
       case FLOAT -> out.writeInt(Float.floatToRawIntBits(((Number) value).floatValue()));
       case DOUBLE -> out.writeLong(Double.doubleToRawLongBits(((Number) value).doubleValue()));
       case BIT -> out.writeLengthEncoded(ValueText.bitBytes(integer(value), type.length()));
-      case DATE -> writeDate(out, (LocalDate) value);
+      case DATE -> writeDateTime(out, ((LocalDate) value).atStartOfDay());
       case DATETIME, TIMESTAMP -> writeDateTime(out, (LocalDateTime) value);
       case TIME -> writeTime(out, (Duration) value);
       default -> {
@@ -67,15 +67,6 @@ public final class BinaryRowWriter implements RowWriter {
       case BigDecimal number -> number.longValue();
       default -> ((Number) value).longValue();
     };
-  }
-
-  private static void writeDate(PacketWriter out, LocalDate date) {
-    if (Temporals.isZero(date)) {
-      out.writeByte(0);
-      return;
-    }
-    out.writeByte(4).writeShort(date.getYear());
-    out.writeByte(date.getMonthValue()).writeByte(date.getDayOfMonth());
   }
 
   private static void writeDateTime(PacketWriter out, LocalDateTime value) {
