@@ -81,11 +81,15 @@ public final class TemporaryTables implements TableStore, Catalog {
   public List<Image> images() {
     List<Image> images = new ArrayList<>();
     for (TemporaryTable table : tables.values()) {
-      List<Object[]> rows = new ArrayList<>();
-      table.forEachRow(rows::add);
-      images.add(new Image(table.def(), table.peekAutoIncrement(), rows));
+      images.add(new Image(table.def(), table.peekAutoIncrement(), rows(table.def())));
     }
     return images;
+  }
+
+  public List<Object[]> rows(TableDef table) {
+    List<Object[]> rows = new ArrayList<>();
+    require(ObjectName.of(table)).forEachRow(rows::add);
+    return rows;
   }
 
   /** Adds a table that the session has created on another node. */

@@ -14,6 +14,9 @@ import java.util.Locale;
 public record Credentials(String sha1, String sha256) {
   public static final Credentials NONE = new Credentials("", "");
 
+  /** Matches no password. */
+  public static final Credentials UNKNOWN = new Credentials("0".repeat(40), "");
+
   public static Credentials of(String password) {
     return password.isEmpty()
         ? NONE

@@ -78,14 +78,10 @@ public final class AccountStatements {
   }
 
   private ShowTable createUser(Account account) {
-    Account shown =
-        session.security().isConfigured(account.name())
-            ? session.security().withCredentials(account)
-            : account;
     boolean withHash =
         session.privileges().allows(Privilege.SELECT, Resource.table("mysql", "user"));
     return new ShowTable()
         .longText("CREATE USER for " + account.name())
-        .row(AccountText.createUser(shown, withHash));
+        .row(AccountText.createUser(account, withHash));
   }
 }

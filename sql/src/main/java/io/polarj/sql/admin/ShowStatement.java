@@ -88,8 +88,8 @@ public final class ShowStatement {
       case SLAVE_STATUS -> ShowReplicaStatus.table(engine.server().source(), true);
       case REPLICAS -> ShowReplicas.table(engine.server().replicas(), session, false);
       case SLAVE_HOSTS -> ShowReplicas.table(engine.server().replicas(), session, true);
-      case PLUGINS -> new ShowTable().text("Name", "Status", "Type", "Library", "License");
-      case PRIVILEGES -> privileges();
+      case PLUGINS -> plugins();
+      case PRIVILEGES -> ShowPrivileges.table();
       case PROFILES -> new ShowTable().number("Query_ID").text("Duration", "Query");
     };
   }
@@ -351,17 +351,9 @@ public final class ShowStatement {
     return table;
   }
 
-  private static ShowTable privileges() {
-    ShowTable table = new ShowTable().text("Privilege", "Context", "Comment");
-    for (Privilege privilege : Privilege.values()) {
-      table.row(
-          privilege.sqlName(),
-          Stream.of(Resource.Level.values())
-              .filter(privilege::appliesTo)
-              .map(Enum::name)
-              .collect(Collectors.joining(",")),
-          "");
-    }
+  private ShowTable plugins() {
+    ShowTable table = new ShowTable().text("Name", "Status", "Type", "Library", "License");
+    engine.informationSchema().rows("PLUGINS", session).forEach(row -> table.row(row[0], row[2], row[3], row[5], row[9]));
     return table;
   }
 

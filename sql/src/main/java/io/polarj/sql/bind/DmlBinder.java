@@ -1,5 +1,6 @@
 package io.polarj.sql.bind;
 
+import io.polarj.sql.error.SqlException;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
@@ -120,7 +121,7 @@ final class DmlBinder {
 
   static PolarTable writable(PolarTable table) {
     if (table.virtual()) {
-      throw SqlError.DBACCESS_DENIED.with("", "", table.def().schema());
+      throw new SqlException(SqlError.DBACCESS_DENIED, "Access denied to database '" + table.def().schema() + "'", new VirtualTableWrite(table.def()));
     }
     return table;
   }

@@ -1,5 +1,6 @@
 package io.polarj.sql.catalog;
 
+import io.polarj.sql.monitor.TableActivity;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.schema.TableDef;
@@ -22,7 +23,7 @@ public final class InformationSchema {
    * INFO.
    */
   public InformationSchema(
-      Engine engine, Supplier<List<Object[]>> processes, Supplier<Map<String, Long>> sqlStatus) {
+      Engine engine, TableActivity activity, Supplier<List<Object[]>> processes, Supplier<Map<String, Long>> sqlStatus) {
     catalog = engine.catalog();
     views = new StoredViews(engine.catalog(), new CatalogTables(engine.catalog()));
     add(views.table());
@@ -34,6 +35,15 @@ public final class InformationSchema {
     }
     new GrantViews(engine.catalog()).tables().forEach(this::add);
     VariableViews.tables(catalog, sqlStatus).forEach(this::add);
+    new RoleViews(catalog).tables().forEach(this::add);
+    new ExtensionViews(catalog).tables().forEach(this::add);
+    new ViewUsage(views, new CatalogTables(catalog)).tables().forEach(this::add);
+    new InnodbViews(engine).tables().forEach(this::add);
+    new AdviceViews(engine).tables().forEach(this::add);
+    new ActivityViews(activity).tables().forEach(this::add);
+    SessionViews.tables().forEach(this::add);
+    DigestViews.tables().forEach(this::add);
+    TimeZoneViews.tables().forEach(this::add);
     LockViews.tables().forEach(this::add);
   }
 
@@ -53,6 +63,11 @@ public final class InformationSchema {
     return tables
         .get(SystemTables.key(SystemSchemas.INFORMATION_SCHEMA, "TABLES"))
         .visibleRows(session, selection);
+  }
+
+  /** All rows of a table of information_schema that the session may see. */
+  public List<Object[]> rows(String name, SessionContext session) {
+    return source(SystemTables.queried(SystemSchemas.INFORMATION_SCHEMA, name)).rows(session, List.of());
   }
 
   private record Source(VirtualTable table, Catalog catalog) implements VirtualRows {

@@ -1,5 +1,9 @@
 package io.polarj.sql.catalog;
 
+import java.util.stream.Collectors;
+import java.util.function.Function;
+import io.polarj.sql.session.ProcessInfo;
+import java.time.temporal.ChronoUnit;
 import io.polarj.engine.api.LockReport;
 import io.polarj.engine.api.MetadataLockInfo;
 import io.polarj.engine.api.ObjectName;
@@ -28,7 +32,7 @@ final class LockViews {
   private LockViews() {}
 
   static List<VirtualTable> tables() {
-    return List.of(innodbTrx(), dataLocks(), dataLockWaits(), innodbLockWaits(), metadataLocks());
+    return List.of(innodbTrx(), dataLocks(), dataLockWaits(), metadataLocks(), innodbLockWaits(""), innodbLockWaits("x$"), tableLockWaits(""), tableLockWaits("x$"));
   }
 
   private static VirtualTable innodbTrx() {
@@ -153,8 +157,8 @@ final class LockViews {
     };
   }
 
-  private static VirtualTable innodbLockWaits() {
-    return VirtualTable.in("sys", "innodb_lock_waits")
+  private static VirtualTable innodbLockWaits(String prefix) {
+    return VirtualTable.in("sys", prefix + "innodb_lock_waits")
         .rows(session -> {
           Map<Long, TransactionStatus> active = session.activeTransactions();
           return edges(session, (waiter, blocker) -> summaryRow(waiter, blocker, active));
@@ -203,6 +207,41 @@ final class LockViews {
       "KILL QUERY " + pid,
       "KILL " + pid
     };
+  }
+
+  private static VirtualTable tableLockWaits(String prefix) {
+    return VirtualTable.in("sys", prefix + "schema_table_lock_waits")
+        .namedRows(session -> {
+          Map<Long, ProcessInfo> sessions = new HashMap<>();
+          SessionViews.visible(session).forEach(process -> sessions.put(process.id(), process));
+          List<MetadataLockInfo> locks =
+              session.metadataLocks().stream()
+                  .filter(lock -> !lock.name().isSchema() && sessions.containsKey(lock.connectionId()))
+                  .toList();
+          return locks.stream()
+              .filter(waiting -> !waiting.granted())
+              .flatMap(waiting ->
+                  locks.stream()
+                      .filter(held -> held.granted() && held.name().equals(waiting.name()) && held.connectionId() != waiting.connectionId())
+                      .map(held -> tableWaitRow(waiting, held, sessions)));
+        });
+  }
+
+  private static Row tableWaitRow(MetadataLockInfo waiting, MetadataLockInfo held, Map<Long, ProcessInfo> sessions) {
+    ProcessInfo waiter = sessions.get(waiting.connectionId());
+    Row row = Row.of("object_schema", held.name().schema()).and("object_name", held.name().table());
+    Map.of("waiting_", waiting, "blocking_", held).forEach((side, lock) -> {
+      ProcessInfo owner = sessions.get(lock.connectionId());
+      row.and(side + "thread_id", owner.id())
+          .and(side + "pid", owner.id())
+          .and(side + "account", owner.user() + "@" + owner.host())
+          .and(side + "lock_type", lock.mode())
+          .and(side + "lock_duration", "TRANSACTION");
+    });
+    return row.and("waiting_query", waiter.statement())
+        .and("waiting_query_secs", waiter.seconds())
+        .and("sql_kill_blocking_query", "KILL QUERY " + held.connectionId())
+        .and("sql_kill_blocking_connection", "KILL " + held.connectionId());
   }
 
   private static List<Object[]> edges(

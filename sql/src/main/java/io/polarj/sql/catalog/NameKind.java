@@ -1,5 +1,6 @@
 package io.polarj.sql.catalog;
 
+import java.util.Locale;
 import io.polarj.engine.schema.CheckConstraint;
 import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.ForeignKey;
@@ -19,14 +20,15 @@ enum NameKind {
   REFERENCED_TABLE,
   /** Any constraint, including a unique key. */
   CONSTRAINT,
+  INDEX,
   SCHEMA;
 
   /** The kind of name in a column with this standard name, or null. */
   static NameKind ofColumn(String column) {
-    return switch (column) {
-      case "TABLE_SCHEMA", "INDEX_SCHEMA", "CONSTRAINT_SCHEMA" -> SCHEMA;
+    return switch (column.toUpperCase(Locale.ROOT)) {
+      case "TABLE_SCHEMA", "INDEX_SCHEMA", "CONSTRAINT_SCHEMA", "OBJECT_SCHEMA" -> SCHEMA;
       case "TRIGGER_SCHEMA", "EVENT_OBJECT_SCHEMA", "ROUTINE_SCHEMA", "SPECIFIC_SCHEMA" -> SCHEMA;
-      case "TABLE_NAME", "EVENT_OBJECT_TABLE", "ROUTINE_NAME", "SPECIFIC_NAME" -> OBJECT;
+      case "TABLE_NAME", "EVENT_OBJECT_TABLE", "ROUTINE_NAME", "SPECIFIC_NAME", "OBJECT_NAME" -> OBJECT;
       case "TRIGGER_NAME" -> TRIGGER;
       case "CONSTRAINT_NAME" -> CONSTRAINT;
       case "REFERENCED_TABLE_NAME" -> REFERENCED_TABLE;
@@ -42,6 +44,7 @@ enum NameKind {
       case FOREIGN_KEY -> table.foreignKeys().stream().map(ForeignKey::name);
       case CHECK -> table.checks().stream().map(CheckConstraint::name);
       case REFERENCED_TABLE -> table.foreignKeys().stream().map(ForeignKey::parentTable);
+      case INDEX -> table.indexes().stream().map(IndexDef::name);
       case CONSTRAINT ->
           Stream.concat(
               table.indexes().stream().filter(IndexDef::unique).map(IndexDef::name),

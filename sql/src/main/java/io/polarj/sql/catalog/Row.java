@@ -1,5 +1,7 @@
 package io.polarj.sql.catalog;
 
+import java.time.temporal.ChronoField;
+import java.util.TreeMap;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
@@ -29,10 +31,36 @@ final class Row {
   private static final List<String> TIME_UNITS = List.of("ns", "us", "ms", "s", "min", "h", "d");
   private static final double[] NANOS_PER_UNIT = {1, 1e3, 1e6, 1e9, 60e9, 3600e9, 86400e9};
 
-  private final Map<String, Object> values = new LinkedHashMap<>();
+  private final Map<String, Object> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
   static Row of(String column, Object value) {
     return new Row().and(column, value);
+  }
+
+  /** A row that starts with TABLE_SCHEMA and TABLE_NAME. */
+  static Row of(TableDef table) {
+    return of("TABLE_SCHEMA", table.schema()).and("TABLE_NAME", table.name());
+  }
+
+  /** The inverse of {@link #in}. */
+  static Row read(TableDef table, Object[] values) {
+    Row row = new Row();
+    for (int i = 0; i < values.length; i++) {
+      row.and(table.columns().get(i).name(), values[i]);
+    }
+    return row;
+  }
+
+  String text(String column) {
+    return (String) values.get(column);
+  }
+
+  long number(String column) {
+    return (Long) values.get(column);
+  }
+
+  boolean flag(String column) {
+    return "Y".equals(values.get(column));
   }
 
   Row and(String column, Object value) {
@@ -81,7 +109,8 @@ final class Row {
   private static LocalDateTime time(Instant instant, ColumnType type) {
     ZoneId zone = type.kind() == TypeKind.TIMESTAMP ? ZoneOffset.UTC : ZoneId.systemDefault();
     int step = (int) Math.pow(10, 9 - type.scale());
-    return LocalDateTime.ofInstant(instant, zone).withNano(instant.getNano() / step * step);
+    LocalDateTime time = LocalDateTime.ofInstant(instant, zone);
+ return time.minusNanos(time.get(ChronoField.NANO_OF_SECOND) % step);
   }
 
   /** As in MySQL, an unsigned BIGINT of picoseconds wraps around after 213 days. */

@@ -45,13 +45,12 @@ final class RowVisibility {
 
   private boolean visible(Object[] row) {
     if (table.column("GRANTEE") >= 0) {
-      return text(row, "GRANTEE").equals(privileges.account().quoted())
-          || privileges.allows(Privilege.SELECT, Resource.database("mysql"));
+      return true; // the producers of these tables filter by account
     }
     return switch (table.name()) {
       case "PROCESSLIST" -> privileges.seesSessionsOf(text(row, "USER"));
       case "CHECK_CONSTRAINTS" -> true; // has no table name, so its producer filters
-      case "SCHEMATA" -> privileges.seesDatabaseName(text(row, "SCHEMA_NAME"));
+      case "SCHEMATA", "SCHEMATA_EXTENSIONS" -> privileges.seesDatabaseName(text(row, "SCHEMA_NAME"));
       case "TRIGGERS" ->
           privileges.allows(
               Privilege.TRIGGER,
@@ -78,7 +77,7 @@ final class RowVisibility {
     Resource object =
         Resource.table(schema, Objects.toString(text(row, "VIEW_NAME", "TABLE_NAME"), ""));
     return privileges.sees(
-        Set.of("COLUMNS", "KEY_COLUMN_USAGE").contains(table.name())
+        Set.of("COLUMNS", "COLUMNS_EXTENSIONS", "KEY_COLUMN_USAGE", "ST_GEOMETRY_COLUMNS").contains(table.name())
             ? object.withColumn(text(row, "COLUMN_NAME"))
             : object);
   }

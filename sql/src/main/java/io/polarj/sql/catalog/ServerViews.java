@@ -1,5 +1,6 @@
 package io.polarj.sql.catalog;
 
+import java.util.stream.Stream;
 import io.polarj.sql.lex.Keywords;
 import java.util.List;
 import java.util.function.Supplier;
@@ -29,8 +30,25 @@ final class ServerViews {
                     .map(row -> new Object[] {row[0], row[1]})
                     .toList()),
         VirtualTable.named("PROCESSLIST").rows(s -> processes.get()),
+        VirtualTable.named("PLUGINS")
+            .namedRows(_ ->
+                Stream.of(
+                    plugin("InnoDB", "STORAGE ENGINE"),
+                    plugin("caching_sha2_password", "AUTHENTICATION"),
+                    plugin("mysql_native_password", "AUTHENTICATION"))),
         VirtualTable.named("KEYWORDS")
             .rows(s ->
                 Keywords.reservedWords().stream().map(word -> new Object[] {word, 1L}).toList()));
+  }
+
+  /** PolarJ loads no plugins. These are its built-in features that tools look for by name. */
+  private static Row plugin(String name, String type) {
+    return Row.of("PLUGIN_NAME", name)
+        .and("PLUGIN_VERSION", "1.0")
+        .and("PLUGIN_STATUS", "ACTIVE")
+        .and("PLUGIN_TYPE", type)
+        .and("PLUGIN_AUTHOR", "PolarJ")
+        .and("PLUGIN_DESCRIPTION", "Built into PolarJ")
+        .and("LOAD_OPTION", "FORCE");
   }
 }

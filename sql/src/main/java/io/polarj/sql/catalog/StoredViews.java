@@ -84,11 +84,20 @@ public final class StoredViews {
 
   /** The view's query, or empty if it no longer fits its tables. */
   private Optional<ViewQuery> tryBind(ViewDefinition view, SessionContext session) {
+    return tryBind(view, session, binder);
+  }
+
+  private static Optional<ViewQuery> tryBind(ViewDefinition view, SessionContext session, Binder binder) {
     try {
       return Optional.of(binder.bindView(ViewExpansion.parse(view), session));
     } catch (SqlException invalid) {
       return Optional.empty();
     }
+  }
+
+  /** Whether the view's query binds with the tables of another lookup. */
+  boolean isValid(ViewDefinition view, SessionContext session, TableLookup lookup) {
+    return tryBind(view, session, new Binder(new Unrestricted(lookup))).isPresent();
   }
 
   public ViewQuery query(ViewDefinition view, SessionContext session) {

@@ -83,6 +83,12 @@ public final class SystemTables {
     return QUERIED.get(key(schema, name));
   }
 
+  /** The members of an ENUM or SET column. */
+  static List<String> members(String schema, String name, String column) {
+    TableDef table = declared(schema, name);
+    return table.columns().get(table.column(column)).type().members();
+  }
+
   static String key(String schema, String name) {
     return (schema + "." + name).toUpperCase(Locale.ROOT);
   }

@@ -1,5 +1,7 @@
 package io.polarj.sql.catalog;
 
+import java.util.Locale;
+import io.polarj.sql.account.Resource;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.session.SessionContext;
 import java.util.HashMap;
@@ -39,6 +41,8 @@ record VirtualTable(
     private final TableDef def;
     private final Map<Integer, NameKind> names = new HashMap<>();
 
+    private boolean standardNames = true;
+
     private Builder(TableDef def) {
       this.def = def;
     }
@@ -47,6 +51,12 @@ record VirtualTable(
     Builder name(String column, NameKind kind) {
       names.put(def.column(column), kind);
       return this;
+    }
+
+    /** Selects by these two columns alone, because other standard names mean other objects. */
+    Builder onlyNames(String schemaColumn, String objectColumn) {
+      standardNames = false;
+      return name(schemaColumn, NameKind.SCHEMA).name(objectColumn, NameKind.OBJECT);
     }
 
     VirtualTable rows(Function<SessionContext, List<Object[]>> rows) {
@@ -59,7 +69,7 @@ record VirtualTable(
 
     /** Completes a table that describes the selected objects of the catalog. */
     VirtualTable selectedRows(BiFunction<SessionContext, CatalogSelection, List<Object[]>> rows) {
-      for (int i = 0; i < def.columns().size(); i++) {
+      for (int i = 0; standardNames && i < def.columns().size(); i++) {
         names.computeIfAbsent(i, column -> NameKind.ofColumn(def.columns().get(column).name()));
       }
       return new VirtualTable(
@@ -68,6 +78,14 @@ record VirtualTable(
 
     VirtualTable selectedNamedRows(BiFunction<SessionContext, CatalogSelection, Stream<Row>> rows) {
       return selectedRows((session, selection) -> arrays(rows.apply(session, selection)));
+    }
+
+    /** Completes a table with rows for each selected stored table that the session may see. */
+    VirtualTable perTable(Function<TableDef, Stream<Row>> rows) {
+      return selectedNamedRows((session, selection) ->
+          selection.tables().stream()
+              .filter(table -> session.privileges().sees(Resource.table(table)))
+              .flatMap(rows));
     }
 
     private List<Object[]> arrays(Stream<Row> rows) {

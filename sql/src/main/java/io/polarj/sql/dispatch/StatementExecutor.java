@@ -1,5 +1,9 @@
 package io.polarj.sql.dispatch;
 
+import io.polarj.sql.account.Resource;
+import io.polarj.sql.account.Privilege;
+import io.polarj.sql.bind.VirtualTableWrite;
+import io.polarj.sql.admin.SystemTableWrites;
 import io.polarj.engine.error.EngineException;
 import io.polarj.platform.spill.SpillException;
 import io.polarj.sql.account.Passwords;
@@ -108,8 +112,9 @@ public final class StatementExecutor {
   /** Runs a statement of text. A query or DML statement with a cached plan is not parsed again. */
   public void execute(String sql, ResultSink sink) {
     ParserOptions options = ParserOptions.of(session);
-    if (StatementKind.of(sql, options.lexer()).planned()) {
-      around(sql, false, () -> engine.execute(session, sql, sink));
+    StatementKind kind = StatementKind.of(sql, options.lexer());
+    if (kind.planned()) {
+      around(sql, false, () -> runPlanned(sql, kind, sink));
     } else {
       around(sql, true, () -> run(sql, parse(sql, options), NO_PARAMETERS, sink));
     }
@@ -149,6 +154,19 @@ public final class StatementExecutor {
   /** Drops the statements created with PREPARE. */
   public void deallocateAll() {
     named.clear();
+  }
+
+  private void runPlanned(String sql, StatementKind kind, ResultSink sink) {
+    try {
+      engine.execute(session, sql, sink);
+    } catch (SqlException e) {
+      if (!(e.getCause() instanceof VirtualTableWrite write)) {
+        throw e;
+      }
+      boolean inserts = kind == StatementKind.INSERT || kind == StatementKind.REPLACE;
+      new SystemTableWrites(engine, session)
+          .change(write.table(), inserts, e, result -> engine.execute(session, sql, result), sink);
+    }
   }
 
   /** Also clears the warnings, unless the statement turns out to read them. */
@@ -202,6 +220,8 @@ public final class StatementExecutor {
       case ViewCommand command -> views.run(command, sink);
       case Statement.RenameTable rename when views.renamesViews(rename) ->
           views.rename(rename, sink);
+      case Statement.Ddl ddl when SystemTableWrites.target(ddl, session) != null ->
+          new SystemTableWrites(engine, session).define(ddl, SystemTableWrites.target(ddl, session), sink);
       case LoadData load ->
           engine.load(
               session,
@@ -285,6 +305,9 @@ public final class StatementExecutor {
     }
     SqlException told =
         switch (e) {
+          // Without its cause, a trigger's error cannot pass for one of the calling statement.
+          case SqlException s when s.getCause() instanceof VirtualTableWrite write ->
+              session.privileges().denied(Privilege.INSERT, Resource.database(write.table().schema()));
           case SqlException s -> s;
           case EngineException x ->
               EngineErrors.translated(x, "", engine.server().primaryAddress());

@@ -1,5 +1,6 @@
 package io.polarj.sql.exec;
 
+import io.polarj.sql.monitor.TableActivity;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Table;
@@ -37,12 +38,14 @@ final class PlanRunner {
   private final ServerInfo server;
   private final MemoryPool memory;
   private final SpillSpace spillSpace;
+  private final TableActivity activity;
 
-  PlanRunner(Engine engine, ServerInfo server, MemoryPool memory, SpillSpace spillSpace) {
+  PlanRunner(Engine engine, ServerInfo server, MemoryPool memory, SpillSpace spillSpace, TableActivity activity) {
     this.engine = engine;
     this.server = server;
     this.memory = memory;
     this.spillSpace = spillSpace;
+    this.activity = activity;
   }
 
   void run(SessionContext session, Object[] parameters, ResultSink sink, PlanSource source) {
@@ -114,6 +117,7 @@ final class PlanRunner {
     try (StatementMemory kept =
         StatementMemory.ofStatement(memory, spillSpace, execution.session())) {
       execution.memory(kept);
+      execution.countRowsIn(activity);
       execution.strict(plan.stores());
       execution.ignore(!plan.reads() && !plan.stores());
       for (Expr conversion : plan.basis().narrowedConstants()) {

@@ -1,5 +1,6 @@
 package io.polarj.sql.exec;
 
+import io.polarj.sql.monitor.TableActivity;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.error.EngineException;
 import io.polarj.platform.spill.SpillSpace;
@@ -43,6 +44,7 @@ public final class SqlEngine {
 
   private final Engine engine;
   private final ServerInfo server;
+  private final TableActivity tableActivity;
   private final Binder binder;
   private final InformationSchema informationSchema;
   private final PlanProvider plans;
@@ -57,15 +59,15 @@ public final class SqlEngine {
   public SqlEngine(Engine engine, ServerInfo server, MemoryPool memory, SpillSpace spillSpace) {
     this.engine = engine;
     this.server = server;
+    this.tableActivity = new TableActivity(engine.catalog());
     this.informationSchema =
-        new InformationSchema(
-            engine,
+        new InformationSchema(engine, tableActivity,
             () -> server.processes().stream().map(ProcessInfo::toRow).toList(),
             this::status);
     CatalogTables catalogTables = new CatalogTables(engine.catalog());
     this.binder = new Binder(catalogTables);
     this.plans = new PlanProvider(engine, informationSchema, catalogTables, binder);
-    this.runner = new PlanRunner(engine, server, memory, spillSpace);
+    this.runner = new PlanRunner(engine, server, memory, spillSpace, tableActivity);
     this.ddlRunner = new DdlRunner(engine, server, catalogTables, binder, plans, runner);
   }
 
@@ -256,6 +258,10 @@ public final class SqlEngine {
   /** Checks the query of a new view with the privileges of the session. */
   public ViewQuery bindView(SqlNode query, SessionContext session) {
     return binder.bindView(query, session);
+  }
+
+  public TableActivity tableActivity() {
+    return tableActivity;
   }
 
   public Engine engine() {

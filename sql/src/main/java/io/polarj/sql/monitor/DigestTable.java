@@ -1,5 +1,6 @@
 package io.polarj.sql.monitor;
 
+import java.time.Instant;
 import io.polarj.sql.lex.LexerOptions;
 import java.util.Comparator;
 import java.util.List;
@@ -34,6 +35,13 @@ public final class DigestTable {
     final LongAdder nanos = new LongAdder();
     final LongAdder rowsExamined = new LongAdder();
     final LongAccumulator maxNanos = new LongAccumulator(Math::max, 0);
+    final LongAccumulator minNanos = new LongAccumulator(Math::min, Long.MAX_VALUE);
+    final LongAdder warnings = new LongAdder();
+    final LongAdder lockNanos = new LongAdder();
+    final LongAdder rowsAffected = new LongAdder();
+    final LongAdder rowsSent = new LongAdder();
+    final LongAccumulator firstMillis = new LongAccumulator(Math::min, Long.MAX_VALUE);
+    final LongAccumulator lastMillis = new LongAccumulator(Math::max, 0);
   }
 
   private final Map<Text, StatementDigest> digests = new ConcurrentHashMap<>();
@@ -58,18 +66,47 @@ public final class DigestTable {
     return digest;
   }
 
-  void record(StatementDigest digest, long nanos, long rowsExamined, boolean failed) {
+  void record(StatementDigest digest, SessionStatistics.Cost cost, StatementOutcome outcome) {
     Totals entry = totals.get(digest);
     if (entry == null) {
       entry = insert(digest);
     }
-    entry.calls.increment();
-    entry.nanos.add(nanos);
-    entry.maxNanos.accumulate(nanos);
-    entry.rowsExamined.add(rowsExamined);
-    if (failed) {
-      entry.errors.increment();
+    entry.nanos.add(cost.nanos());
+    entry.minNanos.accumulate(cost.nanos());
+    entry.maxNanos.accumulate(cost.nanos());
+    entry.firstMillis.accumulate(outcome.endMillis());
+    entry.lastMillis.accumulate(outcome.endMillis());
+    add(entry.lockNanos, cost.lockNanos());
+    add(entry.rowsSent, cost.rowsSent());
+    add(entry.rowsExamined, cost.rowsExamined());
+    add(entry.rowsAffected, outcome.rowsAffected());
+    add(entry.warnings, outcome.warnings());
+    add(entry.errors, outcome.failed() ? 1 : 0);
+    entry.calls.increment(); // Last, so that an entry with a call has all its values.
+  }
+
+  /** Most amounts are zero, and skipping them saves an atomic write. */
+  private static void add(LongAdder sum, long amount) {
+    if (amount > 0) {
+      sum.add(amount);
     }
+  }
+
+  public void reset() {
+    totals.clear();
+  }
+
+  public List<DigestTotals> all() {
+    return totals.entrySet().stream()
+        .filter(entry -> entry.getValue().calls.sum() > 0)
+        .map(entry -> snapshot(entry.getKey(), entry.getValue()))
+        .toList();
+  }
+
+  private static DigestTotals snapshot(StatementDigest digest, Totals entry) {
+    return new DigestTotals(digest, entry.calls.sum(), entry.errors.sum(), entry.warnings.sum(), entry.nanos.sum(),
+        entry.minNanos.get(), entry.maxNanos.get(), entry.lockNanos.sum(), entry.rowsAffected.sum(), entry.rowsSent.sum(),
+        entry.rowsExamined.sum(), Instant.ofEpochMilli(entry.firstMillis.get()), Instant.ofEpochMilli(entry.lastMillis.get()));
   }
 
   private synchronized Totals insert(StatementDigest digest) {

@@ -90,7 +90,8 @@ public final class SessionStatistics {
     return text;
   }
 
-  public Cost end(DigestTable table, StatementDigest digest, boolean failed) {
+  public Cost end(DigestTable table, StatementDigest digest, StatementOutcome outcome) {
+ boolean failed = outcome.failed();
     Cost cost =
         new Cost(
             System.nanoTime() - startNanos,
@@ -109,7 +110,7 @@ public final class SessionStatistics {
     }
     if (!hidden) {
       counters.addLatency(cost.nanos());
-      table.record(digest, cost.nanos(), cost.rowsExamined(), failed);
+      table.record(digest, cost, outcome);
     }
     return cost;
   }

@@ -1,5 +1,7 @@
 package io.polarj.sql.operator;
 
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.monitor.TableActivity;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.sql.error.SqlError;
@@ -35,6 +37,7 @@ public final class Execution extends EvalContext implements SearchContext {
   /** The rows that a worker has counted, by counter. Null on the session's thread. */
   private final long[] workerCounts;
 
+  private TableActivity activity;
   private boolean parallelScans;
   private Object[] slots = NO_ROW;
   private long ticks;
@@ -53,6 +56,7 @@ public final class Execution extends EvalContext implements SearchContext {
     super(settings, parent);
     this.transaction = parent.transaction;
     this.tables = parent.tables;
+    this.activity = parent.activity;
     this.workerCounts = new long[COUNTERS.length];
   }
 
@@ -83,6 +87,15 @@ public final class Execution extends EvalContext implements SearchContext {
     } else {
       workerCounts[counter.ordinal()]++;
     }
+  }
+
+  public void countRowsIn(TableActivity nodeActivity) {
+    activity = nodeActivity;
+  }
+
+  /** The counts of a table. Those of the planner's own reads are not reported. */
+  public TableActivity.Counts activity(TableDef table) {
+    return activity == null ? new TableActivity.Counts() : activity.of(table);
   }
 
   void addCounts(Execution worker) {

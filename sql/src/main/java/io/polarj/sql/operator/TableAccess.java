@@ -1,5 +1,6 @@
 package io.polarj.sql.operator;
 
+import io.polarj.sql.monitor.TableActivity;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
@@ -134,6 +135,7 @@ public record TableAccess(
         Row row = entries.next();
         if (row != null) {
           execution.count(StatusCounter.POLARJ_ROWS_EXAMINED);
+          countFetched(execution, 1);
         }
         if (locks != locks(execution)) {
           execution.transaction().releaseUnmatchedRowLocks(locks, locks(execution));
@@ -152,7 +154,18 @@ public record TableAccess(
     int locks = locks(execution);
     execution.count(StatusCounter.HANDLER_READ_KEY);
     Row row = lookUp(execution, key);
+    countFetched(execution, 1);
     return row == null ? null : read(row, outer, execution, locks);
+  }
+
+  /** A search that finds nothing counts as one row, so that its index is not reported as unused. */
+  private void countFetched(Execution execution, long rows) {
+    TableActivity.Counts counts = execution.activity(def);
+    if (type == AccessType.SCAN && index.primary()) {
+      counts.scanned.add(rows);
+    } else {
+      counts.fetched(index).add(Math.max(1, rows));
+    }
   }
 
   private Row lookUp(Execution execution, Object[] key) {
@@ -262,6 +275,7 @@ public record TableAccess(
     private RowCursor cursor;
     private long pauseInterval = Long.MAX_VALUE;
     private long rowsSincePause;
+    private long rowsOfCursor;
 
     Scan(
         Execution execution, Object[] outer, KeyRanges ranges, boolean backward, Savepoint opened) {
@@ -323,10 +337,10 @@ public record TableAccess(
         int locks = locks(execution);
         Row row = cursor.next();
         if (row == null) {
-          cursor.close();
-          cursor = null;
+          closeCursor();
           continue;
         }
+        rowsOfCursor++;
         execution.tick();
         execution.count(
             type == AccessType.SCAN && index.primary()
@@ -345,9 +359,15 @@ public record TableAccess(
     public void close() {
       ranges.close();
       if (cursor != null) {
-        cursor.close();
-        cursor = null;
+        closeCursor();
       }
     }
+
+    private void closeCursor() {
+ cursor.close();
+ cursor = null;
+ countFetched(execution, rowsOfCursor);
+ rowsOfCursor = 0;
+ }
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 public final class RowCollector implements ResultSink {
   private final List<Object[]> rows = new ArrayList<>();
   private List<ResultColumn> columns = List.of();
+  private long affectedRows;
 
   public List<Object[]> rows() {
     return rows;
@@ -30,5 +31,11 @@ public final class RowCollector implements ResultSink {
   public void end() {}
 
   @Override
-  public void ok(long affectedRows, long lastInsertId, String info) {}
+  public void ok(long affectedRows, long lastInsertId, String info) {
+ this.affectedRows = affectedRows;
+ }
+
+ public long affectedRows() {
+ return affectedRows;
+ }
 }

@@ -300,6 +300,11 @@ public final class Session implements SessionContext, Client {
   }
 
   @Override
+  public SessionRegistry sessions() {
+    return services.sessions();
+  }
+
+  @Override
   public LockMonitor lockMonitor() {
     return services.engine().lockMonitor();
   }

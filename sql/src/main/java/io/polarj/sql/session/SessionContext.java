@@ -97,6 +97,9 @@ public interface SessionContext extends EvalSettings, StatementEffects, DdlSessi
   /** Part of the {@link #planKey}. */
   ReadLocking readLocking();
 
+  /** The sessions of this node. */
+  SessionRegistry sessions();
+
   LockMonitor lockMonitor();
 
   /** The metadata locks of all sessions on this node. */

@@ -1,5 +1,7 @@
 package io.polarj.sql.session;
 
+import java.util.concurrent.ConcurrentHashMap;
+import io.polarj.sql.account.AccountName;
 import io.polarj.engine.api.LockMonitor;
 import io.polarj.engine.api.TransactionStatus;
 import io.polarj.sql.account.Privilege;
@@ -17,6 +19,9 @@ import java.util.stream.Stream;
 
 /** The sessions of a node. Thread-safe. */
 public final class SessionRegistry {
+  private static final int MAX_COUNTED_CLIENTS = 10_000;
+
+  private final Map<AccountName, Long> ended = new ConcurrentHashMap<>();
   private final UserLocks userLocks = new UserLocks();
 
   private final AtomicLong temporaryBytes = new AtomicLong();
@@ -55,6 +60,16 @@ public final class SessionRegistry {
     accountUsage.logOut(session);
     statistics.disconnect(session.statistics());
     sessions.remove(key(session));
+    ProcessInfo process = session.process();
+    AccountName client = new AccountName(process.user(), process.host());
+    if (!process.host().isEmpty() && (ended.size() < MAX_COUNTED_CLIENTS || ended.containsKey(client))) {
+      ended.merge(client, 1L, Long::sum);
+    }
+  }
+
+  /** The number of connections that have ended after a login, by user and client address. */
+  public Map<AccountName, Long> endedConnections() {
+    return Map.copyOf(ended);
   }
 
   public NodeStatistics statistics() {

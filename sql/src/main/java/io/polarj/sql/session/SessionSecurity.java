@@ -95,11 +95,6 @@ public final class SessionSecurity {
     configuredCredentials = byUser;
   }
 
-  /** A user of the settings file with its verifiers, for SHOW CREATE USER. */
-  public Account withCredentials(Account configured) {
-    return configured.withLogin(
-        new Account.Login(configuredCredentials.apply(configured.name().user()), false, false));
-  }
 
   /** Continues as the account. Its grants are loaded at the next use. */
   void restore(AccountName account, List<AccountName> roles) {
@@ -188,13 +183,13 @@ public final class SessionSecurity {
     return new AccountCatalog(engine.catalog().objects());
   }
 
-  /** The users of the settings file as accounts, for display. Their verifiers are not included. */
+  /** The users of the settings file as accounts, for display. */
   public List<Account> configuredAccounts() {
     return configuredUsers.stream()
         .sorted()
         .map(user ->
             Account.of(
-                    new AccountName(user, "%"), new Account.Login(Credentials.NONE, false, false))
+                    new AccountName(user, "%"), new Account.Login(configuredCredentials.apply(user), false, false))
                 .editGrants(grants ->
                     Stream.of(Privilege.values())
                         .forEach(privilege -> grants.add(new Grant(privilege, Resource.GLOBAL)))))

@@ -192,4 +192,9 @@ public abstract class DetachedSession implements SessionContext {
   private <T> Object sqlValue(SystemVariable<T> variable) {
     return variable.type().toSql(variable(variable));
   }
+
+  @Override
+  public SessionRegistry sessions() {
+    return new SessionRegistry();
+  }
 }

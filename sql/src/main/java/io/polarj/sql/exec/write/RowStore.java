@@ -1,5 +1,6 @@
 package io.polarj.sql.exec.write;
 
+import io.polarj.sql.monitor.TableActivity;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.LockMode;
@@ -47,6 +48,7 @@ final class RowStore {
   private final Table table;
   private final Execution execution;
   private final Transaction transaction;
+  private final TableActivity.Counts activity;
   private final boolean enforced;
   private final List<ParentCheck> parents = new ArrayList<>();
 
@@ -78,6 +80,7 @@ final class RowStore {
     this.cause = cause;
     depth = cause == null ? 1 : cause.depth + 1;
     transaction = execution.transaction();
+    activity = execution.activity(table.def());
     batch = RowBatch.immediate(table, transaction);
     logged = new ChangeCapture(engine, execution.session()).rows(table.def(), transaction);
     enforced =
@@ -117,6 +120,7 @@ final class RowStore {
   }
 
   void insert(Object[] row, LockMode onDuplicate) {
+ activity.inserted.increment();
     if (onDuplicate == LockMode.SHARED) {
       batch.insert(row, index -> lockParents(index, row));
     } else {
@@ -140,6 +144,7 @@ final class RowStore {
   }
 
   void update(Row before, Object[] after) {
+    activity.updated.increment();
     updating = true;
     boolean parentsLocked = missingParent(before, after) == null;
     try {
@@ -166,6 +171,7 @@ final class RowStore {
   }
 
   void delete(Row row) {
+ activity.deleted.increment();
     updating = false;
     if (children().isEmpty()) {
       batch.delete(row);

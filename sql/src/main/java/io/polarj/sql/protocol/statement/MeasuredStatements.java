@@ -1,5 +1,6 @@
 package io.polarj.sql.protocol.statement;
 
+import io.polarj.sql.monitor.StatementOutcome;
 import io.polarj.sql.dispatch.StatementExecutor;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.LexerOptions;
@@ -86,7 +87,9 @@ public final class MeasuredStatements {
   }
 
   private void end(String sql, StatementDigest digest, boolean failed) {
-    SessionStatistics.Cost cost = session.statistics().end(node.digests(), digest, failed);
+    StatementOutcome outcome =
+        new StatementOutcome(failed, session.rowCount(), failed ? 0 : session.warningCount(), session.services().clock().wallMillis());
+    SessionStatistics.Cost cost = session.statistics().end(node.digests(), digest, outcome);
     if (cost.nanos() >= slowNanos
         && cost.rowsExamined() >= session.variable(SlowLogVariables.MIN_EXAMINED_ROWS)
         && !session.statistics().internal()) {
