@@ -9,6 +9,7 @@ SqlNode SqlInsert() :
     SqlIdentifier alias = null;
     final SqlNodeList targets = new SqlNodeList(SqlParserPos.ZERO);
     final SqlNodeList values = new SqlNodeList(SqlParserPos.ZERO);
+    SqlNodeList columnAliases = null;
     final SqlNodeList duplicateTargets = new SqlNodeList(SqlParserPos.ZERO);
     final SqlNodeList duplicateValues = new SqlNodeList(SqlParserPos.ZERO);
     final Span s;
@@ -41,13 +42,13 @@ SqlNode SqlInsert() :
             source = OrderedQueryOrExpr(ExprContext.ACCEPT_QUERY)
         )
     )
-    [ <AS> alias = SimpleIdentifier() ]
+    [ <AS> alias = SimpleIdentifier() [ columnAliases = InsertColumns() ] ]
     [ <ON_DUPLICATE_KEY_UPDATE> Assignments(duplicateTargets, duplicateValues) ]
     {
         if (mode == Statement.InsertMode.REPLACE && duplicateTargets.size() > 0) {
             throw new ParseException("REPLACE replaces");
         }
-        return new MySqlInsert(s.end(this), mode, table, source, columns, alias, duplicateTargets, duplicateValues);
+        return new MySqlInsert(s.end(this), mode, table, source, columns, alias, columnAliases, duplicateTargets, duplicateValues);
     }
 }
 

@@ -247,14 +247,14 @@ final class ProxyTest {
       String state = "SELECT state FROM information_schema.processlist WHERE id = " + id;
       CompletableFuture<Throwable> cancelled =
           CompletableFuture.supplyAsync(
-              () -> catchThrowable(() -> statement.execute("SELECT SLEEP(600)")),
+              () -> catchThrowable(() -> statement.execute("SELECT SLEEP(600) FROM digits")),
               Thread::startVirtualThread);
       ProxiedCluster.await().until(() -> admin.run(state).startsWith("executing on replica"));
       statement.cancel();
       assertThat(cancelled.get()).isInstanceOf(SQLException.class);
       assertThat(session.run("SELECT CONNECTION_ID()")).isEqualTo(id);
 
-      CompletableFuture<String> killed = session.start("SELECT SLEEP(600)");
+      CompletableFuture<String> killed = session.start("SELECT SLEEP(600) FROM digits");
       ProxiedCluster.await().until(() -> admin.run(state).startsWith("executing on replica"));
       admin.run("KILL " + id);
       assertThatThrownBy(killed::get).hasStackTraceContaining("SLEEP");

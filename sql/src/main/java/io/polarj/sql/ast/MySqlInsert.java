@@ -13,6 +13,7 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 public final class MySqlInsert extends SqlInsert {
   private final Statement.InsertMode mode;
   private final SqlIdentifier rowAlias;
+  private final SqlNodeList columnAliases;
   private final SqlNodeList duplicateTargets;
   private final SqlNodeList duplicateValues;
 
@@ -23,11 +24,13 @@ public final class MySqlInsert extends SqlInsert {
       SqlNode source,
       SqlNodeList columns,
       SqlIdentifier rowAlias,
+      SqlNodeList columnAliases,
       SqlNodeList duplicateTargets,
       SqlNodeList duplicateValues) {
     super(pos, SqlNodeList.EMPTY, table, source, columns);
     this.mode = mode;
     this.rowAlias = rowAlias;
+    this.columnAliases = columnAliases;
     this.duplicateTargets = duplicateTargets;
     this.duplicateValues = duplicateValues;
   }
@@ -39,6 +42,11 @@ public final class MySqlInsert extends SqlInsert {
   /** The name of the new row in ON DUPLICATE KEY UPDATE, or null. */
   public SqlIdentifier rowAlias() {
     return rowAlias;
+  }
+
+  /** The names that the row alias gives to the inserted columns, or null. */
+  public SqlNodeList columnAliases() {
+    return columnAliases;
   }
 
   /** The columns that ON DUPLICATE KEY UPDATE assigns; empty if the clause is absent. */

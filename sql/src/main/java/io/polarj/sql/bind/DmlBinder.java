@@ -87,7 +87,7 @@ final class DmlBinder {
       }
       source = result.rel();
     }
-    List<BoundAssignment> onDuplicate = onDuplicate(statement, table, input, source);
+    List<BoundAssignment> onDuplicate = onDuplicate(statement, table, targets, input, source);
     return new BoundInsert(
         statement.mode(),
         table,
@@ -207,18 +207,22 @@ final class DmlBinder {
   private ExpressionBinder.Hook defaultsHook(TableDef def) {
     return expression -> {
       if (expression instanceof SqlCall call && call.getOperator() == MySqlOperators.DEFAULT_OF) {
-        int column = column(call.operand(0));
-        RexNode value = defaultOf(def, def.columns().get(column));
-        if (value != null && !RelOptUtil.InputFinder.bits(value).isEmpty()) {
-          throw SqlError.DEFAULT_OF_EXPRESSION.with();
-        }
-        if (value == null) {
-          throw SqlError.NO_DEFAULT_FOR_FIELD.with(def.columns().get(column).name());
-        }
-        return value;
+        return defaultFunction(def, column(call.operand(0)));
       }
       return null;
     };
+  }
+
+  /** The value of DEFAULT(column). */
+  RexNode defaultFunction(TableDef def, int column) {
+    RexNode value = defaultOf(def, def.columns().get(column));
+    if (value != null && !RelOptUtil.InputFinder.bits(value).isEmpty()) {
+      throw SqlError.DEFAULT_OF_EXPRESSION.with();
+    }
+    if (value == null) {
+      throw SqlError.NO_DEFAULT_FOR_FIELD.with(def.columns().get(column).name());
+    }
+    return value;
   }
 
   private int column(SqlIdentifier written) {
@@ -261,7 +265,7 @@ final class DmlBinder {
   }
 
   private List<BoundAssignment> onDuplicate(
-      MySqlInsert statement, PolarTable table, InsertSource input, RelNode query) {
+      MySqlInsert statement, PolarTable table, List<Integer> targets, InsertSource input, RelNode query) {
     if (statement.duplicateTargets().isEmpty()) {
       return List.of();
     }
@@ -269,7 +273,11 @@ final class DmlBinder {
     int columns = def.columns().size();
     SqlNode from = new TableReference((SqlIdentifier) statement.getTargetTable());
     List<Source> sources = new ArrayList<>(List.of(route.named()));
-    if (statement.rowAlias() != null) {
+    if (statement.columnAliases() != null) {
+      AliasedRow row = new AliasedRow(statement, def, targets);
+      from = join(from, row.table());
+      sources.add(row.source(route.base().fields(), columns));
+    } else if (statement.rowAlias() != null) {
       SqlParserPos pos = SqlParserPos.ZERO;
       SqlNode inserted = SqlStdOperatorTable.AS.createCall(pos, from, statement.rowAlias());
       from = join(from, inserted);

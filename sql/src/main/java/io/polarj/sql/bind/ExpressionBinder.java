@@ -1,5 +1,7 @@
 package io.polarj.sql.bind;
 
+import io.polarj.engine.schema.ColumnDef;
+import io.polarj.sql.validate.MySqlValidator;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.CastType;
@@ -157,7 +159,7 @@ final class ExpressionBinder {
   private RexNode own(SqlCall e) {
     String name = e.getOperator().getName();
     if (e.getOperator() == MySqlOperators.DEFAULT_OF) {
-      throw SqlError.NOT_SUPPORTED_YET.with("DEFAULT in an expression");
+ return columnDefault(e);
     }
     if (e.getOperator() == MySqlOperators.INSERTED_VALUE) {
       throw SqlError.NOT_SUPPORTED_YET.with("VALUES() outside of ON DUPLICATE KEY UPDATE");
@@ -204,6 +206,19 @@ final class ExpressionBinder {
         ? bind.rex.call(
             type, FunctionLibrary.find(MySqlFunction.CAST_LENGTH), cast, bind.rex.constant(length))
         : cast;
+  }
+
+  private RexNode columnDefault(SqlCall e) {
+    MySqlValidator.DefaultSource source = bind.validator.defaultSource(e);
+    if (source == null) {
+      throw SqlError.NOT_SUPPORTED_YET.with("DEFAULT of anything but a column of a table in FROM");
+    }
+    ColumnDef column = source.table().columns().get(source.column());
+    if (column.hasExpressionDefault()) {
+      throw SqlError.DEFAULT_OF_EXPRESSION.with();
+    }
+    RexNode value = new DmlBinder(bind, new QueryBinder(bind)).defaultFunction(source.table(), source.column());
+    return bind.rex.cast(value, column.type());
   }
 
   private RexNode regexp(SqlCall e) {

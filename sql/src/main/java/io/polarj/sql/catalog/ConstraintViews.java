@@ -1,5 +1,6 @@
 package io.polarj.sql.catalog;
 
+import io.polarj.sql.session.SessionContext;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.CheckConstraint;
 import io.polarj.engine.schema.ColumnDef;
@@ -31,7 +32,7 @@ record ConstraintViews(Catalog catalog) {
             .selectedRows((_, selection) -> collect(selection, ConstraintViews::constraints)),
         view("CHECK_CONSTRAINTS", NameKind.CHECK)
             .selectedRows((session, selection) ->
-                collect(selection, (table, rows) -> checks(table, rows, session.privileges()))),
+                collect(selection, (table, rows) -> checks(table, rows, session))),
         view("REFERENTIAL_CONSTRAINTS", NameKind.FOREIGN_KEY)
             .selectedRows((_, selection) -> collect(selection, this::foreignKeys)));
   }
@@ -112,9 +113,12 @@ record ConstraintViews(Catalog catalog) {
     }
   }
 
-  private static void checks(TableDef table, Rows rows, Privileges privileges) {
-    if (privileges.sees(Resource.table(table))) {
-      table.checks().forEach(check -> rows.add(check.name(), check.condition()));
+  private static void checks(TableDef table, Rows rows, SessionContext session) {
+    if (session.privileges().sees(Resource.table(table))) {
+      for (CheckConstraint check : table.checks()) {
+        String condition = CanonicalText.of(check.condition(), table, session);
+        rows.add(check.name(), condition.substring(1, condition.length() - 1));
+      }
     }
   }
 

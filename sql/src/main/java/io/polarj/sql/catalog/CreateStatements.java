@@ -33,12 +33,14 @@ public final class CreateStatements {
   private static final Pattern HEX_OF_ASCII = Pattern.compile("0x(?:[0-7][0-9A-F])++");
 
   private final Catalog catalog;
+  private final SessionContext session;
   private final ZoneId zone;
   private final String quote;
   private final boolean alwaysQuote;
 
   public CreateStatements(Catalog catalog, SessionContext session) {
     this.catalog = catalog;
+    this.session = session;
     this.zone = session.timeZone();
     this.quote = session.sqlMode(SqlMode.ANSI_QUOTES) ? "\"" : "`";
     this.alwaysQuote = session.variable(Variables.SQL_QUOTE_SHOW_CREATE);
@@ -76,7 +78,7 @@ public final class CreateStatements {
         .forEach(key -> lines.add("  " + ForeignKeyText.definition(key, table.schema())));
     for (CheckConstraint check : table.checks()) {
       String enforcement = check.enforced() ? "" : " /*!80016 NOT ENFORCED */";
-      lines.add("  CONSTRAINT " + name(check.name()) + " CHECK " + check.condition() + enforcement);
+      lines.add("  CONSTRAINT " + name(check.name()) + " CHECK " + CanonicalText.of(check.condition(), table, session) + enforcement);
     }
     StringBuilder text =
         new StringBuilder(table.temporary() ? "CREATE TEMPORARY TABLE " : "CREATE TABLE ")

@@ -42,6 +42,11 @@ public class EvalContext {
   /** Called before using state that spans rows. It fails on a worker of a parallel scan. */
   public void requireSessionThread() {}
 
+  /** Whether the statement is known to use no stored table. */
+  public boolean withoutTables() {
+    return false;
+  }
+
   public Object parameter(int index) {
     return parameters[index];
   }

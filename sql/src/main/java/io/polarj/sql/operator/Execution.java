@@ -109,6 +109,11 @@ public final class Execution extends EvalContext implements SearchContext {
     return transaction;
   }
 
+  @Override
+  public boolean withoutTables() {
+    return tables != null && tables.length == 0;
+  }
+
   /** The table with that ordinal in the plan's list. */
   public Table table(int ordinal) {
     return tables[ordinal];

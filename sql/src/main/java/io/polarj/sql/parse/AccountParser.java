@@ -208,7 +208,7 @@ final class AccountParser {
         return Credentials.ofNativeHash(string());
       }
       if (!tokens.peek().is("BY")) {
-        throw SqlError.NOT_SUPPORTED_YET.with("IDENTIFIED WITH without BY or AS");
+        return Credentials.NONE;
       }
     }
     tokens.expect("BY");

@@ -186,7 +186,7 @@ final class LoadDataParser {
             ? null
             : new SqlNodeList(
                 names.stream().map(name -> new SqlIdentifier(name, POS)).toList(), POS),
-        null,
+        null, null,
         assigned,
         values);
   }

@@ -1,5 +1,7 @@
 package io.polarj.sql.validate;
 
+import io.polarj.engine.schema.TableDef;
+import java.util.Map;
 import io.polarj.engine.schema.Coercibility;
 import io.polarj.engine.schema.Collation;
 import io.polarj.sql.account.Privilege;
@@ -67,6 +69,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
           .withCallRewrite(false)
           .withTypeCoercionEnabled(false)
           .withConformance(SqlConformanceEnum.LENIENT);
+  private final IdentityHashMap<SqlCall, DefaultSource> defaultSources = new IdentityHashMap<>();
   private final CatalogReader catalog;
   private final SessionContext session;
   private final List<ParameterType> parameterTypes;
@@ -285,6 +288,28 @@ public final class MySqlValidator extends SqlValidatorImpl {
         .ifPresent(table ->
             setValidatedNodeType(
                 call, MySqlTypes.of(table.columns().get(table.column(name)).type(), true)));
+  }
+
+  /** Resolves DEFAULT(column) if it names a column of exactly one table in FROM. */
+  boolean resolveDefault(SqlCall call, FromColumns from) {
+    List<Column> found = from.candidates(ColumnName.of(call.operand(0)));
+    if (found.size() != 1 || found.getFirst().item().table() == null) {
+      return false;
+    }
+    Column column = found.getFirst();
+    TableDef table = column.item().table().def();
+    views().columnRead(column).require();
+    defaultSources.put(call, new DefaultSource(table, column.ordinal()));
+    setValidatedNodeType(call, MySqlTypes.of(table.columns().get(column.ordinal()).type(), true));
+    return true;
+  }
+
+  /** The column whose default DEFAULT(column) returns. */
+  public record DefaultSource(TableDef table, int column) {}
+
+  /** Null if the call names no column of a table in FROM. */
+  public DefaultSource defaultSource(SqlCall call) {
+    return defaultSources.get(call);
   }
 
   public RelDataType parameterType(int index) {

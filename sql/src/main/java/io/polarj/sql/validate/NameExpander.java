@@ -50,6 +50,9 @@ final class NameExpander extends SqlShuttle {
 
   @Override
   public SqlNode visit(SqlCall call) {
+    if (call.getOperator().equals(MySqlOperators.DEFAULT_OF) && validator.resolveDefault(call, scope.from)) {
+      return call;
+    }
     if (call.getOperator().equals(MySqlOperators.INSERTED_VALUE)
         || call.getOperator().equals(MySqlOperators.DEFAULT_OF)) {
       validator.typeAsTargetColumn(call, scope.from);

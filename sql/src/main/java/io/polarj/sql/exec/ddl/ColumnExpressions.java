@@ -1,5 +1,6 @@
 package io.polarj.sql.exec.ddl;
 
+import io.polarj.sql.catalog.CanonicalText;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.Generation;
@@ -131,18 +132,8 @@ record ColumnExpressions(TableDef table, SessionContext session) {
         : column;
   }
 
-  /** A valid expression as MySQL prints it, provided that this text binds to the same tree. */
   String canonical(String sql) {
-    try {
-      String printed =
-          "(" + QueryText.ofRowExpression(TableExpressions.validate(sql, table, session)) + ")";
-      return TableExpressions.bind(printed, table, session)
-              .equals(TableExpressions.bind(sql, table, session))
-          ? printed
-          : sql;
-    } catch (SqlException unprintable) {
-      return sql; // The printer refuses variables, for example.
-    }
+    return CanonicalText.of(sql, table, session);
   }
 
   /** The columns that a column's expression reads directly. */

@@ -1,5 +1,7 @@
 package io.polarj.sql.expr.builtin;
 
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.expr.EvalContext;
 import static io.polarj.sql.expr.function.FunctionRegistry.alias;
 import static io.polarj.sql.expr.function.FunctionRegistry.always;
 import static io.polarj.sql.expr.function.FunctionRegistry.text;
@@ -74,7 +76,7 @@ public final class SessionFunctions {
         1,
         1,
         always(MySqlTypes.BIGINT),
-        (a, c) -> sleep(a[0] == null ? 0 : Values.toDouble(a[0]), c.session()));
+        (a, c) -> sleep(a[0] == null ? 0 : Values.toDouble(a[0]), c));
   }
 
   private static Expr assignment(RexCall call, List<Expr> operands) {
@@ -140,10 +142,19 @@ public final class SessionFunctions {
                     c.session().userLocks().holder(Values.toText(a[0]), c.session()) == null));
   }
 
-  private static Object sleep(double seconds, SessionContext session) {
+  /** As in MySQL, an interrupted statement without tables does not fail, and SLEEP returns 1. */
+  private static Object sleep(double seconds, EvalContext context) {
+ SessionContext session = context.session();
     long end = System.nanoTime() + (long) (Math.min(seconds, 1e6) * 1e9);
     for (long left = end - System.nanoTime(); left > 0; left = end - System.nanoTime()) {
-      session.checkInterrupted();
+      try {
+        session.checkInterrupted();
+      } catch (SqlException interrupted) {
+        if (!context.withoutTables() || (session.programs() != null && session.programs().running())) {
+          throw interrupted;
+        }
+        return 1L;
+      }
       LockSupport.parkNanos(Math.min(left, SLEEP_SLICE_NANOS));
     }
     return 0L;

@@ -1,0 +1,28 @@
+package io.polarj.sql.catalog;
+
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.bind.TableExpressions;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.session.SessionContext;
+
+/** Prints the expressions of a table's definition as MySQL does. */
+public final class CanonicalText {
+  private CanonicalText() {}
+
+  /**
+   * Takes and returns a valid expression in parentheses. It stays as written unless the printed
+   * text binds to the same tree.
+   */
+  public static String of(String sql, TableDef table, SessionContext session) {
+    try {
+      String printed =
+          "(" + QueryText.ofRowExpression(TableExpressions.validate(sql, table, session)) + ")";
+      return TableExpressions.bind(printed, table, session)
+              .equals(TableExpressions.bind(sql, table, session))
+          ? printed
+          : sql;
+    } catch (SqlException unprintable) {
+      return sql; // The printer refuses variables, for example.
+    }
+  }
+}

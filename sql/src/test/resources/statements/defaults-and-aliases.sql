@@ -1,0 +1,21 @@
+# DEFAULT(column) in queries, column aliases of a new row, and an interrupted SLEEP.
+CREATE TABLE t (id INT PRIMARY KEY, a INT DEFAULT 42, s VARCHAR(9) DEFAULT 'x', d DECIMAL(5,2) DEFAULT 1.5, day DATE DEFAULT '2020-02-29', e ENUM('p','q') DEFAULT 'q', n INT, computed INT DEFAULT (1 + 1), bits BIT(3) DEFAULT b'101', big BIGINT UNSIGNED DEFAULT 18446744073709551615);
+CREATE TABLE u (id INT PRIMARY KEY, a VARCHAR(3) DEFAULT '007');
+INSERT INTO t (id) VALUES (1);
+INSERT INTO u VALUES (1, 'z');
+SELECT DEFAULT(a), DEFAULT(s), DEFAULT(d), DEFAULT(day), DEFAULT(e), DEFAULT(n), DEFAULT(a) + 1, DEFAULT(bits) + 0, DEFAULT(big) FROM t;
+SELECT DEFAULT(t.a), DEFAULT(x.a) FROM t JOIN u x USING (id);
+SELECT id FROM t WHERE a = DEFAULT(a) AND day = DEFAULT(day);
+SELECT DEFAULT(id) FROM t;
+SELECT DEFAULT(computed) FROM t;
+INSERT INTO t (id, a) VALUES (1, 7) AS n (x, y) ON DUPLICATE KEY UPDATE a = y;
+INSERT INTO t (s, id) VALUES ('new', 1) AS fresh (word, k) ON DUPLICATE KEY UPDATE s = CONCAT(s, fresh.word), a = a + k;
+INSERT INTO t (id, a) VALUES (1, 5) AS fresh (a, id) ON DUPLICATE KEY UPDATE n = 10 * fresh.a + fresh.id;
+INSERT INTO t SET id = 1, a = 3 AS fresh (x, y) ON DUPLICATE KEY UPDATE d = (SELECT y + 1);
+SELECT id, a, s, n, d FROM t;
+INSERT INTO u VALUES (1, 'w') AS n (x, y) ON DUPLICATE KEY UPDATE a = y;
+SELECT * FROM u;
+INSERT INTO u VALUES (1, 'w') AS n (x) ON DUPLICATE KEY UPDATE a = x;
+INSERT INTO u VALUES (1, 'w') AS n (x, y) ON DUPLICATE KEY UPDATE a = n.a;
+INSERT INTO u VALUES (1, 'w') AS n (x, x) ON DUPLICATE KEY UPDATE a = x;
+SELECT /*+ MAX_EXECUTION_TIME(20) */ SLEEP(60) AS interrupted;
