@@ -57,9 +57,9 @@ CREATE TABLE copy LIKE orders;
 INSERT INTO copy (status) VALUES (9);
 = error 3819 HY000: Check constraint 'copy_chk_1' is violated.
 SHOW CREATE TABLE copy;
-differs: a CHECK condition is shown as it was written
+differs: the literals of a CHECK condition are shown without their character set
 = Table | Create Table
-= copy | CREATE TABLE `copy` (\n  `id` bigint NOT NULL AUTO_INCREMENT,\n  `status` tinyint DEFAULT NULL,\n  `price` decimal(10,2) DEFAULT NULL,\n  `kind` varchar(10) DEFAULT NULL,\n  PRIMARY KEY (`id`),\n  CONSTRAINT `copy_chk_1` CHECK (status BETWEEN 0 AND 2),\n  CONSTRAINT `copy_chk_2` CHECK (price < 1000 OR status IS NULL),\n  CONSTRAINT `copy_chk_3` CHECK (kind IN ('a', 'b')),\n  CONSTRAINT `copy_chk_4` CHECK (price > 0)\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci
+= copy | CREATE TABLE `copy` (\n  `id` bigint NOT NULL AUTO_INCREMENT,\n  `status` tinyint DEFAULT NULL,\n  `price` decimal(10,2) DEFAULT NULL,\n  `kind` varchar(10) DEFAULT NULL,\n  PRIMARY KEY (`id`),\n  CONSTRAINT `copy_chk_1` CHECK ((`status` between 0 and 2)),\n  CONSTRAINT `copy_chk_2` CHECK (((`price` < 1000) or (`status` is null))),\n  CONSTRAINT `copy_chk_3` CHECK ((`kind` in ('a','b'))),\n  CONSTRAINT `copy_chk_4` CHECK ((`price` > 0))\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci
 CREATE TABLE rates (id INT PRIMARY KEY, factor DECIMAL(5, 2), CHECK (factor < 10));
 = rows 0
 INSERT INTO rates VALUES (1, 2), (2, 9);

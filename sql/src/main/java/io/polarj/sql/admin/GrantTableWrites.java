@@ -2,10 +2,10 @@ package io.polarj.sql.admin;
 
 import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.Engine;
-import io.polarj.platform.FormatLevel;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.temporary.TemporaryTables;
+import io.polarj.platform.FormatLevel;
 import io.polarj.sql.account.Account;
 import io.polarj.sql.account.AccountCatalog;
 import io.polarj.sql.account.AccountName;
@@ -15,8 +15,8 @@ import io.polarj.sql.catalog.GrantTable;
 import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
-import io.polarj.sql.result.RowCollector;
 import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.result.RowCollector;
 import io.polarj.sql.session.Session;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -45,7 +45,8 @@ final class GrantTableWrites {
   private static final String RELOADED = "#reloaded ";
 
   /** MySQL's own accounts, which only define its system views. */
-  private static final Set<String> RESERVED_USERS = Set.of("mysql.infoschema", "mysql.session", "mysql.sys");
+  private static final Set<String> RESERVED_USERS =
+      Set.of("mysql.infoschema", "mysql.session", "mysql.sys");
 
   private final SqlEngine engine;
   private final Session session;
@@ -74,7 +75,9 @@ final class GrantTableWrites {
     store(table, RELOADED, List.of());
     session.note(
         SqlError.UNKNOWN,
-        "Accounts are kept until rows for them are inserted into mysql." + table.def().name() + ". Use DROP USER or REVOKE to remove them");
+        "Accounts are kept until rows for them are inserted into mysql."
+            + table.def().name()
+            + ". Use DROP USER or REVOKE to remove them");
   }
 
   /** CREATE TABLE is valid only after DROP TABLE. */
@@ -113,7 +116,10 @@ final class GrantTableWrites {
     }
     rows.put(table, byOwner(table, after));
     Set<AccountName> changed = changed(byOwner(table, before), rows.get(table));
-    engine.ddl().changeObjects(session, List.of(), objects -> apply(objects, changed, rows, reloaded != null));
+    engine
+        .ddl()
+        .changeObjects(
+            session, List.of(), objects -> apply(objects, changed, rows, reloaded != null));
     if (reloaded != null) {
       store(table, RELOADED, after);
     }
@@ -121,7 +127,8 @@ final class GrantTableWrites {
   }
 
   private List<Object[]> currentRows(GrantTable table) {
-    return Stream.concat(session.configuredAccounts().stream(), session.security().accounts().all().stream())
+    return Stream.concat(
+            session.configuredAccounts().stream(), session.security().accounts().all().stream())
         .flatMap(account -> table.rows(account).stream())
         .toList();
   }
@@ -139,7 +146,9 @@ final class GrantTableWrites {
   }
 
   private static Set<String> comparable(List<Object[]> rows) {
-    return rows == null ? Set.of() : rows.stream().map(Arrays::deepToString).collect(Collectors.toSet());
+    return rows == null
+        ? Set.of()
+        : rows.stream().map(Arrays::deepToString).collect(Collectors.toSet());
   }
 
   private CatalogObjects apply(
@@ -164,7 +173,11 @@ final class GrantTableWrites {
         Account.Login none = new Account.Login(Credentials.NONE, false, false);
         accounts.put(storable(rebuilt(account != null ? account : Account.of(name, none), rows)));
       } else if (reloading) {
-        session.note(SqlError.UNKNOWN, "The rows of " + name.quoted() + " apply when this session loads that account into mysql.user");
+        session.note(
+            SqlError.UNKNOWN,
+            "The rows of "
+                + name.quoted()
+                + " apply when this session loads that account into mysql.user");
       } else {
         throw SqlError.USER_DOES_NOT_EXIST.with(name.quoted());
       }
@@ -180,10 +193,13 @@ final class GrantTableWrites {
     if (name.user().isEmpty()) {
       return "anonymous accounts are not supported";
     }
-    return RESERVED_USERS.contains(name.user()) ? "this name is reserved for MySQL's own use" : null;
+    return RESERVED_USERS.contains(name.user())
+        ? "this name is reserved for MySQL's own use"
+        : null;
   }
 
-  private Account rebuilt(Account original, Map<GrantTable, Map<AccountName, List<Object[]>>> rows) {
+  private Account rebuilt(
+      Account original, Map<GrantTable, Map<AccountName, List<Object[]>>> rows) {
     AccountName name = original.name();
     Account account = original;
     for (GrantTable table : rows.keySet()) {
@@ -207,7 +223,9 @@ final class GrantTableWrites {
     if (!account.login().limits().isEmpty()) {
       storage.requireFormat(FormatLevel.V0_3, "An account limit");
     }
-    return storage.formatLevel().atLeast(FormatLevel.V0_3) ? account : AccountCatalog.inFormerFormat(account);
+    return storage.formatLevel().atLeast(FormatLevel.V0_3)
+        ? account
+        : AccountCatalog.inFormerFormat(account);
   }
 
   /** The rows of a copy, or null if there is no such copy. */

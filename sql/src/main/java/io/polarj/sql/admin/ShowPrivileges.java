@@ -23,7 +23,8 @@ final class ShowPrivileges {
 
   private static String context(Privilege privilege) {
     return switch (privilege) {
-      case SELECT, INSERT, UPDATE, DELETE, ALTER, INDEX, CREATE_VIEW, SHOW_VIEW, TRIGGER -> "Tables";
+      case SELECT, INSERT, UPDATE, DELETE, ALTER, INDEX, CREATE_VIEW, SHOW_VIEW, TRIGGER ->
+          "Tables";
       case CREATE -> "Databases,Tables,Indexes";
       case DROP, REFERENCES -> "Databases,Tables";
       case CREATE_ROUTINE, CREATE_TEMPORARY_TABLES, LOCK_TABLES -> "Databases";

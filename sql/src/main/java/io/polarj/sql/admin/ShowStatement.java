@@ -30,7 +30,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** SHOW and DESCRIBE. */
@@ -80,6 +79,7 @@ public final class ShowStatement {
       case STATUS -> StatusVariables.table(session, engine, false);
       case PROCESSLIST -> processes(show.full());
       case ENGINE_INNODB_STATUS -> InnodbStatus.table(session);
+      case ENGINE_DETAILS -> new ShowTable().text("Type", "Name", "Status");
       case ENGINES -> engines();
       case COLLATION -> collations();
       case CHARACTER_SET -> characterSets();
@@ -353,7 +353,10 @@ public final class ShowStatement {
 
   private ShowTable plugins() {
     ShowTable table = new ShowTable().text("Name", "Status", "Type", "Library", "License");
-    engine.informationSchema().rows("PLUGINS", session).forEach(row -> table.row(row[0], row[2], row[3], row[5], row[9]));
+    engine
+        .informationSchema()
+        .rows("PLUGINS", session)
+        .forEach(row -> table.row(row[0], row[2], row[3], row[5], row[9]));
     return table;
   }
 

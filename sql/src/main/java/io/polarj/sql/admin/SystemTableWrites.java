@@ -2,6 +2,8 @@ package io.polarj.sql.admin;
 
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.account.Privilege;
+import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.catalog.GrantTable;
@@ -34,7 +36,8 @@ public final class SystemTableWrites {
     TableName written =
         switch (ddl) {
           case Statement.Truncate truncate -> truncate.table();
-          case Statement.DropTable drop when drop.ifExists() && drop.names().size() == 1 -> drop.names().getFirst();
+          case Statement.DropTable drop when drop.ifExists() && drop.names().size() == 1 ->
+              drop.names().getFirst();
           case Statement.CreateTable create when create.rows() == null -> create.name();
           case Statement.AlterTable alter when alter.actions().isEmpty() -> alter.table();
           default -> null;
@@ -75,15 +78,17 @@ public final class SystemTableWrites {
       session.sessions().statistics().digests().reset();
     } else if (table.name().startsWith("table_io_waits_summary_")) {
       engine.tableActivity().reset();
-    } else {
-      throw SqlError.WRONG_PERFSCHEMA_USAGE.with();
+    } else if (!table.name().matches(".*_(summary|history|histogram).*")) { // Those are empty.
+      throw session.privileges().denied(Privilege.DROP, Resource.table(table));
     }
   }
 
   private static void requireSameColumns(Statement.CreateTable create, TableDef table) {
     if (!names(create.columns()).equals(names(table.columns()))) {
       throw SqlError.NOT_SUPPORTED_YET.with(
-          "a table mysql." + table.name() + " with other columns than MySQL 8's; copy these accounts with CREATE USER and GRANT");
+          "a table mysql."
+              + table.name()
+              + " with other columns than MySQL 8's; copy these accounts with CREATE USER and GRANT");
     }
   }
 
@@ -98,7 +103,11 @@ public final class SystemTableWrites {
    * @param statement runs the statement again
    */
   public void change(
-      TableDef table, boolean inserts, SqlException refusal, Consumer<ResultSink> statement, ResultSink sink) {
+      TableDef table,
+      boolean inserts,
+      SqlException refusal,
+      Consumer<ResultSink> statement,
+      ResultSink sink) {
     GrantTable grants = GrantTable.of(table);
     if (grants != null) {
       sink.ok(new GrantTableWrites(engine, session).change(grants, inserts, statement), 0, "");
@@ -113,6 +122,7 @@ public final class SystemTableWrites {
   private void warnComputed(TableDef table) {
     session.warn(
         SqlError.UNKNOWN,
-        "%s.%s is unchanged, because PolarJ computes its rows".formatted(table.schema(), table.name()));
+        "%s.%s is unchanged, because PolarJ computes its rows"
+            .formatted(table.schema(), table.name()));
   }
 }

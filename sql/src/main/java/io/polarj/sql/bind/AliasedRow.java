@@ -32,9 +32,12 @@ record AliasedRow(MySqlInsert insert, TableDef target, List<Integer> inserted) {
   /** For the validator: a derived table with the names and types of the row. */
   SqlNode table() {
     SqlNodeList items = new SqlNodeList(POS);
-    inserted.forEach(column -> items.add(new SqlIdentifier(target.columns().get(column).name(), POS)));
-    SqlNode from = new TableReference(new SqlIdentifier(List.of(target.schema(), target.name()), POS));
-    SqlNode query = new SqlSelect(POS, null, items, from, null, null, null, null, null, null, null, null, null);
+    inserted.forEach(
+        column -> items.add(new SqlIdentifier(target.columns().get(column).name(), POS)));
+    SqlNode from =
+        new TableReference(new SqlIdentifier(List.of(target.schema(), target.name()), POS));
+    SqlNode query =
+        new SqlSelect(POS, null, items, from, null, null, null, null, null, null, null, null, null);
     List<SqlNode> operands = new ArrayList<>(List.of(query, insert.rowAlias()));
     operands.addAll(insert.columnAliases());
     return SqlStdOperatorTable.AS.createCall(POS, operands);
@@ -49,7 +52,9 @@ record AliasedRow(MySqlInsert insert, TableDef target, List<Integer> inserted) {
         offset,
         IntStream.range(0, fields.size())
             .mapToObj(i ->
-                Field.computed(inserted.contains(i) ? aliases.get(inserted.indexOf(i)) : "$" + i, fields.get(i).type()))
+                Field.computed(
+                    inserted.contains(i) ? aliases.get(inserted.indexOf(i)) : "$" + i,
+                    fields.get(i).type()))
             .toList());
   }
 }

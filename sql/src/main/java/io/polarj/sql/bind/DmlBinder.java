@@ -1,6 +1,5 @@
 package io.polarj.sql.bind;
 
-import io.polarj.sql.error.SqlException;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
@@ -11,6 +10,7 @@ import io.polarj.sql.ast.MySqlOperators;
 import io.polarj.sql.ast.MySqlUpdate;
 import io.polarj.sql.ast.TableReference;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.temporal.TimestampDefaults;
 import io.polarj.sql.type.MySqlTypes;
@@ -121,7 +121,10 @@ final class DmlBinder {
 
   static PolarTable writable(PolarTable table) {
     if (table.virtual()) {
-      throw new SqlException(SqlError.DBACCESS_DENIED, "Access denied to database '" + table.def().schema() + "'", new VirtualTableWrite(table.def()));
+      throw new SqlException(
+          SqlError.DBACCESS_DENIED,
+          "Access denied to database '" + table.def().schema() + "'",
+          new VirtualTableWrite(table.def()));
     }
     return table;
   }
@@ -265,7 +268,11 @@ final class DmlBinder {
   }
 
   private List<BoundAssignment> onDuplicate(
-      MySqlInsert statement, PolarTable table, List<Integer> targets, InsertSource input, RelNode query) {
+      MySqlInsert statement,
+      PolarTable table,
+      List<Integer> targets,
+      InsertSource input,
+      RelNode query) {
     if (statement.duplicateTargets().isEmpty()) {
       return List.of();
     }

@@ -1,7 +1,6 @@
 package io.polarj.sql.bind;
 
 import io.polarj.engine.schema.ColumnDef;
-import io.polarj.sql.validate.MySqlValidator;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.CastType;
@@ -16,6 +15,7 @@ import io.polarj.sql.type.MySqlType;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.ColumnName;
 import io.polarj.sql.validate.Expressions;
+import io.polarj.sql.validate.MySqlValidator;
 import io.polarj.sql.validate.OuterExpression;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -159,7 +159,7 @@ final class ExpressionBinder {
   private RexNode own(SqlCall e) {
     String name = e.getOperator().getName();
     if (e.getOperator() == MySqlOperators.DEFAULT_OF) {
- return columnDefault(e);
+      return columnDefault(e);
     }
     if (e.getOperator() == MySqlOperators.INSERTED_VALUE) {
       throw SqlError.NOT_SUPPORTED_YET.with("VALUES() outside of ON DUPLICATE KEY UPDATE");
@@ -217,7 +217,8 @@ final class ExpressionBinder {
     if (column.hasExpressionDefault()) {
       throw SqlError.DEFAULT_OF_EXPRESSION.with();
     }
-    RexNode value = new DmlBinder(bind, new QueryBinder(bind)).defaultFunction(source.table(), source.column());
+    RexNode value =
+        new DmlBinder(bind, new QueryBinder(bind)).defaultFunction(source.table(), source.column());
     return bind.rex.cast(value, column.type());
   }
 

@@ -20,7 +20,8 @@ record ActivityViews(TableActivity activity) {
     List<VirtualTable> tables = new ArrayList<>();
     tables.add(
         VirtualTable.in(PERFORMANCE_SCHEMA, "table_io_waits_summary_by_table")
-            .perTable(table -> Stream.of(waits(table, activity.of(table).fetched(), activity.of(table)))));
+            .perTable(table ->
+                Stream.of(waits(table, activity.of(table).fetched(), activity.of(table)))));
     tables.add(
         VirtualTable.in(PERFORMANCE_SCHEMA, "table_io_waits_summary_by_index_usage")
             .perTable(this::indexWaits));
@@ -60,7 +61,8 @@ record ActivityViews(TableActivity activity) {
     return Stream.concat(
         indexes(table)
             .map(index ->
-                waits(table, counts.fetched(index).sum(), new Counts()).and("INDEX_NAME", index.name())),
+                waits(table, counts.fetched(index).sum(), new Counts())
+                    .and("INDEX_NAME", index.name())),
         Stream.of(waits(table, counts.scanned.sum(), counts)));
   }
 

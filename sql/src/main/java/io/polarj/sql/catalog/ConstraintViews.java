@@ -1,14 +1,13 @@
 package io.polarj.sql.catalog;
 
-import io.polarj.sql.session.SessionContext;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.CheckConstraint;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.account.Privileges;
 import io.polarj.sql.account.Resource;
+import io.polarj.sql.session.SessionContext;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -78,7 +78,12 @@ public final class CreateStatements {
         .forEach(key -> lines.add("  " + ForeignKeyText.definition(key, table.schema())));
     for (CheckConstraint check : table.checks()) {
       String enforcement = check.enforced() ? "" : " /*!80016 NOT ENFORCED */";
-      lines.add("  CONSTRAINT " + name(check.name()) + " CHECK " + CanonicalText.of(check.condition(), table, session) + enforcement);
+      lines.add(
+          "  CONSTRAINT "
+              + name(check.name())
+              + " CHECK "
+              + CanonicalText.of(check.condition(), table, session)
+              + enforcement);
     }
     StringBuilder text =
         new StringBuilder(table.temporary() ? "CREATE TEMPORARY TABLE " : "CREATE TABLE ")

@@ -17,11 +17,13 @@ record ExtensionViews(Catalog catalog) {
         VirtualTable.named("SCHEMATA_EXTENSIONS")
             .namedRows(_ ->
                 Stream.concat(SystemSchemas.names().stream(), catalog.schemas().stream())
-                    .map(name -> Row.of("CATALOG_NAME", "def").and("SCHEMA_NAME", name).and("OPTIONS", ""))),
+                    .map(name ->
+                        Row.of("CATALOG_NAME", "def").and("SCHEMA_NAME", name).and("OPTIONS", ""))),
         VirtualTable.named("TABLES_EXTENSIONS").perTable(table -> Stream.of(row(table))),
         VirtualTable.named("COLUMNS_EXTENSIONS")
             .perTable(table ->
-                table.declaredColumns().stream().map(column -> row(table).and("COLUMN_NAME", column.name()))),
+                table.declaredColumns().stream()
+                    .map(column -> row(table).and("COLUMN_NAME", column.name()))),
         VirtualTable.named("TABLE_CONSTRAINTS_EXTENSIONS")
             .name("CONSTRAINT_NAME", NameKind.INDEX)
             .perTable(ExtensionViews::indexes),

@@ -27,7 +27,8 @@ final class GrantRows {
 
   static Row withFlags(Row row, Account account, Resource on) {
     flagged(on.level())
-        .forEach(privilege -> row.and(flagColumn(privilege), account.grants().contains(new Grant(privilege, on))));
+        .forEach(privilege ->
+            row.and(flagColumn(privilege), account.grants().contains(new Grant(privilege, on))));
     return row;
   }
 
@@ -56,7 +57,9 @@ final class GrantRows {
 
   /** The value of a SET with these members. */
   static String set(List<String> members, Predicate<Privilege> held) {
-    return members.stream().filter(member -> held.test(privilege(member))).collect(Collectors.joining(","));
+    return members.stream()
+        .filter(member -> held.test(privilege(member)))
+        .collect(Collectors.joining(","));
   }
 
   static Stream<Grant> ofSet(String value, Resource on) {

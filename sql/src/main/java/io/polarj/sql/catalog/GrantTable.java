@@ -32,7 +32,9 @@ public enum GrantTable {
   /** Returns null for any other table. */
   public static GrantTable of(TableDef table) {
     return Stream.of(values())
-        .filter(grants -> grants.def().schema().equals(table.schema()) && grants.def().name().equals(table.name()))
+        .filter(grants ->
+            grants.def().schema().equals(table.schema())
+                && grants.def().name().equals(table.name()))
         .findFirst()
         .orElse(null);
   }
@@ -47,24 +49,33 @@ public enum GrantTable {
 
   /** The account that a row belongs to. */
   public AccountName owner(Object[] row) {
-    return new AccountName((String) row[def().column(column("USER"))], (String) row[def().column(column("HOST"))]);
+    return new AccountName(
+        (String) row[def().column(column("USER"))], (String) row[def().column(column("HOST"))]);
   }
 
   public List<Object[]> rows(Account account) {
     return parts(account)
-        .map(row -> row.and(column("USER"), account.name().user()).and(column("HOST"), account.name().host()).in(def()))
+        .map(row ->
+            row.and(column("USER"), account.name().user())
+                .and(column("HOST"), account.name().host())
+                .in(def()))
         .toList();
   }
 
   private Stream<Row> parts(Account account) {
     return switch (this) {
-      case USER -> Stream.of(GrantRows.withFlags(LoginColumns.row(account.login()), account, Resource.GLOBAL));
+      case USER ->
+          Stream.of(
+              GrantRows.withFlags(LoginColumns.row(account.login()), account, Resource.GLOBAL));
       case GLOBAL_GRANTS ->
           Stream.of(Privilege.values())
-              .filter(privilege -> privilege.dynamic() && account.grants().contains(Grant.global(privilege)))
+              .filter(privilege ->
+                  privilege.dynamic() && account.grants().contains(Grant.global(privilege)))
               .map(privilege ->
                   Row.of("PRIV", privilege.name())
-                      .and("WITH_GRANT_OPTION", account.grants().contains(Grant.global(Privilege.GRANT_OPTION))));
+                      .and(
+                          "WITH_GRANT_OPTION",
+                          account.grants().contains(Grant.global(Privilege.GRANT_OPTION))));
       case DB ->
           GrantRows.resources(account, Level.DATABASE)
               .map(on -> GrantRows.withFlags(Row.of("Db", on.schema()), account, on));
@@ -72,26 +83,36 @@ public enum GrantTable {
           GrantRows.resources(account, Level.TABLE)
               .map(on ->
                   object(account, on, "Table_name", "Table_priv")
-                      .and("Column_priv", set("Column_priv", privilege -> onAnyColumn(account, privilege, on))));
+                      .and(
+                          "Column_priv",
+                          set("Column_priv", privilege -> onAnyColumn(account, privilege, on))));
       case COLUMNS_PRIV ->
           GrantRows.resources(account, Level.COLUMN)
-              .map(on -> object(account, on, "Table_name", "Column_priv").and("Column_name", on.column()));
+              .map(on ->
+                  object(account, on, "Table_name", "Column_priv").and("Column_name", on.column()));
       case PROCS_PRIV ->
           GrantRows.resources(account, Level.PROCEDURE, Level.FUNCTION)
-              .map(on -> object(account, on, "Routine_name", "Proc_priv").and("Routine_type", on.level().name()));
+              .map(on ->
+                  object(account, on, "Routine_name", "Proc_priv")
+                      .and("Routine_type", on.level().name()));
       case ROLE_EDGES ->
           account.roleNames().stream()
               .map(role ->
                   role("FROM_", role)
-                      .and("WITH_ADMIN_OPTION", account.roles().contains(new Account.RoleGrant(role, true))));
-      case DEFAULT_ROLES -> account.defaultRoles().stream().sorted().map(role -> role("DEFAULT_ROLE_", role));
+                      .and(
+                          "WITH_ADMIN_OPTION",
+                          account.roles().contains(new Account.RoleGrant(role, true))));
+      case DEFAULT_ROLES ->
+          account.defaultRoles().stream().sorted().map(role -> role("DEFAULT_ROLE_", role));
     };
   }
 
   private Row object(Account account, Resource on, String nameColumn, String setColumn) {
     return Row.of("Db", on.schema())
         .and(nameColumn, on.name())
-        .and(setColumn, set(setColumn, privilege -> account.grants().contains(new Grant(privilege, on))));
+        .and(
+            setColumn,
+            set(setColumn, privilege -> account.grants().contains(new Grant(privilege, on))));
   }
 
   private String set(String column, Predicate<Privilege> held) {
@@ -101,7 +122,9 @@ public enum GrantTable {
   private static boolean onAnyColumn(Account account, Privilege privilege, Resource table) {
     return account.grants().stream()
         .anyMatch(grant ->
-            grant.privilege() == privilege && grant.on().level() == Level.COLUMN && grant.on().object().equals(table));
+            grant.privilege() == privilege
+                && grant.on().level() == Level.COLUMN
+                && grant.on().object().equals(table));
   }
 
   private static Row role(String prefix, AccountName role) {
@@ -120,11 +143,13 @@ public enum GrantTable {
    */
   public Account with(Account account, List<Object[]> values, Consumer<String> unsupported) {
     List<Row> rows = values.stream().map(row -> Row.read(def(), row)).toList();
-    Account.Login login = this == USER ? LoginColumns.login(rows.getFirst(), unsupported) : account.login();
+    Account.Login login =
+        this == USER ? LoginColumns.login(rows.getFirst(), unsupported) : account.login();
     Set<Account.RoleGrant> roles =
         this == ROLE_EDGES
             ? rows.stream()
-                .map(row -> new Account.RoleGrant(role("FROM_", row), row.flag("WITH_ADMIN_OPTION")))
+                .map(
+                    row -> new Account.RoleGrant(role("FROM_", row), row.flag("WITH_ADMIN_OPTION")))
                 .collect(Collectors.toSet())
             : account.roles();
     Set<AccountName> defaultRoles =
@@ -155,11 +180,15 @@ public enum GrantTable {
       case GLOBAL_GRANTS -> dynamic(row.text("PRIV").toUpperCase(Locale.ROOT), unsupported);
       case DB -> GrantRows.ofFlags(row, Resource.database(row.text("Db")));
       case TABLES_PRIV -> GrantRows.ofSet(row.text("Table_priv"), table(row));
-      case COLUMNS_PRIV -> GrantRows.ofSet(row.text("Column_priv"), table(row).withColumn(row.text("Column_name")));
+      case COLUMNS_PRIV ->
+          GrantRows.ofSet(row.text("Column_priv"), table(row).withColumn(row.text("Column_name")));
       case PROCS_PRIV ->
           GrantRows.ofSet(
               row.text("Proc_priv"),
-              Resource.routine(row.text("Routine_type").equals("FUNCTION"), row.text("Db"), row.text("Routine_name")));
+              Resource.routine(
+                  row.text("Routine_type").equals("FUNCTION"),
+                  row.text("Db"),
+                  row.text("Routine_name")));
       case ROLE_EDGES, DEFAULT_ROLES -> Stream.empty();
     };
   }

@@ -24,11 +24,13 @@ record GrantViews(Catalog catalog) {
         VirtualTable.named("USER_ATTRIBUTES")
             .namedRows(session ->
                 visible(session)
-                    .map(account -> Row.of("USER", account.name().user()).and("HOST", account.name().host()))));
+                    .map(account ->
+                        Row.of("USER", account.name().user()).and("HOST", account.name().host()))));
     for (GrantTable table : GrantTable.values()) {
       tables.add(
           VirtualTable.in(SystemSchemas.MYSQL, table.name())
-              .rows(session -> accounts(session).flatMap(account -> table.rows(account).stream()).toList()));
+              .rows(session ->
+                  accounts(session).flatMap(account -> table.rows(account).stream()).toList()));
     }
     return tables;
   }
@@ -40,8 +42,10 @@ record GrantViews(Catalog catalog) {
   }
 
   private Stream<Account> visible(SessionContext session) {
-    boolean all = session.privileges().allows(Privilege.SELECT, Resource.database(SystemSchemas.MYSQL));
-    return accounts(session).filter(account -> all || account.name().equals(session.privileges().account()));
+    boolean all =
+        session.privileges().allows(Privilege.SELECT, Resource.database(SystemSchemas.MYSQL));
+    return accounts(session)
+        .filter(account -> all || account.name().equals(session.privileges().account()));
   }
 
   private VirtualTable privileges(String name, Level level) {
@@ -49,7 +53,9 @@ record GrantViews(Catalog catalog) {
         .rows(session ->
             visible(session)
                 .flatMap(account ->
-                    (level == Level.GLOBAL ? Stream.of(Resource.GLOBAL) : GrantRows.resources(account, level))
+                    (level == Level.GLOBAL
+                            ? Stream.of(Resource.GLOBAL)
+                            : GrantRows.resources(account, level))
                         .flatMap(on -> privilegeRows(account, on)))
                 .toList());
   }
@@ -64,7 +70,14 @@ record GrantViews(Catalog catalog) {
             .toList();
     return (names.isEmpty() && on.equals(Resource.GLOBAL) ? Stream.of("USAGE") : names.stream())
         .map(name ->
-            Stream.of(account.name().quoted(), "def", on.schema(), on.name(), on.column(), name, grantable)
+            Stream.of(
+                    account.name().quoted(),
+                    "def",
+                    on.schema(),
+                    on.name(),
+                    on.column(),
+                    name,
+                    grantable)
                 .filter(value -> !value.isEmpty())
                 .toArray());
   }

@@ -1,9 +1,9 @@
 package io.polarj.sql.catalog;
 
-import io.polarj.sql.monitor.TableActivity;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.monitor.TableActivity;
 import io.polarj.sql.operator.NameCondition;
 import io.polarj.sql.operator.VirtualRows;
 import io.polarj.sql.session.SessionContext;
@@ -23,7 +23,10 @@ public final class InformationSchema {
    * INFO.
    */
   public InformationSchema(
-      Engine engine, TableActivity activity, Supplier<List<Object[]>> processes, Supplier<Map<String, Long>> sqlStatus) {
+      Engine engine,
+      TableActivity activity,
+      Supplier<List<Object[]>> processes,
+      Supplier<Map<String, Long>> sqlStatus) {
     catalog = engine.catalog();
     views = new StoredViews(engine.catalog(), new CatalogTables(engine.catalog()));
     add(views.table());
@@ -67,7 +70,8 @@ public final class InformationSchema {
 
   /** All rows of a table of information_schema that the session may see. */
   public List<Object[]> rows(String name, SessionContext session) {
-    return source(SystemTables.queried(SystemSchemas.INFORMATION_SCHEMA, name)).rows(session, List.of());
+    return source(SystemTables.queried(SystemSchemas.INFORMATION_SCHEMA, name))
+        .rows(session, List.of());
   }
 
   private record Source(VirtualTable table, Catalog catalog) implements VirtualRows {

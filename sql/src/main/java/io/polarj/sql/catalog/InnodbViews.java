@@ -30,13 +30,23 @@ record InnodbViews(Engine engine) {
   private static final List<Metric> METRICS =
       List.of(
           new Metric("lock_deadlocks", "lock", "counter", "Innodb_deadlocks"),
-          new Metric("lock_row_lock_current_waits", "lock", "status_counter", "Innodb_row_lock_current_waits"),
+          new Metric(
+              "lock_row_lock_current_waits",
+              "lock",
+              "status_counter",
+              "Innodb_row_lock_current_waits"),
           new Metric("lock_row_lock_time", "lock", "status_counter", "Innodb_row_lock_time"),
           new Metric("lock_row_lock_waits", "lock", "status_counter", "Innodb_row_lock_waits"),
           new Metric("buffer_pool_reads", "buffer", "status_counter", "Innodb_buffer_pool_reads"),
-          new Metric("buffer_pool_read_requests", "buffer", "status_counter", "Innodb_buffer_pool_read_requests"),
-          new Metric("buffer_pool_pages_total", "buffer", "value", "Innodb_buffer_pool_pages_total"),
-          new Metric("buffer_pool_pages_dirty", "buffer", "value", "Innodb_buffer_pool_pages_dirty"),
+          new Metric(
+              "buffer_pool_read_requests",
+              "buffer",
+              "status_counter",
+              "Innodb_buffer_pool_read_requests"),
+          new Metric(
+              "buffer_pool_pages_total", "buffer", "value", "Innodb_buffer_pool_pages_total"),
+          new Metric(
+              "buffer_pool_pages_dirty", "buffer", "value", "Innodb_buffer_pool_pages_dirty"),
           new Metric("trx_rseg_history_len", "transaction", "value", "Innodb_history_list_length"),
           new Metric("log_writes", "log", "status_counter", "Innodb_log_writes"),
           new Metric("dml_reads", "dml", "status_counter", "Innodb_rows_read"),
@@ -66,8 +76,12 @@ record InnodbViews(Engine engine) {
         VirtualTable.named("INNODB_TABLESTATS").perTable(this::sizes),
         VirtualTable.named("INNODB_METRICS").namedRows(InnodbViews::metrics),
         VirtualTable.named("INNODB_BUFFER_POOL_STATS").namedRows(InnodbViews::bufferPool),
-        VirtualTable.in(MYSQL, "innodb_table_stats").name("database_name", NameKind.SCHEMA).perTable(this::tableStatistics),
-        VirtualTable.in(MYSQL, "innodb_index_stats").name("database_name", NameKind.SCHEMA).perTable(this::indexStatistics));
+        VirtualTable.in(MYSQL, "innodb_table_stats")
+            .name("database_name", NameKind.SCHEMA)
+            .perTable(this::tableStatistics),
+        VirtualTable.in(MYSQL, "innodb_index_stats")
+            .name("database_name", NameKind.SCHEMA)
+            .perTable(this::indexStatistics));
   }
 
   private static Row named(TableDef table) {
@@ -77,7 +91,9 @@ record InnodbViews(Engine engine) {
   private static Stream<Row> definition(TableDef table) {
     long stored = table.columns().stream().filter(column -> !column.virtual()).count();
     return Stream.of(
-        named(table).and("N_COLS", stored + SYSTEM_COLUMNS).and("ROW_FORMAT", TableOptions.rowFormat(table)));
+        named(table)
+            .and("N_COLS", stored + SYSTEM_COLUMNS)
+            .and("ROW_FORMAT", TableOptions.rowFormat(table)));
   }
 
   private static String name(IndexDef index) {
@@ -106,7 +122,9 @@ record InnodbViews(Engine engine) {
         .flatMap(index ->
             IntStream.range(0, index.columns().size())
                 .mapToObj(i ->
-                    Row.of("INDEX_ID", Long.toString(index.id()).getBytes(StandardCharsets.US_ASCII))
+                    Row.of(
+                            "INDEX_ID",
+                            Long.toString(index.id()).getBytes(StandardCharsets.US_ASCII))
                         .and("NAME", table.columns().get(index.columns().get(i).column()).name())
                         .and("POS", i)));
   }
@@ -123,8 +141,10 @@ record InnodbViews(Engine engine) {
 
   /** InnoDB's bit mask of a foreign key's actions. */
   private static int actionBits(ForeignKey key) {
-    return Map.of("CASCADE", 1, "SET NULL", 2, "NO ACTION", 16).getOrDefault(key.onDelete().sql(), 0)
-        | Map.of("CASCADE", 4, "SET NULL", 8, "NO ACTION", 32).getOrDefault(key.onUpdate().sql(), 0);
+    return Map.of("CASCADE", 1, "SET NULL", 2, "NO ACTION", 16)
+            .getOrDefault(key.onDelete().sql(), 0)
+        | Map.of("CASCADE", 4, "SET NULL", 8, "NO ACTION", 32)
+            .getOrDefault(key.onUpdate().sql(), 0);
   }
 
   private static Stream<Row> foreignColumns(TableDef table) {
@@ -142,7 +162,9 @@ record InnodbViews(Engine engine) {
     ReportedStatistics sizes = new ReportedStatistics(engine.statistics(), table);
     return Stream.of(
         named(table)
-            .and("STATS_INITIALIZED", engine.statistics().of(table) == null ? "Uninitialized" : "Initialized")
+            .and(
+                "STATS_INITIALIZED",
+                engine.statistics().of(table) == null ? "Uninitialized" : "Initialized")
             .and("NUM_ROWS", sizes.rows())
             .and("CLUST_INDEX_SIZE", sizes.dataBytes() / PAGE_BYTES)
             .and("OTHER_INDEX_SIZE", sizes.indexBytes() / PAGE_BYTES)
@@ -180,7 +202,8 @@ record InnodbViews(Engine engine) {
                 .flatMap(index -> indexRows(table, index, stored.indexes().get(index.id()))));
   }
 
-  private static Stream<Row> indexRows(TableDef table, IndexDef index, TableStatistics.Index known) {
+  private static Stream<Row> indexRows(
+      TableDef table, IndexDef index, TableStatistics.Index known) {
     List<String> columns =
         index.columns().stream().map(part -> table.columns().get(part.column()).name()).toList();
     Stream<Row> prefixes =

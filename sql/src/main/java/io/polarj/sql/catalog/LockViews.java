@@ -1,14 +1,11 @@
 package io.polarj.sql.catalog;
 
-import java.util.stream.Collectors;
-import java.util.function.Function;
-import io.polarj.sql.session.ProcessInfo;
-import java.time.temporal.ChronoUnit;
 import io.polarj.engine.api.LockReport;
 import io.polarj.engine.api.MetadataLockInfo;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TransactionStatus;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.SessionContext;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +29,15 @@ final class LockViews {
   private LockViews() {}
 
   static List<VirtualTable> tables() {
-    return List.of(innodbTrx(), dataLocks(), dataLockWaits(), metadataLocks(), innodbLockWaits(""), innodbLockWaits("x$"), tableLockWaits(""), tableLockWaits("x$"));
+    return List.of(
+        innodbTrx(),
+        dataLocks(),
+        dataLockWaits(),
+        metadataLocks(),
+        innodbLockWaits(""),
+        innodbLockWaits("x$"),
+        tableLockWaits(""),
+        tableLockWaits("x$"));
   }
 
   private static VirtualTable innodbTrx() {
@@ -216,28 +221,34 @@ final class LockViews {
           SessionViews.visible(session).forEach(process -> sessions.put(process.id(), process));
           List<MetadataLockInfo> locks =
               session.metadataLocks().stream()
-                  .filter(lock -> !lock.name().isSchema() && sessions.containsKey(lock.connectionId()))
+                  .filter(
+                      lock -> !lock.name().isSchema() && sessions.containsKey(lock.connectionId()))
                   .toList();
           return locks.stream()
               .filter(waiting -> !waiting.granted())
               .flatMap(waiting ->
                   locks.stream()
-                      .filter(held -> held.granted() && held.name().equals(waiting.name()) && held.connectionId() != waiting.connectionId())
+                      .filter(held ->
+                          held.granted()
+                              && held.name().equals(waiting.name())
+                              && held.connectionId() != waiting.connectionId())
                       .map(held -> tableWaitRow(waiting, held, sessions)));
         });
   }
 
-  private static Row tableWaitRow(MetadataLockInfo waiting, MetadataLockInfo held, Map<Long, ProcessInfo> sessions) {
+  private static Row tableWaitRow(
+      MetadataLockInfo waiting, MetadataLockInfo held, Map<Long, ProcessInfo> sessions) {
     ProcessInfo waiter = sessions.get(waiting.connectionId());
     Row row = Row.of("object_schema", held.name().schema()).and("object_name", held.name().table());
-    Map.of("waiting_", waiting, "blocking_", held).forEach((side, lock) -> {
-      ProcessInfo owner = sessions.get(lock.connectionId());
-      row.and(side + "thread_id", owner.id())
-          .and(side + "pid", owner.id())
-          .and(side + "account", owner.user() + "@" + owner.host())
-          .and(side + "lock_type", lock.mode())
-          .and(side + "lock_duration", "TRANSACTION");
-    });
+    Map.of("waiting_", waiting, "blocking_", held)
+        .forEach((side, lock) -> {
+          ProcessInfo owner = sessions.get(lock.connectionId());
+          row.and(side + "thread_id", owner.id())
+              .and(side + "pid", owner.id())
+              .and(side + "account", owner.user() + "@" + owner.host())
+              .and(side + "lock_type", lock.mode())
+              .and(side + "lock_duration", "TRANSACTION");
+        });
     return row.and("waiting_query", waiter.statement())
         .and("waiting_query_secs", waiter.seconds())
         .and("sql_kill_blocking_query", "KILL QUERY " + held.connectionId())

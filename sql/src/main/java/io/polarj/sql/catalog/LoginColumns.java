@@ -48,16 +48,21 @@ final class LoginColumns {
         ? row
         : row.and(
             "User_attributes",
-            "{\"%s\": {\"%s\": \"%s\"}}".formatted(SHA256, credentials.nativeHash(), credentials.sha256()));
+            "{\"%s\": {\"%s\": \"%s\"}}"
+                .formatted(SHA256, credentials.nativeHash(), credentials.sha256()));
   }
 
   static Account.Login login(Row row, Consumer<String> unsupported) {
     String hash = Objects.toString(row.text("authentication_string"), "");
     JsonNode attributes = attributes(row);
     boolean passwordKnown = hasKnownPassword(row.text("plugin"), hash);
-    String obstacle = passwordKnown ? restriction(row, attributes) : "a password of " + row.text("plugin");
+    String obstacle =
+        passwordKnown ? restriction(row, attributes) : "a password of " + row.text("plugin");
     if (obstacle != null) {
-      unsupported.accept("is locked, because PolarJ cannot import " + obstacle + ". Use ALTER USER to repair and unlock it");
+      unsupported.accept(
+          "is locked, because PolarJ cannot import "
+              + obstacle
+              + ". Use ALTER USER to repair and unlock it");
     }
     Map<ResourceLimit, Long> limits = new EnumMap<>(ResourceLimit.class);
     LIMITS.forEach((limit, column) -> limits.put(limit, row.number(column)));
@@ -92,7 +97,9 @@ final class LoginColumns {
   private static Credentials credentials(String hash, JsonNode attributes) {
     Credentials imported = Credentials.ofNativeHash(hash);
     String sha256 = attributes.path(SHA256).path(hash).asText();
-    return !hash.isEmpty() && sha256.matches("[0-9a-f]{64}") ? new Credentials(imported.sha1(), sha256) : imported;
+    return !hash.isEmpty() && sha256.matches("[0-9a-f]{64}")
+        ? new Credentials(imported.sha1(), sha256)
+        : imported;
   }
 
   private static JsonNode attributes(Row row) {

@@ -1,6 +1,5 @@
 package io.polarj.sql.catalog;
 
-import java.util.Locale;
 import io.polarj.engine.schema.CheckConstraint;
 import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.ForeignKey;
@@ -8,6 +7,7 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.program.TableTriggers;
 import io.polarj.sql.program.Trigger;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /** The names by which a query can select tables, with the most selective kind first. */
@@ -28,7 +28,8 @@ enum NameKind {
     return switch (column.toUpperCase(Locale.ROOT)) {
       case "TABLE_SCHEMA", "INDEX_SCHEMA", "CONSTRAINT_SCHEMA", "OBJECT_SCHEMA" -> SCHEMA;
       case "TRIGGER_SCHEMA", "EVENT_OBJECT_SCHEMA", "ROUTINE_SCHEMA", "SPECIFIC_SCHEMA" -> SCHEMA;
-      case "TABLE_NAME", "EVENT_OBJECT_TABLE", "ROUTINE_NAME", "SPECIFIC_NAME", "OBJECT_NAME" -> OBJECT;
+      case "TABLE_NAME", "EVENT_OBJECT_TABLE", "ROUTINE_NAME", "SPECIFIC_NAME", "OBJECT_NAME" ->
+          OBJECT;
       case "TRIGGER_NAME" -> TRIGGER;
       case "CONSTRAINT_NAME" -> CONSTRAINT;
       case "REFERENCED_TABLE_NAME" -> REFERENCED_TABLE;

@@ -47,7 +47,9 @@ record RoleViews(Catalog catalog) {
                 .filter(wanted)
                 .sorted(Comparator.comparing(Account.RoleGrant::role))
                 .map(grant ->
-                    role(grant.role(), grantee.name().equals(user) ? grantee.defaultRoles() : Set.of())
+                    role(
+                            grant.role(),
+                            grantee.name().equals(user) ? grantee.defaultRoles() : Set.of())
                         .and("USER", user.user())
                         .and("HOST", user.host())
                         .and("GRANTEE", grantee.name().user())
@@ -58,14 +60,16 @@ record RoleViews(Catalog catalog) {
   private Stream<Row> enabled(SessionContext session) {
     return Stream.ofNullable(accounts().find(session.privileges().account()))
         .flatMap(account ->
-            session.privileges().activeRoles().stream().map(name -> role(name, account.defaultRoles())));
+            session.privileges().activeRoles().stream()
+                .map(name -> role(name, account.defaultRoles())));
   }
 
   private VirtualTable grants(String name, Level... levels) {
     return VirtualTable.named(name)
         .namedRows(session ->
             accounts().closure(session.privileges().activeRoles()).values().stream()
-                .flatMap(role -> GrantRows.resources(role, levels).map(on -> grantRow(name, role, on))));
+                .flatMap(
+                    role -> GrantRows.resources(role, levels).map(on -> grantRow(name, role, on))));
   }
 
   private static Row grantRow(String table, Account role, Resource on) {
@@ -74,10 +78,17 @@ record RoleViews(Catalog catalog) {
     Row row =
         Row.of("GRANTEE", role.name().user())
             .and("GRANTEE_HOST", role.name().host())
-            .and("PRIVILEGE_TYPE", GrantRows.set(names, privilege -> role.grants().contains(new Grant(privilege, on))))
-            .and("IS_GRANTABLE", role.grants().contains(new Grant(Privilege.GRANT_OPTION, on.object())));
-    for (String prefix : on.object().level() == Level.TABLE ? List.of("TABLE_") : List.of("SPECIFIC_", "ROUTINE_")) {
-      row.and(prefix + "CATALOG", "def").and(prefix + "SCHEMA", on.schema()).and(prefix + "NAME", on.name());
+            .and(
+                "PRIVILEGE_TYPE",
+                GrantRows.set(names, privilege -> role.grants().contains(new Grant(privilege, on))))
+            .and(
+                "IS_GRANTABLE",
+                role.grants().contains(new Grant(Privilege.GRANT_OPTION, on.object())));
+    for (String prefix :
+        on.object().level() == Level.TABLE ? List.of("TABLE_") : List.of("SPECIFIC_", "ROUTINE_")) {
+      row.and(prefix + "CATALOG", "def")
+          .and(prefix + "SCHEMA", on.schema())
+          .and(prefix + "NAME", on.name());
     }
     return on.level() == Level.COLUMN ? row.and("COLUMN_NAME", on.column()) : row;
   }

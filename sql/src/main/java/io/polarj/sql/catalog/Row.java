@@ -1,7 +1,5 @@
 package io.polarj.sql.catalog;
 
-import java.time.temporal.ChronoField;
-import java.util.TreeMap;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
@@ -15,10 +13,11 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.LinkedHashMap;
+import java.time.temporal.ChronoField;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * A row of a system table, given by column names. A column that is left out is NULL or, if it is
@@ -110,7 +109,7 @@ final class Row {
     ZoneId zone = type.kind() == TypeKind.TIMESTAMP ? ZoneOffset.UTC : ZoneId.systemDefault();
     int step = (int) Math.pow(10, 9 - type.scale());
     LocalDateTime time = LocalDateTime.ofInstant(instant, zone);
- return time.minusNanos(time.get(ChronoField.NANO_OF_SECOND) % step);
+    return time.minusNanos(time.get(ChronoField.NANO_OF_SECOND) % step);
   }
 
   /** As in MySQL, an unsigned BIGINT of picoseconds wraps around after 213 days. */

@@ -50,7 +50,8 @@ final class RowVisibility {
     return switch (table.name()) {
       case "PROCESSLIST" -> privileges.seesSessionsOf(text(row, "USER"));
       case "CHECK_CONSTRAINTS" -> true; // has no table name, so its producer filters
-      case "SCHEMATA", "SCHEMATA_EXTENSIONS" -> privileges.seesDatabaseName(text(row, "SCHEMA_NAME"));
+      case "SCHEMATA", "SCHEMATA_EXTENSIONS" ->
+          privileges.seesDatabaseName(text(row, "SCHEMA_NAME"));
       case "TRIGGERS" ->
           privileges.allows(
               Privilege.TRIGGER,
@@ -77,7 +78,8 @@ final class RowVisibility {
     Resource object =
         Resource.table(schema, Objects.toString(text(row, "VIEW_NAME", "TABLE_NAME"), ""));
     return privileges.sees(
-        Set.of("COLUMNS", "COLUMNS_EXTENSIONS", "KEY_COLUMN_USAGE", "ST_GEOMETRY_COLUMNS").contains(table.name())
+        Set.of("COLUMNS", "COLUMNS_EXTENSIONS", "KEY_COLUMN_USAGE", "ST_GEOMETRY_COLUMNS")
+                .contains(table.name())
             ? object.withColumn(text(row, "COLUMN_NAME"))
             : object);
   }

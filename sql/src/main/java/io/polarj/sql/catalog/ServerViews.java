@@ -1,9 +1,9 @@
 package io.polarj.sql.catalog;
 
-import java.util.stream.Stream;
 import io.polarj.sql.lex.Keywords;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The information_schema tables that describe the server's capabilities and activity. */
 final class ServerViews {

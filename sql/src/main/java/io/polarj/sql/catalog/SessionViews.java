@@ -52,7 +52,8 @@ final class SessionViews {
   }
 
   private static VirtualTable perSession(String name, Function<ProcessInfo, Row> row) {
-    return VirtualTable.in(PERFORMANCE_SCHEMA, name).namedRows(session -> visible(session).map(row));
+    return VirtualTable.in(PERFORMANCE_SCHEMA, name)
+        .namedRows(session -> visible(session).map(row));
   }
 
   private static Row process(String prefix, ProcessInfo process) {
@@ -98,7 +99,10 @@ final class SessionViews {
 
   private static Stream<Row> summaries(SessionContext session) {
     Map<Long, TransactionStatus> transactions = new HashMap<>();
-    session.activeTransactions().values().forEach(trx -> transactions.put(trx.owner().connectionId(), trx));
+    session
+        .activeTransactions()
+        .values()
+        .forEach(trx -> transactions.put(trx.owner().connectionId(), trx));
     return visible(session).map(process -> summary(process, transactions.get(process.id())));
   }
 
@@ -122,26 +126,33 @@ final class SessionViews {
   private static VirtualTable connections(String name, String... columns) {
     Function<AccountName, List<String>> key =
         client ->
-            Stream.of(columns).map(column -> column.equals("USER") ? client.user() : client.host()).toList();
+            Stream.of(columns)
+                .map(column -> column.equals("USER") ? client.user() : client.host())
+                .toList();
     return VirtualTable.in(PERFORMANCE_SCHEMA, name)
         .namedRows(session -> {
           Map<List<String>, Long> current = new HashMap<>();
           visible(session)
               .forEach(process ->
-                  current.merge(key.apply(new AccountName(process.user(), process.host())), 1L, Long::sum));
+                  current.merge(
+                      key.apply(new AccountName(process.user(), process.host())), 1L, Long::sum));
           Map<List<String>, Long> total = new LinkedHashMap<>(current);
-          session.sessions().endedConnections().forEach((client, count) -> {
-            if (session.privileges().seesSessionsOf(client.user())) {
-              total.merge(key.apply(client), count, Long::sum);
-            }
-          });
-          return total.keySet().stream().map(group -> {
-            Row row = Row.of("CURRENT_CONNECTIONS", current.getOrDefault(group, 0L));
-            for (int i = 0; i < columns.length; i++) {
-              row.and(columns[i], group.get(i));
-            }
-            return row.and("TOTAL_CONNECTIONS", total.get(group));
-          });
+          session
+              .sessions()
+              .endedConnections()
+              .forEach((client, count) -> {
+                if (session.privileges().seesSessionsOf(client.user())) {
+                  total.merge(key.apply(client), count, Long::sum);
+                }
+              });
+          return total.keySet().stream()
+              .map(group -> {
+                Row row = Row.of("CURRENT_CONNECTIONS", current.getOrDefault(group, 0L));
+                for (int i = 0; i < columns.length; i++) {
+                  row.and(columns[i], group.get(i));
+                }
+                return row.and("TOTAL_CONNECTIONS", total.get(group));
+              });
         });
   }
 }

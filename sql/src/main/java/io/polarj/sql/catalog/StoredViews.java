@@ -87,7 +87,8 @@ public final class StoredViews {
     return tryBind(view, session, binder);
   }
 
-  private static Optional<ViewQuery> tryBind(ViewDefinition view, SessionContext session, Binder binder) {
+  private static Optional<ViewQuery> tryBind(
+      ViewDefinition view, SessionContext session, Binder binder) {
     try {
       return Optional.of(binder.bindView(ViewExpansion.parse(view), session));
     } catch (SqlException invalid) {

@@ -14,8 +14,12 @@ import java.util.stream.Stream;
 
 /** VIEW_TABLE_USAGE and VIEW_ROUTINE_USAGE: the objects that the query of each view names. */
 record ViewUsage(StoredViews views, TableLookup catalog) {
-  /** Notes the names that a query looks up. Other views look like tables, so it stays one level deep. */
-  private record Recorder(ViewUsage usage, SessionContext session, Set<Resource> used) implements TableLookup {
+  /**
+   * Notes the names that a query looks up. Other views look like tables, so it stays one level
+   * deep.
+   */
+  private record Recorder(ViewUsage usage, SessionContext session, Set<Resource> used)
+      implements TableLookup {
     @Override
     public boolean schemaExists(String schema) {
       return usage.catalog.schemaExists(schema);
@@ -69,7 +73,8 @@ record ViewUsage(StoredViews views, TableLookup catalog) {
                                 .and(ofUsed + "NAME", object.name()))));
   }
 
-  private Stream<Resource> used(ViewDefinition view, SessionContext session, Predicate<Resource> wanted) {
+  private Stream<Resource> used(
+      ViewDefinition view, SessionContext session, Predicate<Resource> wanted) {
     Set<Resource> used = new LinkedHashSet<>();
     return views.isValid(view, session, new Recorder(this, session, used))
         ? used.stream().filter(wanted).filter(session.privileges()::sees)

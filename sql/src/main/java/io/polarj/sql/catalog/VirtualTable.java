@@ -1,8 +1,7 @@
 package io.polarj.sql.catalog;
 
-import java.util.Locale;
-import io.polarj.sql.account.Resource;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.account.Resource;
 import io.polarj.sql.session.SessionContext;
 import java.util.HashMap;
 import java.util.List;

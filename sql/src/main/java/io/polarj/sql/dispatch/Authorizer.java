@@ -323,7 +323,7 @@ final class Authorizer {
           case CREATE_TABLE -> () -> requireAnyOnWholeTable(tableOrTemporary(show.object()));
           case CREATE_VIEW -> () -> require(show.object(), SELECT, Privilege.SHOW_VIEW);
           case REPLICAS, SLAVE_HOSTS -> () -> privileges.requireGlobal(REPLICATION_SLAVE);
-          case ENGINE_INNODB_STATUS -> () -> privileges.requireGlobal(PROCESS);
+          case ENGINE_INNODB_STATUS, ENGINE_DETAILS -> () -> privileges.requireGlobal(PROCESS);
           case REPLICA_STATUS, SLAVE_STATUS ->
               () -> privileges.requireGlobal(SUPER, REPLICATION_CLIENT);
           // These list only the rows that the account may see.

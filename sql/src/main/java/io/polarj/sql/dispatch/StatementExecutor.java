@@ -1,17 +1,16 @@
 package io.polarj.sql.dispatch;
 
-import io.polarj.sql.account.Resource;
-import io.polarj.sql.account.Privilege;
-import io.polarj.sql.bind.VirtualTableWrite;
-import io.polarj.sql.admin.SystemTableWrites;
 import io.polarj.engine.error.EngineException;
 import io.polarj.platform.spill.SpillException;
 import io.polarj.sql.account.Passwords;
+import io.polarj.sql.account.Privilege;
+import io.polarj.sql.account.Resource;
 import io.polarj.sql.admin.AccountStatements;
 import io.polarj.sql.admin.BinlogStatements;
 import io.polarj.sql.admin.ProgramStatements;
 import io.polarj.sql.admin.SessionStatements;
 import io.polarj.sql.admin.ShowStatement;
+import io.polarj.sql.admin.SystemTableWrites;
 import io.polarj.sql.admin.ViewStatements;
 import io.polarj.sql.ast.AccountCommand;
 import io.polarj.sql.ast.BinlogCommand;
@@ -23,6 +22,7 @@ import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.ast.Show;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.ViewCommand;
+import io.polarj.sql.bind.VirtualTableWrite;
 import io.polarj.sql.binlog.capture.ChangeCapture;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
@@ -221,7 +221,8 @@ public final class StatementExecutor {
       case Statement.RenameTable rename when views.renamesViews(rename) ->
           views.rename(rename, sink);
       case Statement.Ddl ddl when SystemTableWrites.target(ddl, session) != null ->
-          new SystemTableWrites(engine, session).define(ddl, SystemTableWrites.target(ddl, session), sink);
+          new SystemTableWrites(engine, session)
+              .define(ddl, SystemTableWrites.target(ddl, session), sink);
       case LoadData load ->
           engine.load(
               session,
@@ -307,7 +308,9 @@ public final class StatementExecutor {
         switch (e) {
           // Without its cause, a trigger's error cannot pass for one of the calling statement.
           case SqlException s when s.getCause() instanceof VirtualTableWrite write ->
-              session.privileges().denied(Privilege.INSERT, Resource.database(write.table().schema()));
+              session
+                  .privileges()
+                  .denied(Privilege.INSERT, Resource.database(write.table().schema()));
           case SqlException s -> s;
           case EngineException x ->
               EngineErrors.translated(x, "", engine.server().primaryAddress());

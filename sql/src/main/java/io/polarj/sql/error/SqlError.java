@@ -437,7 +437,6 @@ public enum SqlError {
   TOO_MANY_ROWS(1172, "42000", "Result consisted of more than one row"),
   NO_DATA(1329, "02000", "No data - zero rows fetched, selected, or processed"),
   UNKNOWN_TABLE(1109, "42S02", "Unknown table '%s' in %s"),
-  WRONG_PERFSCHEMA_USAGE(1683, "HY000", "Invalid performance_schema usage."),
   NON_UPDATABLE_TABLE(1288, "HY000", "The target table %s of the %s is not updatable"),
   UNKNOWN_TIME_ZONE(1298, "HY000", "Unknown or incorrect time zone: '%s'"),
   DERIVED_MUST_HAVE_ALIAS(1248, "42000", "Every derived table must have its own alias"),

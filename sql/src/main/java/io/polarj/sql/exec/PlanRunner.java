@@ -1,6 +1,5 @@
 package io.polarj.sql.exec;
 
-import io.polarj.sql.monitor.TableActivity;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Table;
@@ -12,6 +11,7 @@ import io.polarj.platform.spill.SpillSpace;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.monitor.TableActivity;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.SessionContext;
@@ -40,7 +40,12 @@ final class PlanRunner {
   private final SpillSpace spillSpace;
   private final TableActivity activity;
 
-  PlanRunner(Engine engine, ServerInfo server, MemoryPool memory, SpillSpace spillSpace, TableActivity activity) {
+  PlanRunner(
+      Engine engine,
+      ServerInfo server,
+      MemoryPool memory,
+      SpillSpace spillSpace,
+      TableActivity activity) {
     this.engine = engine;
     this.server = server;
     this.memory = memory;

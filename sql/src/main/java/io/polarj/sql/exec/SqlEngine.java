@@ -1,6 +1,5 @@
 package io.polarj.sql.exec;
 
-import io.polarj.sql.monitor.TableActivity;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.error.EngineException;
 import io.polarj.platform.spill.SpillSpace;
@@ -18,6 +17,7 @@ import io.polarj.sql.lex.Digest;
 import io.polarj.sql.lex.DigestedStatement;
 import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.load.FileSource;
+import io.polarj.sql.monitor.TableActivity;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultColumn;
@@ -61,7 +61,9 @@ public final class SqlEngine {
     this.server = server;
     this.tableActivity = new TableActivity(engine.catalog());
     this.informationSchema =
-        new InformationSchema(engine, tableActivity,
+        new InformationSchema(
+            engine,
+            tableActivity,
             () -> server.processes().stream().map(ProcessInfo::toRow).toList(),
             this::status);
     CatalogTables catalogTables = new CatalogTables(engine.catalog());

@@ -77,7 +77,8 @@ final class TableFromQuery {
         new SqlIdentifier(List.of(schema, CatalogTables.NEW_TABLE), pos),
         written.rows().query(),
         names,
-        null, null,
+        null,
+        null,
         new SqlNodeList(pos),
         new SqlNodeList(pos));
   }

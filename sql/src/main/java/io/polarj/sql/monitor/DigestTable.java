@@ -1,7 +1,7 @@
 package io.polarj.sql.monitor;
 
-import java.time.Instant;
 import io.polarj.sql.lex.LexerOptions;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -104,9 +104,20 @@ public final class DigestTable {
   }
 
   private static DigestTotals snapshot(StatementDigest digest, Totals entry) {
-    return new DigestTotals(digest, entry.calls.sum(), entry.errors.sum(), entry.warnings.sum(), entry.nanos.sum(),
-        entry.minNanos.get(), entry.maxNanos.get(), entry.lockNanos.sum(), entry.rowsAffected.sum(), entry.rowsSent.sum(),
-        entry.rowsExamined.sum(), Instant.ofEpochMilli(entry.firstMillis.get()), Instant.ofEpochMilli(entry.lastMillis.get()));
+    return new DigestTotals(
+        digest,
+        entry.calls.sum(),
+        entry.errors.sum(),
+        entry.warnings.sum(),
+        entry.nanos.sum(),
+        entry.minNanos.get(),
+        entry.maxNanos.get(),
+        entry.lockNanos.sum(),
+        entry.rowsAffected.sum(),
+        entry.rowsSent.sum(),
+        entry.rowsExamined.sum(),
+        Instant.ofEpochMilli(entry.firstMillis.get()),
+        Instant.ofEpochMilli(entry.lastMillis.get()));
   }
 
   private synchronized Totals insert(StatementDigest digest) {

@@ -91,7 +91,7 @@ public final class SessionStatistics {
   }
 
   public Cost end(DigestTable table, StatementDigest digest, StatementOutcome outcome) {
- boolean failed = outcome.failed();
+    boolean failed = outcome.failed();
     Cost cost =
         new Cost(
             System.nanoTime() - startNanos,

@@ -1,15 +1,15 @@
 package io.polarj.sql.operator;
 
-import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.monitor.TableActivity;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.fulltext.FullTextSearch;
 import io.polarj.sql.fulltext.SearchContext;
 import io.polarj.sql.fulltext.SearchRequest;
 import io.polarj.sql.monitor.StatusCounter;
+import io.polarj.sql.monitor.TableActivity;
 import io.polarj.sql.session.SessionContext;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package io.polarj.sql.operator;
 
-import io.polarj.sql.monitor.TableActivity;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
@@ -12,6 +11,7 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.monitor.StatusCounter;
+import io.polarj.sql.monitor.TableActivity;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -364,10 +364,10 @@ public record TableAccess(
     }
 
     private void closeCursor() {
- cursor.close();
- cursor = null;
- countFetched(execution, rowsOfCursor);
- rowsOfCursor = 0;
- }
+      cursor.close();
+      cursor = null;
+      countFetched(execution, rowsOfCursor);
+      rowsOfCursor = 0;
+    }
   }
 }

@@ -186,7 +186,8 @@ final class LoadDataParser {
             ? null
             : new SqlNodeList(
                 names.stream().map(name -> new SqlIdentifier(name, POS)).toList(), POS),
-        null, null,
+        null,
+        null,
         assigned,
         values);
   }

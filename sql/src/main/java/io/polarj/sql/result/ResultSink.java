@@ -27,4 +27,9 @@ public interface ResultSink {
   default ResultSink additionalResult(boolean outParameters) {
     throw SqlError.SP_BADSELECT.with();
   }
+
+  /** The count of the latest {@link #ok}, if this sink keeps it. */
+  default long affectedRows() {
+    return 0;
+  }
 }

@@ -32,10 +32,11 @@ public final class RowCollector implements ResultSink {
 
   @Override
   public void ok(long affectedRows, long lastInsertId, String info) {
- this.affectedRows = affectedRows;
- }
+    this.affectedRows = affectedRows;
+  }
 
- public long affectedRows() {
- return affectedRows;
- }
+  @Override
+  public long affectedRows() {
+    return affectedRows;
+  }
 }

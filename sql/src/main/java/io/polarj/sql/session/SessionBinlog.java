@@ -82,6 +82,13 @@ public final class SessionBinlog {
     }
   }
 
+  /** Checks SET binlog_format. Only a session may choose another format, while the log is off. */
+  void requireFormat(Object format, boolean global) {
+    if (!format.equals("ROW") && (global || log().enabled())) {
+      throw SqlError.NOT_SUPPORTED_YET.with("binlog_format other than ROW");
+    }
+  }
+
   /** FLUSH BINARY LOGS. A replica writes no file, so it has none to close. */
   public void rotate() {
     if (!session.services().engine().readOnly() && log().enabled()) {

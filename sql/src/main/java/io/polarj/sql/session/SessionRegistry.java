@@ -1,9 +1,8 @@
 package io.polarj.sql.session;
 
-import java.util.concurrent.ConcurrentHashMap;
-import io.polarj.sql.account.AccountName;
 import io.polarj.engine.api.LockMonitor;
 import io.polarj.engine.api.TransactionStatus;
+import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Privilege;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.error.SqlError;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -62,7 +62,8 @@ public final class SessionRegistry {
     sessions.remove(key(session));
     ProcessInfo process = session.process();
     AccountName client = new AccountName(process.user(), process.host());
-    if (!process.host().isEmpty() && (ended.size() < MAX_COUNTED_CLIENTS || ended.containsKey(client))) {
+    if (!process.host().isEmpty()
+        && (ended.size() < MAX_COUNTED_CLIENTS || ended.containsKey(client))) {
       ended.merge(client, 1L, Long::sum);
     }
   }

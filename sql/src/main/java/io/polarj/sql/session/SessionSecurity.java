@@ -95,7 +95,6 @@ public final class SessionSecurity {
     configuredCredentials = byUser;
   }
 
-
   /** Continues as the account. Its grants are loaded at the next use. */
   void restore(AccountName account, List<AccountName> roles) {
     privileges =
@@ -189,7 +188,8 @@ public final class SessionSecurity {
         .sorted()
         .map(user ->
             Account.of(
-                    new AccountName(user, "%"), new Account.Login(configuredCredentials.apply(user), false, false))
+                    new AccountName(user, "%"),
+                    new Account.Login(configuredCredentials.apply(user), false, false))
                 .editGrants(grants ->
                     Stream.of(Privilege.values())
                         .forEach(privilege -> grants.add(new Grant(privilege, Resource.GLOBAL)))))

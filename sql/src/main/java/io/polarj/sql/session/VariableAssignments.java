@@ -81,6 +81,9 @@ public final class VariableAssignments {
     }
     session.requirePrimary();
     T value = DEFAULT.equals(given) ? variable.initial() : parse(variable, given);
+    if (variable == BinlogVariables.FORMAT) {
+      session.binlog().requireFormat(value, true);
+    }
     if (variable == Variables.REQUIRE_SECURE_TRANSPORT
         && (Boolean) value
         && !session.security().tlsOffered()) {
@@ -109,6 +112,8 @@ public final class VariableAssignments {
       commits |= (Boolean) value && !session.variable(Variables.AUTOCOMMIT);
     } else if (variable == BinlogVariables.SQL_LOG_BIN) {
       session.binlog().requireSwitchable();
+    } else if (variable == BinlogVariables.FORMAT) {
+      session.binlog().requireFormat(value, false);
     } else if (variable == Variables.LAST_INSERT_ID) {
       changes.add(() -> session.lastInsertId((Long) value));
     } else if (variable == ReplicationVariables.COMMIT_POSITION) {

@@ -131,7 +131,9 @@ final class CatalogReader implements SqlValidatorCatalogReader {
     if (def == null) {
       return null;
     }
-    PolarTable table = new PolarTable(def, lookup.virtual(schema) && !def.temporary(), types, List.of(schema, name));
+    PolarTable table =
+        new PolarTable(
+            def, lookup.virtual(schema) && !def.temporary(), types, List.of(schema, name));
     tables.put(key, table);
     return table;
   }

@@ -1,9 +1,8 @@
 package io.polarj.sql.validate;
 
-import io.polarj.engine.schema.TableDef;
-import java.util.Map;
 import io.polarj.engine.schema.Coercibility;
 import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.account.Privilege;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.ast.LateralAlias;

@@ -50,7 +50,8 @@ final class NameExpander extends SqlShuttle {
 
   @Override
   public SqlNode visit(SqlCall call) {
-    if (call.getOperator().equals(MySqlOperators.DEFAULT_OF) && validator.resolveDefault(call, scope.from)) {
+    if (call.getOperator().equals(MySqlOperators.DEFAULT_OF)
+        && validator.resolveDefault(call, scope.from)) {
       return call;
     }
     if (call.getOperator().equals(MySqlOperators.INSERTED_VALUE)

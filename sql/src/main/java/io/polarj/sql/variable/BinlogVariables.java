@@ -23,6 +23,11 @@ public final class BinlogVariables {
   public static final SystemVariable<Boolean> SQL_LOG_BIN =
       declare(implemented("sql_log_bin", SESSION, BOOLEAN, true));
 
+  /** pt-table-checksum sets STATEMENT even on a server without a binary log. */
+  public static final SystemVariable<String> FORMAT =
+      declare(
+          implemented("binlog_format", BOTH, oneOf(List.of("MIXED", "STATEMENT", "ROW")), "ROW"));
+
   /** 0 means that files do not expire by age. */
   public static final SystemVariable<Long> EXPIRE_SECONDS =
       declare(
@@ -45,7 +50,6 @@ public final class BinlogVariables {
       declare(readOnly("gtid_purged", GLOBAL, TEXT, ""));
 
   static {
-    declare(defaultOnly("binlog_format", BOTH, oneOf(List.of("MIXED", "STATEMENT", "ROW")), "ROW"));
     declare(
         defaultOnly("binlog_row_image", BOTH, oneOf(List.of("MINIMAL", "NOBLOB", "FULL")), "FULL"));
     declare(defaultOnly("binlog_row_metadata", GLOBAL, oneOf(List.of("MINIMAL", "FULL")), "FULL"));

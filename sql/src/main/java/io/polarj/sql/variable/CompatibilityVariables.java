@@ -51,6 +51,7 @@ final class CompatibilityVariables {
           // These tune MySQL's optimizer and buffers.
           harmless("optimizer_switch", BOTH, TEXT, ""),
           harmless("optimizer_search_depth", BOTH, integer(0, 62), 62L),
+          harmless("concurrent_insert", GLOBAL, oneOf(List.of("NEVER", "AUTO", "ALWAYS")), "AUTO"),
           harmless("big_tables", BOTH, BOOLEAN, false),
           harmless("join_buffer_size", BOTH, atLeast(128), 256L << 10),
           harmless("sort_buffer_size", BOTH, atLeast(32 << 10), 256L << 10),

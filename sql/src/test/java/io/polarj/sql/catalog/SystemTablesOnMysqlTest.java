@@ -13,7 +13,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -85,7 +84,9 @@ class SystemTablesOnMysqlTest {
         SELECT CONCAT_WS(' ', table_name, seq_in_index, column_name)
         FROM information_schema.statistics WHERE table_schema = 'mysql' AND index_name = 'PRIMARY'\
         """;
-    assertThat(values(own, query)).isNotEmpty().containsExactlyInAnyOrderElementsOf(values(reference, query));
+    assertThat(values(own, query))
+        .isNotEmpty()
+        .containsExactlyInAnyOrderElementsOf(values(reference, query));
   }
 
   @Test

@@ -56,7 +56,8 @@ class SystemTablesTest {
   }
 
   private static Connection connect(String user) throws SQLException {
-    return DriverManager.getConnection("jdbc:mariadb://127.0.0.1:" + server.port() + "/?useServerPrepStmts=true&user=" + user);
+    return DriverManager.getConnection(
+        "jdbc:mariadb://127.0.0.1:" + server.port() + "/?useServerPrepStmts=true&user=" + user);
   }
 
   /** Uses the binary protocol, which fails on a value that does not have its column's class. */
@@ -93,7 +94,9 @@ class SystemTablesTest {
     try (Connection outsider = connect("outsider")) {
       for (TableDef table : SystemTables.in(SystemSchemas.INFORMATION_SCHEMA).toList()) {
         try {
-          assertThat(values(outsider, all(table))).as(table.name()).noneMatch(value -> value.contains("secret_"));
+          assertThat(values(outsider, all(table)))
+              .as(table.name())
+              .noneMatch(value -> value.contains("secret_"));
         } catch (SQLException e) {
           assertThat(e.getMessage()).as(table.name()).contains("PROCESS");
         }

@@ -49,9 +49,15 @@ class StatementDigestTest {
   @Test
   void fullTableKeepsTheExpensiveDigests() {
     DigestTable table = new DigestTable();
-    table.record(digest("SELECT expensive"), new SessionStatistics.Cost(1000, 0, 0, 0), new StatementOutcome(false, 0, 0, 0));
+    table.record(
+        digest("SELECT expensive"),
+        new SessionStatistics.Cost(1000, 0, 0, 0),
+        new StatementOutcome(false, 0, 0, 0));
     for (int i = 0; i < 2 * DigestTable.MAX_DIGESTS; i++) {
-      table.record(digest("SELECT c" + i), new SessionStatistics.Cost(1, 0, 0, 0), new StatementOutcome(false, 0, 0, 0));
+      table.record(
+          digest("SELECT c" + i),
+          new SessionStatistics.Cost(1, 0, 0, 0),
+          new StatementOutcome(false, 0, 0, 0));
     }
     assertThat(table.top(Integer.MAX_VALUE)).hasSizeLessThanOrEqualTo(DigestTable.MAX_DIGESTS);
     assertThat(table.top(1).getFirst().digest()).isEqualTo("SELECT expensive");

@@ -65,14 +65,16 @@ class AccountDumpTest {
   }
 
   private Connection logIn(String user, String password) throws SQLException {
-    return DriverManager.getConnection("jdbc:mariadb://127.0.0.1:" + server.port() + "/", user, password);
+    return DriverManager.getConnection(
+        "jdbc:mariadb://127.0.0.1:" + server.port() + "/", user, password);
   }
 
   private void assertFails(String user, String sql, int code) throws SQLException {
     try (Connection connection = logIn(user, "");
         Statement statement = connection.createStatement()) {
       assertThatThrownBy(() -> statement.execute(sql))
-          .isInstanceOfSatisfying(SQLException.class, e -> assertThat(e.getErrorCode()).as(sql).isEqualTo(code));
+          .isInstanceOfSatisfying(
+              SQLException.class, e -> assertThat(e.getErrorCode()).as(sql).isEqualTo(code));
     }
   }
 
@@ -85,12 +87,18 @@ class AccountDumpTest {
     for (int i = 0; i < ACCOUNTS; i++) {
       script.append(
           "CREATE USER %s IDENTIFIED BY '%s' REQUIRE %s WITH MAX_UPDATES_PER_HOUR %d MAX_USER_CONNECTIONS %d ACCOUNT %s;\n"
-              .formatted(name(i), "x".repeat(random.nextInt(3)), random.nextBoolean() ? "SSL" : "NONE",
-                  random.nextInt(3), random.nextInt(3), random.nextBoolean() ? "LOCK" : "UNLOCK"));
+              .formatted(
+                  name(i),
+                  "x".repeat(random.nextInt(3)),
+                  random.nextBoolean() ? "SSL" : "NONE",
+                  random.nextInt(3),
+                  random.nextInt(3),
+                  random.nextBoolean() ? "LOCK" : "UNLOCK"));
       for (Level level : Level.values()) {
         List<Privilege> possible = Privilege.all(level);
         String privileges =
-            random.ints(1 + random.nextInt(6), 0, possible.size())
+            random
+                .ints(1 + random.nextInt(6), 0, possible.size())
                 .mapToObj(n -> possible.get(n).sqlName())
                 .collect(Collectors.joining(level == Level.COLUMN ? " (a), " : ", "));
         if (random.nextInt(3) > 0) {
@@ -101,14 +109,23 @@ class AccountDumpTest {
       if (i > 0) {
         script.append("GRANT " + name(random.nextInt(i)) + " TO " + name(i));
         script.append(random.nextBoolean() ? " WITH ADMIN OPTION;\n" : ";\n");
-        script.append("SET DEFAULT ROLE " + (random.nextBoolean() ? "ALL" : "NONE") + " TO " + name(i) + ";\n");
+        script.append(
+            "SET DEFAULT ROLE "
+                + (random.nextBoolean() ? "ALL" : "NONE")
+                + " TO "
+                + name(i)
+                + ";\n");
       }
     }
     return script.toString();
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--all-databases", "--skip-extended-insert --skip-add-locks --complete-insert mysql"})
+  @ValueSource(
+      strings = {
+        "--all-databases",
+        "--skip-extended-insert --skip-add-locks --complete-insert mysql"
+      })
   void dumpRestoresEveryAccountOverOlderOnes(String options) throws Exception {
     String describe =
         IntStream.range(0, ACCOUNTS)
@@ -118,9 +135,15 @@ class AccountDumpTest {
     sql(OBJECTS + randomAccounts(new Random(options.length())));
     String dump =
         Tool.mariadb(directory, "mariadb-dump", server.port())
-            .run(("--ignore-table=mysql.time_zone_transition --ignore-table=mysql.time_zone_transition_type " + options).split(" ", -1));
-    try (ServerFixture target = ServerFixture.start(Files.createDirectory(directory.resolve("target")))) {
-      sql(target, OBJECTS + randomAccounts(new Random(1)) + "DROP USER " + name(0) + ", " + name(5));
+            .run(
+                ("--ignore-table=mysql.time_zone_transition --ignore-table=mysql.time_zone_transition_type "
+                        + options)
+                    .split(" ", -1));
+    try (ServerFixture target =
+        ServerFixture.start(Files.createDirectory(directory.resolve("target")))) {
+      sql(
+          target,
+          OBJECTS + randomAccounts(new Random(1)) + "DROP USER " + name(0) + ", " + name(5));
       sql(target, "USE mysql;\n" + dump);
       assertThat(sql(target, describe)).contains("polarj_sha256").isEqualTo(sql(describe));
     }
@@ -137,12 +160,14 @@ class AccountDumpTest {
         DELETE FROM mysql.user WHERE User IN ('gone', '');
         """);
     assertThat(sql("SHOW GRANTS FOR app")).contains("PROCESS ON *.*", "SELECT ON `test`.*");
-    assertThat(sql("SELECT User FROM mysql.user WHERE User_attributes IS NULL")).isEqualTo("root\napp\n");
+    assertThat(sql("SELECT User FROM mysql.user WHERE User_attributes IS NULL"))
+        .isEqualTo("root\napp\n");
     logIn("app", "new").close();
     assertThatThrownBy(() -> logIn("app", "old")).hasMessageContaining("Access denied");
     assertThatThrownBy(() -> logIn("gone", "")).hasMessageContaining("Access denied");
     assertFails("root", "DELETE FROM mysql.user", 1396);
-    assertFails("root", "INSERT INTO mysql.db (Host, Db, User) VALUES ('%', 'test', 'absent')", 3162);
+    assertFails(
+        "root", "INSERT INTO mysql.db (Host, Db, User) VALUES ('%', 'test', 'absent')", 3162);
     assertFails("root", "CREATE TABLE mysql.user (Host CHAR(60), Password CHAR(41))", 1235);
     assertFails("root", "DROP TABLE mysql.user", 1044);
     logIn("app", "new").close();
@@ -158,21 +183,28 @@ class AccountDumpTest {
         "User_attributes = '{\"Restrictions\": []}'"
       })
   void restrictionThatCannotBeEnforcedLocksTheAccount(String assignment) throws Exception {
-    assertThat(sql("CREATE USER app; UPDATE mysql.user SET " + assignment + " WHERE User = 'app'; SHOW WARNINGS"))
+    assertThat(
+            sql(
+                "CREATE USER app; UPDATE mysql.user SET "
+                    + assignment
+                    + " WHERE User = 'app'; SHOW WARNINGS"))
         .contains("'app'@'%' is locked");
     assertThatThrownBy(() -> logIn("app", "")).isInstanceOf(SQLException.class);
   }
 
   @Test
   void privilegesOnTheTablesAloneDoNotChangeAccounts() throws Exception {
-    sql("CREATE USER app; GRANT ALL ON mysql.* TO app WITH GRANT OPTION; GRANT CREATE USER ON *.* TO app");
+    sql(
+        "CREATE USER app; GRANT ALL ON mysql.* TO app WITH GRANT OPTION; GRANT CREATE USER ON *.* TO app");
     assertFails("app", "UPDATE mysql.user SET Super_priv = 'Y' WHERE User = 'app'", 1227);
     assertFails("app", "TRUNCATE mysql.db", 1227);
   }
 
   @Test
   void triggerCannotWriteASystemTable() throws Exception {
-    sql(OBJECTS + "CREATE TRIGGER test.g BEFORE INSERT ON test.t FOR EACH ROW INSERT INTO mysql.time_zone VALUES (1, 'N')");
+    sql(
+        OBJECTS
+            + "CREATE TRIGGER test.g BEFORE INSERT ON test.t FOR EACH ROW INSERT INTO mysql.time_zone VALUES (1, 'N')");
     assertFails("root", "INSERT INTO test.t VALUES (1, 2)", 1044);
   }
 
@@ -185,7 +217,9 @@ class AccountDumpTest {
         WHERE Name = 'Europe/Berlin' AND Transition_time < 1593561600 ORDER BY Transition_time DESC LIMIT 1
         """;
     assertThat(
-            sql("TRUNCATE TABLE mysql.time_zone_name; INSERT INTO mysql.time_zone_name VALUES ('Mars', 1); SHOW WARNINGS;" + offsetInJuly2020))
+            sql(
+                "TRUNCATE TABLE mysql.time_zone_name; INSERT INTO mysql.time_zone_name VALUES ('Mars', 1); SHOW WARNINGS;"
+                    + offsetInJuly2020))
         .endsWith("mysql.time_zone_name is unchanged, because PolarJ computes its rows\n7200\n");
   }
 }

@@ -25,11 +25,19 @@ record Tool(Path directory, List<String> command) {
 
   /** mariadb or mariadb-dump as root. */
   static Tool mariadb(Path directory, String program, int port) {
-    return of(directory, program, "--no-defaults", "--host=127.0.0.1", "--port=" + port, "--user=root", "--default-character-set=utf8mb4");
+    return of(
+        directory,
+        program,
+        "--no-defaults",
+        "--host=127.0.0.1",
+        "--port=" + port,
+        "--user=root",
+        "--default-character-set=utf8mb4");
   }
 
   ProcessBuilder builder(String... arguments) {
-    ProcessBuilder builder = new ProcessBuilder(Stream.concat(command.stream(), Stream.of(arguments)).toList());
+    ProcessBuilder builder =
+        new ProcessBuilder(Stream.concat(command.stream(), Stream.of(arguments)).toList());
     builder.environment().put("HOME", directory.toString());
     return builder.directory(directory.toFile()).redirectErrorStream(true);
   }
@@ -42,7 +50,8 @@ record Tool(Path directory, List<String> command) {
   String feed(String input, String... arguments) throws IOException, InterruptedException {
     Path in = Files.writeString(directory.resolve("input"), input);
     Path out = directory.resolve("output");
-    Process process = builder(arguments).redirectInput(in.toFile()).redirectOutput(out.toFile()).start();
+    Process process =
+        builder(arguments).redirectInput(in.toFile()).redirectOutput(out.toFile()).start();
     try {
       assertThat(process.waitFor(3, TimeUnit.MINUTES)).as("%s has ended", command).isTrue();
     } finally {

@@ -1,12 +1,11 @@
 package io.polarj.sql.exec.ddl;
 
-import io.polarj.sql.catalog.CanonicalText;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.Generation;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.TableExpressions;
-import io.polarj.sql.catalog.QueryText;
+import io.polarj.sql.catalog.CanonicalText;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.Lexer;

@@ -1,6 +1,5 @@
 package io.polarj.sql.exec.write;
 
-import io.polarj.sql.monitor.TableActivity;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.LockMode;
@@ -22,6 +21,7 @@ import io.polarj.sql.binlog.encode.RowEvents;
 import io.polarj.sql.catalog.ForeignKeyText;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.ValueText;
+import io.polarj.sql.monitor.TableActivity;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.variable.Variables;
 import java.util.ArrayList;
@@ -120,7 +120,7 @@ final class RowStore {
   }
 
   void insert(Object[] row, LockMode onDuplicate) {
- activity.inserted.increment();
+    activity.inserted.increment();
     if (onDuplicate == LockMode.SHARED) {
       batch.insert(row, index -> lockParents(index, row));
     } else {
@@ -171,7 +171,7 @@ final class RowStore {
   }
 
   void delete(Row row) {
- activity.deleted.increment();
+    activity.deleted.increment();
     updating = false;
     if (children().isEmpty()) {
       batch.delete(row);

@@ -1,7 +1,5 @@
 package io.polarj.sql.expr.builtin;
 
-import io.polarj.sql.error.SqlException;
-import io.polarj.sql.expr.EvalContext;
 import static io.polarj.sql.expr.function.FunctionRegistry.alias;
 import static io.polarj.sql.expr.function.FunctionRegistry.always;
 import static io.polarj.sql.expr.function.FunctionRegistry.text;
@@ -10,6 +8,8 @@ import static io.polarj.sql.expr.function.FunctionRegistry.unstable;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.AccountText;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.Truth;
 import io.polarj.sql.expr.Values;
@@ -144,13 +144,14 @@ public final class SessionFunctions {
 
   /** As in MySQL, an interrupted statement without tables does not fail, and SLEEP returns 1. */
   private static Object sleep(double seconds, EvalContext context) {
- SessionContext session = context.session();
+    SessionContext session = context.session();
     long end = System.nanoTime() + (long) (Math.min(seconds, 1e6) * 1e9);
     for (long left = end - System.nanoTime(); left > 0; left = end - System.nanoTime()) {
       try {
         session.checkInterrupted();
       } catch (SqlException interrupted) {
-        if (!context.withoutTables() || (session.programs() != null && session.programs().running())) {
+        if (!context.withoutTables()
+            || (session.programs() != null && session.programs().running())) {
           throw interrupted;
         }
         return 1L;

@@ -91,4 +91,9 @@ public final class ResultWriter implements ResultSink {
       reply.ok(session, affected, lastInsertId, extraStatus, info);
     }
   }
+
+  @Override
+  public long affectedRows() {
+    return affected;
+  }
 }

@@ -1,6 +1,5 @@
 package io.polarj.sql.protocol.statement;
 
-import io.polarj.sql.monitor.StatementOutcome;
 import io.polarj.sql.dispatch.StatementExecutor;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.LexerOptions;
@@ -9,6 +8,7 @@ import io.polarj.sql.monitor.RecentStatements;
 import io.polarj.sql.monitor.SessionStatistics;
 import io.polarj.sql.monitor.SlowQueryLog;
 import io.polarj.sql.monitor.StatementDigest;
+import io.polarj.sql.monitor.StatementOutcome;
 import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultSink;
@@ -48,13 +48,13 @@ public final class MeasuredStatements {
       quota.charge(sql, lexer);
       executor.execute(sql, sink);
     } catch (SqlException e) {
-      end(sql, digest(schema).failedWith(e.error()), true);
+      end(sql, digest(schema).failedWith(e.error()), true, 0);
       throw e;
     } catch (Redirect e) {
       session.statistics().abandon();
       throw e;
     }
-    end(sql, digest(schema), false);
+    end(sql, digest(schema), false, sink.affectedRows());
   }
 
   public void execute(PreparedHandle handle, Object[] parameters, ResultSink sink) {
@@ -64,13 +64,13 @@ public final class MeasuredStatements {
       quota.charge(sql, lexer);
       executor.execute(handle.statement(), parameters, sink);
     } catch (SqlException e) {
-      end(sql, handle.digest(), true);
+      end(sql, handle.digest(), true, 0);
       throw e;
     } catch (Redirect e) {
       session.statistics().abandon();
       throw e;
     }
-    end(sql, handle.digest(), false);
+    end(sql, handle.digest(), false, sink.affectedRows());
   }
 
   private StatementDigest digest(String schema) {
@@ -86,9 +86,13 @@ public final class MeasuredStatements {
     session.statistics().begin(sql);
   }
 
-  private void end(String sql, StatementDigest digest, boolean failed) {
+  private void end(String sql, StatementDigest digest, boolean failed, long affectedRows) {
     StatementOutcome outcome =
-        new StatementOutcome(failed, session.rowCount(), failed ? 0 : session.warningCount(), session.services().clock().wallMillis());
+        new StatementOutcome(
+            failed,
+            affectedRows,
+            failed ? 0 : session.warningCount(),
+            session.services().clock().wallMillis());
     SessionStatistics.Cost cost = session.statistics().end(node.digests(), digest, outcome);
     if (cost.nanos() >= slowNanos
         && cost.rowsExamined() >= session.variable(SlowLogVariables.MIN_EXAMINED_ROWS)
