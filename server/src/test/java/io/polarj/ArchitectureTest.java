@@ -81,6 +81,7 @@ class ArchitectureTest {
           "codec",
           "temporary",
           "btree",
+          "lsm",
           "changebuffer",
           "lock",
           "trx",

@@ -1,29 +1,25 @@
 package io.polarj.engine.alter;
 
-import io.polarj.engine.btree.TreeCursor;
+import io.polarj.engine.btree.IndexCursor;
+import io.polarj.engine.btree.IndexLoader;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.table.IndexTree;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
 
 /**
  * Fills one tree that no other thread uses, and detects duplicate keys. Ascending records are
- * loaded bottom-up: each leaf is assembled in memory and written once. Not thread-safe.
+ * written once, into complete leaves or into the last level of an LSM tree. Not thread-safe.
  */
 final class TreeLoader {
-  private static final int FILL_PERCENT = 90;
-  private static final int BATCH_BYTES = 1 << 20;
 
   private final IndexTree index;
   private final boolean uniqueSecondary;
-  private final List<Map.Entry<byte[], byte[]>> batch = new ArrayList<>();
-  private long batchBytes;
+  private final IndexLoader loader;
   private byte[] highest;
 
   TreeLoader(IndexTree index) {
     this.index = index;
+    loader = index.tree().loader();
     uniqueSecondary = index.def().unique() && !index.def().primary();
   }
 
@@ -36,11 +32,7 @@ final class TreeLoader {
       return false;
     }
     highest = key;
-    batch.add(Map.entry(key, value));
-    batchBytes += key.length + value.length;
-    if (batchBytes >= BATCH_BYTES) {
-      flush();
-    }
+    loader.append(key, value);
     return true;
   }
 
@@ -54,11 +46,7 @@ final class TreeLoader {
 
   /** Writes the appended records. */
   void flush() {
-    if (!batch.isEmpty()) {
-      index.tree().bulkAppend(batch.iterator(), FILL_PERCENT);
-      batch.clear();
-      batchBytes = 0;
-    }
+    loader.flush();
   }
 
   /** Adds a record anywhere. Returns false, and adds nothing, if the key is a duplicate. */
@@ -66,7 +54,7 @@ final class TreeLoader {
     flush();
     if (mustBeUnique(key)) {
       byte[] columns = Arrays.copyOf(key, index.codec().ownLength(key));
-      TreeCursor same = index.tree().scan(KeyBounds.prefix(columns), false);
+      IndexCursor same = index.tree().scan(KeyBounds.prefix(columns), false);
       if (same.next()) {
         return false;
       }

@@ -56,15 +56,9 @@ import java.util.function.ObjIntConsumer;
  *       tree intact.
  * </ul>
  */
-public final class BTree {
+public final class BTree implements IndexStore {
   public static final int MAX_KEY_BYTES = NodeLayout.MAX_KEY;
   public static final int MAX_VALUE_BYTES = OverflowChain.MAX_VALUE;
-
-  /** Decides under the leaf latch whether the key at that position of a batch is removed. */
-  @FunctionalInterface
-  public interface RemovalTest {
-    boolean removes(int position, byte[] value);
-  }
 
   private final TreeContext tree;
   private final TreeSearch search;
@@ -98,10 +92,12 @@ public final class BTree {
     return PageId.pageNo(NodeEdit.create(mtr, spaceId, indexId, 0).pageId());
   }
 
+  @Override
   public long indexId() {
     return tree.indexId();
   }
 
+  @Override
   public int spaceId() {
     return tree.spaceId();
   }
@@ -110,7 +106,7 @@ public final class BTree {
     return tree.rootPageNo();
   }
 
-  /** Returns a copy of the value, or null if the key is absent. */
+  @Override
   public byte[] get(byte[] key) {
     Mtr mtr = tree.mtrs().read();
     try {
@@ -141,36 +137,26 @@ public final class BTree {
     }
   }
 
-  /** Latches the leaf for a point lookup of the key. Its fence keys are not read. */
+  @Override
   public LatchedLeaf latchLeaf(byte[] key) {
     return LatchedLeaf.open(
         tree, mtr -> new TreeSearch.Leaf(search.leaf(mtr, key, Latch.SHARED), null, null));
   }
 
-  /** Latches the leaf where an ascending scan from the key begins; null means the first leaf. */
-  public LatchedLeaf latchLeafFrom(byte[] key) {
-    return LatchedLeaf.open(tree, mtr -> search.leafFrom(mtr, key, Latch.SHARED, null));
-  }
-
-  /** Like {@link #latchLeafFrom(byte[])}, with read-ahead. */
+  @Override
   public LatchedLeaf latchLeafFrom(byte[] key, ScanAhead ahead) {
-    return LatchedLeaf.open(tree, mtr -> search.leafFrom(mtr, key, Latch.SHARED, ahead.prefetch));
+    return LatchedLeaf.open(
+        tree,
+        mtr -> search.leafFrom(mtr, key, Latch.SHARED, ahead == null ? null : ahead.prefetch));
   }
 
-  /** Latches the leaf where a descending scan below the key begins; null means the last leaf. */
-  public LatchedLeaf latchLeafBelow(byte[] key) {
-    return LatchedLeaf.open(tree, mtr -> search.leafBelow(mtr, key, null));
-  }
-
-  /** Like {@link #latchLeafBelow(byte[])}, with read-ahead. */
+  @Override
   public LatchedLeaf latchLeafBelow(byte[] key, ScanAhead ahead) {
-    return LatchedLeaf.open(tree, mtr -> search.leafBelow(mtr, key, ahead.prefetch));
+    return LatchedLeaf.open(
+        tree, mtr -> search.leafBelow(mtr, key, ahead == null ? null : ahead.prefetch));
   }
 
-  /**
-   * Latches a leaf by page id, without its fence keys. Returns null unless {@code stillLeaf}
-   * confirms, before and after the page is latched, that it is a leaf of this tree.
-   */
+  @Override
   public LatchedLeaf latchPage(long pageId, LongPredicate stillLeaf) {
     return LatchedLeaf.open(
         tree,
@@ -182,19 +168,12 @@ public final class BTree {
         });
   }
 
-  /** Latches a leaf again. Returns null if it has changed since the bookmark was taken. */
-  public LatchedLeaf latchUnchanged(LatchedLeaf.Bookmark bookmark) {
-    return LatchedLeaf.open(
-        tree,
-        mtr -> {
-          PageRef page = mtr.fix(bookmark.pageId(), Latch.SHARED);
-          return page.lsn() == bookmark.lsn()
-              ? new TreeSearch.Leaf(page, bookmark.lowFence(), bookmark.highFence())
-              : null;
-        });
+  /** A key at which a part of a parallel scan from that key can end, or null for the last leaf. */
+  public byte[] partBoundary(byte[] from) {
+    return scan(KeyBounds.ALL, false).partBoundary(from);
   }
 
-  /** The lowest key that is at least {@code from}, or null if there is none. */
+  @Override
   public byte[] ceilingKey(byte[] from) {
     byte[] position = from;
     while (true) {
@@ -215,79 +194,57 @@ public final class BTree {
     }
   }
 
-  /** Inserts a record. Returns false, and changes nothing, if the key exists. */
-  public boolean insert(byte[] key, byte[] value) {
-    return modify(key, current -> current == null ? value : current) != 0;
-  }
-
-  /** Inserts or replaces a record. Returns the commit LSN. */
-  public long put(byte[] key, byte[] value) {
-    return modify(key, current -> value);
-  }
-
   /** Replaces the value of a key with one of any length. Returns false if the key is absent. */
   public boolean update(byte[] key, byte[] value) {
     return modify(key, current -> current == null ? null : value) != 0;
   }
 
-  /** Removes a key. Returns false if it was absent. */
-  public boolean remove(byte[] key) {
-    return modify(key, current -> null) != 0;
-  }
-
-  /**
-   * Applies the modifier to the key under the exclusive leaf latch, in one mini-transaction to
-   * which the modifier may add logical records. Returns the commit LSN, which is not durable yet,
-   * or 0 if nothing was changed.
-   */
+  @Override
   public long modify(byte[] key, Modifier modifier) {
     checkKey(key);
     return new TreeWrite(tree, search, key, modifier).run();
   }
 
-  /**
-   * Makes the changes in order, with one mtr for consecutive changes of one leaf. Ascending keys
-   * also get read-ahead. Returns the position of the change that ended the batch, or its size.
-   */
+  /** Ascending keys also get read-ahead. */
+  @Override
   public int modifyAll(List<? extends KeyChange> changes) {
     List<byte[]> keys = changes.stream().map(KeyChange::key).toList();
     keys.forEach(BTree::checkKey);
     return new TreeBatch(tree, search, keys).modify(changes);
   }
 
-  /** Removes those of the keys that are present and pass the test, leaf by leaf. */
+  @Override
   public void removeAll(List<byte[]> ascendingKeys, RemovalTest test) {
     new TreeBatch(tree, search, ascendingKeys).remove(test);
   }
 
-  /**
-   * Passes the value and the position of each key that is present to the consumer, leaf by leaf.
-   * The consumer runs under the leaf latch.
-   */
+  @Override
   public void getAll(List<byte[]> ascendingKeys, ObjIntConsumer<byte[]> values) {
     new TreeBatch(tree, search, ascendingKeys).read(values);
   }
 
-  /** Scans upwards from {@code low}, inclusive, to {@code high}, exclusive. Null is unbounded. */
+  @Override
   public TreeCursor ascending(byte[] low, byte[] high) {
     return new TreeCursor(tree, search, low, high, false);
   }
 
-  /** Scans downwards from {@code high}, exclusive, to {@code low}, inclusive. Null is unbounded. */
+  @Override
   public TreeCursor descending(byte[] low, byte[] high) {
     return new TreeCursor(tree, search, low, high, true);
   }
 
+  @Override
   public TreeCursor scan(KeyBounds bounds, boolean reverse) {
     return new TreeCursor(tree, search, bounds.low(), bounds.high(), reverse);
   }
 
   /** Estimates the number of records in a range with two dives. Exact within one leaf. */
+  @Override
   public long estimate(byte[] low, byte[] high) {
     return new TreeEstimate(tree, search).records(low, high);
   }
 
-  /** Reads up to {@code count} evenly spaced leaves. */
+  @Override
   public List<TreeSample.Leaf> sample(int count) {
     return new TreeSample(tree, search).leaves(count);
   }
@@ -301,7 +258,12 @@ public final class BTree {
     return new BulkAppend(tree, search, fillPercent).run(sorted);
   }
 
-  /** Verifies the whole tree and lists its pages. */
+  @Override
+  public IndexLoader loader() {
+    return new BatchLoader(this);
+  }
+
+  @Override
   public TreeCheck.Report check() {
     return new TreeCheck(tree, search).run();
   }
@@ -318,14 +280,16 @@ public final class BTree {
     return length > NodeLayout.MAX_INLINE ? OverflowChain.REFERENCE_BYTES : length;
   }
 
-  static void checkKey(byte[] key) {
+  /** Throws {@code TooLarge}. */
+  public static void checkKey(byte[] key) {
     if (key.length > MAX_KEY_BYTES) {
       throw new EngineException.TooLarge(
           "key of " + key.length + " bytes; the maximum is " + MAX_KEY_BYTES);
     }
   }
 
-  static void checkValue(byte[] value) {
+  /** Throws {@code TooLarge}. */
+  public static void checkValue(byte[] value) {
     if (value.length > MAX_VALUE_BYTES) {
       throw new EngineException.TooLarge(
           "value of " + value.length + " bytes; the maximum is " + MAX_VALUE_BYTES);

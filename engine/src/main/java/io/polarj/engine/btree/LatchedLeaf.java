@@ -1,16 +1,12 @@
 package io.polarj.engine.btree;
 
+import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.PageRef;
 import java.util.function.Function;
 
-/**
- * A leaf that is latched in shared mode until it is closed. Its slots are stable meanwhile. The
- * holder must not wait for a lock or use any tree before closing it. Not thread-safe.
- */
-public final class LatchedLeaf implements AutoCloseable {
-  /** A leaf as it was at one LSN. Its key range cannot change without changing the page. */
-  public record Bookmark(long pageId, long lsn, byte[] lowFence, byte[] highFence) {}
+/** A page of a B+tree, latched in shared mode until it is closed. Not thread-safe. */
+public final class LatchedLeaf implements IndexLeaf {
 
   private final TreeContext tree;
   private final Mtr mtr;
@@ -40,33 +36,46 @@ public final class LatchedLeaf implements AutoCloseable {
     return leaf;
   }
 
-  /** Lets the caller return to this leaf without a descent: see {@link BTree#latchUnchanged}. */
+  /** A leaf's key range cannot change without changing the page's LSN. */
+  @Override
   public Bookmark bookmark() {
-    return new Bookmark(pageId(), leaf.page().lsn(), leaf.low(), leaf.high());
+    long pageId = pageId();
+    long lsn = leaf.page().lsn();
+    return () ->
+        open(
+            tree,
+            again -> {
+              PageRef page = again.fix(pageId, Latch.SHARED);
+              return page.lsn() == lsn ? new TreeSearch.Leaf(page, leaf.low(), leaf.high()) : null;
+            });
   }
 
+  @Override
   public long pageId() {
     return leaf.page().pageId();
   }
 
+  @Override
   public int count() {
     return NodeLayout.count(leaf.page());
   }
 
-  /** The slot of the key, or {@code -(insertion slot) - 1}. */
+  @Override
   public int find(byte[] key) {
     return NodeSearch.find(leaf.page(), key);
   }
 
-  /** The first slot whose key is at least {@code key}, or the count. */
+  @Override
   public int lowerBound(byte[] key) {
     return NodeSearch.lowerBound(leaf.page(), key);
   }
 
+  @Override
   public byte[] key(int slot) {
     return NodeLayout.key(leaf.page(), slot);
   }
 
+  @Override
   public byte[] value(int slot) {
     PageRef page = leaf.page();
     byte[] stored = NodeLayout.storedValue(page, slot);
@@ -75,12 +84,12 @@ public final class LatchedLeaf implements AutoCloseable {
         : stored;
   }
 
-  /** The fence key at which this leaf begins; null for the first leaf. */
+  @Override
   public byte[] lowFence() {
     return leaf.low();
   }
 
-  /** The fence key at which the next leaf begins; null for the last leaf. */
+  @Override
   public byte[] highFence() {
     return leaf.high();
   }

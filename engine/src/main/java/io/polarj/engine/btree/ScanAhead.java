@@ -15,6 +15,7 @@ public final class ScanAhead {
   private final byte[] end;
   private final boolean reverse;
   final LeafPrefetch prefetch = this::entering;
+  private int leavesFinished;
   private int currentLeaf;
   private long parentId;
   private int leaves;
@@ -26,6 +27,25 @@ public final class ScanAhead {
   public ScanAhead(byte[] end, boolean reverse) {
     this.end = end;
     this.reverse = reverse;
+  }
+
+  /** The bound at which the scan stops, or null. */
+  public byte[] end() {
+    return end;
+  }
+
+  /** How many leaves in a row the scan has used up. An LSM tree sizes the next one by it. */
+  public int leavesFinished() {
+    return leavesFinished;
+  }
+
+  public void finishedLeaf() {
+    leavesFinished++;
+  }
+
+  /** The scan has to search for its position again. */
+  public void lostLeaf() {
+    leavesFinished = 0;
   }
 
   /** The scan is known to be long, so its window is fully open from the first leaf. */

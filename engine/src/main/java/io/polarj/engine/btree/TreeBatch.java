@@ -117,7 +117,7 @@ final class TreeBatch {
     return stored;
   }
 
-  void remove(BTree.RemovalTest test) {
+  void remove(IndexStore.RemovalTest test) {
     List<Integer> withChains = new ArrayList<>();
     while (next < keys.size()) {
       byte[] first = keys.get(next);
@@ -133,7 +133,7 @@ final class TreeBatch {
   }
 
   /** Returns whether the leaf should be merged. */
-  private boolean removeFromLeaf(BTree.RemovalTest test, List<Integer> withChains) {
+  private boolean removeFromLeaf(IndexStore.RemovalTest test, List<Integer> withChains) {
     Mtr mtr = tree.mtrs().begin();
     try {
       Leaf leaf = nextLeaf(mtr, Latch.EXCLUSIVE);

@@ -9,6 +9,7 @@ import io.polarj.engine.page.PageLayout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -34,6 +35,13 @@ public final class TreeCheck {
       long usedLeafBytes) {
     public boolean valid() {
       return findings.isEmpty();
+    }
+
+    /** The nodes and the overflow pages. */
+    public Set<Integer> allPages() {
+      Set<Integer> all = new TreeSet<>(pages);
+      all.addAll(overflowPages);
+      return all;
     }
 
     /** How full the leaves are, in percent. */

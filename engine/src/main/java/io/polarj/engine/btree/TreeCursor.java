@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * concurrent splits and merges neither hide nor repeat a record that exists throughout the scan.
  * Each record is as of the time when its leaf was copied. Not thread-safe; needs no closing.
  */
-public final class TreeCursor {
+public final class TreeCursor implements IndexCursor {
   /** Long values are read with their leaf's copy, up to about this many bytes at once. */
   private static final int LONG_VALUE_BYTES = 1 << 20;
 
@@ -51,7 +51,7 @@ public final class TreeCursor {
     this.position = reverse ? high : low;
   }
 
-  /** Advances to the next record. Returns false at the end. */
+  @Override
   public boolean next() {
     if (remaining > 0 && --remaining > 0) {
       slot += reverse ? -1 : 1;
@@ -68,14 +68,7 @@ public final class TreeCursor {
    * them. A part is a key range, so later splits and merges do not change its records. Returns null
    * at the end and for a reverse cursor.
    */
-  public Supplier<TreeCursor> splitOff() {
-    return splitOff(Integer.MAX_VALUE);
-  }
-
-  /**
-   * Like {@link #splitOff()}, but keys that share {@code groupBytes} leading bytes stay together.
-   */
-  public Supplier<TreeCursor> splitOff(int groupBytes) {
+  @Override public Supplier<IndexCursor> splitOff(int groupBytes) {
     if (reverse || ended) {
       return null;
     }
@@ -98,7 +91,7 @@ public final class TreeCursor {
   }
 
   /** A separator above {@code from} in the parent of its leaf, or null for the last leaf. */
-  private byte[] partBoundary(byte[] from) {
+  byte[] partBoundary(byte[] from) {
     byte[][] separator = new byte[1][];
     LeafPrefetch readSeparator =
         (_, _, parent, child) -> {
@@ -114,14 +107,14 @@ public final class TreeCursor {
     }
   }
 
-  /** The current record's key, a copy. */
+  @Override
   public byte[] key() {
     int record = record();
     int from = record + NodeLayout.RECORD_HEADER;
     return Arrays.copyOfRange(copy, from, from + number(record));
   }
 
-  /** The current record's value, a copy. */
+  @Override
   public byte[] value() {
     if (longValues != null && longValues[slot] != null) {
       return longValues[slot];

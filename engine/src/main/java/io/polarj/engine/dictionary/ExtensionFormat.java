@@ -4,6 +4,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.PartitionName;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableExtension;
+import io.polarj.engine.schema.TableStorage;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -26,7 +27,8 @@ record ExtensionFormat<T extends TableExtension>(
           new ExtensionFormat<>(
               5, PartitionName.class, PartitionCodec::writeName, PartitionCodec::readName),
 
-          // 2: storage structure
+          
+          new ExtensionFormat<>(2, TableStorage.class, StorageCodec::write, StorageCodec::read),
 
           new ExtensionFormat<>(
               3, ColumnAttributes.class, ColumnAttributes::write, ColumnAttributes::read),

@@ -63,7 +63,6 @@ final class DataDefinition {
   private final CatalogCache catalog;
   private final TableRegistry tables;
 
-  private final TreePages treePages;
   private final TableFiles files;
   private final Purge purge;
   private final PrimaryBinlog binlog;
@@ -77,7 +76,7 @@ final class DataDefinition {
       Dictionary dictionary,
       CatalogCache catalog,
       TableRegistry tables,
-      TreePages treePages,
+      TableFiles files,
       Purge purge,
       PrimaryBinlog binlog,
       DdlRunner statements,
@@ -88,8 +87,7 @@ final class DataDefinition {
     this.catalog = catalog;
     this.tables = tables;
 
-    this.treePages = treePages;
-    this.files = new TableFiles(kernel);
+    this.files = files;
     this.purge = purge;
     this.binlog = binlog;
     this.statements = statements;
@@ -416,8 +414,8 @@ final class DataDefinition {
   }
 
   /** Frees the pages of a tree that is no longer in use. */
-  void freeTree(BTree tree) {
-    treePages.free(tree);
+  void freeTree(StoredTable table, StoredIndex index) {
+    files.freeTree(table, index);
   }
 
   private static void abandon(Collection<PreparedTable> changes, Throwable cause) {
@@ -458,7 +456,7 @@ final class DataDefinition {
     synchronized (dictionaryLock) {
       id = dictionary.reserveIds(1);
     }
-    return new StoredIndex(id, files.createTree(table.spaceId(), id), 0);
+    return new StoredIndex(id, files.createTree(table.def(), id), 0);
   }
 
   /** At startup: completes interrupted drops and removes the remains of interrupted creations. */

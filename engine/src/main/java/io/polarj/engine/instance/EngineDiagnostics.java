@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Status counters, consistency checks and manual purge of a primary's engine. Thread-safe. */
 public final class EngineDiagnostics {
@@ -35,12 +36,14 @@ public final class EngineDiagnostics {
     counters.put("Innodb_os_log_written", kernel.durableLsn() - kernel.recoveredLsn());
     counters.put("Innodb_data_writes", kernel.pageWriteRequests());
     counters.putAll(components.binlog.counters());
+    counters.putAll(components.tables.lsmTrees().counters());
     counters.put("Innodb_history_list_length", (long) transactions.segments().historyLength());
     counters.put("Innodb_buffer_pool_pages_flushed", kernel.pagesWritten());
     counters.put("Innodb_log_writes", kernel.logWrites());
     counters.put("Handler_commit", transactions.commits());
     counters.put("Handler_rollback", transactions.rollbacks());
-    Map<String, String> errors = kernel.threads().errors();
+    Map<String, String> errors = new TreeMap<>(kernel.threads().errors());
+    errors.putAll(components.lsm.errors());
     counters.put("Polarj_failing_background_threads", (long) errors.size());
     return new EngineStatus(
         kernel.newestLsn(),
@@ -53,9 +56,13 @@ public final class EngineDiagnostics {
   }
 
   List<String> check() {
-    List<String> findings = new ArrayList<>(components.purge.paused(newCheck()::run));
+    List<String> findings = new ArrayList<>(run(newCheck()));
     findings.addAll(components.binlog.check());
     return findings;
+  }
+
+  private List<String> run(EngineCheck check) {
+    return components.purge.paused(() -> components.lsm.paused(check::run));
   }
 
   /**
@@ -65,7 +72,7 @@ public final class EngineDiagnostics {
   public Map<String, Integer> unreachablePages() {
     components.maintenance.reclaimer.await();
     EngineCheck check = newCheck();
-    components.purge.paused(check::run);
+    run(check);
     return check.unreachablePages();
   }
 
@@ -85,6 +92,16 @@ public final class EngineDiagnostics {
     // Snapshots, and therefore purge, never pass the durable LSN.
     components.kernel.waitDurable(components.kernel.newestLsn());
     return components.purge.runOnce();
+  }
+
+  /** Flushes the memtables of the open LSM trees on this thread. */
+  public void flushMemtables() {
+    components.lsm.flushNow();
+  }
+
+  /** Moves the records of the open LSM trees into their last level, on this thread. */
+  public void compactLsmTrees() {
+    components.lsm.compactNow();
   }
 
   /** Row versions that were replaced at or below this LSN may have been purged. */

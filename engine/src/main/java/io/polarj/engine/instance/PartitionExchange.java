@@ -2,8 +2,10 @@ package io.polarj.engine.instance;
 
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TableStorage;
 import io.polarj.engine.table.TableContents;
 import io.polarj.engine.table.TableRegistry;
 import java.util.ArrayList;
@@ -40,8 +42,10 @@ record PartitionExchange(StoredTable table, int position, StoredTable leaf, Stor
       trees.add(storage.indexes().get(names.indexOf(key(index))));
       indexes.add(TableDefinitions.withId(index, trees.getLast().indexId()));
     }
+    TableDef stored =
+        TableStorage.of(def).withStructure(IndexStructure.of(storage.def())).applyTo(def);
     return new StoredTable(
-        TableDefinitions.with(def, storage.id(), version, indexes), trees, storage.layout());
+        TableDefinitions.with(stored, storage.id(), version, indexes), trees, storage.layout());
   }
 
   private static String key(IndexDef index) {

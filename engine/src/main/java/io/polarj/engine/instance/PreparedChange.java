@@ -2,7 +2,6 @@ package io.polarj.engine.instance;
 
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableChange;
-import io.polarj.engine.btree.BTree;
 import io.polarj.engine.codec.RowLayout;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.dictionary.StoredTable.StoredIndex;
@@ -10,6 +9,7 @@ import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.schema.AutoIncrementSequence;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.KeyVersions;
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.table.BuildTarget;
 import io.polarj.engine.table.EngineTable;
@@ -87,6 +87,9 @@ final class PreparedChange {
       // Version 0 makes the registry reopen the table with the definition that commits.
       result = empty.withDef(TableDefinitions.renamed(empty.def(), def.schema(), def.name(), 0));
       return Optional.of(BuildTarget.copy(tables.of(old), tables.of(result), change.conversion()));
+    }
+    if (IndexStructure.of(def) != IndexStructure.of(old.def())) {
+      throw new IllegalArgumentException("changing the index structure needs a conversion");
     }
     RowLayout layout = layout(def);
     List<IndexDef> indexes = new ArrayList<>();
@@ -212,8 +215,6 @@ final class PreparedChange {
   }
 
   private void free(StoredIndex root) {
-    ddl.freeTree(
-        new BTree(kernel, kernel.treeLatches(), old.spaceId(), root.rootPageNo(), root.indexId()));
-    kernel.treeLatches().remove(root.indexId());
+    ddl.freeTree(old, root);
   }
 }

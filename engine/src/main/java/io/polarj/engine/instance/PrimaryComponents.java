@@ -10,6 +10,10 @@ import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.kernel.WarmStart;
+import io.polarj.engine.lsm.LeafLocks;
+import io.polarj.engine.lsm.LsmMaintenance;
+import io.polarj.engine.lsm.LsmSizes;
+import io.polarj.engine.lsm.LsmTrees;
 import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.recovery.CheckpointParticipant;
@@ -50,6 +54,7 @@ final class PrimaryComponents {
   final TableRegistry tables;
   final Purge purge;
   final PrimaryBinlog binlog;
+  final LsmMaintenance lsm;
   final PreparedTransactions prepared;
   final BackgroundRollbacks rollbacks;
   final DdlRunner ddlStatements;
@@ -123,13 +128,25 @@ final class PrimaryComponents {
     transactions.lockWaitMillis(config.lockWaitSeconds() * 1000L);
     catalog = new CatalogCache();
     dictionary.publishAll(catalog, dictionary.version());
-    tables =
-        new TableRegistry(
-            transactions, kernel, kernel.treeLatches(), this::autoIncrement, dictionary::has, true);
-    tables.changeBuffer(maintenance.changeBuffer);
     RowHistory history = new RowHistory(this::tableById, table);
     transactions.rowChanges(history);
     purge = new Purge(transactions, history);
+    LsmSizes sizes = LsmSizes.forBufferPool(config.bufferPoolBytes());
+    lsm =
+        new LsmMaintenance(kernel, new PrimaryLsmHost(table, purge, maintenance.treePages), sizes);
+    LeafLocks leafLocks = new LeafLocks(transactions.rowLocks(), transactions.rowLocks()::hasLocks);
+    LsmTrees lsmTrees = new LsmTrees(kernel, kernel.treeLatches(), leafLocks, sizes, lsm);
+    tables =
+        new TableRegistry(
+            transactions,
+            kernel,
+            kernel.treeLatches(),
+            lsmTrees,
+            this::autoIncrement,
+            dictionary::has,
+            true);
+    tables.changeBuffer(maintenance.changeBuffer);
+
     if (held) {
       purge.remoteBound(() -> 0);
     }
@@ -159,7 +176,7 @@ final class PrimaryComponents {
             dictionary,
             catalog,
             tables,
-            maintenance.treePages,
+            new TableFiles(kernel, lsm, lsmTrees, maintenance.treePages),
             purge,
             binlog,
             ddlStatements,
@@ -175,6 +192,7 @@ final class PrimaryComponents {
     purge.afterRound(this::releaseSpace);
     rollbacks.start();
     purge.start();
+    lsm.start();
     maintenance.start(catalog.view(), transactions.rowLocks());
   }
 
@@ -221,6 +239,7 @@ final class PrimaryComponents {
     binlog.close();
     rollbacks.close();
     purge.close();
+    lsm.close();
     try {
       maintenance.close();
       if (kernel.healthy()) {
@@ -253,6 +272,7 @@ final class PrimaryComponents {
     rollbacks.stop();
     purge.stop();
     maintenance.abandon();
+    lsm.close();
     kernel.abandon();
     binlog.close();
     rollbacks.close();

@@ -20,6 +20,9 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.ReplicaKernel;
 import io.polarj.engine.lock.DdlLock;
 import io.polarj.engine.lock.ReplicaMetadataLocks;
+import io.polarj.engine.lsm.LeafLocks;
+import io.polarj.engine.lsm.LsmSizes;
+import io.polarj.engine.lsm.LsmTrees;
 import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.partition.PartitionedTable;
@@ -65,6 +68,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   private final Dictionary dictionary;
   private final CatalogCache catalog;
   private final TableRegistry tables;
+  private final LsmTrees lsmTrees;
   private final StatisticsStore statistics;
   private final ReplicaBinlog binlog;
 
@@ -115,11 +119,19 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     long newestCommitLsn = state.length > Long.BYTES ? LogicalPayload.field(state, 1) : 0;
     binlog = new ReplicaBinlog(kernel, transactions, dictionary, newestCommitLsn);
     catalog = new CatalogCache();
+    lsmTrees =
+        new LsmTrees(
+            kernel,
+            kernel.treeLatches(),
+            LeafLocks.NONE,
+            LsmSizes.forBufferPool(config.bufferPoolBytes()),
+            null);
     tables =
         new TableRegistry(
             transactions,
             kernel,
             kernel.treeLatches(),
+            lsmTrees,
             id -> new AutoIncrement(dictionary.autoIncrement(id), bound -> refuse()),
             dictionary::has,
             false);
@@ -157,6 +169,8 @@ public final class ReplicaEngine implements ReadOnlyEngine {
       changeBuffer.open((int) LogicalPayload.field(payload, 0));
     } else if (type == LogicalType.FILE_DROP.code()) {
       binlog.spaceDropped(LogicalPayload.spaceId(payload));
+    } else if (type == LogicalType.LSM_SHAPE.code()) {
+      lsmTrees.shapeChanged(payload);
     } else if (type == LogicalType.TIMELINE.code()) {
       changedDdlLocks = List.of();
     }
@@ -226,6 +240,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     }
     futurePageReadsAtServe = futurePageReads;
     changeBuffer.openExisting();
+    lsmTrees.reload();
     catalogUpdated(dictionary.publishAll(catalog, kernel.appliedLsn()));
     statistics.reloadAll();
     ready = true;
@@ -378,6 +393,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     counters.putAll(changeBuffer.counters());
     counters.putAll(tables.counters());
     counters.putAll(transactions.metadataLocks().counters());
+    counters.putAll(lsmTrees.counters());
     counters.put("Innodb_rows_read", tables.counts().read().sum());
     counters.put("Innodb_rows_inserted", 0L);
     counters.put("Innodb_rows_updated", 0L);

@@ -5,8 +5,11 @@ import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.dictionary.StoredTable.StoredIndex;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.lsm.LsmMaintenance;
+import io.polarj.engine.lsm.LsmTrees;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.TableDef;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,15 +21,21 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 
-/** Creates the files and the empty trees of tables. Thread-safe. */
+/** Creates the files and the empty trees of tables, and frees trees. Thread-safe. */
 final class TableFiles {
   /** Files that are created together share the writes of the file system's journal. */
   private static final int CONCURRENT_FILES = 32;
 
   private final Kernel kernel;
+  private final LsmMaintenance lsm;
+  private final LsmTrees lsmTrees;
+  private final TreePages pages;
 
-  TableFiles(Kernel kernel) {
+  TableFiles(Kernel kernel, LsmMaintenance lsm, LsmTrees lsmTrees, TreePages pages) {
     this.kernel = kernel;
+    this.lsm = lsm;
+    this.lsmTrees = lsmTrees;
+    this.pages = pages;
   }
 
   /**
@@ -73,7 +82,7 @@ final class TableFiles {
     List<StoredIndex> stored = new ArrayList<>();
     try {
       for (IndexDef index : def.indexes()) {
-        stored.add(new StoredIndex(index.id(), createTree(spaceId, index.id()), builtLsn));
+        stored.add(new StoredIndex(index.id(), createTree(def, index.id()), builtLsn));
       }
     } catch (EngineException.NoSpace e) {
       kernel.dropSpace(spaceId);
@@ -82,7 +91,24 @@ final class TableFiles {
     return new StoredTable(def, stored);
   }
 
-  int createTree(int spaceId, long indexId) {
+  /** Frees the pages of a tree that no node uses any more. */
+  void freeTree(StoredTable table, StoredIndex index) {
+    if (IndexStructure.of(table.def()) == IndexStructure.LSM) {
+      lsmTrees.destroy(table.spaceId(), index.rootPageNo(), index.indexId());
+    } else {
+      pages.free(
+          new BTree(
+              kernel, kernel.treeLatches(), table.spaceId(), index.rootPageNo(), index.indexId()));
+    }
+    kernel.treeLatches().remove(index.indexId());
+  }
+
+  /** Returns the root page of an empty tree in the table's file. */
+  int createTree(TableDef table, long indexId) {
+    int spaceId = Math.toIntExact(table.id());
+    if (IndexStructure.of(table) == IndexStructure.LSM) {
+      return lsm.createTree(spaceId, indexId);
+    }
     Mtr mtr = kernel.begin();
     try {
       int root = BTree.create(mtr, spaceId, indexId);

@@ -1,9 +1,10 @@
 package io.polarj.engine.lock;
 
-import io.polarj.engine.btree.LatchedLeaf;
+import io.polarj.engine.btree.IndexLeaf;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -12,7 +13,7 @@ import java.util.function.Consumer;
  * even if the original stopped at a page boundary. Used by the transaction's thread.
  */
 public final class KeyRangeLocks {
-  private static final byte[] UNBOUNDED = new byte[0];
+  private static final byte[] LOWEST_KEY = new byte[1];
 
   private final RowLocks table;
   private final RowLockHolder holder;
@@ -50,7 +51,7 @@ public final class KeyRangeLocks {
 
   private List<KeyRangeLock> rangesOf(LockBits locks) {
     PageLocks page = locks.page;
-    try (LatchedLeaf leaf = page.index.tree().latchPage(page.pageId, _ -> !retired(page))) {
+    try (IndexLeaf leaf = page.index.tree().latchPage(page.pageId, _ -> !retired(page))) {
       if (leaf == null) {
         return List.of();
       }
@@ -62,7 +63,7 @@ public final class KeyRangeLocks {
     }
   }
 
-  private List<KeyRangeLock> rangesOf(LockedIndex index, LatchedLeaf leaf, int[] bits) {
+  private List<KeyRangeLock> rangesOf(LockedIndex index, IndexLeaf leaf, int[] bits) {
     List<KeyRangeLock> ranges = new ArrayList<>();
     int count = leaf.count();
     int first = 0;
@@ -79,13 +80,16 @@ public final class KeyRangeLocks {
       first = last + 1;
     }
     if (bits[count] != 0) {
-      byte[] inGap = count == 0 ? UNBOUNDED : successor(leaf.key(count - 1));
+      byte[] inGap =
+          count == 0
+              ? Objects.requireNonNullElse(leaf.lowFence(), LOWEST_KEY)
+              : successor(leaf.key(count - 1));
       ranges.add(range(index, bits[count], inGap, inGap));
     }
     return ranges;
   }
 
-  private boolean lockedImplicitly(LockedIndex index, LatchedLeaf leaf, int slot) {
+  private boolean lockedImplicitly(LockedIndex index, IndexLeaf leaf, int slot) {
     return index.target(leaf.pageId(), slot, leaf.key(slot), leaf.value(slot)).writer()
         == holder.transactionId;
   }
@@ -104,7 +108,7 @@ public final class KeyRangeLocks {
   public void restore(LockedIndex index, KeyRangeLock range) {
     int gapBits = range.bits() & LockBits.GAP;
     if (gapBits == 0) {
-      try (LatchedLeaf leaf = index.tree().latchLeaf(range.first())) {
+      try (IndexLeaf leaf = index.tree().latchLeaf(range.first())) {
         int slot = leaf.find(range.first());
         if (slot >= 0) {
           grant(index, leaf, slot, range.bits());
@@ -121,7 +125,7 @@ public final class KeyRangeLocks {
   private void lockGapBelow(LockedIndex index, byte[] key, int gapBits) {
     byte[] below = key;
     while (below != null && below.length > 0) {
-      try (LatchedLeaf leaf = index.tree().latchLeafBelow(below)) {
+      try (IndexLeaf leaf = index.tree().latchLeafBelow(below, null)) {
         int slot = leaf.lowerBound(below);
         grant(index, leaf, slot, gapBits);
         below = slot == 0 ? leaf.lowFence() : null;
@@ -132,7 +136,7 @@ public final class KeyRangeLocks {
   private void lockForward(LockedIndex index, KeyRangeLock range, int gapBits) {
     byte[] from = range.first();
     while (from != null) {
-      try (LatchedLeaf leaf = index.tree().latchLeafFrom(from)) {
+      try (IndexLeaf leaf = index.tree().latchLeafFrom(from, null)) {
         for (int slot = leaf.lowerBound(from); slot < leaf.count(); slot++) {
           int order =
               range.last().length == 0 ? -1 : Arrays.compareUnsigned(leaf.key(slot), range.last());
@@ -147,7 +151,7 @@ public final class KeyRangeLocks {
     }
   }
 
-  private void grant(LockedIndex index, LatchedLeaf leaf, int slot, int bits) {
+  private void grant(LockedIndex index, IndexLeaf leaf, int slot, int bits) {
     PageLocks page = table.page(leaf.pageId(), index);
     synchronized (page) {
       page.grant(holder, slot, bits);

@@ -1,6 +1,6 @@
 package io.polarj.engine.lock;
 
-import io.polarj.engine.btree.BTree;
+import io.polarj.engine.btree.IndexStore;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 
@@ -10,7 +10,7 @@ public interface LockedIndex {
 
   IndexDef def();
 
-  BTree tree();
+  IndexStore tree();
 
   /** The values of a key as text, for lock reports. */
   String describeKey(byte[] key);

@@ -37,6 +37,7 @@ final class PageLocks {
     if (!retired && granted.isEmpty() && queue.isEmpty()) {
       retired = true;
       table.remove(pageId, this);
+      index.tree().unlocked(pageId);
     }
   }
 

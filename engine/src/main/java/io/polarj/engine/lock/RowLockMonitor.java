@@ -3,7 +3,7 @@ package io.polarj.engine.lock;
 import io.polarj.engine.api.LockMonitor;
 import io.polarj.engine.api.LockReport;
 import io.polarj.engine.api.TransactionStatus;
-import io.polarj.engine.btree.LatchedLeaf;
+import io.polarj.engine.btree.IndexLeaf;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -44,14 +44,14 @@ record RowLockMonitor(
       if (locks.holder.ended()) {
         return List.of();
       }
-      try (LatchedLeaf leaf =
+      try (IndexLeaf leaf =
           page.index.tree().latchPage(page.pageId, id -> page.equals(pages.get(id)))) {
         return leaf == null ? List.of() : describe(locks, leaf);
       }
     }
   }
 
-  private static List<LockReport.OwnedLock> describe(LockBits locks, LatchedLeaf leaf) {
+  private static List<LockReport.OwnedLock> describe(LockBits locks, IndexLeaf leaf) {
     LockReport.Owner owner = locks.holder.owner.describe();
     List<LockReport.OwnedLock> described = new ArrayList<>();
     synchronized (locks.page) {

@@ -26,6 +26,8 @@ public enum LogicalType {
   DDL_LOCKS(10),
   /** u64 table id: its stored statistics were replaced or removed. */
   STATISTICS(11),
+  /** u64 index id, u64 tree id of a released memtable or 0: an LSM tree's manifest changed. */
+  LSM_SHAPE(20),
   /** u64 page number: the change buffer was created with this root. */
   CHANGE_BUFFER(12);
 

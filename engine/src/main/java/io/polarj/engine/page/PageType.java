@@ -9,7 +9,9 @@ public enum PageType {
   OVERFLOW(4),
   UNDO_HEADER(5),
   UNDO(6),
-  DICTIONARY_HEADER(7);
+  DICTIONARY_HEADER(7),
+  LSM_MANIFEST(8),
+  LSM_EXTENT(9);
 
   private static final PageType[] BY_CODE = values();
   private final int code;

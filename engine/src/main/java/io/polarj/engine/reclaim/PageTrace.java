@@ -2,6 +2,7 @@ package io.polarj.engine.reclaim;
 
 import io.polarj.engine.btree.NodeReferences;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.lsm.ManifestPage;
 import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
@@ -68,6 +69,7 @@ final class PageTrace {
       throw untraceable(page);
     }
     int[] references = references(page, type);
+    int[] extentPages = type == PageType.LSM_MANIFEST ? ManifestPage.extentPages(page) : new int[0];
     boolean leaves = type == PageType.BTREE_INNER && NodeReferences.childrenAreLeaves(page);
     synchronized (this) {
       if (type == PageType.SPACE_HEADER) {
@@ -75,6 +77,9 @@ final class PageTrace {
       }
       for (int pageNo : references) {
         reach(pageNo, leaves ? queuedLeaves : queued);
+      }
+      for (int pageNo : extentPages) {
+        reached.add(PageId.of(spaceId, pageNo)); // They refer to nothing, so they need no scan.
       }
       scanned.add(page.pageId());
       queued.remove(page.pageId());
@@ -95,6 +100,8 @@ final class PageTrace {
       case BTREE_INNER, BTREE_LEAF -> NodeReferences.of(page);
       case UNDO_HEADER -> UndoReferences.ofDirectory(page);
       case UNDO -> UndoReferences.ofRecords(page);
+      case LSM_MANIFEST -> ManifestPage.references(page);
+      case LSM_EXTENT -> new int[0];
       case DICTIONARY_HEADER -> throw untraceable(page);
     };
   }

@@ -11,6 +11,7 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.btree.TreeCursor;
 import io.polarj.engine.codec.ExactScan;
+import io.polarj.engine.btree.IndexCursor;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.codec.KeyCodec;
 import io.polarj.engine.error.EngineException;
@@ -174,7 +175,7 @@ public final class EngineTable implements Table {
           reverse,
           new LockingCursor(table, tree, reader, own, rules, mode, indexOnly, counts.read));
     }
-    TreeCursor cursor = tree.tree().scan(bounds, reverse);
+    IndexCursor cursor = tree.tree().scan(bounds, reverse);
     return ExactScan.of(
         tree.codec(),
         range,
@@ -208,24 +209,25 @@ public final class EngineTable implements Table {
   public void insert(
       Transaction transaction, Object[] row, LockMode onDuplicate, Consumer<IndexDef> beforeIndex) {
     writer.insert(writing(transaction), row, onDuplicate, beforeIndex);
-    count(counts.inserted);
+    afterChange(counts.inserted);
   }
 
   @Override
   public void update(Transaction transaction, Row current, Object[] row) {
     writer.update(writing(transaction), versioned(current), row);
-    count(counts.updated);
+    afterChange(counts.updated);
   }
 
   @Override
   public void delete(Transaction transaction, Row current) {
     writer.delete(writing(transaction), versioned(current));
-    count(counts.deleted);
+    afterChange(counts.deleted);
   }
 
-  private void count(LongAdder kind) {
+  private void afterChange(LongAdder kind) {
     kind.increment();
     changedRows.increment();
+    table.throttle();
   }
 
   @Override
@@ -242,19 +244,19 @@ public final class EngineTable implements Table {
       @Override
       public void insert(Object[] row, Consumer<IndexDef> beforeIndex) {
         bulk.insert(row, beforeIndex);
-        count(counts.inserted);
+        afterChange(counts.inserted);
       }
 
       @Override
       public void update(Row current, Object[] row) {
         bulk.update(versioned(current), row);
-        count(counts.updated);
+        afterChange(counts.updated);
       }
 
       @Override
       public void delete(Row current) {
         bulk.delete(versioned(current));
-        count(counts.deleted);
+        afterChange(counts.deleted);
       }
 
       @Override

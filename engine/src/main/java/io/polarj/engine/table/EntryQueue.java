@@ -47,6 +47,11 @@ final class EntryQueue implements EntryGates.Queue {
     public byte[] apply(byte[] current) {
       return value;
     }
+
+    @Override
+    public boolean isBlind() {
+      return true;
+    }
   }
 
   private final Transactions transactions;

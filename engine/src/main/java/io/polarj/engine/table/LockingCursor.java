@@ -5,7 +5,7 @@ import io.polarj.engine.api.LockWait;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.Savepoint;
-import io.polarj.engine.btree.LatchedLeaf;
+import io.polarj.engine.btree.IndexLeaf;
 import io.polarj.engine.btree.ScanAhead;
 import io.polarj.engine.codec.EntryCursor;
 import io.polarj.engine.lock.RowLockMode;
@@ -48,7 +48,7 @@ final class LockingCursor implements EntryCursor {
   private byte[] position;
 
   /** The leaf of the last step, or null. */
-  private LatchedLeaf.Bookmark bookmark;
+  private IndexLeaf.Bookmark bookmark;
 
   /** The slot that the scan visits next if the bookmarked leaf is unchanged. */
   private int nextSlot;
@@ -164,10 +164,13 @@ final class LockingCursor implements EntryCursor {
   }
 
   /** Latches the leaf of the position, and sets {@link #nextSlot}. */
-  private LatchedLeaf latchPosition() {
-    LatchedLeaf leaf = bookmark == null ? null : index.tree().latchUnchanged(bookmark);
+  private IndexLeaf latchPosition() {
+    IndexLeaf leaf = bookmark == null ? null : bookmark.latchIfUnchanged();
     if (leaf != null) {
       return leaf;
+    }
+    if (bookmark != null) {
+      ahead.lostLeaf();
     }
     boolean reverse = rules.reverse();
     leaf =
@@ -186,7 +189,7 @@ final class LockingCursor implements EntryCursor {
   }
 
   private Step stepUp(LockWait onConflict) {
-    try (LatchedLeaf leaf = latchPosition()) {
+    try (IndexLeaf leaf = latchPosition()) {
       while (nextSlot < leaf.count()) {
         Step step = visit(leaf, nextSlot, onConflict);
         if (step != Step.NO_RECORD || ended) {
@@ -199,7 +202,7 @@ final class LockingCursor implements EntryCursor {
   }
 
   private Step stepDown(LockWait onConflict) {
-    try (LatchedLeaf leaf = latchPosition()) {
+    try (IndexLeaf leaf = latchPosition()) {
       transaction.locks().lockGap(index, leaf, nextSlot + 1, mode.lock());
       while (nextSlot >= 0) {
         Step step = visit(leaf, nextSlot, onConflict);
@@ -212,13 +215,14 @@ final class LockingCursor implements EntryCursor {
   }
 
   private Step continueAt(byte[] fence) {
+    ahead.finishedLeaf();
     position = fence;
     bookmark = null;
     ended = fence == null;
     return Step.NO_RECORD;
   }
 
-  private Step visit(LatchedLeaf leaf, int slot, LockWait onConflict) {
+  private Step visit(IndexLeaf leaf, int slot, LockWait onConflict) {
     key = leaf.key(slot);
     value = leaf.value(slot);
     boolean deleted = index.deleted(value);

@@ -2,7 +2,6 @@ package io.polarj.engine.table;
 
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.Savepoint;
-import io.polarj.engine.btree.LeafChange;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.trx.EngineTransaction;
@@ -162,21 +161,20 @@ final class RowWriter {
       EngineTransaction transaction, EntryChange change, Object[] row, LockMode onDuplicate) {
     IndexTree index = change.index();
     for (byte[] key : change.removed()) {
-      if (!buffer(transaction, index, key, Version.DELETED)) {
+      if (!putBlindly(transaction, index, key, Version.DELETED)) {
         RecordWrite.entry(transaction, index, key, Version.DELETED).run();
       }
     }
     for (byte[] key : change.added()) {
-      if (!buffer(transaction, index, key, 0)) {
+      if (!putBlindly(transaction, index, key, 0)) {
         unique.addEntry(transaction, index, row, key, onDuplicate);
       }
     }
   }
 
   /** The transaction has locked the row, so no other one can still be changing its entries. */
-  private static boolean buffer(
+  private static boolean putBlindly(
       EngineTransaction transaction, IndexTree index, byte[] key, int flags) {
-    return index.buffersChanges()
-        && index.offer(LeafChange.Kind.PUT, key, Version.entry(transaction.id(), flags));
+    return index.putBlindly(key, Version.entry(transaction.id(), flags));
   }
 }

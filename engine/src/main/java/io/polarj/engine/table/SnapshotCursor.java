@@ -4,6 +4,7 @@ import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.btree.TreeCursor;
 import io.polarj.engine.codec.EntryCursor;
+import io.polarj.engine.btree.IndexCursor;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.trx.EngineTransaction;
 import java.util.concurrent.atomic.LongAdder;
@@ -19,7 +20,7 @@ final class SnapshotCursor implements EntryCursor {
   private final IndexTree index;
   private final VersionReader reader;
   private final EngineTransaction transaction;
-  private final TreeCursor cursor;
+  private final IndexCursor cursor;
   private final long snapshot;
   private final boolean indexOnly;
   private final LongAdder reads;
@@ -32,7 +33,7 @@ final class SnapshotCursor implements EntryCursor {
       IndexTree index,
       VersionReader reader,
       EngineTransaction transaction,
-      TreeCursor cursor,
+      IndexCursor cursor,
       long snapshot,
       boolean indexOnly,
       LongAdder reads) {
@@ -81,7 +82,7 @@ final class SnapshotCursor implements EntryCursor {
     }
     transaction.requireActive();
     try {
-      Supplier<TreeCursor> part = cursor.splitOff(groupBytes);
+      Supplier<IndexCursor> part = cursor.splitOff(groupBytes);
       return part == null
           ? null
           : () ->

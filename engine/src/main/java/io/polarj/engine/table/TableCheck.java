@@ -1,7 +1,7 @@
 package io.polarj.engine.table;
 
+import io.polarj.engine.btree.IndexCursor;
 import io.polarj.engine.btree.TreeCheck;
-import io.polarj.engine.btree.TreeCursor;
 import io.polarj.engine.trx.TransactionTable;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -73,7 +73,7 @@ public final class TableCheck {
   }
 
   private void rowsHaveTheirEntries() {
-    TreeCursor rows = table.clustered().tree().ascending(null, null);
+    IndexCursor rows = table.clustered().tree().ascending(null, null);
     while (rows.next()) {
       byte[] version = Version.checked(rows.value());
       byte[] key = rows.key();
@@ -101,7 +101,7 @@ public final class TableCheck {
   }
 
   private void entriesHaveTheirRows(IndexTree index) {
-    TreeCursor entries = index.tree().ascending(null, null);
+    IndexCursor entries = index.tree().ascending(null, null);
     while (entries.next()) {
       byte[] entry = entries.value();
       if (Version.entryDeleted(entry) || transactions.running(Version.trx(entry))) {

@@ -2,7 +2,7 @@ package io.polarj.engine.table;
 
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.TableChange;
-import io.polarj.engine.btree.TreeCursor;
+import io.polarj.engine.btree.IndexCursor;
 import io.polarj.engine.schema.AutoIncrementSequence;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
@@ -25,7 +25,7 @@ public record TableContents(TableData table) implements TableChange.Contents {
 
   @Override
   public void forEachRow(Consumer<Object[]> action) {
-    TreeCursor rows = table.clustered().tree().ascending(null, null);
+    IndexCursor rows = table.clustered().tree().ascending(null, null);
     while (rows.next()) {
       byte[] version = Version.checked(rows.value());
       if (!Version.deleted(version)) {
@@ -62,7 +62,7 @@ public record TableContents(TableData table) implements TableChange.Contents {
   }
 
   private static byte[] firstKey(IndexTree index, KeyRange range, boolean reverse) {
-    TreeCursor entries = index.tree().scan(index.codec().bounds(range), reverse);
+    IndexCursor entries = index.tree().scan(index.codec().bounds(range), reverse);
     while (entries.next()) {
       if (!index.deleted(entries.value())) {
         return entries.key();

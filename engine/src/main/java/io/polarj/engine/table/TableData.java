@@ -164,6 +164,14 @@ public final class TableData {
     counters.pins.writeLock().unlock();
   }
 
+  /** See {@link IndexTree#throttle}. */
+  void throttle() {
+    if (clustered.isLsm()) {
+      clustered.throttle();
+      secondaries.forEach(IndexTree::throttle);
+    }
+  }
+
   void requireUsable() {
     if (counters.discarded) {
       throw new EngineException.TableChanged(def.schema() + "." + def.name());

@@ -1,12 +1,16 @@
 package io.polarj.engine.table;
 
 import io.polarj.engine.btree.BTree;
+import io.polarj.engine.btree.IndexStore;
 import io.polarj.engine.changebuffer.ChangeBuffer;
 import io.polarj.engine.codec.KeyCodec;
 import io.polarj.engine.dictionary.StoredTable;
+import io.polarj.engine.lsm.LsmTrees;
+import io.polarj.engine.lsm.RecordFormat;
 import io.polarj.engine.mtr.MtrSource;
 import io.polarj.engine.mtr.TreeLatches;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.trx.Transactions;
 import java.util.ArrayList;
@@ -25,6 +29,7 @@ public final class TableRegistry {
   private final Transactions transactions;
   private final MtrSource mtrs;
   private final TreeLatches latches;
+  private final LsmTrees lsmTrees;
   private final LongFunction<AutoIncrement> autoIncrements;
   private final Definitions definitions;
   private final boolean counted;
@@ -40,12 +45,14 @@ public final class TableRegistry {
       Transactions transactions,
       MtrSource mtrs,
       TreeLatches latches,
+      LsmTrees lsmTrees,
       LongFunction<AutoIncrement> autoIncrements,
       Definitions definitions,
       boolean counted) {
     this.transactions = transactions;
     this.mtrs = mtrs;
     this.latches = latches;
+    this.lsmTrees = lsmTrees;
     this.autoIncrements = autoIncrements;
     this.definitions = definitions;
     this.counted = counted;
@@ -97,6 +104,12 @@ public final class TableRegistry {
             : new TableData.Counters(autoIncrements.apply(def.id()));
     TableData data =
         new TableData(def, stored.layout(), trees.get(0), trees.subList(1, trees.size()), counters);
+    if (before != null && !transactions.writable()) {
+      // On the primary, DDL closes the trees that it drops.
+      before.data().secondaries().stream()
+          .filter(index -> data.secondary(index.id()) == null)
+          .forEach(index -> lsmTrees.close(index.id()));
+    }
     if (before == null && counted) {
       data.initializeCounters();
     }
@@ -105,15 +118,28 @@ public final class TableRegistry {
 
   private IndexTree indexTree(
       StoredTable stored, TableDef def, IndexDef index, StoredTable.StoredIndex where) {
-    BTree tree =
-        new BTree(
-            mtrs,
-            latches,
-            stored.spaceId(),
-            where.rootPageNo(),
-            where.indexId(),
-            transactions.rowLocks());
+    IndexStore tree =
+        IndexStructure.of(def) == IndexStructure.LSM
+            ? lsmTrees.open(
+                stored.spaceId(), where.rootPageNo(), where.indexId(), recordFormat(index))
+            : new BTree(
+                mtrs,
+                latches,
+                stored.spaceId(),
+                where.rootPageNo(),
+                where.indexId(),
+                transactions.rowLocks());
     return new IndexTree(index, new KeyCodec(def, index), tree, where.builtLsn(), changeBuffer);
+  }
+
+  private static RecordFormat recordFormat(IndexDef index) {
+    boolean clustered = index.primary();
+    return new RecordFormat(
+        (value, seenByAll) -> Version.clearHeader(value, clustered, seenByAll), clustered);
+  }
+
+  public LsmTrees lsmTrees() {
+    return lsmTrees;
   }
 
   /** The opened table of that id, or null. */
@@ -131,6 +157,7 @@ public final class TableRegistry {
       latches.remove(table.data().clustered().id());
       table.data().secondaries().forEach(index -> latches.remove(index.id()));
     }
+    lsmTrees.closeSpace(Math.toIntExact(id));
   }
 
   /** Reads a table's AUTO_INCREMENT counter without opening the table. */

@@ -2,7 +2,7 @@ package io.polarj.engine.table;
 
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.LockWait;
-import io.polarj.engine.btree.LatchedLeaf;
+import io.polarj.engine.btree.IndexLeaf;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.lock.LockTarget;
 import io.polarj.engine.lock.RowLockMode;
@@ -55,9 +55,12 @@ final class UniqueCheck {
       KeyBounds sameKey,
       Object[] row,
       LockMode mode) {
+    if (index.isLsm() && !index.tree().scan(sameKey, false).next()) {
+      return true; // A scan is cheaper than creating a leaf, and the mutex keeps the key free.
+    }
     byte[] position = sameKey.low();
     while (position != null && sameKey.contains(position)) {
-      try (LatchedLeaf leaf = index.tree().latchLeafFrom(position)) {
+      try (IndexLeaf leaf = index.tree().latchLeafFrom(position, null)) {
         int end = sameKey.high() == null ? leaf.count() : leaf.lowerBound(sameKey.high());
         for (int slot = leaf.lowerBound(position); slot < end; slot++) {
           byte[] entry = leaf.value(slot);

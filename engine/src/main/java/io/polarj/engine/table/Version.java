@@ -6,6 +6,8 @@ import io.polarj.engine.trx.UndoRecord;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.function.LongPredicate;
 
 /**
  * The stored forms, little-endian. A row version in the clustered tree: {u64 transaction id, u64
@@ -90,6 +92,19 @@ final class Version {
     byte[] columns = new byte[version.length - HEADER];
     System.arraycopy(version, HEADER, columns, 0, columns.length);
     return columns;
+  }
+
+  /**
+   * Zeroes the header of a live row version or entry, if every snapshot sees its writer. Returns
+   * whether the header is zero. A delete mark keeps its header, by which purge recognizes it.
+   */
+  static boolean clearHeader(byte[] value, boolean clustered, LongPredicate seenByAll) {
+    boolean clears =
+        !(clustered ? deleted(checked(value)) : entryDeleted(value)) && seenByAll.test(trx(value));
+    if (clears) {
+      Arrays.fill(value, 0, clustered ? FLAGS : ENTRY_FLAGS, (byte) 0);
+    }
+    return clears;
   }
 
   static byte[] entry(long trx, int flags) {

@@ -1,7 +1,7 @@
 package io.polarj.engine.table;
 
 import io.polarj.engine.api.ReadMode;
-import io.polarj.engine.btree.LatchedLeaf;
+import io.polarj.engine.btree.IndexLeaf;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.lock.LockTarget;
 import io.polarj.engine.lock.RowLockMode;
@@ -120,7 +120,7 @@ final class VersionReader {
     IndexTree index = table.clustered();
     TransactionLocks locks = transaction.locks();
     do {
-      try (LatchedLeaf leaf = index.tree().latchLeaf(key)) {
+      try (IndexLeaf leaf = index.tree().latchLeaf(key)) {
         int slot = leaf.find(key);
         if (slot < 0) {
           locks.lockGap(index, leaf, -slot - 1, mode.lock());

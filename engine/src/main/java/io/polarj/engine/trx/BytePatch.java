@@ -1,6 +1,7 @@
 package io.polarj.engine.trx;
 
 import io.polarj.engine.btree.BTree;
+import io.polarj.engine.codec.Varint;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.page.ByteDiff;
 import java.nio.BufferUnderflowException;

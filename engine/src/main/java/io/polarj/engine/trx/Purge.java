@@ -3,6 +3,7 @@ package io.polarj.engine.trx;
 import io.polarj.engine.api.PurgeStatus;
 import io.polarj.engine.background.BackgroundThread;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -37,7 +38,7 @@ public final class Purge implements AutoCloseable {
   private volatile boolean idle;
 
   private volatile long bound;
-  private long loggedBound;
+  private final AtomicLong loggedBound = new AtomicLong();
 
   public Purge(Transactions transactions, RowChanges changes) {
     this.transactions = transactions;
@@ -78,6 +79,23 @@ public final class Purge implements AutoCloseable {
   /** The undo of transactions that ended at or below this LSN may have been purged. */
   public long bound() {
     return bound;
+  }
+
+  /** Logs the bound if it has risen. That must precede every change that relies on it (R5). */
+  public void logBound() {
+    synchronized (loggedBound) {
+      long current = bound;
+      if (current > loggedBound.get()) {
+        transactions.logPurge(current);
+        loggedBound.set(current);
+      }
+    }
+  }
+
+  /** Like the bound, but it disregards the snapshots on the primary. */
+  public long remoteHorizon() {
+    LongSupplier applied = remoteBound; // Read first, as in advanceBound.
+    return Math.min(horizon.remote(), applied.getAsLong());
   }
 
   private long step() {
@@ -153,10 +171,7 @@ public final class Purge implements AutoCloseable {
     if (batch.records() == 0) {
       return OptionalInt.empty();
     }
-    if (limit > loggedBound) {
-      transactions.logPurge(limit);
-      loggedBound = limit;
-    }
+    logBound();
     return changes.purge(batch.changes(), limit, this::yields)
         ? OptionalInt.of(batch.release())
         : OptionalInt.empty();

@@ -42,8 +42,7 @@ public final class PurgeHorizon {
 
   /** Returns the horizon, given the primary's oldest snapshot and the LSN of a new snapshot. */
   synchronized long advance(PurgeHold local, long currentLsn, long nowNanos) {
-    PurgeHold remote =
-        remoteHolds.stream().map(Supplier::get).reduce(PurgeHold.NONE, PurgeHold::older);
+    PurgeHold remote = oldestRemoteHold();
     waitLimit
         .get()
         .ifPresentOrElse(limit -> expire(limit.toNanos(), currentLsn, nowNanos), samples::clear);
@@ -54,6 +53,15 @@ public final class PurgeHorizon {
     }
     holder = blocking;
     return Math.min(local.snapshotLsn(), Math.max(remote.snapshotLsn(), expiredLsn));
+  }
+
+  /** The horizon if the primary had no snapshots. */
+  synchronized long remote() {
+    return Math.max(oldestRemoteHold().snapshotLsn(), expiredLsn);
+  }
+
+  private PurgeHold oldestRemoteHold() {
+    return remoteHolds.stream().map(Supplier::get).reduce(PurgeHold.NONE, PurgeHold::older);
   }
 
   private void expire(long limitNanos, long currentLsn, long nowNanos) {

@@ -2,7 +2,7 @@ package io.polarj.engine.trx;
 
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.LockWait;
-import io.polarj.engine.btree.LatchedLeaf;
+import io.polarj.engine.btree.IndexLeaf;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.lock.LockTarget;
 import io.polarj.engine.lock.LockedIndex;
@@ -57,7 +57,7 @@ public final class TransactionLocks {
   /**
    * Locks the gap before a slot of a latched leaf, if the isolation level locks gaps. Never blocks.
    */
-  public void lockGap(LockedIndex index, LatchedLeaf leaf, int slot, LockMode mode) {
+  public void lockGap(LockedIndex index, IndexLeaf leaf, int slot, LockMode mode) {
     if (transaction.isolation().locksGaps()) {
       table.lock(holder, LockTarget.gap(index, leaf.pageId(), slot), RowLockMode.gap(mode), false);
     }
@@ -118,7 +118,7 @@ public final class TransactionLocks {
   }
 
   private void unlock(LockedIndex index, byte[] key, RowLockMode mode) {
-    try (LatchedLeaf leaf = index.tree().latchLeaf(key)) {
+    try (IndexLeaf leaf = index.tree().latchLeaf(key)) {
       int slot = leaf.find(key);
       if (slot >= 0) {
         table.unlock(holder, index.target(leaf.pageId(), slot, key, leaf.value(slot)), mode);

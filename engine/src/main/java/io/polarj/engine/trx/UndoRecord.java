@@ -1,5 +1,6 @@
 package io.polarj.engine.trx;
 
+import io.polarj.engine.codec.Varint;
 import io.polarj.engine.error.EngineException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

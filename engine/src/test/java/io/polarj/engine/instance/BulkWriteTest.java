@@ -368,7 +368,7 @@ class BulkWriteTest {
 
   private BTree clustered() {
     long tableId = engine.catalog().table(SCHEMA, Fixture.TABLE).id();
-    return engine.tables().opened(tableId).data().clustered().tree();
+    return (BTree) engine.tables().opened(tableId).data().clustered().tree();
   }
 
   /** A purge that is stopped during its second batch. */

@@ -22,6 +22,7 @@ import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.btree.BTree;
+import io.polarj.engine.btree.IndexLeaf;
 import io.polarj.engine.btree.LatchedLeaf;
 import io.polarj.engine.buffer.Eviction;
 import io.polarj.engine.error.EngineException;
@@ -111,7 +112,7 @@ final class ChangeBufferTest {
   }
 
   private BTree tree() {
-    return data().index(indexId()).tree();
+    return (BTree) data().index(indexId()).tree();
   }
 
   private static long counter(Engine node, String name) {
@@ -323,14 +324,14 @@ final class ChangeBufferTest {
 
   @Test
   void aBufferedChangeInvalidatesABookmarkOnItsLeaf() {
-    LatchedLeaf.Bookmark bookmark;
-    try (LatchedLeaf first = tree().latchLeafFrom(null)) {
+    IndexLeaf.Bookmark bookmark;
+    try (LatchedLeaf first = tree().latchLeafFrom(null, null)) {
       bookmark = first.bookmark();
     }
     cold(() -> {
       changeRows(0);
       assertThat(counter("changes")).isEqualTo(4);
-      try (LatchedLeaf again = tree().latchUnchanged(bookmark)) {
+      try (IndexLeaf again = bookmark.latchIfUnchanged()) {
         assertThat(again).isNull();
       }
     });

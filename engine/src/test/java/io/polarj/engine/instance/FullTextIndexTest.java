@@ -11,7 +11,7 @@ import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
-import io.polarj.engine.btree.TreeCursor;
+import io.polarj.engine.btree.IndexCursor;
 import io.polarj.engine.codec.Tokenizer;
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.schema.Collation;
@@ -139,7 +139,7 @@ class FullTextIndexTest {
     engine.diagnostics().purgeNow();
     Transaction transaction = Fixture.begin(engine);
     TableData table = ((EngineTable) Fixture.open(engine, transaction)).data();
-    TreeCursor entries = table.secondaries().getFirst().tree().ascending(null, null);
+    IndexCursor entries = table.secondaries().getFirst().tree().ascending(null, null);
     long count = 0;
     while (entries.next()) {
       count++;

@@ -1,15 +1,15 @@
-package io.polarj.engine.trx;
+package io.polarj.engine.codec;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
 /** Unsigned numbers in seven bits per byte, lowest first. The top bit means that more follow. */
-final class Varint {
-  static final int MAX_BYTES = 10;
+public final class Varint {
+  public static final int MAX_BYTES = 10;
 
   private Varint() {}
 
-  static void put(ByteBuffer out, long value) {
+  public static void put(ByteBuffer out, long value) {
     long rest = value;
     for (; (rest & ~0x7fL) != 0; rest >>>= 7) {
       out.put((byte) (rest | 0x80));
@@ -17,7 +17,7 @@ final class Varint {
     out.put((byte) rest);
   }
 
-  static long get(ByteBuffer in) {
+  public static long get(ByteBuffer in) {
     long value = 0;
     for (int shift = 0; ; shift += 7) {
       byte next = in.get();
@@ -29,7 +29,7 @@ final class Varint {
   }
 
   /** Reads a number of at most {@code limit}. A larger one counts as the end of the input. */
-  static int get(ByteBuffer in, int limit) {
+  public static int get(ByteBuffer in, int limit) {
     long value = get(in);
     if (value < 0 || value > limit) {
       throw new BufferUnderflowException();

@@ -1,0 +1,117 @@
+package io.polarj.engine.btree;
+
+import io.polarj.engine.codec.KeyBounds;
+import java.util.List;
+import java.util.function.LongPredicate;
+import java.util.function.ObjIntConsumer;
+
+/**
+ * The ordered map behind an index: a {@link BTree} or an LSM tree. Keys are compared unsigned. A
+ * store has one value per key; older row versions are in undo. A change of a key is atomic and
+ * visible to all threads at once. Thread-safe.
+ *
+ * <p>The key space is divided into {@linkplain IndexLeaf leaves}, whose slots carry the row locks.
+ * Changes are made under the leaf's latch and reported to a {@link LeafListener}.
+ */
+public interface IndexStore {
+  /** Decides under the leaf latch whether the key at that position of a batch is removed. */
+  @FunctionalInterface
+  interface RemovalTest {
+    boolean removes(int position, byte[] value);
+  }
+
+  long indexId();
+
+  int spaceId();
+
+  /** Returns a copy of the value, or null if the key is absent. */
+  byte[] get(byte[] key);
+
+  /**
+   * Passes the value and the position of each key that is present to the consumer, which must not
+   * use the store.
+   */
+  void getAll(List<byte[]> ascendingKeys, ObjIntConsumer<byte[]> values);
+
+  /** The lowest key that is at least {@code from}, or null if there is none. */
+  byte[] ceilingKey(byte[] from);
+
+  IndexCursor scan(KeyBounds bounds, boolean reverse);
+
+  /** Scans upwards from {@code low}, inclusive, to {@code high}, exclusive. Null is unbounded. */
+  default IndexCursor ascending(byte[] low, byte[] high) {
+    return scan(new KeyBounds(low, high), false);
+  }
+
+  /** Scans downwards from {@code high}, exclusive, to {@code low}, inclusive. Null is unbounded. */
+  default IndexCursor descending(byte[] low, byte[] high) {
+    return scan(new KeyBounds(low, high), true);
+  }
+
+  /**
+   * Applies the modifier to the key under the exclusive leaf latch, in one mini-transaction to
+   * which the modifier may add logical records. Returns the commit LSN, which is not durable yet,
+   * or 0 if nothing was changed.
+   */
+  long modify(byte[] key, Modifier modifier);
+
+  /**
+   * Makes the changes in order, with one mtr for consecutive changes of one page. Returns the
+   * position of the change that ended the batch, or its size.
+   */
+  int modifyAll(List<? extends KeyChange> changes);
+
+  /** Removes those of the keys that are present and pass the test. */
+  void removeAll(List<byte[]> ascendingKeys, RemovalTest test);
+
+  /** Inserts a record. Returns false, and changes nothing, if the key exists. */
+  default boolean insert(byte[] key, byte[] value) {
+    return modify(key, current -> current == null ? value : current) != 0;
+  }
+
+  /** Inserts or replaces a record. Returns the commit LSN. */
+  default long put(byte[] key, byte[] value) {
+    return modify(key, _ -> value);
+  }
+
+  /** Removes a key. Returns false if it was absent. */
+  default boolean remove(byte[] key) {
+    return modify(key, _ -> null) != 0;
+  }
+
+  /** Begins to fill a store that no other thread uses. */
+  IndexLoader loader();
+
+  /** Latches the leaf for a point lookup of the key. Its fence keys may be missing. */
+  IndexLeaf latchLeaf(byte[] key);
+
+  /**
+   * Latches the leaf where an ascending scan from the key begins; null means the first leaf. {@code
+   * ahead} may be null.
+   */
+  IndexLeaf latchLeafFrom(byte[] key, ScanAhead ahead);
+
+  /**
+   * Latches the leaf where a descending scan below the key begins; null means the last leaf. {@code
+   * ahead} may be null.
+   */
+  IndexLeaf latchLeafBelow(byte[] key, ScanAhead ahead);
+
+  /**
+   * Latches a leaf by its id. Returns null unless {@code stillLeaf} confirms, before and after it
+   * is latched, that it is a leaf of this store. Its fence keys are known if it is empty.
+   */
+  IndexLeaf latchPage(long pageId, LongPredicate stillLeaf);
+
+  /** Notifies the store that a leaf has no row locks any more. It does not block. */
+  default void unlocked(long pageId) {}
+
+  /** Estimates the number of records in a range, without scanning it. */
+  long estimate(byte[] low, byte[] high);
+
+  /** Reads up to {@code count} evenly spaced leaves. */
+  List<TreeSample.Leaf> sample(int count);
+
+  /** Verifies the whole store and lists its pages. */
+  TreeCheck.Report check();
+}

@@ -1,0 +1,37 @@
+package io.polarj.engine.instance;
+
+import io.polarj.engine.lsm.LsmHost;
+import io.polarj.engine.trx.Purge;
+import io.polarj.engine.trx.TransactionTable;
+import java.util.Collection;
+
+/** The primary's purge and page maintenance, as its LSM trees see them. */
+record PrimaryLsmHost(TransactionTable transactions, Purge purge, TreePages pages)
+    implements LsmHost {
+  @Override
+  public boolean isSeenByAll(long trxId) {
+    long end = transactions.endLsn(trxId);
+    return end == TransactionTable.ANCIENT
+        || (end != TransactionTable.ACTIVE && end <= purge.bound());
+  }
+
+  @Override
+  public void logPurgeHorizon() {
+    purge.logBound();
+  }
+
+  @Override
+  public long remoteHorizon() {
+    return purge.remoteHorizon();
+  }
+
+  @Override
+  public void freeNodes(int spaceId, Collection<Integer> pageNos) {
+    pages.freeNodes(spaceId, pageNos);
+  }
+
+  @Override
+  public void freeData(int spaceId, Collection<Integer> pageNos) {
+    pages.freeData(spaceId, pageNos);
+  }
+}

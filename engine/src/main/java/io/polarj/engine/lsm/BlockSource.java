@@ -1,0 +1,9 @@
+package io.polarj.engine.lsm;
+
+/** Where the compressed blocks of one extent are stored. Thread-safe. */
+interface BlockSource {
+  byte[] read(int offset, int length);
+
+  /** A hint that these bytes will be read soon. Never blocks. */
+  void prefetch(int offset, int length);
+}

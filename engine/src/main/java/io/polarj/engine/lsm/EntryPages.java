@@ -1,0 +1,32 @@
+package io.polarj.engine.lsm;
+
+import io.polarj.engine.btree.BTree;
+import io.polarj.engine.btree.TreeCheck;
+import java.util.Arrays;
+
+/** Frees the pages of memtables and extents. */
+record EntryPages(TreeLocation tree, LsmHost host) {
+  /** Lists the entry's pages, runs {@code unlist} and then frees them. */
+  void free(ManifestEntry entry, Runnable unlist) {
+    if (!entry.state().isMemtable()) {
+      unlist.run();
+      host.freeData(tree.spaceId(), Arrays.stream(entry.pageNos()).boxed().toList());
+      return;
+    }
+    BTree memtable = new Memtable(tree, entry.id(), entry.pageNos()[0]).tree();
+    TreeCheck.Report report = memtable.check();
+    unlist.run();
+    // A damaged memtable may refer to pages of other structures.
+    if (report.valid()) {
+      host.freeNodes(tree.spaceId(), report.allPages());
+    }
+    tree.latches().remove(memtable.indexId());
+  }
+
+  /** Frees a whole tree that the dictionary does not list. */
+  void freeTree() {
+    Manifest.Content content = new Manifest(tree).read();
+    host.freeNodes(tree.spaceId(), content.pageNos());
+    content.entries().forEach(entry -> free(entry, () -> {}));
+  }
+}

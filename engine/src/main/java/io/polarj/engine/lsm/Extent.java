@@ -1,0 +1,107 @@
+package io.polarj.engine.lsm;
+
+import java.lang.ref.SoftReference;
+import java.nio.BufferUnderflowException;
+
+/**
+ * An immutable, sorted range of records: compressed blocks and their {@link ExtentIndex}. The index
+ * is loaded on first use and stays in the heap while there is room. Thread-safe.
+ */
+final class Extent {
+  private final TreeLocation tree;
+  private final long id;
+  private final ExtentInfo info;
+  private final int[] pageNos;
+  private final ExtentPages pages;
+  private final BlockSource blocks;
+  private final long firstCacheKey;
+  private volatile SoftReference<ExtentIndex> index = new SoftReference<>(null);
+
+  Extent(TreeLocation tree, long id, ExtentInfo info, int[] pageNos) {
+    this.tree = tree;
+    this.id = id;
+    this.info = info;
+    this.pageNos = pageNos;
+    this.pages = new ExtentPages(tree, id, pageNos);
+    this.blocks = pages;
+    this.firstCacheKey = tree.cache().reserveKeys(info.records());
+  }
+
+  long id() {
+    return id;
+  }
+
+  ExtentInfo info() {
+    return info;
+  }
+
+  int[] pageNos() {
+    return pageNos;
+  }
+
+  byte[] firstKey() {
+    return info.firstKey();
+  }
+
+  byte[] lastKey() {
+    return info.lastKey();
+  }
+
+  ExtentIndex index() {
+    ExtentIndex loaded = index.get();
+    if (loaded == null) {
+      loaded = readIndex();
+      index = new SoftReference<>(loaded);
+    }
+    return loaded;
+  }
+
+  /** Reads the index from its pages, even if it is loaded. */
+  ExtentIndex readIndex() {
+    try {
+      return new ExtentIndex(pages.read(info.blockBytes(), info.indexBytes()));
+    } catch (BufferUnderflowException e) {
+      throw tree.corrupt("the block index of extent " + id + " is malformed");
+    }
+  }
+
+  /** The value or tombstone of a key within the extent's range, or null. */
+  byte[] get(byte[] key, int hash) {
+    ExtentIndex known = index();
+    if (!known.filter().mayContain(hash)) {
+      return null;
+    }
+    int block = known.blockFrom(key);
+    return tree.cache().search(firstCacheKey + block, key, () -> readBlock(block));
+  }
+
+  /** The number of records below a key within the extent's range. */
+  int recordsBelow(byte[] key) {
+    int block = index().blockFrom(key);
+    return index().recordsBefore(block) + cachedBlock(block).lowerBound(key);
+  }
+
+  Block cachedBlock(int block) {
+    return new Block(tree.cache().copy(firstCacheKey + block, () -> readBlock(block)));
+  }
+
+  /** Reads and decompresses a block, past the cache. */
+  byte[] readBlock(int block) {
+    int offset = index().offset(block);
+    byte[] frame = blocks.read(offset, index().offset(block + 1) - offset);
+    try {
+      return BlockCompression.decompress(frame);
+    } catch (IllegalArgumentException e) {
+      throw tree.corrupt("block " + block + " of extent " + id + " is damaged: " + e.getMessage());
+    }
+  }
+
+  /** Starts to load the blocks from {@code first} to {@code last}, unless they are cached. */
+  void prefetch(int first, int last) {
+    if (!tree.cache().contains(firstCacheKey + first)
+        || !tree.cache().contains(firstCacheKey + last)) {
+      int offset = index().offset(first);
+      blocks.prefetch(offset, index().offset(last + 1) - offset);
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package io.polarj.engine.lsm;
+
+import io.polarj.engine.codec.Varint;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * The block index and the Bloom filter of an extent. Immutable.
+ *
+ * <pre>
+ * varint blocks, each {varint compressed bytes, varint records, varint key bytes, last key}
+ * varint bytes of the filter, the filter
+ * </pre>
+ */
+final class ExtentIndex {
+  private final byte[][] lastKeys;
+
+  /** For each block, and for the end of the last: the bytes and the records before it. */
+  private final int[] offsets;
+
+  private final int[] recordsBefore;
+  private final BloomFilter filter;
+
+  /** Collects the index while the blocks are written. Not thread-safe. */
+  static final class Builder {
+    private final ByteArrayOutputStream entries = new ByteArrayOutputStream();
+    private int blocks;
+
+    void addBlock(int compressedBytes, int records, byte[] lastKey) {
+      ByteBuffer entry = ByteBuffer.allocate(3 * Varint.MAX_BYTES + lastKey.length);
+      Varint.put(entry, compressedBytes);
+      Varint.put(entry, records);
+      Keys.write(entry, lastKey);
+      entries.write(entry.array(), 0, entry.position());
+      blocks++;
+    }
+
+    /** An upper bound on the size, without the filter. */
+    int bytes() {
+      return entries.size() + 2 * Varint.MAX_BYTES;
+    }
+
+    byte[] encode(BloomFilter filter) {
+      ByteBuffer out = ByteBuffer.allocate(bytes() + filter.bytes().length);
+      Varint.put(out, blocks);
+      out.put(entries.toByteArray());
+      Keys.write(out, filter.bytes());
+      return Arrays.copyOf(out.array(), out.position());
+    }
+  }
+
+  /** Throws {@code BufferUnderflowException} if the bytes are malformed. */
+  ExtentIndex(byte[] encoded) {
+    ByteBuffer in = ByteBuffer.wrap(encoded);
+    int blocks = Varint.get(in, encoded.length);
+    lastKeys = new byte[blocks][];
+    offsets = new int[blocks + 1];
+    recordsBefore = new int[blocks + 1];
+    for (int i = 0; i < blocks; i++) {
+      offsets[i + 1] = offsets[i] + Varint.get(in, Integer.MAX_VALUE - offsets[i]);
+      recordsBefore[i + 1] = recordsBefore[i] + Varint.get(in, Block.MAX_BYTES);
+      lastKeys[i] = Keys.read(in);
+    }
+    filter = new BloomFilter(Keys.read(in));
+  }
+
+  int blocks() {
+    return lastKeys.length;
+  }
+
+  /** The first block with a key of at least this one, or the number of blocks. */
+  int blockFrom(byte[] key) {
+    int found = Arrays.binarySearch(lastKeys, key, Keys::compare);
+    return found >= 0 ? found : -found - 1;
+  }
+
+  byte[] lastKey(int block) {
+    return lastKeys[block];
+  }
+
+  int offset(int block) {
+    return offsets[block];
+  }
+
+  int recordsBefore(int block) {
+    return recordsBefore[block];
+  }
+
+  BloomFilter filter() {
+    return filter;
+  }
+}

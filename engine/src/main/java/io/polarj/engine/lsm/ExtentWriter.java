@@ -1,0 +1,152 @@
+package io.polarj.engine.lsm;
+
+import io.polarj.engine.page.PageLayout;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * Turns ascending records into extents. One extent at a time is assembled in the heap. The written
+ * ones belong to the writer until {@link #commit} hands them to the manifest. Not thread-safe.
+ */
+final class ExtentWriter {
+  /** Keeps the Bloom filter of well compressed records small. */
+  private static final int MAX_RECORDS = 1 << 19;
+
+  /** The most that one more block of ordinary size adds, with its index entry and its filter. */
+  private static final int MAX_BLOCK_GROWTH = Block.MAX_BYTES * 3 / 2;
+
+  private final ExtentStore store;
+  private final Predicate<byte[]> clearHeader;
+  private final int maxBytes;
+  private final boolean filtered;
+  private final long run;
+  private final BlockBuilder block = new BlockBuilder();
+  private final List<Extent> written = new ArrayList<>();
+
+  /** The extent that is being assembled, or null. */
+  private Draft draft;
+
+  private static final class Draft {
+    final byte[] firstKey;
+    final ByteArrayOutputStream blocks = new ByteArrayOutputStream();
+    final ExtentIndex.Builder index = new ExtentIndex.Builder();
+    final IntStream.Builder hashes = IntStream.builder();
+    int records;
+    int tombstones;
+    int withHeaders;
+    long rawBytes;
+
+    Draft(byte[] firstKey) {
+      this.firstKey = firstKey;
+    }
+  }
+
+  ExtentWriter(
+      ExtentStore store,
+      Predicate<byte[]> clearHeader,
+      int extentBytes,
+      boolean filtered,
+      long run) {
+    this.store = store;
+    this.clearHeader = clearHeader;
+    this.maxBytes = extentBytes / PageLayout.PAGE_BYTES * ExtentPages.PAGE_DATA;
+    this.filtered = filtered;
+    this.run = run;
+  }
+
+  /** May clear the header of {@code value}. */
+  void add(byte[] key, byte[] value) {
+    if (!block.fits(key, value)) {
+      finishBlock();
+      if (draft.records >= MAX_RECORDS
+          || draftBytes() + Math.max(MAX_BLOCK_GROWTH, 2L * key.length + value.length) > maxBytes) {
+        cut();
+      }
+    }
+    if (draft == null) {
+      draft = new Draft(key);
+    }
+    if (Tombstone.is(value)) {
+      draft.tombstones++;
+    } else if (!clearHeader.test(value)) {
+      draft.withHeaders++;
+    }
+    if (filtered) {
+      draft.hashes.add(BloomFilter.hash(key));
+    }
+    draft.records++;
+    draft.rawBytes += key.length + value.length;
+    block.add(key, value);
+  }
+
+  private long draftBytes() {
+    return (long) draft.blocks.size()
+        + draft.index.bytes()
+        + (filtered ? BloomFilter.bytesFor(draft.records) : 0);
+  }
+
+  private void finishBlock() {
+    store.checkNotCancelled();
+    int records = block.count();
+    byte[] compressed = BlockCompression.compress(block.finish());
+    draft.blocks.writeBytes(compressed);
+    draft.index.addBlock(compressed.length, records, block.lastKey());
+  }
+
+  /** Whether there are records that no extent has yet. */
+  boolean hasDraft() {
+    return draft != null;
+  }
+
+  /** Ends the current extent, if there is one. */
+  void cut() {
+    if (draft == null) {
+      return;
+    }
+    if (block.count() > 0) {
+      finishBlock();
+    }
+    byte[] index =
+        draft.index.encode(
+            filtered ? BloomFilter.of(draft.hashes.build().toArray()) : BloomFilter.NONE);
+    ExtentInfo info =
+        new ExtentInfo(
+            run,
+            draft.records,
+            draft.tombstones,
+            draft.withHeaders,
+            draft.rawBytes,
+            draft.blocks.size(),
+            index.length,
+            draft.firstKey,
+            block.lastKey());
+    draft.blocks.writeBytes(index);
+    written.add(store.store(info, draft.blocks.toByteArray()));
+    draft = null;
+  }
+
+  boolean hasExtents() {
+    return !written.isEmpty();
+  }
+
+  /** Passes the complete extents to an action that lists them in the manifest. */
+  void commit(Consumer<List<Extent>> action) {
+    action.accept(List.copyOf(written));
+    written.clear();
+  }
+
+  /** Runs work with this writer. If it fails, the extents that were not committed are freed. */
+  void discardingOnFailure(Runnable work) {
+    try {
+      work.run();
+    } catch (RuntimeException e) {
+      store.discard(written, e);
+      written.clear();
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package io.polarj.engine.lsm;
+
+import io.polarj.engine.codec.Varint;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/** Operations on keys. A null bound is open. */
+final class Keys {
+  /** No key is lower. */
+  static final byte[] LOWEST = {};
+
+  private Keys() {}
+
+  static int compare(byte[] a, byte[] b) {
+    return Arrays.compareUnsigned(a, b);
+  }
+
+  /** The lowest key above this one. */
+  static byte[] successor(byte[] key) {
+    return Arrays.copyOf(key, key.length + 1);
+  }
+
+  /** Whether the key lies below an exclusive upper bound. */
+  static boolean below(byte[] key, byte[] high) {
+    return high == null || compare(key, high) < 0;
+  }
+
+  /** The lower of two upper bounds. */
+  static byte[] lowerHigh(byte[] a, byte[] b) {
+    return a != null && below(a, b) ? a : b;
+  }
+
+  static void write(ByteBuffer out, byte[] bytes) {
+    Varint.put(out, bytes.length);
+    out.put(bytes);
+  }
+
+  static byte[] read(ByteBuffer in) {
+    byte[] bytes = new byte[Varint.get(in, in.remaining())];
+    in.get(bytes);
+    return bytes;
+  }
+}

@@ -1,0 +1,136 @@
+package io.polarj.engine.lsm;
+
+import io.polarj.engine.btree.IndexCursor;
+import io.polarj.engine.btree.ScanAhead;
+import io.polarj.engine.codec.KeyBounds;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Latches the {@link LockLeaf} for an access, and chooses the range of a new one. A leaf of one key
+ * needs only a point lookup. A window begins just after a record and ends just after another, so
+ * that its gaps are those of a B+tree. Thread-safe.
+ */
+final class LeafFinder {
+  /**
+   * Beyond this many leaves of one key, locked records get windows. The lock memory of a large
+   * transaction then grows with the part of the index that it touches, as in a B+tree.
+   */
+  private static final int MAX_POINTS = 4096;
+
+  private static final int MIN_SCAN_RECORDS = 8;
+  private static final int MAX_WINDOW_RECORDS = 256;
+  private static final int MAX_WINDOW_BYTES = 256 << 10;
+
+  private final Levels levels;
+  private final LockLeaves leaves;
+
+  LeafFinder(Levels levels, LockLeaves leaves) {
+    this.levels = levels;
+    this.leaves = leaves;
+  }
+
+  /** With {@code wholeGap}, the leaf of an absent key covers the gap around it. */
+  LatchedRange forKey(byte[] key, boolean wholeGap) {
+    LatchedRange leaf =
+        open(
+            leaves.latch(
+                key, false, LockLeaf.Kind.POINT, () -> new KeyBounds(key, Keys.successor(key))));
+    boolean absent = leaf.count() == 0;
+    if (!leaf.isPoint() || (absent && !wholeGap)) {
+      return leaf;
+    }
+    boolean crowded = leaves.points() > MAX_POINTS;
+    if (!absent && !crowded) {
+      return leaf;
+    }
+    leaf.close();
+    int reach = crowded ? MAX_WINDOW_RECORDS / 2 : 1;
+    return window(
+        key, false, () -> new KeyBounds(lowFence(key, reach, null), highFence(key, reach, null)));
+  }
+
+  LatchedRange from(byte[] key, ScanAhead ahead) {
+    byte[] start = Objects.requireNonNullElse(key, Keys.LOWEST);
+    return window(
+        start,
+        false,
+        () ->
+            new KeyBounds(
+                lowFence(start, 1, null), highFence(start, scanRecords(ahead), end(ahead))));
+  }
+
+  LatchedRange below(byte[] key, ScanAhead ahead) {
+    return window(
+        key,
+        true,
+        () ->
+            new KeyBounds(
+                lowFence(key, scanRecords(ahead), end(ahead)),
+                key == null ? null : highFence(key, 1, null)));
+  }
+
+  /** Returns null if the leaf no longer exists. */
+  LatchedRange byId(long id) {
+    LockLeaf leaf = leaves.latch(id);
+    return leaf == null ? null : open(leaf);
+  }
+
+  private LatchedRange window(byte[] key, boolean below, Supplier<KeyBounds> proposal) {
+    return open(leaves.latch(key, below, LockLeaf.Kind.WINDOW, proposal));
+  }
+
+  private LatchedRange open(LockLeaf leaf) {
+    return new LatchedRange(levels, leaves, leaf);
+  }
+
+  /** The windows of a scan double for as long as it uses them up. */
+  private static int scanRecords(ScanAhead ahead) {
+    return ahead == null
+        ? 1
+        : (int)
+            Math.min(
+                MAX_WINDOW_RECORDS,
+                (long) MIN_SCAN_RECORDS << Math.min(ahead.leavesFinished(), Integer.SIZE));
+  }
+
+  private static byte[] end(ScanAhead ahead) {
+    return ahead == null ? null : ahead.end();
+  }
+
+  /**
+   * Just after the record that is {@code count} records below the key, or the second past the end.
+   */
+  private byte[] lowFence(byte[] key, int count, byte[] end) {
+    int[] pastEnd = {0};
+    byte[] record =
+        advance(
+            levels.scan(null, key, true),
+            count,
+            found -> end != null && Keys.below(found, end) && ++pastEnd[0] == 2);
+    return record == null ? Keys.LOWEST : Keys.successor(record);
+  }
+
+  /**
+   * Just after the record that is {@code count} records from the key on, or the first past the end.
+   */
+  private byte[] highFence(byte[] key, int count, byte[] end) {
+    byte[] record = advance(levels.scan(key, null, false), count, found -> !Keys.below(found, end));
+    return record == null ? null : Keys.successor(record);
+  }
+
+  /** The key at which a window is large enough, or null if the index ends before it. */
+  private static byte[] advance(IndexCursor cursor, int count, Predicate<byte[]> isLast) {
+    long bytes = 0;
+    for (int passed = 1; cursor.next(); passed++) {
+      bytes += cursor.key().length + cursor.value().length;
+      if (passed >= count
+          || (passed > 1 && bytes >= MAX_WINDOW_BYTES)
+          || isLast.test(cursor.key())) {
+        return cursor.key();
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,46 @@
+package io.polarj.engine.lsm;
+
+import java.lang.ref.WeakReference;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * A range of keys of an LSM tree that plays the part of a B+tree's leaf for row locks: see {@link
+ * LockLeaves}. Its slots number the live records of the range, in whichever source they are.
+ */
+final class LockLeaf {
+  /** Why the range was created. */
+  enum Kind {
+    /** Exactly one key. */
+    POINT,
+    /** Whole gaps and the records between them. */
+    WINDOW,
+    /** For writes that need no slots. It gets no row locks, and ends with its latch. */
+    RESERVATION
+  }
+
+  final long id;
+  final Kind kind;
+  final byte[] low;
+  final ReentrantLock latch = new ReentrantLock();
+
+  /** Null for the end of the index. Changed under the latch and the monitor of the leaves. */
+  byte[] high;
+
+  /** The threads that hold the latch or wait for it. Guarded by the monitor of the leaves. */
+  int users;
+
+  volatile boolean removed;
+
+  /** Increases whenever slots move. Guarded by the latch. */
+  long version;
+
+  /** Cursors keep the records alive. Otherwise they are read again. Guarded by the latch. */
+  WeakReference<LeafRecords> records;
+
+  LockLeaf(long id, Kind kind, byte[] low, byte[] high) {
+    this.id = id;
+    this.kind = kind;
+    this.low = low;
+    this.high = high;
+  }
+}

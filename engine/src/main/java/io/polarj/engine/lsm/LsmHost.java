@@ -1,0 +1,21 @@
+package io.polarj.engine.lsm;
+
+import java.util.Collection;
+
+/** What the LSM trees of a primary need from its transactions and its page maintenance. */
+public interface LsmHost {
+  /** Whether that transaction ended at or below the purge horizon. */
+  boolean isSeenByAll(long trxId);
+
+  /** Logs the purge horizon, so that older snapshots on replicas expire (R5). */
+  void logPurgeHorizon();
+
+  /** No snapshot on another node that purge still waits for is older than this LSN. */
+  long remoteHorizon();
+
+  /** Frees pages that refer to others. It may finish later if storage is out of space. */
+  void freeNodes(int spaceId, Collection<Integer> pageNos);
+
+  /** Like {@link #freeNodes}, for pages without references. They are not read. */
+  void freeData(int spaceId, Collection<Integer> pageNos);
+}

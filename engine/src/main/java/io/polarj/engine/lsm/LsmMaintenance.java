@@ -1,0 +1,149 @@
+package io.polarj.engine.lsm;
+
+import io.polarj.engine.kernel.Kernel;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/**
+ * The background work on a primary's LSM trees. One thread flushes and another compacts, so a long
+ * compaction delays no flush. They start with the first tree. Thread-safe.
+ */
+public final class LsmMaintenance {
+  private static final long MAX_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
+  private final Kernel kernel;
+  private final LsmHost host;
+  private final LsmSizes sizes;
+  private final Set<TreeMaintenance> trees = ConcurrentHashMap.newKeySet();
+  private final MaintenanceThread flusher;
+  private final MaintenanceThread compactor;
+  private final LongAdder throttledNanos = new LongAdder();
+
+  // Guarded by the monitor.
+  private boolean enabled;
+  private boolean started;
+
+  public LsmMaintenance(Kernel kernel, LsmHost host, LsmSizes sizes) {
+    this.kernel = kernel;
+    this.host = host;
+    this.sizes = sizes;
+    compactor =
+        new MaintenanceThread(
+            kernel.threads(), "lsm-compaction", trees, TreeMaintenance::compactIfDue);
+    flusher = new MaintenanceThread(kernel.threads(), "lsm-flush", trees, this::flushAndRelease);
+  }
+
+  /** Releases first, because a flush may be failing for lack of that space. */
+  private boolean flushAndRelease(TreeMaintenance tree) {
+    tree.release();
+    boolean flushed = tree.flushIfDue();
+    if (flushed) {
+      compactor.wake();
+    }
+    return flushed;
+  }
+
+  public synchronized void start() {
+    enabled = true;
+    startIfNeeded();
+  }
+
+  private synchronized void startIfNeeded() {
+    if (enabled && !started && !trees.isEmpty()) {
+      started = true;
+      flusher.start();
+      compactor.start();
+    }
+  }
+
+  /** Creates an empty tree and returns its root page. */
+  public int createTree(int spaceId, long indexId) {
+    return TreeMaintenance.create(kernel, host, spaceId, indexId);
+  }
+
+  void destroy(TreeLocation tree) {
+    new EntryPages(tree, host).freeTree();
+  }
+
+  TreeMaintenance add(Levels levels, RecordFormat format) {
+    TreeMaintenance tree = new TreeMaintenance(levels, kernel, host, format, sizes);
+    trees.add(tree);
+    startIfNeeded();
+    return tree;
+  }
+
+  void remove(TreeMaintenance tree) {
+    trees.remove(tree);
+    tree.close();
+  }
+
+  /**
+   * Delays a writer while the tree's flushes or compactions lag. The delay is bounded, and there is
+   * none while that work fails: memtables are pages, so continuing costs space and not memory.
+   */
+  void throttle(TreeMaintenance tree) {
+    if (tree.needsFlush()) {
+      flusher.wake();
+    }
+    if (!lags(tree)) {
+      return;
+    }
+    long begin = System.nanoTime();
+    while (lags(tree) && System.nanoTime() - begin < MAX_DELAY_NANOS) {
+      LockSupport.parkNanos(this, POLL_NANOS);
+    }
+    throttledNanos.add(System.nanoTime() - begin);
+  }
+
+  private boolean lags(TreeMaintenance tree) {
+    return tree.throttlesWriters()
+        && !tree.closing()
+        && !flusher.isFailing(tree)
+        && !compactor.isFailing(tree);
+  }
+
+  /** Flushes the memtables of all open trees to L0, on this thread. */
+  public void flushNow() {
+    flusher.runOnAll(TreeMaintenance::flushAll);
+  }
+
+  /** Moves all records of the open trees to L2, on this thread. They must not change meanwhile. */
+  public void compactNow() {
+    flushNow();
+    compactor.runOnAll(TreeMaintenance::compactAll);
+  }
+
+  /** Runs an action while no shape changes, except by an index build. */
+  public <T> T paused(Supplier<T> action) {
+    return compactor.paused(() -> flusher.paused(action));
+  }
+
+  /** The error of each thread whose work fails for some tree, by thread name. */
+  public Map<String, String> errors() {
+    Map<String, String> errors = new TreeMap<>();
+    flusher.reportError(errors);
+    compactor.reportError(errors);
+    return errors;
+  }
+
+  long throttledMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(throttledNanos.sum());
+  }
+
+  /** Cancels the work in progress and waits for the threads. */
+  public void close() {
+    synchronized (this) {
+      enabled = false;
+    }
+    trees.forEach(TreeMaintenance::close);
+    flusher.close();
+    compactor.close();
+  }
+}

@@ -1,0 +1,86 @@
+package io.polarj.engine.lsm;
+
+import io.polarj.engine.mtr.LogicalPayload;
+import io.polarj.engine.mtr.MtrSource;
+import io.polarj.engine.mtr.TreeLatches;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The open LSM trees of a node, and the block cache that they share. Thread-safe. */
+public final class LsmTrees {
+  private final MtrSource mtrs;
+  private final TreeLatches latches;
+  private final LeafLocks locks;
+  private final BlockCache cache;
+  private final LsmMaintenance maintenance;
+  private final Map<Long, LsmTree> open = new ConcurrentHashMap<>();
+
+  /** {@code maintenance} is null on a replica. */
+  public LsmTrees(
+      MtrSource mtrs,
+      TreeLatches latches,
+      LeafLocks locks,
+      LsmSizes sizes,
+      LsmMaintenance maintenance) {
+    this.mtrs = mtrs;
+    this.latches = latches;
+    this.locks = locks;
+    this.cache = new BlockCache(sizes.blockCacheBytes());
+    this.maintenance = maintenance;
+  }
+
+  /** The one object for that tree on this node. */
+  public LsmTree open(int spaceId, int rootPageNo, long indexId, RecordFormat format) {
+    return open.computeIfAbsent(
+        indexId,
+        _ ->
+            new LsmTree(
+                new Levels(new TreeLocation(mtrs, latches, cache, spaceId, rootPageNo, indexId)),
+                locks,
+                format,
+                maintenance));
+  }
+
+  /** Forgets the tree of a dropped index or table, once its background work has ended. */
+  public void close(long indexId) {
+    LsmTree tree = open.remove(indexId);
+    if (tree != null) {
+      tree.close();
+    }
+  }
+
+  /** On the primary: closes a tree that no node uses any more, and frees its pages. */
+  public void destroy(int spaceId, int rootPageNo, long indexId) {
+    close(indexId);
+    maintenance.destroy(new TreeLocation(mtrs, latches, cache, spaceId, rootPageNo, indexId));
+  }
+
+  /** Forgets all trees of a tablespace that is about to be removed. */
+  public void closeSpace(int spaceId) {
+    open.values().stream()
+        .filter(tree -> tree.spaceId() == spaceId)
+        .forEach(tree -> close(tree.indexId()));
+  }
+
+  /** On a replica: call it for an LSM_SHAPE record, before the applied LSN passes it. */
+  public void shapeChanged(byte[] payload) {
+    LsmTree tree = open.get(LogicalPayload.field(payload, 0));
+    if (tree != null) {
+      tree.manifestChanged();
+    }
+    latches.remove(LogicalPayload.field(payload, 1));
+  }
+
+  /** On a replica that may have read pages ahead of its applied LSN: reads all manifests again. */
+  public void reload() {
+    open.values().forEach(LsmTree::manifestChanged);
+  }
+
+  /** The values of SHOW STATUS. */
+  public Map<String, Long> counters() {
+    Map<String, Long> counters = new TreeMap<>(cache.counters());
+    counters.put("Xengine_throttled_time", maintenance == null ? 0 : maintenance.throttledMillis());
+    return counters;
+  }
+}

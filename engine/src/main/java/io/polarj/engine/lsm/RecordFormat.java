@@ -1,0 +1,18 @@
+package io.polarj.engine.lsm;
+
+import java.util.function.LongPredicate;
+
+/**
+ * What an LSM tree knows about the records of its index.
+ *
+ * @param lookups whether the index is searched by whole keys. Otherwise L2 gets no Bloom filters,
+ *     which would be a large part of its size.
+ */
+public record RecordFormat(HeaderCleaner headers, boolean lookups) {
+  /** Zeroes the version headers that no snapshot needs, because they compress badly. */
+  @FunctionalInterface
+  public interface HeaderCleaner {
+    /** Clears the header if {@code seenByAll} accepts its writer. Returns whether it is clear. */
+    boolean clear(byte[] value, LongPredicate seenByAll);
+  }
+}

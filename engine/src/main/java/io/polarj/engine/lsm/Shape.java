@@ -1,0 +1,163 @@
+package io.polarj.engine.lsm;
+
+import io.polarj.engine.btree.IndexCursor;
+import io.polarj.engine.codec.KeyBounds;
+import java.nio.BufferUnderflowException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The memtables and extents of a tree at one moment. For each key the newest source decides: the
+ * active memtable, a frozen one, the runs of L0, L1 and then L2. Immutable, but the active memtable
+ * changes until the next switch.
+ */
+final class Shape {
+  private final Manifest.Content content;
+  private final List<Memtable> memtables = new ArrayList<>();
+  private final Map<Long, Extent> extents = new HashMap<>();
+  private final List<SortedRun> level0;
+  private final SortedRun level1;
+  private final SortedRun level2;
+  private final List<SortedRun> runs;
+  private final List<ManifestEntry> retired;
+
+  /** Shares its memtables and extents with {@code previous}, which may be null. */
+  Shape(TreeLocation tree, Manifest.Content content, Shape previous) {
+    this.content = content;
+    for (ManifestEntry entry : content.entries()) {
+      if (entry.state() == ManifestEntry.State.MEMTABLE) {
+        memtables.addFirst(memtable(tree, entry, previous));
+      } else if (!entry.state().isRetired()) {
+        Extent known = previous == null ? null : previous.extents.get(entry.id());
+        extents.put(entry.id(), known != null ? known : extent(tree, entry));
+      }
+    }
+    if (memtables.isEmpty()) {
+      throw tree.corrupt("the manifest lists no memtable");
+    }
+    Map<Long, List<Extent>> flushes = new TreeMap<>(Comparator.reverseOrder());
+    for (Extent extent : extentsOf(ManifestEntry.State.LEVEL_0)) {
+      flushes.computeIfAbsent(extent.info().run(), _ -> new ArrayList<>()).add(extent);
+    }
+    level0 = flushes.values().stream().map(SortedRun::new).toList();
+    level1 = new SortedRun(extentsOf(ManifestEntry.State.LEVEL_1));
+    level2 = new SortedRun(extentsOf(ManifestEntry.State.LEVEL_2));
+    runs =
+        Stream.concat(level0.stream(), Stream.of(level1, level2))
+            .filter(run -> !run.isEmpty())
+            .toList();
+    retired = content.entries().stream().filter(entry -> entry.state().isRetired()).toList();
+  }
+
+  private static Memtable memtable(TreeLocation tree, ManifestEntry entry, Shape previous) {
+    return (previous == null ? Stream.<Memtable>empty() : previous.memtables.stream())
+        .filter(memtable -> memtable.id() == entry.id())
+        .findFirst()
+        .orElseGet(() -> new Memtable(tree, entry.id(), entry.pageNos()[0]));
+  }
+
+  private static Extent extent(TreeLocation tree, ManifestEntry entry) {
+    try {
+      return new Extent(tree, entry.id(), ExtentInfo.decode(entry.description()), entry.pageNos());
+    } catch (BufferUnderflowException e) {
+      throw tree.corrupt("the description of extent " + entry.id() + " is malformed");
+    }
+  }
+
+  private List<Extent> extentsOf(ManifestEntry.State level) {
+    return content.entries().stream()
+        .filter(entry -> entry.state() == level)
+        .map(entry -> extents.get(entry.id()))
+        .toList();
+  }
+
+  Manifest.Content manifest() {
+    return content;
+  }
+
+  Memtable active() {
+    return memtables.getFirst();
+  }
+
+  /** Newest first. */
+  List<Memtable> memtables() {
+    return memtables;
+  }
+
+  /** Newest first. */
+  List<SortedRun> level0() {
+    return level0;
+  }
+
+  SortedRun level1() {
+    return level1;
+  }
+
+  SortedRun level2() {
+    return level2;
+  }
+
+  /** The runs of all levels that have extents, newest first. */
+  List<SortedRun> runs() {
+    return runs;
+  }
+
+  List<ManifestEntry> retired() {
+    return retired;
+  }
+
+  /** The size of the live memtables and extents. */
+  long storedBytes() {
+    return memtableBytes() + runs.stream().mapToLong(SortedRun::bytes).sum();
+  }
+
+  /** Estimated from a few leaves, because only the primary counts. */
+  long memtableBytes() {
+    return memtables.stream().mapToLong(Memtable::sampledBytes).sum();
+  }
+
+  /** The key's value, or null if it is absent. */
+  byte[] get(byte[] key) {
+    byte[] value = null;
+    for (int i = 0; value == null && i < memtables.size(); i++) {
+      value = memtables.get(i).tree().get(key);
+    }
+    int hash = value == null ? BloomFilter.hash(key) : 0;
+    for (int i = 0; value == null && i < runs.size(); i++) {
+      value = runs.get(i).get(key, hash);
+    }
+    return value == null || Tombstone.is(value) ? null : value;
+  }
+
+  /** Whether a source other than the active memtable may have a record of the key. */
+  boolean olderSourceMayContain(byte[] key) {
+    int hash = BloomFilter.hash(key);
+    return memtables.stream().skip(1).anyMatch(frozen -> frozen.tree().get(key) != null)
+        || runs.stream().anyMatch(run -> run.mayContain(key, hash));
+  }
+
+  /** The newest record of each key in the range, tombstones included. */
+  IndexCursor scan(KeyBounds bounds, boolean reverse) {
+    List<IndexCursor> sources = new ArrayList<>(memtables.size() + runs.size());
+    memtables.forEach(memtable -> sources.add(memtable.tree().scan(bounds, reverse)));
+    runs.forEach(run -> sources.add(new RunCursor(run, bounds, reverse, /* caches= */ true)));
+    return new MergeCursor(sources, reverse);
+  }
+
+  /** A tombstone is no record and probably hides one. A key in several sources counts in each. */
+  long estimate(byte[] low, byte[] high) {
+    double records = 0;
+    for (Memtable memtable : memtables) {
+      records += memtable.tree().estimate(low, high);
+    }
+    for (SortedRun run : runs) {
+      records += run.count(low, high) * (1 - 2.0 * run.tombstones() / run.records());
+    }
+    return Math.max(0, Math.round(records));
+  }
+}

@@ -1,0 +1,118 @@
+package io.polarj.engine.lsm;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/** Extents in key order that do not overlap: L1, L2, or one flushed memtable in L0. Immutable. */
+final class SortedRun {
+  private final List<Extent> extents;
+
+  /** For each extent, and for the end of the last: the records before it. */
+  private final long[] recordsBefore;
+
+  private final long tombstones;
+
+  /** The extents may be in any order. */
+  SortedRun(Collection<Extent> unordered) {
+    extents =
+        unordered.stream().sorted(Comparator.comparing(Extent::firstKey, Keys::compare)).toList();
+    recordsBefore = new long[extents.size() + 1];
+    for (int i = 0; i < extents.size(); i++) {
+      recordsBefore[i + 1] = recordsBefore[i] + extents.get(i).info().records();
+    }
+    tombstones = sum(ExtentInfo::tombstones);
+  }
+
+  List<Extent> extents() {
+    return extents;
+  }
+
+  boolean isEmpty() {
+    return extents.isEmpty();
+  }
+
+  long bytes() {
+    return sum(ExtentInfo::bytes);
+  }
+
+  long tombstones() {
+    return tombstones;
+  }
+
+  long sum(ToLongFunction<ExtentInfo> measure) {
+    return extents.stream().map(Extent::info).mapToLong(measure).sum();
+  }
+
+  long records() {
+    return recordsBefore[extents.size()];
+  }
+
+  /** The position of the first extent with a key of at least this one, or the number of extents. */
+  int extentFrom(byte[] key) {
+    int low = 0;
+    int high = extents.size();
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (Keys.compare(extents.get(middle).lastKey(), key) < 0) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+
+  /** The extents whose ranges meet that of another extent. */
+  List<Extent> overlapping(Extent other) {
+    int first = extentFrom(other.firstKey());
+    int end = first;
+    while (end < extents.size()
+        && Keys.compare(extents.get(end).firstKey(), other.lastKey()) <= 0) {
+      end++;
+    }
+    return extents.subList(first, end);
+  }
+
+  /** The extent whose range includes the key, or null. */
+  private Extent covering(byte[] key) {
+    int position = extentFrom(key);
+    return position < extents.size() && Keys.compare(extents.get(position).firstKey(), key) <= 0
+        ? extents.get(position)
+        : null;
+  }
+
+  /** The key's value or tombstone, or null. */
+  byte[] get(byte[] key, int hash) {
+    Extent extent = covering(key);
+    return extent == null ? null : extent.get(key, hash);
+  }
+
+  /** Consults key ranges and filters, and reads no block. */
+  boolean mayContain(byte[] key, int hash) {
+    Extent extent = covering(key);
+    return extent != null && extent.index().filter().mayContain(hash);
+  }
+
+  /** The number of records in a range, tombstones included. Reads at most two blocks. */
+  long count(byte[] low, byte[] high) {
+    return (high == null ? records() : recordsBelow(high)) - (low == null ? 0 : recordsBelow(low));
+  }
+
+  private long recordsBelow(byte[] key) {
+    Extent extent = covering(key);
+    return recordsBefore[extentFrom(key)] + (extent == null ? 0 : extent.recordsBelow(key));
+  }
+
+  /** The end of the block that is some blocks above the key, or of its extent. Null for none. */
+  byte[] boundaryAbove(byte[] key, int blocks) {
+    int position = extentFrom(key);
+    if (position == extents.size()) {
+      return null;
+    }
+    ExtentIndex index = extents.get(position).index();
+    return Keys.successor(
+        index.lastKey(Math.min(index.blockFrom(key) + blocks, index.blocks() - 1)));
+  }
+}

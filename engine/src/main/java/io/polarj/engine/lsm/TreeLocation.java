@@ -1,0 +1,25 @@
+package io.polarj.engine.lsm;
+
+import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.mtr.MtrSource;
+import io.polarj.engine.mtr.TreeLatches;
+import io.polarj.engine.page.PageId;
+
+/** Where an LSM tree is stored, and the services of the node that reads it. */
+record TreeLocation(
+    MtrSource mtrs,
+    TreeLatches latches,
+    BlockCache cache,
+    int spaceId,
+    int rootPageNo,
+    long indexId) {
+  long page(int pageNo) {
+    return PageId.of(spaceId, pageNo);
+  }
+
+  EngineException.Corruption corrupt(String what) {
+    return new EngineException.Corruption(
+        "LSM tree of index " + indexId + " in " + Tablespaces.path(spaceId) + ": " + what);
+  }
+}
