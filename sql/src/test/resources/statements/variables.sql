@@ -121,7 +121,7 @@ SET sql_mode = 'NO_ENGINE_SUBSTITUTION';
 = rows 0
 CREATE TABLE e (n INT) ENGINE = absent;
 = error 1286 42000: Unknown storage engine 'absent'
-CREATE TABLE of_a_fork (n INT) ENGINE = XENGINE;
+CREATE TABLE of_a_fork (n INT) ENGINE = TokuDB;
 differs: the engines of MySQL's forks are accepted with a warning
 = rows 0
 = warning 1266: Using storage engine InnoDB for table 'of_a_fork'

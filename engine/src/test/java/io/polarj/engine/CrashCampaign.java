@@ -26,7 +26,9 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TableStorage;
 import io.polarj.engine.schema.TypeKind;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -49,8 +51,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * stay leaked.
  *
  * <p>Most starts use the change buffer, and the writers evict pages to feed it. Every third seed
- * also shrinks a large undo file. The threads are real, so a seed determines the work but not the
- * interleaving. Exits with status 1 at the first finding.
+ * also shrinks a large undo file. Two seeds in five use LSM tables, which a thread flushes and
+ * compacts. The threads are real, so a seed determines the work but not the interleaving. Exits
+ * with status 1 at the first finding.
  */
 public final class CrashCampaign {
   private static final EngineConfig CONFIG =
@@ -180,7 +183,26 @@ public final class CrashCampaign {
     }
   }
 
-  private static TableDef definition(String name) {
+  private boolean usesLsm() {
+    return seed % 5 >= 3;
+  }
+
+  private TableDef definition(String name) {
+    IndexStructure structure = usesLsm() ? IndexStructure.LSM : IndexStructure.BTREE;
+    return TableStorage.DEFAULT.withStructure(structure).applyTo(plainDefinition(name));
+  }
+
+  private static void reshape(PrimaryEngine engine, Random random, AtomicBoolean over) {
+    for (int i = 0; i < 20 && !over.get(); i++) {
+      if (random.nextInt(4) == 0) {
+        engine.diagnostics().compactLsmTrees();
+      } else {
+        engine.diagnostics().flushMemtables();
+      }
+    }
+  }
+
+  private static TableDef plainDefinition(String name) {
     ColumnType bytes =
         new ColumnType(TypeKind.VARBINARY, false, 60_000, 0, Collation.BINARY, List.of());
     return new TableDef(
@@ -242,6 +264,10 @@ public final class CrashCampaign {
     }
     long drawn = random.nextLong();
     threads.add(start(failures, over, () -> runDdl(engine, new Random(drawn), over)));
+    if (usesLsm()) {
+      Random reshaping = new Random(random.nextLong());
+      threads.add(start(failures, over, () -> reshape(engine, reshaping, over)));
+    }
     // Rebuilds use up most of the writes before the power fails, so half of the seeds have none.
     if (seed % 4 >= 2) {
       Random alterations = new Random(random.nextLong());

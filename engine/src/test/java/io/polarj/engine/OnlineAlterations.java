@@ -6,7 +6,9 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TableStorage;
 import io.polarj.engine.schema.TypeKind;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,14 +28,20 @@ final class OnlineAlterations {
 
   private OnlineAlterations() {}
 
-  /** Rebuilds the table, or adds or drops a last column or a last index. */
+  /** Rebuilds or converts the table, or adds or drops a last column or a last index. */
   static TableChange next(TableDef table, Random random) {
     ObjectName name = ObjectName.of(table);
     return switch (random.nextInt(3)) {
-      case 0 -> new TableChange(name, table, row -> row);
+      case 0 -> new TableChange(name, random.nextBoolean() ? table : converted(table), row -> row);
       case 1 -> new TableChange(name, toggleIndex(table, random.nextBoolean()), null);
       default -> toggleColumn(table);
     };
+  }
+
+  private static TableDef converted(TableDef table) {
+    IndexStructure other =
+        IndexStructure.of(table) == IndexStructure.LSM ? IndexStructure.BTREE : IndexStructure.LSM;
+    return TableStorage.of(table).withStructure(other).applyTo(table);
   }
 
   private static TableDef toggleIndex(TableDef table, boolean unique) {
@@ -65,6 +73,12 @@ final class OnlineAlterations {
   /** The part of a definition that {@link #next} changes. */
   static NavigableMap<String, Long> shape(TableDef table) {
     return new TreeMap<>(
-        Map.of("columns", (long) table.columns().size(), "indexes", (long) table.indexes().size()));
+        Map.of(
+            "columns",
+            (long) table.columns().size(),
+            "indexes",
+            (long) table.indexes().size(),
+            "structure",
+            (long) IndexStructure.of(table).ordinal()));
   }
 }

@@ -74,11 +74,7 @@ public final class TreeCursor implements IndexCursor {
     }
     // A key followed by a zero byte is the lowest one above it.
     byte[] from = remaining > 0 ? Arrays.copyOf(key(), key().length + 1) : position;
-    byte[] separator = partBoundary(from);
-    byte[] boundary =
-        separator == null || separator.length <= groupBytes
-            ? separator
-            : KeyBounds.after(Arrays.copyOf(separator, groupBytes));
+    byte[] boundary = KeyBounds.groupBoundary(partBoundary(from), groupBytes);
     ended = boundary == null || (high != null && atOrAfter(boundary, high));
     remaining = 0;
     position = boundary;

@@ -120,7 +120,7 @@ final class ChangeTree {
 
   private void scan(byte[] low, byte[] high, ObjIntConsumer<LatchedLeaf> visitor) {
     for (byte[] from = low; from != null && Arrays.compareUnsigned(from, high) < 0; ) {
-      try (LatchedLeaf node = tree.latchLeafFrom(from)) {
+      try (LatchedLeaf node = tree.latchLeafFrom(from, null)) {
         int end = node.lowerBound(high);
         for (int slot = node.lowerBound(from); slot < end; slot++) {
           visitor.accept(node, slot);

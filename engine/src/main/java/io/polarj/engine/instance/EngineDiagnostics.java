@@ -104,6 +104,14 @@ public final class EngineDiagnostics {
     components.lsm.compactNow();
   }
 
+  /** Runs an action while the LSM trees are neither flushed nor compacted in the background. */
+  public void withoutLsmMaintenance(Runnable action) {
+    components.lsm.paused(() -> {
+      action.run();
+      return null;
+    });
+  }
+
   /** Row versions that were replaced at or below this LSN may have been purged. */
   public long purgedLsn() {
     return components.purge.bound();

@@ -8,6 +8,7 @@ import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.LockMonitor;
 import io.polarj.engine.api.LogPosition;
+import io.polarj.engine.api.LsmIndexStatus;
 import io.polarj.engine.api.MetadataLockInfo;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.PurgeStatus;
@@ -319,7 +320,11 @@ public final class PrimaryEngine implements Engine {
 
   @Override
   public PrimaryBinlog binlog() {
-    return components.binlog;
+    return components.binlog; }
+
+@Override
+  public List<LsmIndexStatus> lsmIndexes() {
+    return LsmIndexes.of(catalog.view(), tables.lsmTrees(), components.dictionary::has);
   }
 
   @Override

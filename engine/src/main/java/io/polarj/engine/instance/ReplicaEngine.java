@@ -4,6 +4,7 @@ import io.polarj.engine.api.Binlog;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.IsolationLevel;
+import io.polarj.engine.api.LsmIndexStatus;
 import io.polarj.engine.api.MetadataLockInfo;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.ReadOnlyEngine;
@@ -331,6 +332,11 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   @Override
   public List<MetadataLockInfo> metadataLocks() {
     return locks.list();
+  }
+
+  @Override
+  public List<LsmIndexStatus> lsmIndexes() {
+    return LsmIndexes.of(catalog.view(), lsmTrees, dictionary::has);
   }
 
   @Override

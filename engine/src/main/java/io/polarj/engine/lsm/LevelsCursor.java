@@ -82,12 +82,12 @@ final class LevelsCursor implements IndexCursor {
   }
 
   @Override
-  public Supplier<IndexCursor> splitOff() {
+  public Supplier<IndexCursor> splitOff(int groupBytes) {
     if (reverse || ended) {
       return null;
     }
     byte[] from = Objects.requireNonNullElse(remaining().low(), Keys.LOWEST);
-    byte[] boundary = levels.read(current -> partBoundary(current, from));
+    byte[] boundary = KeyBounds.groupBoundary(levels.read(current -> partBoundary(current, from)), groupBytes);
     ended = boundary == null || !Keys.below(boundary, bounds.high());
     byte[] to = ended ? bounds.high() : boundary;
     bounds = new KeyBounds(boundary, bounds.high());

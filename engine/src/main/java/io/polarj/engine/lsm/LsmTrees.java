@@ -1,8 +1,10 @@
 package io.polarj.engine.lsm;
 
+import io.polarj.engine.api.LsmIndexStatus;
 import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.MtrSource;
 import io.polarj.engine.mtr.TreeLatches;
+import io.polarj.engine.schema.TableDef;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,6 +14,7 @@ public final class LsmTrees {
   private final MtrSource mtrs;
   private final TreeLatches latches;
   private final LeafLocks locks;
+  private final LsmSizes sizes;
   private final BlockCache cache;
   private final LsmMaintenance maintenance;
   private final Map<Long, LsmTree> open = new ConcurrentHashMap<>();
@@ -26,6 +29,7 @@ public final class LsmTrees {
     this.mtrs = mtrs;
     this.latches = latches;
     this.locks = locks;
+    this.sizes = sizes;
     this.cache = new BlockCache(sizes.blockCacheBytes());
     this.maintenance = maintenance;
   }
@@ -75,6 +79,18 @@ public final class LsmTrees {
   /** On a replica that may have read pages ahead of its applied LSN: reads all manifests again. */
   public void reload() {
     open.values().forEach(LsmTree::manifestChanged);
+  }
+
+  /** Reads the manifest of one of the table's trees, without opening it. */
+  public LsmIndexStatus status(TableDef table, int rootPageNo, long indexId) {
+    LsmTree tree = open.get(indexId);
+    Levels levels =
+        tree != null
+            ? tree.levels()
+            : new Levels(
+                new TreeLocation(
+                    mtrs, latches, cache, Math.toIntExact(table.id()), rootPageNo, indexId));
+    return levels.read(shape -> ShapeStatus.of(table, indexId, shape, new CompactionPolicy(sizes)));
   }
 
   /** The values of SHOW STATUS. */

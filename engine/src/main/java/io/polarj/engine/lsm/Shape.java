@@ -17,6 +17,8 @@ import java.util.stream.Stream;
  * changes until the next switch.
  */
 final class Shape {
+  private static final int MAX_COUNTED = 64;
+
   private final Manifest.Content content;
   private final List<Memtable> memtables = new ArrayList<>();
   private final Map<Long, Extent> extents = new HashMap<>();
@@ -149,8 +151,25 @@ final class Shape {
     return new MergeCursor(sources, reverse);
   }
 
-  /** A tombstone is no record and probably hides one. A key in several sources counts in each. */
+  /** The number of live records in a range. It is exact for a few records, as in a B+tree. */
   long estimate(byte[] low, byte[] high) {
+    long rough = roughEstimate(low, high);
+    if (rough > MAX_COUNTED) {
+      return rough;
+    }
+    long live = 0;
+    IndexCursor cursor = scan(new KeyBounds(low, high), false);
+    for (int passed = 0; cursor.next(); passed++) {
+      if (passed > MAX_COUNTED) {
+        return Math.max(live, rough);
+      }
+      live += Tombstone.is(cursor.value()) ? 0 : 1;
+    }
+    return live;
+  }
+
+  /** A tombstone is no record and probably hides one. A key in several sources counts in each. */
+  private long roughEstimate(byte[] low, byte[] high) {
     double records = 0;
     for (Memtable memtable : memtables) {
       records += memtable.tree().estimate(low, high);

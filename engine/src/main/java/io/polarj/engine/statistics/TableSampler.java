@@ -7,6 +7,8 @@ import io.polarj.engine.api.TableStatistics;
 import io.polarj.engine.btree.TreeSample.Entry;
 import io.polarj.engine.btree.TreeSample.Leaf;
 import io.polarj.engine.codec.KeyCodec;
+import io.polarj.engine.lsm.LsmTree;
+import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.table.IndexTree;
 import io.polarj.engine.table.RecordSamples;
@@ -74,7 +76,9 @@ final class TableSampler {
       long shorter = distinct.isEmpty() ? 0 : distinct.getLast();
       distinct.add(Math.clamp(Math.round(scaled), shorter, rows));
     }
-    return new TableStatistics.Index(Math.round(pages) * PAGE_BYTES, distinct);
+    return new TableStatistics.Index(
+        index.tree() instanceof LsmTree lsm ? lsm.storedBytes() : Math.round(pages) * PAGE_BYTES,
+        distinct);
   }
 
   /**

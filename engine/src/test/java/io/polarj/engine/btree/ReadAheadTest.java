@@ -66,7 +66,7 @@ class ReadAheadTest {
     return kernel.pool();
   }
 
-  private static void skip(TreeCursor cursor, int records) {
+  private static void skip(IndexCursor cursor, int records) {
     for (int i = 0; i < records; i++) {
       assertThat(cursor.next()).isTrue();
     }

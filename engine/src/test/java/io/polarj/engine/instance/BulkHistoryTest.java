@@ -14,6 +14,7 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
+import io.polarj.engine.schema.IndexStructure;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,13 +47,17 @@ class BulkHistoryTest {
     return LongStream.rangeClosed(1, Long.getLong("polarj.seeds", 2));
   }
 
+  IndexStructure structure() {
+    return IndexStructure.BTREE;
+  }
+
   @ParameterizedTest
   @MethodSource("seeds")
   void blocksChangeAtomicallyForEveryReaderAndAcrossPowerFailures(long seed) {
     Random random = new Random(seed);
     FaultyFileSystem volume = new FaultyFileSystem();
     try (PrimaryEngine engine = PrimaryEngine.create(volume, CONFIG)) {
-      Fixture.createTable(engine);
+      Fixture.createTable(engine, structure());
       engine.dropIndex(Fixture.SCHEMA, Fixture.TABLE, "by_u", 1);
     }
     for (int run = 0; run < RUNS; run++) {

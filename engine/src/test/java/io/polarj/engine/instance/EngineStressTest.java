@@ -15,6 +15,7 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
+import io.polarj.engine.schema.IndexStructure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -28,11 +29,15 @@ class EngineStressTest {
   private static final int ACCOUNTS = 24;
   private static final long EACH = 100;
 
+  IndexStructure structure() {
+    return IndexStructure.BTREE;
+  }
+
   @Test
   void sumOfTheAccountsNeverChanges() throws Exception {
     FaultyFileSystem fileSystem = new FaultyFileSystem();
     PrimaryEngine engine = PrimaryEngine.create(fileSystem, EngineConfig.small());
-    Fixture.createTable(engine);
+    Fixture.createTable(engine, structure());
     run(
         engine,
         t -> {

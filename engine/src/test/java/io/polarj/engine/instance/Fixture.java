@@ -5,16 +5,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.KeyRange;
+import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Table;
+import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TableStorage;
 import io.polarj.engine.schema.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,8 +60,24 @@ final class Fixture {
   }
 
   static void createTable(Engine engine) {
+    createTable(engine, IndexStructure.BTREE);
+  }
+
+  static void createTable(Engine engine, IndexStructure structure) {
     engine.createSchema(SCHEMA);
-    engine.createTable(table(TABLE));
+    engine.createTable(TableStorage.DEFAULT.withStructure(structure).applyTo(table(TABLE)));
+  }
+
+  /** Rebuilds the table online. */
+  static void convert(Engine engine, IndexStructure structure) {
+    TableDef converted =
+        TableStorage.DEFAULT
+            .withStructure(structure)
+            .applyTo(engine.catalog().table(SCHEMA, TABLE));
+    engine.alterTables(
+        List.of(new TableChange(ObjectName.of(converted), converted, row -> row)),
+        TableChange.Verifier.NONE,
+        5);
   }
 
   static Object[] row(long id, Long n, String u) {

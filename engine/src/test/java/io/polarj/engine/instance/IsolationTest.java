@@ -29,6 +29,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.table.RowHistory;
 import io.polarj.engine.table.TableData;
@@ -54,10 +55,14 @@ class IsolationTest {
   @TempDir Path directory;
   private PrimaryEngine engine;
 
+  IndexStructure structure() {
+    return IndexStructure.BTREE;
+  }
+
   @BeforeEach
   void create() throws Exception {
     engine = PrimaryEngine.create(new LocalFileSystem(directory, false), EngineConfig.small());
-    Fixture.createTable(engine);
+    Fixture.createTable(engine, structure());
     run(
         engine,
         t -> {

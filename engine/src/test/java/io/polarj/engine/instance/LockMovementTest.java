@@ -15,6 +15,7 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
+import io.polarj.engine.schema.IndexStructure;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,10 +40,14 @@ class LockMovementTest {
 
   private PrimaryEngine engine;
 
+  IndexStructure structure() {
+    return IndexStructure.BTREE;
+  }
+
   @BeforeEach
   void create() {
     engine = PrimaryEngine.create(new FaultyFileSystem(), EngineConfig.small());
-    Fixture.createTable(engine);
+    Fixture.createTable(engine, structure());
   }
 
   @AfterEach

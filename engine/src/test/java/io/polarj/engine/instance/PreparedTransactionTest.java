@@ -18,6 +18,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.Xid;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.trx.RowChanges;
 import io.polarj.engine.trx.UndoRecord;
 import java.util.List;
@@ -40,9 +41,13 @@ class PreparedTransactionTest {
   private FaultyFileSystem files = new FaultyFileSystem();
   private PrimaryEngine engine = PrimaryEngine.create(files, EngineConfig.small());
 
+  IndexStructure structure() {
+    return IndexStructure.BTREE;
+  }
+
   @BeforeEach
   void createTable() {
-    Fixture.createTable(engine);
+    Fixture.createTable(engine, structure());
   }
 
   @AfterEach

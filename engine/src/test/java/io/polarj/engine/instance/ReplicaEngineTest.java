@@ -21,6 +21,7 @@ import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.pfs.local.LocalFileSystem;
 import java.nio.file.Path;
 import java.util.Queue;
@@ -36,13 +37,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** A primary and a replica over one directory (R1, R4, R5). */
 class ReplicaEngineTest {
   @TempDir Path directory;
-  private PrimaryEngine primary;
-  private ReplicaEngine replica;
+  PrimaryEngine primary;
+  ReplicaEngine replica;
+
+  IndexStructure structure() {
+    return IndexStructure.BTREE;
+  }
 
   @BeforeEach
   void create() throws Exception {
     primary = PrimaryEngine.create(new LocalFileSystem(directory, false), EngineConfig.small());
-    Fixture.createTable(primary);
+    Fixture.createTable(primary, structure());
     run(
         primary,
         t -> {
@@ -70,7 +75,7 @@ class ReplicaEngineTest {
     primary.close();
   }
 
-  private void catchUp() {
+  void catchUp() {
     primary.kernel().waitDurable(primary.kernel().newestLsn());
     replica.applyTo(primary.kernel().durableLsn());
   }

@@ -77,6 +77,7 @@ class RollbackRaceTest {
                 new AtomicReference<>(afterRead),
                 new AtomicReference<>(afterChange)),
             engine.kernel().treeLatches(),
+            engine.tables().lsmTrees(),
             id -> null,
             (table, index) -> true,
             false)

@@ -15,6 +15,7 @@ import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.table.TableData;
 import io.polarj.pfs.local.LocalFileSystem;
 import java.nio.file.Path;
@@ -31,10 +32,14 @@ class UndoneInsertTest {
   private PrimaryEngine engine;
   private Transaction oldReader;
 
+  IndexStructure structure() {
+    return IndexStructure.BTREE;
+  }
+
   @BeforeEach
   void create() throws Exception {
     engine = PrimaryEngine.create(new LocalFileSystem(directory, false), EngineConfig.small());
-    Fixture.createTable(engine);
+    Fixture.createTable(engine, structure());
     run(engine, t -> insert(engine, t, 0, 0L, "kept"));
     oldReader = begin(engine);
     assertThat(n(engine, oldReader, 0)).isZero();

@@ -10,6 +10,7 @@ import io.polarj.sql.catalog.CatalogSelection;
 import io.polarj.sql.catalog.CharsetListing;
 import io.polarj.sql.catalog.CreateStatements;
 import io.polarj.sql.catalog.ReportedStatistics;
+import io.polarj.sql.catalog.StorageEngines;
 import io.polarj.sql.catalog.StoredViews;
 import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.catalog.TableDescription;
@@ -321,15 +322,10 @@ public final class ShowStatement {
   }
 
   private ShowTable engines() {
-    return new ShowTable()
-        .text("Engine", "Support", "Comment", "Transactions", "XA", "Savepoints")
-        .row(
-            "InnoDB",
-            "DEFAULT",
-            "PolarJ's B+tree engine on shared storage, under the name that clients expect",
-            "YES",
-            "YES",
-            "YES");
+    ShowTable table =
+        new ShowTable().text("Engine", "Support", "Comment", "Transactions", "XA", "Savepoints");
+    StorageEngines.rows(session).forEach(table::row);
+    return table;
   }
 
   private ShowTable collations() {

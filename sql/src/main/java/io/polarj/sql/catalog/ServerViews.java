@@ -11,17 +11,7 @@ final class ServerViews {
 
   static List<VirtualTable> tables(Supplier<List<Object[]>> processes) {
     return List.of(
-        VirtualTable.named("ENGINES")
-            .rows(s ->
-                List.<Object[]>of(
-                    new Object[] {
-                      "InnoDB",
-                      "DEFAULT",
-                      "PolarJ's transactional B+tree tables",
-                      "YES",
-                      "YES",
-                      "YES"
-                    })),
+        VirtualTable.named("ENGINES").rows(StorageEngines::rows),
         VirtualTable.named("CHARACTER_SETS").rows(s -> CharsetListing.characterSets()),
         VirtualTable.named("COLLATIONS").rows(s -> CharsetListing.collations()),
         VirtualTable.named("COLLATION_CHARACTER_SET_APPLICABILITY")

@@ -1,5 +1,6 @@
 package io.polarj.sql.catalog;
 
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.Partitioning;
@@ -90,7 +91,7 @@ public final class TableOptions {
     return switch (table.options().getOrDefault("ENGINE", "").toUpperCase(Locale.ROOT)) {
       case "MYISAM" -> "MyISAM";
       case "MEMORY", "HEAP" -> "MEMORY";
-      default -> "InnoDB";
+      default -> IndexStructure.of(table).engineName();
     };
   }
 

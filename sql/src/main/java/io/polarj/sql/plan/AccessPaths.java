@@ -3,6 +3,7 @@ package io.polarj.sql.plan;
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.AccessType;
@@ -36,6 +37,10 @@ final class AccessPaths {
   static final double PROBE_COST = 10;
 
   private static final double LOOKUP_COST = 1.5;
+
+  /** A search in an LSM tree visits several sources, and may have to decompress a block. */
+  private static final double LSM_SEARCH_FACTOR = 2;
+
   private static final double INDEX_ENTRY_COST = 0.6;
   private static final double SORT_COST = 0.3;
   private static final double UNWANTED_COST = 1e15;
@@ -301,7 +306,7 @@ final class AccessPaths {
                 index, goal.needed().union(columns(rest)).union(ranges.skippedColumns()));
     boolean probes = ranges.skipped() > 0 || (ranges.subQuery() != null && !locks());
     double cost =
-        Math.max(1, size.ranges()) * (probes ? PROBE_COST : DIVE_COST)
+        Math.max(1, size.ranges()) * (probes ? PROBE_COST : DIVE_COST) * searchFactor()
             + priced * rowCost(index, covering) * (locksTable ? LOCKED_TABLE_FACTOR : 1);
     int direction = direction(ranges.layout(), goal);
     return new AccessPath(
@@ -324,8 +329,13 @@ final class AccessPaths {
     return size.rows() > Math.max(LOCKED_TABLE_ROWS, LOCKED_TABLE_SHARE * statistics.rows());
   }
 
-  static double rowCost(IndexDef index, boolean covering) {
-    return index.primary() ? 1 : covering ? INDEX_ENTRY_COST : 1 + LOOKUP_COST;
+  double rowCost(IndexDef index, boolean covering) {
+    return index.primary() ? 1 : covering ? INDEX_ENTRY_COST : 1 + LOOKUP_COST * searchFactor();
+  }
+
+  /** A locking read gets the same plan on both engines, so that it locks the same rows. */
+  private double searchFactor() {
+    return IndexStructure.of(def) == IndexStructure.LSM && !locks() ? LSM_SEARCH_FACTOR : 1;
   }
 
   double selectivity(List<RexNode> conditions) {

@@ -97,7 +97,7 @@ final class LooseScans {
     double cost =
         (groups + searches) * AccessPaths.PROBE_COST
             + Math.min(plain.rows(), searches / matching)
-                * AccessPaths.rowCost(path.index(), path.indexOnly());
+                * paths.rowCost(path.index(), path.indexOnly());
     return new Scan(
         path.as(AccessType.LOOSE_SCAN, path.rest(), groups, cost),
         lowest,

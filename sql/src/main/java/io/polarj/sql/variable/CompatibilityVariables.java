@@ -19,31 +19,24 @@ import java.util.TimeZone;
 
 /** System variables that drivers, dumps and tools read or set, but that the server never reads. */
 final class CompatibilityVariables {
-  /** Engine names are case-insensitive. */
-  private static final VariableType<String> ENGINE =
-      (variable, given, onClamp) -> {
-        String name = VariableTypes.toText(variable, given);
-        return name.equalsIgnoreCase("InnoDB") ? "InnoDB" : name;
-      };
 
   /** Another value would change results in MySQL. */
   static final List<SystemVariable<?>> DEFAULT_ONLY =
       List.of(
           defaultOnly("xa_detach_on_prepare", BOTH, BOOLEAN, true),
           defaultOnly("block_encryption_mode", BOTH, TEXT, "aes-128-ecb"),
-          defaultOnly("default_tmp_storage_engine", BOTH, ENGINE, "InnoDB"),
+          defaultOnly("default_tmp_storage_engine", BOTH, VariableTypes.ENGINE, "InnoDB"),
           defaultOnly("explicit_defaults_for_timestamp", BOTH, BOOLEAN, true),
           defaultOnly("init_connect", GLOBAL, TEXT, ""),
           defaultOnly("lc_messages", BOTH, TEXT, "en_US"),
           defaultOnly("sql_auto_is_null", BOTH, BOOLEAN, false),
           defaultOnly("sql_generate_invisible_primary_key", BOTH, BOOLEAN, false),
           defaultOnly("sql_require_primary_key", BOTH, BOOLEAN, false),
-          defaultOnly("storage_engine", BOTH, ENGINE, "InnoDB"));
+          defaultOnly("storage_engine", BOTH, VariableTypes.ENGINE, "InnoDB"));
 
   static final List<SystemVariable<?>> HARMLESS =
       List.of(
-          // Like the ENGINE option, this accepts other engines, and tables remain transactional.
-          harmless("default_storage_engine", BOTH, ENGINE, "InnoDB"),
+
           // These permit a shortcut without requiring it.
           harmless("unique_checks", BOTH, BOOLEAN, true),
           harmless("max_sort_length", BOTH, integer(4, 8 << 20), 1024L),

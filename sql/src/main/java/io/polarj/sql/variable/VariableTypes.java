@@ -1,5 +1,6 @@
 package io.polarj.sql.variable;
 
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import java.math.BigDecimal;
@@ -16,6 +17,14 @@ final class VariableTypes {
 
   /** A timeout of up to a year. */
   static final VariableType<Long> SECONDS = integer(1, 31_536_000);
+
+  /** The name of a storage engine, which is case-insensitive. */
+  static final VariableType<String> ENGINE =
+      (variable, given, onClamp) -> {
+        String name = toText(variable, given);
+        String known = IndexStructure.ofEngine(name).engineName();
+        return known.equalsIgnoreCase(name) ? known : name;
+      };
 
   private VariableTypes() {}
 

@@ -48,6 +48,11 @@ public final class Variables {
   public static final SystemVariable<Long> LOCK_WAIT_TIMEOUT =
       declare(implemented("lock_wait_timeout", BOTH, SECONDS, 31_536_000L));
 
+  // Tables
+  /** Like the ENGINE option, this accepts other engines, whose tables are InnoDB's. */
+  public static final SystemVariable<String> DEFAULT_STORAGE_ENGINE =
+      declare(implemented("default_storage_engine", BOTH, VariableTypes.ENGINE, "InnoDB"));
+
   // Expressions
   public static final SystemVariable<SqlModes> SQL_MODE =
       declare(implemented("sql_mode", BOTH, SqlModes.TYPE, SqlModes.DEFAULT).inPlanKey());

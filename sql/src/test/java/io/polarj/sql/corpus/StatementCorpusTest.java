@@ -2,6 +2,7 @@ package io.polarj.sql.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.sql.protocol.ServerFixture;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -19,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Every file of {@code statements/} runs against a whole server, once as text and once prepared,
  * and each statement must be answered as the file says. The prepared run has no work memory, so
- * every buffer spills. {@link CorpusOnMysqlTest} checks the same answers against MySQL.
+ * every buffer spills. A third run uses LSM tables. {@link CorpusOnMysqlTest} checks the same
+ * answers against MySQL.
  */
 class StatementCorpusTest {
   @TempDir static Path directory;
@@ -43,20 +46,36 @@ class StatementCorpusTest {
                 .map(prepared ->
                     DynamicTest.dynamicTest(
                         file.getFileName() + (prepared ? " prepared" : " as text"),
-                        () -> run(file, prepared))));
+                        () ->
+                            run(
+                                server,
+                                file,
+                                prepared,
+                                prepared ? StatementCorpusTest::shortened : line -> line))));
   }
 
-  private static void run(Path file, boolean prepared) throws Exception {
+  @TestFactory
+  Stream<DynamicTest> lsmTablesGiveTheSameAnswers(@TempDir Path other)
+      throws IOException, URISyntaxException {
+    ServerFixture lsm = ServerFixture.start(other).using(IndexStructure.LSM);
+    return Corpus.files().stream()
+        .map(file ->
+            DynamicTest.dynamicTest(
+                file.getFileName() + " on XENGINE",
+                () -> run(lsm, file, false, line -> line.replace("XENGINE", "InnoDB"))))
+        .onClose(lsm::close);
+  }
+
+  /** {@code normalize} applies to the lines of both the expected and the actual answers. */
+  private static void run(
+      ServerFixture server, Path file, boolean prepared, UnaryOperator<String> normalize)
+      throws Exception {
     server.define("polarj_work_memory", prepared ? 0L : 1L << 28);
     List<String> wrong = new ArrayList<>();
     try (Answers answers = Corpus.connect(server.port(), file, prepared)) {
       for (Example example : Example.read(Files.readAllLines(file))) {
-        List<String> answer = answers.to(example);
-        List<String> expected = example.expected();
-        if (prepared) {
-          answer = answer.stream().map(StatementCorpusTest::shortened).toList();
-          expected = expected.stream().map(StatementCorpusTest::shortened).toList();
-        }
+        List<String> answer = answers.to(example).stream().map(normalize).toList();
+        List<String> expected = example.expected().stream().map(normalize).toList();
         if (!answer.equals(expected)) {
           wrong.add(example.mismatch(file, expected, answer));
         }

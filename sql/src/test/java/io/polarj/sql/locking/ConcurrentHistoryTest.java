@@ -3,6 +3,7 @@ package io.polarj.sql.locking;
 import static io.polarj.sql.locking.ScenarioRunner.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.sql.locking.HistoryModel.Operation;
 import io.polarj.sql.protocol.ServerFixture;
 import java.io.IOException;
@@ -22,11 +23,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,6 +41,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * in that order, so the history has no cycle. The seed fixes the statements, not their
  * interleaving.
  */
+@ParameterizedClass
+@EnumSource(IndexStructure.class)
 class ConcurrentHistoryTest {
   private static final int SESSIONS = 6;
   private static final int TRANSACTIONS = 80;
@@ -47,16 +52,18 @@ class ConcurrentHistoryTest {
 
   private record Observed(Operation operation, String result) {}
 
+  @Parameter IndexStructure structure;
+
   private static ServerFixture server;
 
   private final Queue<List<Observed>> history = new ConcurrentLinkedQueue<>();
 
-  @BeforeAll
-  static void start(@TempDir Path directory) throws IOException {
-    server = ServerFixture.start(directory);
+  @BeforeParameterizedClassInvocation
+  static void start(IndexStructure structure, @TempDir Path directory) throws IOException {
+    server = ServerFixture.start(directory).using(structure);
   }
 
-  @AfterAll
+  @AfterParameterizedClassInvocation
   static void stop() {
     server.close();
   }

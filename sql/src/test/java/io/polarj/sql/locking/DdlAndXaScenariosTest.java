@@ -2,6 +2,7 @@ package io.polarj.sql.locking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.sql.protocol.ServerFixture;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,15 +12,16 @@ import java.sql.SQLException;
 import java.time.Duration;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each file gets its own server, because these scenarios drop tables and detach transactions. */
 class DdlAndXaScenariosTest {
   @ParameterizedTest
-  @ValueSource(strings = {"metadata.txt", "xa.txt"})
-  void outcomesEqualMySqls(String file, @TempDir Path directory) throws IOException, SQLException {
+  @CsvSource({"metadata.txt, BTREE", "xa.txt, BTREE", "metadata.txt, LSM", "xa.txt, LSM"})
+  void outcomesEqualMySqls(String file, IndexStructure structure, @TempDir Path directory)
+      throws IOException, SQLException {
     try (InputStream in = Scenario.class.getResourceAsStream("/locking/" + file);
-        ServerFixture server = ServerFixture.start(directory);
+        ServerFixture server = ServerFixture.start(directory).using(structure);
         ScenarioRunner runner =
             new ScenarioRunner(
                 "jdbc:mysql://127.0.0.1:" + server.port() + "/test?user=root",

@@ -2,6 +2,7 @@ package io.polarj.sql.locking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.sql.protocol.ServerFixture;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,26 +11,34 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Results, waits, deadlock victims and lock sets equal those recorded from MySQL 8.4. */
+@ParameterizedClass
+@EnumSource(IndexStructure.class)
 class LockingScenariosTest {
+  @Parameter IndexStructure structure;
+
   private static ServerFixture server;
   private static ScenarioRunner runner;
 
-  @BeforeAll
-  static void start(@TempDir Path directory) throws IOException, SQLException {
-    server = ServerFixture.start(directory);
+  @BeforeParameterizedClassInvocation
+  static void start(IndexStructure structure, @TempDir Path directory)
+      throws IOException, SQLException {
+    server = ServerFixture.start(directory).using(structure);
     runner =
         new ScenarioRunner(
             "jdbc:mysql://127.0.0.1:" + server.port() + "/test?user=root", Duration.ofMillis(2));
   }
 
-  @AfterAll
+  @AfterParameterizedClassInvocation
   static void stop() throws SQLException {
     runner.close();
     server.close();

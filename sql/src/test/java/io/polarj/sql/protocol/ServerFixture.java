@@ -3,6 +3,7 @@ package io.polarj.sql.protocol;
 import io.netty.handler.ssl.SslContext;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.FormatLevel;
 import io.polarj.platform.clock.SystemClock;
@@ -33,6 +34,7 @@ public final class ServerFixture implements AutoCloseable {
   private final MySqlServer server;
   final int port;
   final int readOnlyPort;
+  private Reshaper reshaper;
 
   private ServerFixture(Path directory, AuthPlugin plugin, SslContext tls, int port)
       throws IOException {
@@ -123,6 +125,19 @@ public final class ServerFixture implements AutoCloseable {
     services.globals().define(variable, value);
   }
 
+  /** Makes that the default engine. LSM tables are then flushed and compacted all the time. */
+  public ServerFixture using(IndexStructure structure) {
+    define("default_storage_engine", structure.engineName());
+    if (structure == IndexStructure.LSM) {
+      reshaper = new Reshaper(engine);
+    }
+    return this;
+  }
+
+  public PrimaryEngine engine() {
+    return engine;
+  }
+
   public int port() {
     return port;
   }
@@ -150,6 +165,9 @@ public final class ServerFixture implements AutoCloseable {
   @Override
   public void close() {
     server.close();
+    if (reshaper != null) {
+      reshaper.close();
+    }
     engine.close();
   }
 }

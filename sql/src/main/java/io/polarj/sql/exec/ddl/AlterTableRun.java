@@ -66,7 +66,7 @@ final class AlterTableRun {
     clauses.addAll(constraints.droppedIndexes());
     TableAlteration alteration =
         new TableAlteration(old, TableOptions.collation(old, edit), clauses, session, defaults);
-    ColumnMapping columns = alteration.result();
+    ColumnMapping columns = alteration.result(new StorageOptions(store, session));
     List<ObjectName> affected = affectedTables(constraints, columns);
     store.blockDdl(affected, waitSeconds);
     List<Constraint> verified = constraints.apply(columns).stream().filter(this::applies).toList();

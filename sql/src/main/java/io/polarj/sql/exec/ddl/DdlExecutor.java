@@ -213,10 +213,8 @@ public final class DdlExecutor {
                 null),
             schema,
             session);
-    create(
-        store(create.temporary()),
-        new PartitionDefinition(definition, session).with(create.partitioning()),
-        create.constraints());
+    TableDef stored = new StorageOptions(store(create.temporary()), session).created(definition);
+create(store(create.temporary()), new PartitionDefinition(stored, session).with(create.partitioning()), create.constraints());
   }
 
   private void create(TableStore store, TableDef table, List<Constraint> written) {
@@ -255,7 +253,8 @@ public final class DdlExecutor {
         TableOptions.withCollation(like.options(), TableOptions.collation(like, engine.catalog()));
     create(
         store(create.temporary()),
-        like.withName(schema, create.name().name()).withOptions(options),
+        new StorageOptions(store(create.temporary()), session)
+            .copied(like.withName(schema, create.name().name()).withOptions(options)),
         like.checks().stream().<Constraint>map(check -> check.withName(null)).toList());
   }
 

@@ -1,5 +1,6 @@
 package io.polarj.sql.exec.ddl;
 
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
@@ -9,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks the ENGINE option. Every table uses the one engine, which is named InnoDB. */
+/** Checks the ENGINE option. Engines other than InnoDB and XENGINE are replaced by InnoDB. */
 final class EngineOption {
   /**
    * Engines of MySQL and its forks. Their tables are accepted even under NO_ENGINE_SUBSTITUTION.
@@ -29,8 +30,7 @@ final class EngineOption {
           "NDBCLUSTER",
           "ARIA",
           "ROCKSDB",
-          "TOKUDB",
-          "XENGINE");
+          "TOKUDB");
 
   private EngineOption() {}
 
@@ -48,7 +48,7 @@ final class EngineOption {
 
   static void check(TableName table, Map<String, String> options, SessionContext session) {
     String engine = options.getOrDefault("ENGINE", "InnoDB");
-    if (engine.equalsIgnoreCase("InnoDB")) {
+    if (IndexStructure.ofEngine(engine).engineName().equalsIgnoreCase(engine)) {
       return;
     }
     if (session.sqlMode(SqlMode.NO_ENGINE_SUBSTITUTION)

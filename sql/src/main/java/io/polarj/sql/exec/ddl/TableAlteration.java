@@ -70,8 +70,8 @@ final class TableAlteration {
   }
 
   /** The validated new definition. */
-  ColumnMapping result() {
-    TableDef table = withCheckedDefaults(definition());
+  ColumnMapping result(StorageOptions storage) {
+    TableDef table = storage.altered(old, withCheckedDefaults(definition()), writtenOptions);
     requireNoNullInPrimaryKey(table);
     List<Integer> sources = new ArrayList<>(columns.stream().map(Column::source).toList());
     table.columns().stream()

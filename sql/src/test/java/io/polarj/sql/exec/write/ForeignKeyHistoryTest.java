@@ -2,6 +2,7 @@ package io.polarj.sql.exec.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.sql.protocol.ServerFixture;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,16 +21,21 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs seeded random transactions concurrently on a few related rows, while another session adds
  * and drops a foreign key. After every transaction, a new snapshot must contain no orphan row.
  */
+@ParameterizedClass
+@EnumSource(IndexStructure.class)
 class ForeignKeyHistoryTest {
   private static final long SEED = Long.getLong("polarj.seed", 1);
   private static final int TRANSACTIONS = Boolean.getBoolean("polarj.campaign") ? 5_000 : 80;
@@ -89,15 +95,17 @@ class ForeignKeyHistoryTest {
         WHERE c.up IS NOT NULL AND p.id IS NULL\
       """;
 
+  @Parameter IndexStructure structure;
+
   private static ServerFixture server;
   private final Set<Integer> errors = ConcurrentHashMap.newKeySet();
 
-  @BeforeAll
-  static void start(@TempDir Path directory) throws IOException {
-    server = ServerFixture.start(directory);
+  @BeforeParameterizedClassInvocation
+  static void start(IndexStructure structure, @TempDir Path directory) throws IOException {
+    server = ServerFixture.start(directory).using(structure);
   }
 
-  @AfterAll
+  @AfterParameterizedClassInvocation
   static void stop() {
     server.close();
   }
