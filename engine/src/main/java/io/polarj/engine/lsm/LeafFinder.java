@@ -19,7 +19,10 @@ final class LeafFinder {
    */
   private static final int MAX_POINTS = 4096;
 
-  private static final int MIN_SCAN_RECORDS = 8;
+  /** The farthest record of a descending window only provides its fence. */
+private static final int MIN_WINDOW_RECORDS = 2;
+
+private static final int MIN_SCAN_RECORDS = 8;
   private static final int MAX_WINDOW_RECORDS = 256;
   private static final int MAX_WINDOW_BYTES = 256 << 10;
 
@@ -87,9 +90,7 @@ final class LeafFinder {
 
   /** The windows of a scan double for as long as it uses them up. */
   private static int scanRecords(ScanAhead ahead) {
-    return ahead == null
-        ? 1
-        : (int)
+    return ahead == null ? MIN_WINDOW_RECORDS : (int)
             Math.min(
                 MAX_WINDOW_RECORDS,
                 (long) MIN_SCAN_RECORDS << Math.min(ahead.leavesFinished(), Integer.SIZE));

@@ -137,7 +137,8 @@ class LockMovementTest {
 
     delaysPurge.commit();
     engine.diagnostics().purgeNow();
-    assertThat(lockedKeys()).containsExactly("X,GAP 30");
+    // In an LSM tree, the leaf of a point lock ends with its key.
+assertThat(lockedKeys()).containsExactly(structure() == IndexStructure.LSM ? "X supremum pseudo-record" : "X,GAP 30");
     assertThat(toggle(30)).isTrue();
     engine.diagnostics().purgeNow();
     assertThat(lockedKeys()).containsExactly("X supremum pseudo-record");
