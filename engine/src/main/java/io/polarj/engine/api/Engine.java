@@ -263,8 +263,8 @@ public interface Engine extends TableStore, AutoCloseable {
   }
 
   default Binlog binlog() {
-    return Binlog.OFF; }
-
+    return Binlog.OFF;
+  }
 
   /** The state of every index of the LSM tables and partitions. It takes no lock. */
   default List<LsmIndexStatus> lsmIndexes() {

@@ -20,8 +20,14 @@ public interface IndexCursor {
    * Skips a few MiB of records and returns a source of cursors over them, for a parallel scan.
    * Returns null at the end, and if the cursor cannot be divided.
    */
-  default Supplier<IndexCursor> splitOff() { return splitOff(Integer.MAX_VALUE); }
+  default Supplier<IndexCursor> splitOff() {
+    return splitOff(Integer.MAX_VALUE);
+  }
 
-/** Like {@link #splitOff()}, but keys that share {@code groupBytes} leading bytes stay together. */
-default Supplier<IndexCursor> splitOff(int groupBytes) { return null; }
+  /**
+   * Like {@link #splitOff()}, but keys that share {@code groupBytes} leading bytes stay together.
+   */
+  default Supplier<IndexCursor> splitOff(int groupBytes) {
+    return null;
+  }
 }

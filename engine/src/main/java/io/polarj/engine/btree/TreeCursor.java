@@ -68,7 +68,8 @@ public final class TreeCursor implements IndexCursor {
    * them. A part is a key range, so later splits and merges do not change its records. Returns null
    * at the end and for a reverse cursor.
    */
-  @Override public Supplier<IndexCursor> splitOff(int groupBytes) {
+  @Override
+  public Supplier<IndexCursor> splitOff(int groupBytes) {
     if (reverse || ended) {
       return null;
     }

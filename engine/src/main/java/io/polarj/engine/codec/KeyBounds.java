@@ -25,11 +25,13 @@ public record KeyBounds(byte[] low, byte[] high) {
   }
 
   /** Moves a boundary up so that it divides no keys that share that many bytes. Null is the end. */
-public static byte[] groupBoundary(byte[] boundary, int groupBytes) {
- return boundary == null || boundary.length <= groupBytes ? boundary : after(Arrays.copyOf(boundary, groupBytes));
-}
+  public static byte[] groupBoundary(byte[] boundary, int groupBytes) {
+    return boundary == null || boundary.length <= groupBytes
+        ? boundary
+        : after(Arrays.copyOf(boundary, groupBytes));
+  }
 
-/** The lowest key above all keys that begin with {@code prefix}, or null if there is none. */
+  /** The lowest key above all keys that begin with {@code prefix}, or null if there is none. */
   public static byte[] after(byte[] prefix) {
     int length = prefix.length;
     while (length > 0 && prefix[length - 1] == (byte) 0xff) {

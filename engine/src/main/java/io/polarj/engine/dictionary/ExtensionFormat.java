@@ -26,10 +26,7 @@ record ExtensionFormat<T extends TableExtension>(
           new ExtensionFormat<>(1, Partitioning.class, PartitionCodec::write, PartitionCodec::read),
           new ExtensionFormat<>(
               5, PartitionName.class, PartitionCodec::writeName, PartitionCodec::readName),
-
-          
           new ExtensionFormat<>(2, TableStorage.class, StorageCodec::write, StorageCodec::read),
-
           new ExtensionFormat<>(
               3, ColumnAttributes.class, ColumnAttributes::write, ColumnAttributes::read),
           new ExtensionFormat<>(

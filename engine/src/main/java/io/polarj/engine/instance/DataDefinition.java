@@ -10,7 +10,6 @@ import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.TableChange.Verifier;
 import io.polarj.engine.api.TableRename;
 import io.polarj.engine.binlog.PrimaryBinlog;
-import io.polarj.engine.btree.BTree;
 import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.CatalogView;
 import io.polarj.engine.dictionary.Dictionary;

@@ -320,9 +320,10 @@ public final class PrimaryEngine implements Engine {
 
   @Override
   public PrimaryBinlog binlog() {
-    return components.binlog; }
+    return components.binlog;
+  }
 
-@Override
+  @Override
   public List<LsmIndexStatus> lsmIndexes() {
     return LsmIndexes.of(catalog.view(), tables.lsmTrees(), components.dictionary::has);
   }

@@ -20,9 +20,9 @@ final class LeafFinder {
   private static final int MAX_POINTS = 4096;
 
   /** The farthest record of a descending window only provides its fence. */
-private static final int MIN_WINDOW_RECORDS = 2;
+  private static final int MIN_WINDOW_RECORDS = 2;
 
-private static final int MIN_SCAN_RECORDS = 8;
+  private static final int MIN_SCAN_RECORDS = 8;
   private static final int MAX_WINDOW_RECORDS = 256;
   private static final int MAX_WINDOW_BYTES = 256 << 10;
 
@@ -90,7 +90,9 @@ private static final int MIN_SCAN_RECORDS = 8;
 
   /** The windows of a scan double for as long as it uses them up. */
   private static int scanRecords(ScanAhead ahead) {
-    return ahead == null ? MIN_WINDOW_RECORDS : (int)
+    return ahead == null
+        ? MIN_WINDOW_RECORDS
+        : (int)
             Math.min(
                 MAX_WINDOW_RECORDS,
                 (long) MIN_SCAN_RECORDS << Math.min(ahead.leavesFinished(), Integer.SIZE));

@@ -87,7 +87,8 @@ final class LevelsCursor implements IndexCursor {
       return null;
     }
     byte[] from = Objects.requireNonNullElse(remaining().low(), Keys.LOWEST);
-    byte[] boundary = KeyBounds.groupBoundary(levels.read(current -> partBoundary(current, from)), groupBytes);
+    byte[] boundary =
+        KeyBounds.groupBoundary(levels.read(current -> partBoundary(current, from)), groupBytes);
     ended = boundary == null || !Keys.below(boundary, bounds.high());
     byte[] to = ended ? bounds.high() : boundary;
     bounds = new KeyBounds(boundary, bounds.high());

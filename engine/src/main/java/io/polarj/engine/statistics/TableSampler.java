@@ -8,7 +8,6 @@ import io.polarj.engine.btree.TreeSample.Entry;
 import io.polarj.engine.btree.TreeSample.Leaf;
 import io.polarj.engine.codec.KeyCodec;
 import io.polarj.engine.lsm.LsmTree;
-import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.table.IndexTree;
 import io.polarj.engine.table.RecordSamples;

@@ -2,9 +2,8 @@ package io.polarj.engine.table;
 
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowCursor;
-import io.polarj.engine.btree.TreeCursor;
-import io.polarj.engine.codec.EntryCursor;
 import io.polarj.engine.btree.IndexCursor;
+import io.polarj.engine.codec.EntryCursor;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.trx.EngineTransaction;
 import java.util.concurrent.atomic.LongAdder;

@@ -138,7 +138,9 @@ class LockMovementTest {
     delaysPurge.commit();
     engine.diagnostics().purgeNow();
     // In an LSM tree, the leaf of a point lock ends with its key.
-assertThat(lockedKeys()).containsExactly(structure() == IndexStructure.LSM ? "X supremum pseudo-record" : "X,GAP 30");
+    assertThat(lockedKeys())
+        .containsExactly(
+            structure() == IndexStructure.LSM ? "X supremum pseudo-record" : "X,GAP 30");
     assertThat(toggle(30)).isTrue();
     engine.diagnostics().purgeNow();
     assertThat(lockedKeys()).containsExactly("X supremum pseudo-record");

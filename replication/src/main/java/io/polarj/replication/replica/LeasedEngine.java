@@ -6,6 +6,7 @@ import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.LogPosition;
+import io.polarj.engine.api.LsmIndexStatus;
 import io.polarj.engine.api.MetadataLockInfo;
 import io.polarj.engine.api.ReadOnlyEngine;
 import io.polarj.engine.api.Row;
@@ -251,6 +252,11 @@ final class LeasedEngine implements ReadOnlyEngine {
   @Override
   public FormatLevel formatLevel() {
     return instance().engine().formatLevel();
+  }
+
+  @Override
+  public List<LsmIndexStatus> lsmIndexes() {
+    return instance().engine().lsmIndexes();
   }
 
   @Override

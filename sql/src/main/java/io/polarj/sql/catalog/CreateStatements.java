@@ -108,7 +108,7 @@ public final class CreateStatements {
       text.append(" COMMENT=").append(TypeText.quote(comment));
     }
     if (Partitioning.of(table) != null) {
-      text.append('\n').append(new PartitionText(Partitioning.of(table), quote).clause());
+      text.append('\n').append(new PartitionText(table, quote).clause());
     }
     return text.toString();
   }

@@ -5,6 +5,8 @@ import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.Partitioning.Kind;
 import io.polarj.engine.schema.Partitioning.Listing;
 import io.polarj.engine.schema.Partitioning.Method;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TableStorage;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
 import java.util.List;
@@ -16,12 +18,14 @@ import java.util.stream.IntStream;
 final class PartitionText {
   private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_$]*");
 
+  private final TableDef table;
   private final Partitioning partitioning;
   private final String quote;
   private final String comment;
 
-  PartitionText(Partitioning partitioning, String quote) {
-    this.partitioning = partitioning;
+  PartitionText(TableDef table, String quote) {
+    this.table = table;
+    this.partitioning = Partitioning.of(table);
     this.quote = quote;
     comment = hasColumns(partitioning.method()) ? "/*!50500 " : "/*!50100 ";
   }
@@ -104,7 +108,7 @@ final class PartitionText {
         .collect(Collectors.joining(",\n  ", text + "\n (", ")"));
   }
 
-  private static String options(Partition partition) {
+  private String options(Partition partition) {
     StringBuilder text = new StringBuilder();
     for (String option : List.of("NODEGROUP", "MAX_ROWS", "MIN_ROWS")) {
       if (!partition.options().getOrDefault(option, "0").equals("0")) {
@@ -114,7 +118,9 @@ final class PartitionText {
     if (partition.options().containsKey("COMMENT")) {
       text.append(" COMMENT = ").append(TypeText.quote(partition.options().get("COMMENT")));
     }
-    return text.append(" ENGINE = InnoDB").toString();
+    return text.append(" ENGINE = ")
+        .append(TableStorage.of(table, partition).structure().engineName())
+        .toString();
   }
 
   private String name(String name) {

@@ -1,8 +1,8 @@
 package io.polarj.sql.catalog;
 
-import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.type.Collations;

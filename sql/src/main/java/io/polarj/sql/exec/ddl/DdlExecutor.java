@@ -214,7 +214,10 @@ public final class DdlExecutor {
             schema,
             session);
     TableDef stored = new StorageOptions(store(create.temporary()), session).created(definition);
-create(store(create.temporary()), new PartitionDefinition(stored, session).with(create.partitioning()), create.constraints());
+    create(
+        store(create.temporary()),
+        new PartitionDefinition(stored, session).with(create.partitioning()),
+        create.constraints());
   }
 
   private void create(TableStore store, TableDef table, List<Constraint> written) {

@@ -76,7 +76,8 @@ record PartitionAlteration(TableDef definition, boolean movesRows) {
     if (old == null) {
       return new PartitionAlteration(table, false);
     }
-    Partitioning kept = definition.validated(definition.adapted(old));
+    Partitioning kept =
+        StorageOptions.ofKeptLeaves(table, definition.validated(definition.adapted(old)), actions);
     boolean moves =
         !keepsPlacement(columns, table.withExtension(Partitioning.class, kept), session);
     Partitioning changed =

@@ -120,8 +120,10 @@ record PartitionDefinition(TableDef table, SessionContext session) {
       throw SqlError.TOO_LONG_TABLE_PARTITION_COMMENT.with(name, MAX_COMMENT_LENGTH);
     }
     EngineOption.check(new TableName(table.schema(), table.name()), definition.options(), session);
+    Map<String, String> written = Map.copyOf(options);
     options.remove("ENGINE");
-    return new Partition(name, List.of(), options, List.of(), 0);
+    return StorageOptions.ofLeaf(
+        table, new Partition(name, List.of(), options, List.of(), 0), written);
   }
 
   /** Checks an existing partitioning against changed columns, and converts its values to them. */

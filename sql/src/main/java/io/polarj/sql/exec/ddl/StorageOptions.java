@@ -3,12 +3,16 @@ package io.polarj.sql.exec.ddl;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.TableStore;
 import io.polarj.engine.schema.IndexStructure;
+import io.polarj.engine.schema.Partition;
+import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TableStorage;
 import io.polarj.platform.FormatLevel;
+import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.variable.Variables;
+import java.util.List;
 import java.util.Map;
 
 /** Turns the table options of a statement into the {@link TableStorage} of a definition. */
@@ -31,6 +35,26 @@ record StorageOptions(TableStore store, SessionContext session) {
   /** The new definition of an altered table. */
   TableDef altered(TableDef old, TableDef table, Map<String, String> written) {
     return withOptions(table, TableStorage.of(old), written);
+  }
+
+  /** A leaf of the table with the options of its definition. */
+  static Partition ofLeaf(TableDef table, Partition leaf, Map<String, String> written) {
+    TableStorage storage = TableStorage.of(table, leaf);
+    if (written.containsKey(ENGINE)) {
+      storage = storage.withStructure(IndexStructure.ofEngine(written.get(ENGINE)));
+    }
+    return storage.applyTo(table, leaf);
+  }
+
+  /** The storage options of ALTER TABLE apply to all leaves, whatever they had before. */
+  static Partitioning ofKeptLeaves(
+      TableDef table, Partitioning kept, List<Statement.AlterAction> actions) {
+    boolean converts =
+        Clauses.of(actions, Statement.AlterAction.Options.class).stream()
+            .anyMatch(given -> given.options().containsKey(ENGINE));
+    return converts
+        ? kept.withLeaves(leaf -> TableStorage.of(table).applyTo(table, kept.leaves().get(leaf)))
+        : kept;
   }
 
   private TableDef withOptions(TableDef table, TableStorage before, Map<String, String> written) {
