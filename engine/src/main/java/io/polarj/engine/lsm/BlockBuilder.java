@@ -58,7 +58,8 @@ final class BlockBuilder {
 
   /** Returns the block and begins the next. */
   byte[] finish() {
-    ByteBuffer block = buffer(bytes());
+    ByteBuffer block = ByteBuffer.allocate(bytes());
+    block.order(ByteOrder.LITTLE_ENDIAN);
     block.putShort((short) count()).putShort((short) (bytes() - valueBytes));
     block.put(restarts.flip()).put(keys.flip());
     values.forEach(block::put);

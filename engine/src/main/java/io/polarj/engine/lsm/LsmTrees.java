@@ -48,9 +48,10 @@ public final class LsmTrees {
 
   /** Forgets the tree of a dropped index or table, once its background work has ended. */
   public void close(long indexId) {
-    LsmTree tree = open.remove(indexId);
+    LsmTree tree = open.get(indexId);
     if (tree != null) {
-      tree.close();
+      tree.close(); // First: another caller must find the tree and wait too.
+      open.remove(indexId, tree);
     }
   }
 

@@ -311,8 +311,7 @@ final class TreeMaintenance {
   void close() {
     closed = true;
     for (ReentrantLock lock : List.of(flushing, compacting, releasing)) {
-      lock.lock();
-      lock.unlock();
+      exclusively(lock, () -> false);
     }
   }
 }

@@ -161,25 +161,21 @@ class LsmModelTest {
     assertThat(shape().manifest().totals().compactedBytes()).isPositive();
   }
 
-  private record Put(ByteBuffer keyBytes, ByteBuffer value) implements KeyChange {
-    @Override
-    public byte[] key() {
-      return keyBytes.array();
-    }
-
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Put(byte[] key, byte[] value) implements KeyChange {
     @Override
     public byte[] apply(byte[] current) {
-      return value.array();
+      return value;
     }
   }
 
   private void putAll(int first, int count) {
     List<Put> puts =
         IntStream.range(first, first + count)
-            .mapToObj(number -> new Put(ByteBuffer.wrap(key(number)), ByteBuffer.wrap(value(100))))
+            .mapToObj(number -> new Put(key(number), value(100)))
             .toList();
     assertThat(tree.modifyAll(puts)).isEqualTo(count);
-    puts.forEach(put -> model.put(put.key(), put.value.array()));
+    puts.forEach(put -> model.put(put.key(), put.value()));
   }
 
   private void restart() {
