@@ -44,6 +44,14 @@ public final class DifferentialCommand implements Callable<Integer> {
       })
   private boolean ranges;
 
+  @Option(
+      names = "--partitions",
+      description = {
+        "Like --ranges, on partitioned tables and their unpartitioned twins. With --reference,",
+        "also compare the partition of each row."
+      })
+  private boolean partitions;
+
   @Mixin private HistoryOptions histories = new HistoryOptions();
 
   @Override
@@ -59,7 +67,7 @@ public final class DifferentialCommand implements Callable<Integer> {
         ScratchDatabase reference =
             referenceUrl == null ? null : new ScratchDatabase(referenceUrl)) {
       Findings findings =
-          ranges ? testRanges(subject, reference) : testExpressions(subject, reference);
+          ranges || partitions ? testRanges(subject, reference) : testExpressions(subject, reference);
       for (Findings.Finding finding : findings.all()) {
         System.out.printf(
             "%s: %s%n  expected %s%n  actual   %s%n",
@@ -86,7 +94,7 @@ public final class DifferentialCommand implements Callable<Integer> {
 
   private Findings testRanges(ScratchDatabase subject, ScratchDatabase reference)
       throws SQLException {
-    RangeTester tester = new RangeTester(subject, reference, seed);
+    RangeTester tester = new RangeTester(subject, reference, seed, partitions);
     Findings findings = tester.run(rounds);
     System.out.println("Access paths: " + tester.paths());
     return findings;

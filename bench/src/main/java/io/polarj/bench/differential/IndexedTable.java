@@ -46,7 +46,10 @@ final class IndexedTable {
   private final List<Column> columns;
   private final List<Index> indexes = new ArrayList<>();
 
-  IndexedTable(Random random) {
+  private List<Column> partitioning = List.of();
+
+  /** The unique key of a {@code partitioned} table includes the partitioning columns. */
+  IndexedTable(Random random, boolean partitioned) {
     this.random = random;
     this.text = new Column("txt VARCHAR(12) COLLATE `" + pick(COLLATIONS) + "`", TEXTS);
     List<Column> typed = new ArrayList<>(TypeFamily.allColumns());
@@ -54,16 +57,36 @@ final class IndexedTable {
     Collections.shuffle(typed, random);
     this.columns =
         Stream.concat(Stream.of(ID, FEW, MANY, text), typed.stream().limit(TYPED_COLUMNS)).toList();
+    if (partitioned) {
+      choosePartitioning();
+    } else {
     switch (random.nextInt(4)) {
       case 0 -> addIndex("PRIMARY", "PRIMARY KEY", List.of(FEW, ID));
       case 1 -> addIndex("uk", "UNIQUE KEY uk", List.of(MANY, ID));
       default -> addIndex("PRIMARY", "PRIMARY KEY", List.of(ID));
+    }
     }
     for (int i = 1; i <= INDEXES; i++) {
       List<Column> parts = new ArrayList<>(columns.subList(1, columns.size()));
       Collections.shuffle(parts, random);
       addIndex("k" + i, "KEY k" + i, parts.subList(0, 1 + random.nextInt(3)));
     }
+  }
+
+  private void choosePartitioning() {
+    List<Column> shuffled = new ArrayList<>(columns);
+    Collections.shuffle(shuffled, random);
+    partitioning = shuffled.subList(0, random.nextInt(3) == 0 ? 2 : 1);
+    List<Column> key = Stream.concat(partitioning.stream(), Stream.of(ID)).distinct().toList();
+    String parts = "(" + joined(key.stream().map(Column::name)) + ")";
+    boolean primary = List.of(ID, FEW).containsAll(key);
+    Index index = primary ? new Index("PRIMARY", key, "PRIMARY KEY " + parts) : new Index("uk", key, "UNIQUE KEY uk " + parts);
+    indexes.add(index);
+  }
+
+  /** The columns that a partitioning may use. */
+  List<Column> partitioning() {
+    return partitioning;
   }
 
   private static Column numbers(String definition, int count) {

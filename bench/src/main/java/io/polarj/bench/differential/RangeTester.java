@@ -1,5 +1,6 @@
 package io.polarj.bench.differential;
 
+import java.util.regex.Pattern;
 import static io.polarj.bench.differential.DifferentialTester.INDEXED;
 import static io.polarj.bench.differential.DifferentialTester.PLAIN;
 
@@ -15,15 +16,18 @@ import java.util.TreeMap;
 
 /**
  * Runs statements with random conditions on indexed tables, and compares each access path with a
- * table scan. With a reference server, it also compares the numbers of rows examined.
+ * table scan. With a reference server, it also compares the numbers of rows examined. If the indexed table is partitioned, the scan reads its unpartitioned twin, and the reference must place every row in the same partition.
  */
 final class RangeTester {
   private static final int STATEMENTS_PER_TABLE = 300;
+  private static final int STATEMENTS_PER_PARTITIONING = 60;
   private static final int STATEMENTS_PER_SHAPE = 3;
   private static final int EXAMINED_RATIO = 10;
 
   /** Smaller counts of the reference are rounded up to this one. */
   private static final int MIN_REFERENCE_ROWS = 4;
+
+  private static final Pattern PARTITION_LIST = Pattern.compile("\\|p\\d[\\w,]*\\|");
 
   private static final List<String> PATHS =
       List.of(
@@ -37,13 +41,16 @@ final class RangeTester {
 
   private final ScratchDatabase subject;
   private final ScratchDatabase reference;
+  private final boolean partitioned;
   private final Random random;
   private final Findings findings = new Findings();
   private final Map<String, Integer> paths = new TreeMap<>();
   private String definition;
+  private int partitionCount;
 
   /** {@code reference} is null for a run that checks the subject only against itself. */
-  RangeTester(ScratchDatabase subject, ScratchDatabase reference, long seed) {
+  RangeTester(ScratchDatabase subject, ScratchDatabase reference, long seed, boolean partitioned) {
+    this.partitioned = partitioned;
     this.subject = subject;
     this.reference = reference;
     this.random = new Random(seed);
@@ -53,7 +60,7 @@ final class RangeTester {
     IndexedTable table = null;
     long shape = 0;
     for (int i = 0; i < statements; i++) {
-      if (i % STATEMENTS_PER_TABLE == 0) {
+      if (i % (partitioned ? STATEMENTS_PER_PARTITIONING : STATEMENTS_PER_TABLE) == 0) {
         table = createTable();
       }
       boolean newShape = i % STATEMENTS_PER_SHAPE == 0;
@@ -69,16 +76,46 @@ final class RangeTester {
   }
 
   private IndexedTable createTable() throws SQLException {
-    IndexedTable table = new IndexedTable(random);
+    IndexedTable table = new IndexedTable(random, partitioned);
     List<String> statements = table.statements(PLAIN, INDEXED);
     definition = statements.get(2);
-    for (String statement : statements) {
-      subject.execute(statement);
-      if (reference != null) {
-        reference.execute(statement);
-      }
+    executeEverywhere(statements);
+    if (partitioned) {
+      PartitionGenerator generator = new PartitionGenerator(subject, random, table.partitioning());
+      String clause = generator.clause();
+      definition += " " + clause;
+      executeEverywhere(List.of("ALTER TABLE " + INDEXED + " " + clause));
+      executeEverywhere(generator.changes(INDEXED));
+      executeEverywhere(List.of("ANALYZE TABLE " + INDEXED));
+      checkPlacement();
     }
     return table;
+  }
+
+  private void executeEverywhere(List<String> statements) throws SQLException {
+    for (String statement : statements) {
+      try {
+        subject.execute(statement);
+        if (reference != null) {
+          reference.execute(statement);
+        }
+      } catch (SQLException e) {
+        throw new SQLException(e.getMessage() + " in " + statement + " after " + definition, e);
+      }
+    }
+  }
+
+  private void checkPlacement() throws SQLException {
+    Query leaves =
+        new Query(
+            """
+            SELECT IFNULL(SUBPARTITION_NAME, PARTITION_NAME) FROM information_schema.PARTITIONS
+            WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = '#table'""");
+    partitionCount = subject.text(leaves, INDEXED).rows().size();
+    for (String leaf : reference == null ? List.<String>of() : reference.text(leaves, INDEXED).rows()) {
+      Query rows = new Query("SELECT id FROM #table PARTITION (" + leaf + ")");
+      compare(Check.REFERENCE, rows, reference.text(rows, INDEXED), subject.text(rows, INDEXED));
+    }
   }
 
   private void check(RangeGenerator.Case generated, boolean newShape) throws SQLException {
@@ -90,7 +127,7 @@ final class RangeTester {
             new Query(query.template().replace(RangeGenerator.WHERE, " WHERE 0 + (")), PLAIN);
     long before = reference == null ? 0 : subject.rowsExamined();
     Answer chosen = subject.text(query, INDEXED);
-    if (reference != null && !chosen.failed()) {
+    if (reference != null && !partitioned && !chosen.failed()) {
       checkRowsExamined(query, subject.rowsExamined() - before);
     }
     compare(Check.INDEX, query, scanned, chosen);
@@ -103,6 +140,9 @@ final class RangeTester {
       compare(Check.PREPARED, query, scanned, subject.prepared(query, INDEXED));
       String plan =
           subject.text(new Query("EXPLAIN " + query.template()), INDEXED).rows().toString();
+      if (partitioned && PARTITION_LIST.matcher(plan).results().anyMatch(list -> list.group().split(",", -1).length < partitionCount)) {
+        paths.merge("pruned", 1, Integer::sum);
+      }
       PATHS.stream()
           .filter(plan::contains)
           .findFirst()

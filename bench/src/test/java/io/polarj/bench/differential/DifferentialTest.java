@@ -59,7 +59,7 @@ class DifferentialTest {
   @Test
   void everyAccessPathAgreesWithATableScan() throws SQLException {
     try (ScratchDatabase subject = database()) {
-      RangeTester tester = new RangeTester(subject, null, SEED);
+      RangeTester tester = new RangeTester(subject, null, SEED, false);
       Findings findings = tester.run(6 * ROUNDS);
       assertThat(findings.all()).as("seed %d", SEED).isEmpty();
       assertThat(findings.comparisons()).isGreaterThan(12 * ROUNDS);
@@ -71,6 +71,17 @@ class DifferentialTest {
               "Using index for group-by",
               "Select tables optimized away",
               "Impossible WHERE");
+    }
+  }
+
+  @Test
+  void partitionedTablesAgreeWithTheirTwins() throws SQLException {
+    try (ScratchDatabase subject = database()) {
+      RangeTester tester = new RangeTester(subject, null, SEED, true);
+      Findings findings = tester.run(6 * ROUNDS);
+      assertThat(findings.all()).as("seed %d", SEED).isEmpty();
+      assertThat(findings.comparisons()).isGreaterThan(12 * ROUNDS);
+      assertThat(tester.paths()).containsKeys("pruned", "range", "ref");
     }
   }
 

@@ -185,7 +185,7 @@ public final class CheckCommand implements Callable<Integer> {
         FileSystem files = new RestoredDatabase(path).open();
         PrimaryEngine engine = PrimaryEngine.open(files, Settings.read(path).primaryEngine(path))) {
       engine.awaitRollbackOfLosers();
-      int wrong = print(engine.check());
+      int wrong = print(OfflineEngine.findings(engine));
       System.out.println(
           wrong == 0
               ? "all is well: the restored pages, trees and indexes are valid"

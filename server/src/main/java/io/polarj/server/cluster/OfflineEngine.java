@@ -1,5 +1,6 @@
 package io.polarj.server.cluster;
 
+import io.polarj.sql.admin.PartitionCheck;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.error.EngineException;
@@ -81,6 +82,12 @@ public final class OfflineEngine {
     return check(access, settings, config.withBufferPoolBytes(poolBytes), () -> {}, inspection);
   }
 
+  /** Checks an open database. Rows are matched with their partitions only if the trees are valid. */
+  public static List<String> findings(PrimaryEngine engine) {
+    List<String> findings = engine.check();
+    return findings.isEmpty() ? PartitionCheck.run(engine) : findings;
+  }
+
   /** Closes {@code access}. */
   private static List<String> check(
       VolumeAccess access,
@@ -111,7 +118,7 @@ public final class OfflineEngine {
       }
       engine.awaitRollbackOfLosers();
       inspection.accept(engine.catalog());
-      return engine.check();
+      return findings(engine);
     } catch (IOException | EngineException.Corruption e) {
       return List.of(e.getMessage());
     } finally {

@@ -50,12 +50,12 @@ final class KeyHash {
       case CHAR, VARCHAR -> addText(type, (String) value);
       case BINARY, VARBINARY -> addBytes((byte[]) value);
       case ENUM, SET -> addPacked(type, value, legacy);
-      case BIT, DATE, TIME, DATETIME, TIMESTAMP -> addPacked(type, value, false);
+      case BIT, TIME, DATETIME, TIMESTAMP -> addPacked(type, value, false);
       default -> addPacked(type, value, !legacy);
     }
   }
 
-  /** MySQL hashes the bytes of a number as if they were latin1 text. */
+  /** MySQL hashes the bytes of a number or a DATE as if they were latin1 text. */
   private void addPacked(ColumnType type, Object value, boolean asLatin1) {
     byte[] bytes = PackedValues.of(type, value);
     if (!asLatin1) {
@@ -94,7 +94,9 @@ final class KeyHash {
     }
     String text = value.substring(0, length);
     CharacterSet characterSet = collation.characterSet();
-    if (collation.isBin()) {
+    if (collation == Collation.UTF32_BIN) {
+      text.codePoints().forEach(character -> addWeight(Collation.UTF32_GENERAL_CI, character, 4, true));
+    } else if (collation.isBin()) {
       addBytes(TextCodec.of(collation).encode(text));
     } else if (characterSet == CharacterSet.GB18030) {
       text.codePoints().forEach(character -> addWeight(collation, character, 4, false));
