@@ -67,7 +67,9 @@ public final class DifferentialCommand implements Callable<Integer> {
         ScratchDatabase reference =
             referenceUrl == null ? null : new ScratchDatabase(referenceUrl)) {
       Findings findings =
-          ranges || partitions ? testRanges(subject, reference) : testExpressions(subject, reference);
+          ranges || partitions
+              ? testRanges(subject, reference)
+              : testExpressions(subject, reference);
       for (Findings.Finding finding : findings.all()) {
         System.out.printf(
             "%s: %s%n  expected %s%n  actual   %s%n",

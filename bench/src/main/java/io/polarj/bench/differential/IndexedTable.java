@@ -60,11 +60,11 @@ final class IndexedTable {
     if (partitioned) {
       choosePartitioning();
     } else {
-    switch (random.nextInt(4)) {
-      case 0 -> addIndex("PRIMARY", "PRIMARY KEY", List.of(FEW, ID));
-      case 1 -> addIndex("uk", "UNIQUE KEY uk", List.of(MANY, ID));
-      default -> addIndex("PRIMARY", "PRIMARY KEY", List.of(ID));
-    }
+      switch (random.nextInt(4)) {
+        case 0 -> addIndex("PRIMARY", "PRIMARY KEY", List.of(FEW, ID));
+        case 1 -> addIndex("uk", "UNIQUE KEY uk", List.of(MANY, ID));
+        default -> addIndex("PRIMARY", "PRIMARY KEY", List.of(ID));
+      }
     }
     for (int i = 1; i <= INDEXES; i++) {
       List<Column> parts = new ArrayList<>(columns.subList(1, columns.size()));
@@ -80,7 +80,10 @@ final class IndexedTable {
     List<Column> key = Stream.concat(partitioning.stream(), Stream.of(ID)).distinct().toList();
     String parts = "(" + joined(key.stream().map(Column::name)) + ")";
     boolean primary = List.of(ID, FEW).containsAll(key);
-    Index index = primary ? new Index("PRIMARY", key, "PRIMARY KEY " + parts) : new Index("uk", key, "UNIQUE KEY uk " + parts);
+    Index index =
+        primary
+            ? new Index("PRIMARY", key, "PRIMARY KEY " + parts)
+            : new Index("uk", key, "UNIQUE KEY uk " + parts);
     indexes.add(index);
   }
 

@@ -1,18 +1,18 @@
 package io.polarj.bench.differential;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.Random;
-import java.sql.SQLException;
-import java.util.stream.Stream;
-import java.util.TreeMap;
 import static io.polarj.bench.differential.DifferentialTester.PLAIN;
 
 import io.polarj.bench.differential.TypeFamily.Column;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Generates a partitioning for some columns of an {@link IndexedTable}, and the statements that
@@ -42,17 +42,22 @@ final class PartitionGenerator {
   String clause() throws SQLException {
     Column column = pick(columns);
     List<String> expressions = expressions(column);
-    List<Column> comparable = columns.stream().filter(each -> COMPARABLE.matcher(each.definition()).matches()).toList();
+    List<Column> comparable =
+        columns.stream().filter(each -> COMPARABLE.matcher(each.definition()).matches()).toList();
     values = List.of();
     boolean byColumns = expressions.isEmpty() || random.nextInt(3) == 0;
     if (random.nextInt(4) == 0 || (byColumns && comparable.isEmpty())) {
       return "PARTITION BY " + hashed() + " PARTITIONS " + (3 + random.nextInt(5));
     }
-    List<String> parts = byColumns ? comparable.stream().map(Column::name).toList() : List.of(pick(expressions));
-    boolean list = random.nextInt(3) == 0 && parts.stream().noneMatch(part -> part.contains(CHANGED_COLUMN));
+    List<String> parts =
+        byColumns ? comparable.stream().map(Column::name).toList() : List.of(pick(expressions));
+    boolean list =
+        random.nextInt(3) == 0 && parts.stream().noneMatch(part -> part.contains(CHANGED_COLUMN));
     List<String> literals =
         byColumns
-            ? comparable.stream().map(each -> isInteger(each) ? each.name() : "QUOTE(" + each.name() + ")").toList()
+            ? comparable.stream()
+                .map(each -> isInteger(each) ? each.name() : "QUOTE(" + each.name() + ")")
+                .toList()
             : parts;
     values = list ? lists(parts, literals) : bounds(parts, literals);
     return "PARTITION BY %s%s (%s)%s %s"
@@ -74,7 +79,10 @@ final class PartitionGenerator {
       int first = random.nextInt(values.size());
       int end = Math.min(values.size(), first + 2);
       String names = joined(IntStream.range(first, end).mapToObj(i -> "p" + i));
-      commands = List.of("REORGANIZE PARTITION " + names + " INTO " + definitions(first, end), "REBUILD PARTITION p0");
+      commands =
+          List.of(
+              "REORGANIZE PARTITION " + names + " INTO " + definitions(first, end),
+              "REBUILD PARTITION p0");
     }
     return commands.stream().map(command -> "ALTER TABLE " + table + " " + command).toList();
   }
@@ -90,7 +98,8 @@ final class PartitionGenerator {
         switch (type) {
           case "INT", "TINYINT", "BIGINT" -> List.of("%s", "%s", "%s DIV 3", "ABS(%s %% 7)");
           case "YEAR" -> List.of("%s + 0");
-          case "DATE", "DATETIME" -> List.of("YEAR(%s)", "TO_DAYS(%s)", "TO_SECONDS(%s)", "MONTH(%s)");
+          case "DATE", "DATETIME" ->
+              List.of("YEAR(%s)", "TO_DAYS(%s)", "TO_SECONDS(%s)", "MONTH(%s)");
           case "TIMESTAMP" -> List.of("UNIX_TIMESTAMP(%s)");
           case "TIME" -> List.of("HOUR(%s)");
           default -> List.of();
@@ -107,13 +116,25 @@ final class PartitionGenerator {
   }
 
   /** One tuple of literals for each distinct value, in ascending order. */
-  private List<String> distinct(List<String> parts, List<String> literals, boolean withNull) throws SQLException {
+  private List<String> distinct(List<String> parts, List<String> literals, boolean withNull)
+      throws SQLException {
     String query =
         "SELECT LPAD(DENSE_RANK() OVER (ORDER BY %s), 4, 0), %s FROM #table WHERE %s"
             .formatted(
                 String.join(", ", parts),
-                joined(literals.stream().map(literal -> "CONVERT(" + literal + (literal.startsWith("QUOTE") ? " USING utf8mb4)" : " + 0, CHAR)"))),
-                withNull ? "TRUE" : parts.stream().map(part -> part + " IS NOT NULL").collect(Collectors.joining(" AND ")));
+                joined(
+                    literals.stream()
+                        .map(literal ->
+                            "CONVERT("
+                                + literal
+                                + (literal.startsWith("QUOTE")
+                                    ? " USING utf8mb4)"
+                                    : " + 0, CHAR)"))),
+                withNull
+                    ? "TRUE"
+                    : parts.stream()
+                        .map(part -> part + " IS NOT NULL")
+                        .collect(Collectors.joining(" AND ")));
     Map<String, String> byRank = new TreeMap<>();
     for (String row : database.text(new Query(query), PLAIN).rows()) {
       byRank.putIfAbsent(row.substring(0, 4), row.substring(5).replace('|', ','));
@@ -132,13 +153,19 @@ final class PartitionGenerator {
   private List<String> lists(List<String> parts, List<String> literals) throws SQLException {
     Map<Integer, List<String>> groups = new TreeMap<>();
     for (String value : distinct(parts, literals, true)) {
-      groups.computeIfAbsent(random.nextInt(4), _ -> new ArrayList<>()).add(parts.size() > 1 ? "(" + value + ")" : value);
+      groups
+          .computeIfAbsent(random.nextInt(4), _ -> new ArrayList<>())
+          .add(parts.size() > 1 ? "(" + value + ")" : value);
     }
-    return groups.values().stream().map(group -> "VALUES IN (" + String.join(", ", group) + ")").toList();
+    return groups.values().stream()
+        .map(group -> "VALUES IN (" + String.join(", ", group) + ")")
+        .toList();
   }
 
   private String definitions(int first, int end) {
-    return "(" + joined(IntStream.range(first, end).mapToObj(i -> "PARTITION p" + i + " " + values.get(i))) + ")";
+    return "("
+        + joined(IntStream.range(first, end).mapToObj(i -> "PARTITION p" + i + " " + values.get(i)))
+        + ")";
   }
 
   private static String joined(Stream<String> items) {

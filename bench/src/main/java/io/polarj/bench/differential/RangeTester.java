@@ -1,6 +1,5 @@
 package io.polarj.bench.differential;
 
-import java.util.regex.Pattern;
 import static io.polarj.bench.differential.DifferentialTester.INDEXED;
 import static io.polarj.bench.differential.DifferentialTester.PLAIN;
 
@@ -13,10 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Runs statements with random conditions on indexed tables, and compares each access path with a
- * table scan. With a reference server, it also compares the numbers of rows examined. If the indexed table is partitioned, the scan reads its unpartitioned twin, and the reference must place every row in the same partition.
+ * table scan. With a reference server, it also compares the numbers of rows examined. If the
+ * indexed table is partitioned, the scan reads its unpartitioned twin, and the reference must place
+ * every row in the same partition.
  */
 final class RangeTester {
   private static final int STATEMENTS_PER_TABLE = 300;
@@ -110,9 +112,11 @@ final class RangeTester {
         new Query(
             """
             SELECT IFNULL(SUBPARTITION_NAME, PARTITION_NAME) FROM information_schema.PARTITIONS
-            WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = '#table'""");
+            WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = '#table'\
+            """);
     partitionCount = subject.text(leaves, INDEXED).rows().size();
-    for (String leaf : reference == null ? List.<String>of() : reference.text(leaves, INDEXED).rows()) {
+    for (String leaf :
+        reference == null ? List.<String>of() : reference.text(leaves, INDEXED).rows()) {
       Query rows = new Query("SELECT id FROM #table PARTITION (" + leaf + ")");
       compare(Check.REFERENCE, rows, reference.text(rows, INDEXED), subject.text(rows, INDEXED));
     }
@@ -140,7 +144,11 @@ final class RangeTester {
       compare(Check.PREPARED, query, scanned, subject.prepared(query, INDEXED));
       String plan =
           subject.text(new Query("EXPLAIN " + query.template()), INDEXED).rows().toString();
-      if (partitioned && PARTITION_LIST.matcher(plan).results().anyMatch(list -> list.group().split(",", -1).length < partitionCount)) {
+      if (partitioned
+          && PARTITION_LIST
+              .matcher(plan)
+              .results()
+              .anyMatch(list -> list.group().split(",", -1).length < partitionCount)) {
         paths.merge("pruned", 1, Integer::sum);
       }
       PATHS.stream()

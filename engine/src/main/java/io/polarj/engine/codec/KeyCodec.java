@@ -81,7 +81,7 @@ public final class KeyCodec {
   }
 
   /** A codec that shortens no part. Its keys are only for comparisons. */
-  KeyCodec whole() {
+  public KeyCodec whole() {
     return new KeyCodec(table, index, KeyParts::whole, Integer.MAX_VALUE);
   }
 

@@ -33,14 +33,22 @@ record PartitionExchange(StoredTable table, int position, StoredTable leaf, Stor
         redefined(leaf, other.def(), version).withBuiltLsn(_ -> true, builtLsn));
   }
 
-  /** Indexes are matched by name, because the two tables may have them in different orders. */
+  /**
+   * Indexes are matched by name, because the two tables may have them in different orders. Each
+   * keeps the format of its keys.
+   */
   private static StoredTable redefined(StoredTable storage, TableDef def, long version) {
     List<String> names = storage.def().indexes().stream().map(PartitionExchange::key).toList();
     List<StoredTable.StoredIndex> trees = new ArrayList<>();
     List<IndexDef> indexes = new ArrayList<>();
     for (IndexDef index : def.indexes()) {
-      trees.add(storage.indexes().get(names.indexOf(key(index))));
-      indexes.add(TableDefinitions.withId(index, trees.getLast().indexId()));
+      int stored = names.indexOf(key(index));
+      boolean extendedKeys = storage.def().indexes().get(stored).options().extendedKeys();
+      trees.add(storage.indexes().get(stored));
+      indexes.add(
+          TableDefinitions.withId(
+              index.withOptions(index.options().withExtendedKeys(extendedKeys)),
+              trees.getLast().indexId()));
     }
     TableDef stored =
         TableStorage.of(def).withStructure(IndexStructure.of(storage.def())).applyTo(def);

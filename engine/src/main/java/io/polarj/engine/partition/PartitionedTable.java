@@ -172,7 +172,8 @@ public final class PartitionedTable implements Table {
           return leaf.scan(transaction, indexOf(leaf, index), range, reverse, covered, mode);
         };
     return merges
-        ? new MergedCursor(positions, opener, parent.data().index(index.id()).codec(), reverse)
+        ? new MergedCursor(
+            positions, opener, parent.data().index(index.id()).codec().whole(), reverse)
         : new ConcatenatedCursor(positions, opener);
   }
 

@@ -1,6 +1,5 @@
 package io.polarj.server.cluster;
 
-import io.polarj.sql.admin.PartitionCheck;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.error.EngineException;
@@ -17,6 +16,7 @@ import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.VolumeAccess;
+import io.polarj.sql.admin.PartitionCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -82,7 +82,9 @@ public final class OfflineEngine {
     return check(access, settings, config.withBufferPoolBytes(poolBytes), () -> {}, inspection);
   }
 
-  /** Checks an open database. Rows are matched with their partitions only if the trees are valid. */
+  /**
+   * Checks an open database. Rows are matched with their partitions only if the trees are valid.
+   */
   public static List<String> findings(PrimaryEngine engine) {
     List<String> findings = engine.check();
     return findings.isEmpty() ? PartitionCheck.run(engine) : findings;

@@ -1,18 +1,18 @@
 package io.polarj.sql.admin;
 
-import java.util.ArrayList;
 import io.polarj.engine.api.Engine;
-import io.polarj.sql.variable.GlobalVariables;
 import io.polarj.engine.api.IsolationLevel;
-import java.util.List;
+import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.Partitioning;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.platform.clock.SystemClock;
 import io.polarj.sql.partition.PlacementCheck;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionRegistry;
 import io.polarj.sql.session.SessionServices;
-import io.polarj.platform.clock.SystemClock;
-import io.polarj.engine.schema.TableDef;
-import io.polarj.engine.api.Transaction;
+import io.polarj.sql.variable.GlobalVariables;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Checks that every row of a database is in the partition that its values select. */
 public final class PartitionCheck {
@@ -21,7 +21,11 @@ public final class PartitionCheck {
   /** Returns the findings. The engine needs no server, because this opens a session of its own. */
   public static List<String> run(Engine engine) {
     Session session =
-        new Session(1, new SessionServices(engine, new GlobalVariables(), new SessionRegistry(), SystemClock.INSTANCE, 0), false);
+        new Session(
+            1,
+            new SessionServices(
+                engine, new GlobalVariables(), new SessionRegistry(), SystemClock.INSTANCE, 0),
+            false);
     session.security().logInAsSystem();
     Transaction reader = engine.begin(IsolationLevel.REPEATABLE_READ, true);
     List<String> findings = new ArrayList<>();

@@ -95,7 +95,8 @@ final class KeyHash {
     String text = value.substring(0, length);
     CharacterSet characterSet = collation.characterSet();
     if (collation == Collation.UTF32_BIN) {
-      text.codePoints().forEach(character -> addWeight(Collation.UTF32_GENERAL_CI, character, 4, true));
+      text.codePoints()
+          .forEach(character -> addWeight(Collation.UTF32_GENERAL_CI, character, 4, true));
     } else if (collation.isBin()) {
       addBytes(TextCodec.of(collation).encode(text));
     } else if (characterSet == CharacterSet.GB18030) {

@@ -6,6 +6,7 @@ import io.polarj.engine.codec.KeyCodec;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexOptions;
 import io.polarj.engine.schema.Partitioning.Method;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.TableExpressions;
@@ -61,11 +62,13 @@ public final class PartitionKeys {
             "PARTITION",
             true,
             true,
-            IntStream.range(0, parts.size()).mapToObj(i -> new IndexColumn(i, 0)).toList());
+            IntStream.range(0, parts.size()).mapToObj(i -> new IndexColumn(i, 0)).toList(),
+            IndexOptions.DEFAULT.withExtendedKeys(true));
     codec =
         new KeyCodec(
-            new TableDef(0, 0, table.schema(), table.name(), stored, List.of(index), Map.of()),
-            index);
+                new TableDef(0, 0, table.schema(), table.name(), stored, List.of(index), Map.of()),
+                index)
+            .whole();
   }
 
   /**

@@ -70,7 +70,11 @@ final class RowStore {
   private boolean changedByCascade;
 
   RowStore(Engine engine, Table table, Execution execution) {
-    this(engine, table, execution, null);
+    this(engine, table, Placement.of(table.def(), null, execution));
+  }
+
+  RowStore(Engine engine, Table table, Placement placement) {
+    this(engine, placement.writable(table), placement.execution(), null);
   }
 
   private RowStore(Engine engine, Table table, Execution execution, RowStore cause) {

@@ -50,9 +50,9 @@ public final class TableWriter {
     needsSavepoints = target.ignore();
     transaction = execution.transaction();
     placement = Placement.of(target.table(), target.namedLeaves(), execution);
-    table = placement.writable(execution.table(target.ordinal()));
+    table = execution.table(target.ordinal());
     triggers = new RowTriggers(table.def(), execution.session());
-    store = new RowStore(target.engine(), table, execution);
+    store = new RowStore(target.engine(), table, placement);
     ids =
         new GeneratedIds(
             table.def(), table::advanceAutoIncrement, execution.session(), expectedInserts);
