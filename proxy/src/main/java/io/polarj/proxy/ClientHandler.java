@@ -1,5 +1,7 @@
 package io.polarj.proxy;
 
+import io.polarj.sql.protocol.packet.Compression;
+import io.polarj.sql.protocol.packet.CompressionCodec;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -46,7 +48,8 @@ final class ClientHandler extends ChannelInboundHandlerAdapter implements Sessio
   private final SslContext tls;
   private final ProxySession session;
   private PacketFramer framer = new PacketFramer(PacketFramer.LOGIN_LIMIT_BYTES);
-  private Channel pausedLink;
+  private CompressionCodec compression;
+ private Channel pausedLink;
   private boolean draining;
 
   /** {@code tls} is null if the proxy offers none. */
@@ -84,7 +87,14 @@ final class ClientHandler extends ChannelInboundHandlerAdapter implements Sessio
   }
 
   private void throttle() {
-    client.config().setAutoRead(session.backlog() < MAX_BACKLOG);
+    if (compression != null) {
+      compression.deliver();
+    }
+    client.config().setAutoRead(wantsPackets());
+  }
+
+  private boolean wantsPackets() {
+    return session.backlog() < MAX_BACKLOG;
   }
 
   @Override
@@ -133,6 +143,11 @@ final class ClientHandler extends ChannelInboundHandlerAdapter implements Sessio
   @Override
   public void startTls() {
     framer = framer.startTls(client.pipeline(), tls);
+  }
+
+  @Override
+  public void startCompression(Compression chosen) {
+    compression = CompressionCodec.install(client.pipeline(), chosen, () -> client.isActive() && wantsPackets());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.polarj.server;
 
+import java.util.Collections;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -96,6 +97,38 @@ final class ProxyTest {
     }
     nodes.remove(primary);
     assertThat(nodes).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @MethodSource("drivers")
+  void compressedSessionReadsFromReplicasAndLoadsAFile(String driver) throws Exception {
+    Path file = Files.write(data.resolve("compressed.txt"), Collections.nCopies(20_000, "row"));
+    String text = "compressed ".repeat(50_000);
+    try (SqlSession session = cluster.open(driver, "&useCompression=true&allowLoadLocalInfile=true")) {
+      assertThat(session.run("SELECT CONCAT('" + text + "', '') AS v")).isEqualTo(text);
+      assertThat(session.run(NODE)).isNotEqualTo(primary);
+      assertThat(session.run("SHOW STATUS LIKE 'Compression'")).endsWith("ON");
+      assertThat(session.run("CREATE TEMPORARY TABLE loaded (v TEXT)", "LOAD DATA LOCAL INFILE '" + file + "' INTO TABLE loaded", "SELECT COUNT(*) FROM loaded")).isEqualTo("20000");
+    }
+  }
+
+  @Test
+  void persistedVariablesReachTheReplicasThatShowReplicasLists() throws Exception {
+    try (SqlSession session = cluster.open("mariadb", "");
+        Statement statement = session.connection().createStatement()) {
+      session.run("SET PERSIST group_concat_max_len = 2048");
+      List<String> values = new ArrayList<>();
+      try (ResultSet replicas = statement.executeQuery("SHOW REPLICAS")) {
+        while (replicas.next()) {
+          try (SqlSession replica = SqlSession.open(ProxiedCluster.url("mariadb", replicas.getInt("Port"), ""))) {
+            assertThat(replica.run(NODE)).isEqualTo(replicas.getString("Server_Id"));
+            values.add(replica.run("SELECT @@group_concat_max_len"));
+          }
+        }
+      }
+      session.run("SET PERSIST group_concat_max_len = DEFAULT", "RESET PERSIST");
+      assertThat(values).containsExactly("2048", "2048");
+    }
   }
 
   /** Each line of the script must give the same rows, counts and errors as on the primary. */

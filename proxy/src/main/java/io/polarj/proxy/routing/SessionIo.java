@@ -1,5 +1,6 @@
 package io.polarj.proxy.routing;
 
+import io.polarj.sql.protocol.packet.Compression;
 import io.netty.buffer.ByteBuf;
 import io.polarj.sql.protocol.link.LinkFrame;
 
@@ -21,6 +22,11 @@ public interface SessionIo {
   void sendToClient(ByteBuf bytes);
 
   void startTls();
+
+  /** See {@link LinkFrame.StartCompression}. */
+  default void startCompression(Compression compression) {
+    throw new UnsupportedOperationException("this proxy offers no compression");
+  }
 
   void limitPackets(int bytes);
 

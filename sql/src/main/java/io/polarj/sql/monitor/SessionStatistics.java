@@ -21,7 +21,9 @@ public final class SessionStatistics {
   private Counters atReset = new Counters();
   private final List<IntSupplier> preparedStatements = new CopyOnWriteArrayList<>();
   private volatile boolean internal;
-  private String text;
+  private String compression = "";
+ private int compressionLevel;
+ private String text;
   private Explainable plan;
   private long startNanos;
   private long lockNanos;
@@ -43,6 +45,21 @@ public final class SessionStatistics {
 
   long preparedStatements() {
     return preparedStatements.stream().mapToLong(IntSupplier::getAsInt).sum();
+  }
+
+  /** Records the protocol compression of the client. */
+  public void compression(String algorithm, int level) {
+    compression = algorithm;
+    compressionLevel = level;
+  }
+
+  /** Empty without compression. */
+  public String compression() {
+    return compression;
+  }
+
+  public int compressionLevel() {
+    return compressionLevel;
   }
 
   public void addLockWait(long nanos) {

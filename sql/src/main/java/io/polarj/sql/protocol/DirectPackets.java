@@ -1,5 +1,7 @@
 package io.polarj.sql.protocol;
 
+import io.polarj.sql.protocol.packet.Compression;
+import io.polarj.sql.protocol.packet.CompressionCodec;
 import io.netty.channel.Channel;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.handler.ssl.SslHandler;
@@ -17,12 +19,18 @@ import javax.net.ssl.SSLSession;
 
 /** The packets of a client that is connected to this node. */
 final class DirectPackets implements PacketChannel {
-  private final BlockingChannel<PacketFramer.Packet> io;
+  /** Decompression stops this many packets ahead of the session. */
+ private static final int MAX_BACKLOG = 4;
+
+ private final BlockingChannel<PacketFramer.Packet> io;
   private final SessionStatistics statistics;
   private final ServerContext server;
   private final PacketWriter writer;
   private PacketFramer framer = new PacketFramer(PacketFramer.LOGIN_LIMIT_BYTES);
-  private LongSupplier writeTimeoutSeconds = () -> 60;
+  private CompressionCodec compression;
+ private long countedReceived;
+ private long countedSent;
+ private LongSupplier writeTimeoutSeconds = () -> 60;
   private volatile BooleanSupplier drained = () -> false;
 
   /** The calling thread becomes the owner. */
@@ -65,14 +73,43 @@ final class DirectPackets implements PacketChannel {
 
   @Override
   public PacketFramer.Packet read(long idleSeconds, long stallSeconds) throws Closed {
-    PacketFramer.Packet packet =
-        io.read(idleSeconds, stallSeconds, framer::partialBytes, () -> drained.getAsBoolean());
+    if (compression != null) {
+ compression.deliver();
+ }
+ PacketFramer.Packet packet = io.read(idleSeconds, stallSeconds, this::progress, () -> drained.getAsBoolean());
     if (packet == null) {
       throw new Closed("the server is draining", null);
     }
-    statistics.add(
-        StatusCounter.BYTES_RECEIVED, (long) HEADER_BYTES + packet.payload().readableBytes());
+    if (compression == null) {
+      statistics.add(StatusCounter.BYTES_RECEIVED, (long) HEADER_BYTES + packet.payload().readableBytes());
+    } else {
+      countCompressedBytes();
+    }
     return packet;
+  }
+
+  /** Zero until a part of the next packet has arrived, and different after each further part. */
+  private long progress() {
+    return compression == null ? framer.partialBytes() : framer.partialBytes() + compression.receivedBytes() - countedReceived;
+  }
+
+  private void countCompressedBytes() {
+    statistics.add(StatusCounter.BYTES_RECEIVED, compression.receivedBytes() - countedReceived);
+    statistics.add(StatusCounter.BYTES_SENT, compression.sentBytes() - countedSent);
+    countedReceived = compression.receivedBytes();
+    countedSent = compression.sentBytes();
+  }
+
+  @Override
+  public boolean offersCompression() {
+    return true;
+  }
+
+  @Override
+  public void startCompression(Compression chosen) {
+    writer.handOver();
+    writer.stopCountingBytes();
+    compression = CompressionCodec.install(io.channel().pipeline(), chosen, () -> io.backlog() < MAX_BACKLOG);
   }
 
   @Override

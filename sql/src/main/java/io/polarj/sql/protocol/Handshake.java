@@ -1,5 +1,6 @@
 package io.polarj.sql.protocol;
 
+import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.Collation;
@@ -36,17 +37,18 @@ import java.util.Objects;
 public final class Handshake {
   private static final int UTF8MB4 = 255;
 
-  /** The contents of the client's handshake response. */
-  record Result(int capabilities, String user, String schema) {}
+  /** The contents of the client's handshake response. The compression is null without one. */
+ record Result(int capabilities, String user, String schema, Compression compression) {}
 
   private record Response(
-      int capabilities, String user, byte[] answer, String schema, String plugin) {}
+      int capabilities, String user, byte[] answer, String schema, String plugin, Compression compression) {}
 
   private final PacketChannel channel;
   private final ServerContext server;
   private final Session session;
   private final InetAddress client;
   private boolean encrypted;
+ private int offered = Capabilities.OFFERED;
 
   /** One per connection, because C clients answer COM_CHANGE_USER with the greeting's nonce. */
   private byte[] nonce = Accounts.newNonce();
@@ -73,7 +75,7 @@ public final class Handshake {
         named == server.defaultPlugin()
             || (response.capabilities() & Capabilities.PLUGIN_AUTH) == 0;
     logIn(response.user(), named, answered ? response.answer() : null);
-    return new Result(response.capabilities(), response.user(), response.schema());
+    return new Result(response.capabilities(), response.user(), response.schema(), response.compression());
   }
 
   /**
@@ -122,8 +124,13 @@ public final class Handshake {
   }
 
   private void greet() {
-    int capabilities =
-        channel.offersTls() ? Capabilities.OFFERED | Capabilities.SSL : Capabilities.OFFERED;
+    String allowed = session.variable(Variables.PROTOCOL_COMPRESSION_ALGORITHMS);
+    for (Compression.Algorithm algorithm : Compression.Algorithm.values()) {
+      if (channel.offersCompression() && allowed.contains(algorithm.sqlName())) {
+        offered |= algorithm.capability();
+      }
+    }
+    int capabilities = channel.offersTls() ? offered | Capabilities.SSL : offered;
     PacketWriter out = channel.writer();
     out.sequence(0);
     out.begin().writeByte(10).writeNulTerminated(version());
@@ -160,7 +167,7 @@ public final class Handshake {
         encrypted = true;
         return readResponse();
       }
-      return parse(in, capabilities & Capabilities.OFFERED);
+      return parse(in, capabilities & offered);
     } catch (SqlException e) {
       throw e.error() == SqlError.MALFORMED_PACKET
           ? new SqlException(SqlError.HANDSHAKE, "Bad handshake: " + e.getMessage(), e)
@@ -189,7 +196,21 @@ public final class Handshake {
     if ((capabilities & Capabilities.PLUGIN_AUTH) != 0 && in.remaining() > 0) {
       plugin = in.readNulTerminated();
     }
-    return new Response(capabilities, user, withoutTerminator(given), schema, plugin);
+    return new Response(capabilities, user, withoutTerminator(given), schema, plugin, compression(in, capabilities));
+  }
+
+  /** As in MySQL, zlib wins if the client allows both. The level of zstd ends the response. */
+  private static Compression compression(PacketReader in, int capabilities) {
+    if ((capabilities & Compression.Algorithm.ZLIB.capability()) != 0) {
+      return Compression.ZLIB;
+    }
+    if ((capabilities & Compression.Algorithm.ZSTD.capability()) == 0) {
+      return null;
+    }
+    if ((capabilities & Capabilities.CONNECT_ATTRS) != 0) {
+      in.readLengthEncodedBytes();
+    }
+    return Compression.zstd(in.readByte());
   }
 
   /** Has the effect of SET NAMES with the collation that the client logged in with. */

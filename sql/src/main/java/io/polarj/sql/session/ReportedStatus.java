@@ -74,6 +74,10 @@ public final class ReportedStatus {
     values.put("Max_used_connections_time", TIME.format(busiest.atZone(session.timeZone())));
     if (!global) {
       values.putAll(session.statistics().status());
+      String compression = session.statistics().compression();
+      values.put("Compression", compression.isEmpty() ? "OFF" : "ON");
+      values.put("Compression_algorithm", compression);
+      values.put("Compression_level", session.statistics().compressionLevel());
     }
     session
         .services()

@@ -1,5 +1,6 @@
 package io.polarj.sql.variable;
 
+import java.util.Locale;
 import static io.polarj.sql.variable.SystemVariable.implemented;
 import static io.polarj.sql.variable.SystemVariable.readOnly;
 import static io.polarj.sql.variable.VariableScope.BOTH;
@@ -152,6 +153,8 @@ public final class Variables {
       declare(implemented("max_user_connections", GLOBAL, integer(0, 0xffff_ffffL), 0L));
   public static final SystemVariable<Long> MAX_PREPARED_STMT_COUNT =
       declare(implemented("max_prepared_stmt_count", GLOBAL, integer(0, 4 << 20), 16_382L));
+  public static final SystemVariable<String> PROTOCOL_COMPRESSION_ALGORITHMS =
+      declare(implemented("protocol_compression_algorithms", GLOBAL, (variable, given, _) -> algorithms(variable, given), "zlib,zstd,uncompressed"));
   public static final SystemVariable<Long> CONNECT_TIMEOUT =
       declare(implemented("connect_timeout", GLOBAL, integer(2, 31_536_000), 10L));
   public static final SystemVariable<Long> MAX_ALLOWED_PACKET =
@@ -174,6 +177,19 @@ public final class Variables {
 
   private static VariableValues readOnlySet(VariableValues values, boolean on) {
     return on ? values : values.with(SUPER_READ_ONLY, false);
+  }
+
+  /** The cluster's own tools and standbys do not compress, so they must stay allowed. */
+  private static String algorithms(String variable, Object given) {
+    String list = VariableTypes.toText(variable, given).toLowerCase(Locale.ROOT);
+    List<String> names = List.of(list.split(",", -1));
+    if (!List.of("zlib", "zstd", "uncompressed").containsAll(names)) {
+      throw VariableTypes.wrongValue(variable, given);
+    }
+    if (!names.contains("uncompressed")) {
+      throw SqlError.NOT_SUPPORTED_YET.with(variable + " without uncompressed");
+    }
+    return list;
   }
 
   /** A fixed time for NOW(), in seconds with six decimals. Zero selects the clock. */

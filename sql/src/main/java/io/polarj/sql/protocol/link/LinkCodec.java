@@ -1,5 +1,6 @@
 package io.polarj.sql.protocol.link;
 
+import io.polarj.sql.protocol.packet.Compression;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -44,6 +45,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
   private static final int DATA = 5;
   private static final int REPORT = 6;
   private static final int SIGNAL = 7;
+ private static final int START_COMPRESSION = 8;
 
   private static final Outcome[] OUTCOMES = Outcome.values();
   private static final StateKey.Kind[] KINDS = StateKey.Kind.values();
@@ -76,6 +78,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
         out.writeLong(open.connectionId());
         writeBytes(out, open.client().getAddress());
         writeChanges(out.writeBoolean(open.tls()), open.state());
+ out.writeBoolean(open.compression());
       }
       case Cancel cancel -> out.writeByte(CANCEL).writeLong(cancel.connectionId());
       case Command command -> {
@@ -89,6 +92,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
         out.writeLong(activity.elapsedMillis());
       }
       case Data _ -> out.writeByte(DATA);
+ case LinkFrame.StartCompression(Compression chosen) -> out.writeByte(START_COMPRESSION).writeByte(chosen.algorithm().ordinal()).writeByte(chosen.level());
       case Report report -> {
         Status status = report.status();
         out.writeByte(REPORT).writeByte(report.outcome().ordinal());
@@ -131,7 +135,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
     }
     int length = in.getInt(in.readerIndex());
     int type = in.getByte(in.readerIndex() + Integer.BYTES);
-    if (length < 1 || type < OPEN || type > SIGNAL) {
+    if (length < 1 || type < OPEN || type > START_COMPRESSION) {
       in.skipBytes(in.readableBytes());
       throw new CorruptedFrameException("the peer does not speak the proxy link protocol");
     }
@@ -153,6 +157,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
       }
       case ACTIVITY -> new Activity(readText(in), readText(in), in.readLong());
       case DATA -> new Data(in.retainedSlice());
+ case START_COMPRESSION -> new LinkFrame.StartCompression(new Compression(Compression.Algorithm.values()[in.readByte()], in.readByte()));
       case REPORT ->
           new Report(
               OUTCOMES[in.readByte()],
@@ -182,9 +187,8 @@ public final class LinkCodec extends ByteToMessageDecoder {
         Purpose.values()[in.readByte()],
         in.readLong(),
         InetAddress.getByAddress(readBytes(in)),
-        in.readBoolean(),
-        readChanges(in));
-  }
+        in.readBoolean(), readChanges(in), in.isReadable() && in.readBoolean());
+ }
 
   private static List<StateChange> readChanges(ByteBuf in) {
     int count = in.readInt();

@@ -17,7 +17,7 @@ public final class Capabilities {
   public static final int MULTI_RESULTS = 1 << 17;
   static final int PS_MULTI_RESULTS = 1 << 18;
   public static final int PLUGIN_AUTH = 1 << 19;
-  static final int CONNECT_ATTRS = 1 << 20;
+  public static final int CONNECT_ATTRS = 1 << 20;
   public static final int PLUGIN_AUTH_LENENC = 1 << 21;
   public static final int SESSION_TRACK = 1 << 23;
   public static final int DEPRECATE_EOF = 1 << 24;

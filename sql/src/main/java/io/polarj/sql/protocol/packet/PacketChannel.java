@@ -38,6 +38,15 @@ public interface PacketChannel {
   /** Switches to TLS after an SSLRequest. The ClientHello may already be buffered. */
   void startTls() throws Closed;
 
+  default boolean offersCompression() {
+    return false;
+  }
+
+  /** Compresses what follows the next flush, which must send the last packet of the login. */
+  default void startCompression(Compression compression) {
+    throw new UnsupportedOperationException("this channel offers no compression");
+  }
+
   /** The TLS session that ends at this node, once a packet has arrived through it. */
   default ClientTls tls() {
     return ClientTls.NONE;

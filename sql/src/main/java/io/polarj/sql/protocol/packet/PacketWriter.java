@@ -32,6 +32,7 @@ public final class PacketWriter {
   private int sequence;
   private long handOvers;
   private boolean capturing;
+ private boolean countsBytes = true;
 
   /**
    * {@code sink} takes ownership of each filled buffer. {@code awaitWritable} sends those buffers,
@@ -49,7 +50,12 @@ public final class PacketWriter {
     this.buffer = allocator.directBuffer(4096);
   }
 
-  /** Sets the sequence number of the next packet. */
+  /** Leaves Bytes_sent to the sink, which compresses them. */
+ public void stopCountingBytes() {
+ countsBytes = false;
+ }
+
+ /** Sets the sequence number of the next packet. */
   public void sequence(int next) {
     sequence = next & 0xff;
   }
@@ -147,7 +153,8 @@ public final class PacketWriter {
     if (!buffer.isReadable()) {
       return;
     }
-    statistics.add(StatusCounter.BYTES_SENT, buffer.readableBytes());
+    if (countsBytes) {
+ statistics.add(StatusCounter.BYTES_SENT, buffer.readableBytes()); }
     ByteBuf full = buffer;
     if (previous != null && previous.refCnt() == 1) {
       buffer = previous.clear(); // The sink has released it.

@@ -68,7 +68,7 @@ final class LinkConnection implements ServedConnection, Runnable {
     placement = session.placement();
     placement.mode(open.purpose() == Purpose.OFFLOAD ? Mode.OFFLOADED : Mode.HOME);
     state = new SessionState(session);
-    packets = new LinkPackets(io, open.tls(), session.statistics());
+    packets = new LinkPackets(io, open, session.statistics());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.polarj.sql.protocol.proxied;
 
+import io.polarj.sql.protocol.packet.Compression;
 import io.netty.buffer.ByteBuf;
 import io.polarj.sql.monitor.SessionStatistics;
 import io.polarj.sql.monitor.StatusCounter;
@@ -12,20 +13,22 @@ import io.polarj.sql.protocol.packet.PacketFramer;
 import io.polarj.sql.protocol.packet.PacketWriter;
 import java.util.function.LongSupplier;
 
-/** The packets of a client that is connected to the proxy, which frames them and provides TLS. */
+/** The packets of a client that is connected to the proxy, which frames them and provides TLS and compression. */
 final class LinkPackets implements PacketChannel {
   /** Bounds what the proxy buffers of a large row. */
   private static final int MAX_DATA_BYTES = 256 * 1024;
 
   private final BlockingChannel<LinkFrame> io;
   private final boolean tls;
+ private final boolean compression;
   private final SessionStatistics statistics;
   private final PacketWriter writer;
   private LongSupplier writeTimeoutSeconds = () -> 60;
 
-  LinkPackets(BlockingChannel<LinkFrame> io, boolean tls, SessionStatistics statistics) {
+  LinkPackets(BlockingChannel<LinkFrame> io, LinkFrame.Open open, SessionStatistics statistics) {
     this.io = io;
-    this.tls = tls;
+    this.tls = open.tls();
+ this.compression = open.compression();
     this.statistics = statistics;
     writer =
         new PacketWriter(
@@ -96,6 +99,16 @@ final class LinkPackets implements PacketChannel {
   @Override
   public void startTls() {
     send(Signal.START_TLS);
+  }
+
+  @Override
+  public boolean offersCompression() {
+    return compression;
+  }
+
+  @Override
+  public void startCompression(Compression chosen) {
+    send(new LinkFrame.StartCompression(chosen));
   }
 
   /** Every wait for the client and every reply ends with a frame, which flushes. */
