@@ -1,7 +1,5 @@
 package io.polarj.proxy;
 
-import io.polarj.sql.protocol.packet.Compression;
-import io.polarj.sql.protocol.packet.CompressionCodec;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -21,6 +19,8 @@ import io.polarj.proxy.routing.ProxySession;
 import io.polarj.proxy.routing.SessionIo;
 import io.polarj.sql.protocol.link.LinkCodec;
 import io.polarj.sql.protocol.link.LinkFrame;
+import io.polarj.sql.protocol.packet.Compression;
+import io.polarj.sql.protocol.packet.CompressionCodec;
 import io.polarj.sql.protocol.packet.PacketFramer;
 import io.polarj.sql.protocol.packet.PacketFramer.Packet;
 import java.io.IOException;
@@ -49,7 +49,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter implements Sessio
   private final ProxySession session;
   private PacketFramer framer = new PacketFramer(PacketFramer.LOGIN_LIMIT_BYTES);
   private CompressionCodec compression;
- private Channel pausedLink;
+  private Channel pausedLink;
   private boolean draining;
 
   /** {@code tls} is null if the proxy offers none. */
@@ -147,7 +147,9 @@ final class ClientHandler extends ChannelInboundHandlerAdapter implements Sessio
 
   @Override
   public void startCompression(Compression chosen) {
-    compression = CompressionCodec.install(client.pipeline(), chosen, () -> client.isActive() && wantsPackets());
+    compression =
+        CompressionCodec.install(
+            client.pipeline(), chosen, () -> client.isActive() && wantsPackets());
   }
 
   @Override

@@ -24,6 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Backup, restore and branches of embedded clusters, through SQL and the command line. */
 class BackupClusterTest {
   private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final String SCHEDULER = "SELECT @@event_scheduler";
+  private static final String EVENT =
+      "CREATE EVENT e ON SCHEDULE AT NOW() + INTERVAL 1 DAY DO DELETE FROM orders";
   private static final String CHECKSUM =
       "SELECT CONCAT(COUNT(*), ' ', SUM(CRC32(CONCAT(id, note)))) FROM app.";
 
@@ -46,6 +49,7 @@ class BackupClusterTest {
       try (SqlSession sql = SqlSession.open(cluster.jdbcUrl("app"));
           SqlSession open = SqlSession.open(cluster.jdbcUrl("app"))) {
         fill(sql, "newer");
+        sql.run(EVENT);
         sql.run("UPDATE orders SET note = 'last' WHERE id < 50");
         open.run("BEGIN", "DELETE FROM newer WHERE id < 9");
         sql.run("INSERT INTO orders (note) VALUES ('very last')");
@@ -76,6 +80,7 @@ class BackupClusterTest {
         SqlSession replica = SqlSession.open(cluster.replicaJdbcUrl(1, "app"))) {
       for (SqlSession node : List.of(sql, replica)) {
         assertThat(node.run(CHECKSUM + "orders")).isEqualTo(orders);
+        assertThat(node.run(SCHEDULER)).isEqualTo("OFF");
         assertThat(node.run(CHECKSUM + "newer")).isEqualTo(newer);
       }
       sql.run("INSERT INTO orders (note) VALUES ('after the restore')");
@@ -110,9 +115,12 @@ class BackupClusterTest {
       port = String.valueOf(cluster.port() + 50);
       fill(parent, "orders");
       String original = parent.run(CHECKSUM + "orders");
+      parent.run(EVENT);
       parent.run("BEGIN", "DELETE FROM orders WHERE id > 1");
       tool(data, "branch", "create", "trial", "--port", port).done();
       parent.run("COMMIT");
+      assertThat(List.of(parent.run(SCHEDULER), onPort(port, SCHEDULER)))
+          .containsExactly("ON", "OFF");
       assertThat(onPort(port, CHECKSUM + "orders")).isEqualTo(original);
       onPort(port, "UPDATE app.orders SET note = 'branch'");
       assertThat(parent.run("SELECT note FROM orders")).isEqualTo("first");
@@ -130,6 +138,7 @@ class BackupClusterTest {
     assertThat(tool(data, "branch", "list").out()).contains("stopped");
     try (EmbeddedPolarJ _ = EmbeddedPolarJ.start(data)) {
       assertThat(onPort(port, "SELECT MAX(note) FROM app.orders")).isEqualTo("branch");
+      assertThat(onPort(port, SCHEDULER)).isEqualTo("OFF");
       tool(data, "branch", "delete", "trial").done();
       assertThat(
               tool(data, "ctl", "volumes").out()

@@ -84,6 +84,23 @@ final class ProxyFailoverTest {
     }
   }
 
+  @Test
+  void eventsAndPersistedVariablesMoveWithThePrimary() throws Exception {
+    try (ProxiedCluster cluster = new ProxiedCluster(data, 1, false, PATIENT);
+        SqlSession session = cluster.open("mariadb", "")) {
+      session.run(
+          "CREATE TABLE runs (node BIGINT, claimed DATETIME)",
+          "CREATE EVENT e ON SCHEDULE EVERY 1 SECOND DO INSERT INTO runs SELECT @@server_id, last_executed FROM information_schema.events",
+          "SET PERSIST read_only = ON");
+      String nodes = "SELECT COUNT(DISTINCT node) FROM runs";
+      ProxiedCluster.await().until(() -> session.run(nodes).equals("1"));
+      cluster.tool("switchover").done();
+      ProxiedCluster.await().until(() -> session.run(nodes).equals("2"));
+      assertThat(session.run("SELECT COUNT(*) - COUNT(DISTINCT claimed) FROM runs")).isEqualTo("0");
+      assertThat(session.run("SELECT CONCAT(@@read_only, @@super_read_only)")).isEqualTo("10");
+    }
+  }
+
   static List<String> faults() {
     return Boolean.getBoolean("polarj.campaign")
         ? List.of("fence", "KILL", "STOP")

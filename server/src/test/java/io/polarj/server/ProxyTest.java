@@ -1,6 +1,5 @@
 package io.polarj.server;
 
-import java.util.Collections;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -22,6 +21,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -104,11 +104,17 @@ final class ProxyTest {
   void compressedSessionReadsFromReplicasAndLoadsAFile(String driver) throws Exception {
     Path file = Files.write(data.resolve("compressed.txt"), Collections.nCopies(20_000, "row"));
     String text = "compressed ".repeat(50_000);
-    try (SqlSession session = cluster.open(driver, "&useCompression=true&allowLoadLocalInfile=true")) {
+    try (SqlSession session =
+        cluster.open(driver, "&useCompression=true&allowLoadLocalInfile=true")) {
       assertThat(session.run("SELECT CONCAT('" + text + "', '') AS v")).isEqualTo(text);
       assertThat(session.run(NODE)).isNotEqualTo(primary);
       assertThat(session.run("SHOW STATUS LIKE 'Compression'")).endsWith("ON");
-      assertThat(session.run("CREATE TEMPORARY TABLE loaded (v TEXT)", "LOAD DATA LOCAL INFILE '" + file + "' INTO TABLE loaded", "SELECT COUNT(*) FROM loaded")).isEqualTo("20000");
+      assertThat(
+              session.run(
+                  "CREATE TEMPORARY TABLE loaded (v TEXT)",
+                  "LOAD DATA LOCAL INFILE '" + file + "' INTO TABLE loaded",
+                  "SELECT COUNT(*) FROM loaded"))
+          .isEqualTo("20000");
     }
   }
 
@@ -120,7 +126,8 @@ final class ProxyTest {
       List<String> values = new ArrayList<>();
       try (ResultSet replicas = statement.executeQuery("SHOW REPLICAS")) {
         while (replicas.next()) {
-          try (SqlSession replica = SqlSession.open(ProxiedCluster.url("mariadb", replicas.getInt("Port"), ""))) {
+          try (SqlSession replica =
+              SqlSession.open(ProxiedCluster.url("mariadb", replicas.getInt("Port"), ""))) {
             assertThat(replica.run(NODE)).isEqualTo(replicas.getString("Server_Id"));
             values.add(replica.run("SELECT @@group_concat_max_len"));
           }

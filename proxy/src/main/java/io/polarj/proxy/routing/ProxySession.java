@@ -118,7 +118,7 @@ public final class ProxySession {
       case Report report -> reported(leg, report);
       case Signal.WANT_PACKET -> packetWanted = true;
       case Signal.START_TLS -> io.startTls();
- case LinkFrame.StartCompression start -> io.startCompression(start.compression());
+      case LinkFrame.StartCompression start -> io.startCompression(start.compression());
       case Signal.INTERRUPTED -> cancelOffloaded();
       case Signal.CLOSE -> close(true);
       default -> throw new IllegalStateException("a node sent " + frame.getClass().getSimpleName());

@@ -1,8 +1,8 @@
 package io.polarj.proxy.routing;
 
-import io.polarj.sql.protocol.packet.Compression;
 import io.netty.buffer.ByteBuf;
 import io.polarj.sql.protocol.link.LinkFrame;
+import io.polarj.sql.protocol.packet.Compression;
 
 /**
  * The effects of a {@link ProxySession}. No method calls back into the session before it returns.

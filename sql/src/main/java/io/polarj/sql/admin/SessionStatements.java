@@ -31,6 +31,8 @@ public final class SessionStatements {
       case SessionCommand.Diagnostics show -> diagnostics(show).send(sink);
       case SessionCommand.Maintain maintain ->
           new TableMaintenance(session, engine.engine(), engine.views()).run(maintain, sink);
+      case SessionCommand.Checksum checksum ->
+          new ChecksumStatement(engine, session).run(checksum, sink);
       case SessionCommand.Standby request ->
           StandbyStatement.run(request, engine.server(), session.security().tls(), sink);
       case SessionCommand.XaRecover recover ->

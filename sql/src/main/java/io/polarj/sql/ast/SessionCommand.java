@@ -53,6 +53,8 @@ public sealed interface SessionCommand extends Statement.Command {
   /** ANALYZE, CHECK, OPTIMIZE or REPAIR PARTITION. No names mean ALL. */
   record Partitions(String verb, List<String> names) {}
 
+  record Checksum(List<TableName> tables, boolean quick) implements SessionCommand {}
+
   /** SHOW WARNINGS or SHOW ERRORS, which leave the diagnostics area unchanged. */
   record Diagnostics(boolean errorsOnly, boolean countOnly, long offset, long limit)
       implements SessionCommand {}

@@ -275,6 +275,8 @@ final class Authorizer {
           maintain.tables().forEach(name -> privileges.requireVisible(tableOrTemporary(name)));
       case SessionCommand.Maintain maintain ->
           maintain.tables().forEach(name -> maintain(tableOrTemporary(name)));
+      case SessionCommand.Checksum checksum ->
+          checksum.tables().forEach(name -> privileges.require(SELECT, tableOrTemporary(name)));
       case SessionCommand.Standby _ -> {
         privileges.requireGlobal(REPLICATION_SLAVE);
         privileges.requireGlobal(SUPER);

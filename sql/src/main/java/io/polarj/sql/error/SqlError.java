@@ -69,7 +69,8 @@ public enum SqlError {
   PACKET_TOO_LARGE(1153, "08S01", "Got a packet bigger than 'max_allowed_packet' bytes"),
   NET_ERROR_ON_WRITE(1160, "08S01", "Got an error writing communication packets"),
   NET_UNCOMPRESS(1157, "08S01", "Couldn't uncompress communication packet: %s"),
-  WRONG_COMPRESSION_LEVEL_CLIENT(3923, "HY000", "Invalid zstd compression level for algorithm '%s'."),
+  WRONG_COMPRESSION_LEVEL_CLIENT(
+      3923, "HY000", "Invalid zstd compression level for algorithm '%s'."),
   BLOB_KEY_WITHOUT_LENGTH(
       1170, "42000", "BLOB/TEXT column '%s' used in key specification without a key length"),
   PRIMARY_CANT_HAVE_NULL(

@@ -97,6 +97,13 @@ final class ColumnDefaults implements Defaults {
         StoreConversion.toColumn(expr.eval(Execution.NO_ROW, execution), column, session, 1, false);
   }
 
+  Object literalValue(ColumnDef column, SessionContext session) {
+    String sql = column.defaultSql();
+    return sql == null || column.hasExpressionDefault() || NOW.matcher(sql).matches()
+        ? null
+        : values(column, session).get();
+  }
+
   @Override
   public List<Integer> columnsOf(CheckConstraint check, TableDef table, SessionContext session) {
     RexNode condition =

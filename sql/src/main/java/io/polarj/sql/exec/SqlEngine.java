@@ -2,6 +2,7 @@ package io.polarj.sql.exec;
 
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.schema.ColumnDef;
 import io.polarj.platform.spill.SpillSpace;
 import io.polarj.sql.ast.LoadData;
 import io.polarj.sql.ast.Statement;
@@ -243,6 +244,13 @@ public final class SqlEngine {
   /** Returns the storage for a cursor, which the caller must close. */
   public RowQueue newCursorRows(SessionContext session) {
     return runner.newCursorRows(session);
+  }
+
+  /**
+   * The stored value of a column's default. Null if it has none, or if it is computed for each row.
+   */
+  public Object literalDefault(ColumnDef column, SessionContext session) {
+    return new ColumnDefaults(binder).literalValue(column, session);
   }
 
   public DdlRunner ddl() {

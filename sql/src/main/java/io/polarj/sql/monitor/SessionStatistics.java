@@ -22,8 +22,8 @@ public final class SessionStatistics {
   private final List<IntSupplier> preparedStatements = new CopyOnWriteArrayList<>();
   private volatile boolean internal;
   private String compression = "";
- private int compressionLevel;
- private String text;
+  private int compressionLevel;
+  private String text;
   private Explainable plan;
   private long startNanos;
   private long lockNanos;

@@ -94,7 +94,8 @@ final class CommandParser {
           tokens.accept("PREPARE") ? () -> new NamedCommand.Deallocate(statementName()) : null;
       case "LOAD" -> new LoadDataParser(tokens)::parse;
       case "STANDBY" -> this::standby;
-      case "CHECKSUM", "REPAIR", "HANDLER", "RESET", "SHUTDOWN", "INSTALL", "UNINSTALL", "HELP" ->
+      case "CHECKSUM" -> this::checksum;
+      case "REPAIR", "HANDLER", "RESET", "SHUTDOWN", "INSTALL", "UNINSTALL", "HELP" ->
           throw SqlError.NOT_SUPPORTED_YET.with(first);
       default -> null;
     };
@@ -177,6 +178,13 @@ final class CommandParser {
       tokens.name(); // QUICK, MEDIUM and so on: every check is complete
     }
     return new SessionCommand.Maintain(operation, tables);
+  }
+
+  private SessionCommand checksum() {
+    expectTables();
+    List<TableName> tables = tokens.list(tokens::tableName);
+    return new SessionCommand.Checksum(
+        tables, !tokens.accept("EXTENDED") && tokens.accept("QUICK"));
   }
 
   private void skipBinlogOption() {

@@ -38,6 +38,7 @@ public final class ProgramRules {
           Statement.Explain _,
           Show _,
           SessionCommand.Diagnostics _,
+          SessionCommand.Checksum _,
           BinlogCommand.Listing _,
           SessionCommand.Maintain _ ->
           throw SqlError.SP_NO_RETSET.with(kind);

@@ -102,10 +102,12 @@ public final class ClientSession {
       shipsRedo = standby.equals(Optional.of(StandbyChannel.REDO));
       beginCommands(packets, handshake, client.capabilities());
       if (client.compression() != null) {
- packets.startCompression(client.compression());
- session.statistics().compression(client.compression().algorithm().sqlName(), client.compression().level());
- }
- commands.completeHandshake(standby.isPresent() ? "" : client.schema());
+        packets.startCompression(client.compression());
+        session
+            .statistics()
+            .compression(client.compression().algorithm().sqlName(), client.compression().level());
+      }
+      commands.completeHandshake(standby.isPresent() ? "" : client.schema());
     } catch (SqlException e) {
       new ReplyWriter(packets.writer(), Capabilities.OFFERED)
           .error(session, e.code(), e.sqlState(), e.getMessage());

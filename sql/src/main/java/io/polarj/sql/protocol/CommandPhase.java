@@ -150,7 +150,7 @@ public final class CommandPhase implements AutoCloseable {
     public byte[] encode(String name) {
       StateWriter out = new StateWriter().integer(capabilities);
       handshake.write(out.flag(multiStatements).integer(prepared.lastId()));
- out.text(session.statistics().compression()).integer(session.statistics().compressionLevel());
+      out.text(session.statistics().compression()).integer(session.statistics().compressionLevel());
       return out.toBytes();
     }
 
@@ -161,9 +161,9 @@ public final class CommandPhase implements AutoCloseable {
       multiStatements = in.flag();
       prepared.lastId(in.integer());
       handshake.restore(in);
- if (in.hasMore()) { // release 0.2 has no compression
- session.statistics().compression(in.text(), in.integer());
- }
+      if (in.hasMore()) { // release 0.2 has no compression
+        session.statistics().compression(in.text(), in.integer());
+      }
     }
   }
 

@@ -1,13 +1,13 @@
 package io.polarj.sql.protocol;
 
-import io.polarj.sql.protocol.packet.Compression;
-import io.polarj.sql.protocol.packet.CompressionCodec;
 import io.netty.channel.Channel;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.handler.ssl.SslHandler;
 import io.polarj.sql.monitor.SessionStatistics;
 import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.protocol.packet.BlockingChannel;
+import io.polarj.sql.protocol.packet.Compression;
+import io.polarj.sql.protocol.packet.CompressionCodec;
 import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.packet.PacketFramer;
 import io.polarj.sql.protocol.packet.PacketWriter;
@@ -20,17 +20,17 @@ import javax.net.ssl.SSLSession;
 /** The packets of a client that is connected to this node. */
 final class DirectPackets implements PacketChannel {
   /** Decompression stops this many packets ahead of the session. */
- private static final int MAX_BACKLOG = 4;
+  private static final int MAX_BACKLOG = 4;
 
- private final BlockingChannel<PacketFramer.Packet> io;
+  private final BlockingChannel<PacketFramer.Packet> io;
   private final SessionStatistics statistics;
   private final ServerContext server;
   private final PacketWriter writer;
   private PacketFramer framer = new PacketFramer(PacketFramer.LOGIN_LIMIT_BYTES);
   private CompressionCodec compression;
- private long countedReceived;
- private long countedSent;
- private LongSupplier writeTimeoutSeconds = () -> 60;
+  private long countedReceived;
+  private long countedSent;
+  private LongSupplier writeTimeoutSeconds = () -> 60;
   private volatile BooleanSupplier drained = () -> false;
 
   /** The calling thread becomes the owner. */
@@ -74,14 +74,16 @@ final class DirectPackets implements PacketChannel {
   @Override
   public PacketFramer.Packet read(long idleSeconds, long stallSeconds) throws Closed {
     if (compression != null) {
- compression.deliver();
- }
- PacketFramer.Packet packet = io.read(idleSeconds, stallSeconds, this::progress, () -> drained.getAsBoolean());
+      compression.deliver();
+    }
+    PacketFramer.Packet packet =
+        io.read(idleSeconds, stallSeconds, this::progress, () -> drained.getAsBoolean());
     if (packet == null) {
       throw new Closed("the server is draining", null);
     }
     if (compression == null) {
-      statistics.add(StatusCounter.BYTES_RECEIVED, (long) HEADER_BYTES + packet.payload().readableBytes());
+      statistics.add(
+          StatusCounter.BYTES_RECEIVED, (long) HEADER_BYTES + packet.payload().readableBytes());
     } else {
       countCompressedBytes();
     }
@@ -90,7 +92,9 @@ final class DirectPackets implements PacketChannel {
 
   /** Zero until a part of the next packet has arrived, and different after each further part. */
   private long progress() {
-    return compression == null ? framer.partialBytes() : framer.partialBytes() + compression.receivedBytes() - countedReceived;
+    return compression == null
+        ? framer.partialBytes()
+        : framer.partialBytes() + compression.receivedBytes() - countedReceived;
   }
 
   private void countCompressedBytes() {
@@ -109,7 +113,8 @@ final class DirectPackets implements PacketChannel {
   public void startCompression(Compression chosen) {
     writer.handOver();
     writer.stopCountingBytes();
-    compression = CompressionCodec.install(io.channel().pipeline(), chosen, () -> io.backlog() < MAX_BACKLOG);
+    compression =
+        CompressionCodec.install(io.channel().pipeline(), chosen, () -> io.backlog() < MAX_BACKLOG);
   }
 
   @Override

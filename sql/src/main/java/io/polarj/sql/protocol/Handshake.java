@@ -1,6 +1,5 @@
 package io.polarj.sql.protocol;
 
-import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.Collation;
@@ -14,6 +13,7 @@ import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.protocol.auth.Accounts;
 import io.polarj.sql.protocol.auth.AuthPlugin;
 import io.polarj.sql.protocol.packet.Capabilities;
+import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.packet.PacketFramer;
 import io.polarj.sql.protocol.packet.PacketReader;
@@ -38,17 +38,22 @@ public final class Handshake {
   private static final int UTF8MB4 = 255;
 
   /** The contents of the client's handshake response. The compression is null without one. */
- record Result(int capabilities, String user, String schema, Compression compression) {}
+  record Result(int capabilities, String user, String schema, Compression compression) {}
 
   private record Response(
-      int capabilities, String user, byte[] answer, String schema, String plugin, Compression compression) {}
+      int capabilities,
+      String user,
+      byte[] answer,
+      String schema,
+      String plugin,
+      Compression compression) {}
 
   private final PacketChannel channel;
   private final ServerContext server;
   private final Session session;
   private final InetAddress client;
   private boolean encrypted;
- private int offered = Capabilities.OFFERED;
+  private int offered = Capabilities.OFFERED;
 
   /** One per connection, because C clients answer COM_CHANGE_USER with the greeting's nonce. */
   private byte[] nonce = Accounts.newNonce();
@@ -75,7 +80,8 @@ public final class Handshake {
         named == server.defaultPlugin()
             || (response.capabilities() & Capabilities.PLUGIN_AUTH) == 0;
     logIn(response.user(), named, answered ? response.answer() : null);
-    return new Result(response.capabilities(), response.user(), response.schema(), response.compression());
+    return new Result(
+        response.capabilities(), response.user(), response.schema(), response.compression());
   }
 
   /**
@@ -196,7 +202,13 @@ public final class Handshake {
     if ((capabilities & Capabilities.PLUGIN_AUTH) != 0 && in.remaining() > 0) {
       plugin = in.readNulTerminated();
     }
-    return new Response(capabilities, user, withoutTerminator(given), schema, plugin, compression(in, capabilities));
+    return new Response(
+        capabilities,
+        user,
+        withoutTerminator(given),
+        schema,
+        plugin,
+        compression(in, capabilities));
   }
 
   /** As in MySQL, zlib wins if the client allows both. The level of zstd ends the response. */

@@ -1,13 +1,16 @@
 package io.polarj.sql.scheduler;
 
 import io.polarj.engine.api.CatalogObjects;
+import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.sql.account.AccountName;
+import io.polarj.sql.binlog.capture.ChangeCapture;
 import io.polarj.sql.dispatch.StatementExecutor;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.event.Event;
 import io.polarj.sql.monitor.StatusCounter;
+import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.protocol.OpenWork;
 import io.polarj.sql.protocol.ServedConnection;
 import io.polarj.sql.protocol.ServerContext;
@@ -59,18 +62,31 @@ final class EventRun implements ServedConnection, Runnable {
     if (claimed != null) {
       execute(claimed);
     }
-    if (!closed
-        && find(services.engine().catalog().objects()).filter(this::completed).isPresent()) {
-      services
-          .engine()
-          .changeObjects(
-              objects ->
-                  find(objects)
-                      .filter(this::completed)
-                      .map(event -> event.complete(objects))
-                      .orElse(objects),
-              LOCK_WAIT_SECONDS);
+    if (!closed) {
+      find(services.engine().catalog().objects())
+          .filter(event -> event.completed(sinceSecond, nowSecond()))
+          .ifPresent(this::complete);
     }
+  }
+
+  /** A replica of the binary log must also drop the event, so that its name can be used again. */
+  private void complete(Event event) {
+    Engine engine = services.engine();
+    Runnable change =
+        () ->
+            engine.changeObjects(
+                objects ->
+                    find(objects).equals(Optional.of(event)) ? event.complete(objects) : objects,
+                LOCK_WAIT_SECONDS);
+    if (event.options().preserve()) {
+      change.run();
+      return;
+    }
+    String drop =
+        "DROP EVENT IF EXISTS `%s`.`%s`"
+            .formatted(event.schema().replace("`", "``"), event.name().replace("`", "``"));
+    new ChangeCapture(engine, new Session(0, services, false))
+        .statement(drop, MySqlParser.parse(drop), change);
   }
 
   /** Checks again, because the event may have been altered or dropped meanwhile. */
@@ -86,10 +102,6 @@ final class EventRun implements ServedConnection, Runnable {
 
   private Optional<Event> find(CatalogObjects objects) {
     return Optional.ofNullable(Event.find(objects, id.schema(), id.table()));
-  }
-
-  private boolean completed(Event event) {
-    return event.completed(sinceSecond, nowSecond());
   }
 
   private long nowSecond() {

@@ -1,6 +1,5 @@
 package io.polarj.sql.variable;
 
-import java.util.Locale;
 import static io.polarj.sql.variable.SystemVariable.implemented;
 import static io.polarj.sql.variable.SystemVariable.readOnly;
 import static io.polarj.sql.variable.VariableScope.BOTH;
@@ -20,6 +19,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * The system variables that the server reads, for example with {@code
@@ -154,7 +154,12 @@ public final class Variables {
   public static final SystemVariable<Long> MAX_PREPARED_STMT_COUNT =
       declare(implemented("max_prepared_stmt_count", GLOBAL, integer(0, 4 << 20), 16_382L));
   public static final SystemVariable<String> PROTOCOL_COMPRESSION_ALGORITHMS =
-      declare(implemented("protocol_compression_algorithms", GLOBAL, (variable, given, _) -> algorithms(variable, given), "zlib,zstd,uncompressed"));
+      declare(
+          implemented(
+              "protocol_compression_algorithms",
+              GLOBAL,
+              (variable, given, _) -> algorithms(variable, given),
+              "zlib,zstd,uncompressed"));
   public static final SystemVariable<Long> CONNECT_TIMEOUT =
       declare(implemented("connect_timeout", GLOBAL, integer(2, 31_536_000), 10L));
   public static final SystemVariable<Long> MAX_ALLOWED_PACKET =

@@ -36,13 +36,13 @@ final class AccountClauses {
     }
   }
 
-  /** Gives a new view or stored program its definer, as MySQL does. */
+  /** Gives a new view or stored program, or an altered event, its definer, as MySQL does. */
   static void nameDefiner(StatementText text, AccountName current) {
     int at = text.at(1).is("OR") ? 3 : 1;
     at += text.at(at).is("ALGORITHM") ? 3 : 0;
     if (text.at(at).is("DEFINER")) {
       nameCurrentAccount(text, at + 2, current);
-    } else if (text.at(0).is("CREATE")) {
+    } else if (text.at(0).is("CREATE") || (text.at(0).is("ALTER") && text.at(1).is("EVENT"))) {
       text.insertBefore(at, "DEFINER=" + current.toSql() + " ");
     }
   }

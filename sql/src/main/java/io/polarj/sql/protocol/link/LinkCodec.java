@@ -1,6 +1,5 @@
 package io.polarj.sql.protocol.link;
 
-import io.polarj.sql.protocol.packet.Compression;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -18,6 +17,7 @@ import io.polarj.sql.protocol.link.LinkFrame.Purpose;
 import io.polarj.sql.protocol.link.LinkFrame.Report;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
 import io.polarj.sql.protocol.link.LinkFrame.Status;
+import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.sql.session.StateChange;
 import io.polarj.sql.session.StateKey;
 import io.polarj.sql.session.StateReader;
@@ -45,7 +45,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
   private static final int DATA = 5;
   private static final int REPORT = 6;
   private static final int SIGNAL = 7;
- private static final int START_COMPRESSION = 8;
+  private static final int START_COMPRESSION = 8;
 
   private static final Outcome[] OUTCOMES = Outcome.values();
   private static final StateKey.Kind[] KINDS = StateKey.Kind.values();
@@ -78,7 +78,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
         out.writeLong(open.connectionId());
         writeBytes(out, open.client().getAddress());
         writeChanges(out.writeBoolean(open.tls()), open.state());
- out.writeBoolean(open.compression());
+        out.writeBoolean(open.compression());
       }
       case Cancel cancel -> out.writeByte(CANCEL).writeLong(cancel.connectionId());
       case Command command -> {
@@ -92,7 +92,10 @@ public final class LinkCodec extends ByteToMessageDecoder {
         out.writeLong(activity.elapsedMillis());
       }
       case Data _ -> out.writeByte(DATA);
- case LinkFrame.StartCompression(Compression chosen) -> out.writeByte(START_COMPRESSION).writeByte(chosen.algorithm().ordinal()).writeByte(chosen.level());
+      case LinkFrame.StartCompression(Compression chosen) ->
+          out.writeByte(START_COMPRESSION)
+              .writeByte(chosen.algorithm().ordinal())
+              .writeByte(chosen.level());
       case Report report -> {
         Status status = report.status();
         out.writeByte(REPORT).writeByte(report.outcome().ordinal());
@@ -157,7 +160,9 @@ public final class LinkCodec extends ByteToMessageDecoder {
       }
       case ACTIVITY -> new Activity(readText(in), readText(in), in.readLong());
       case DATA -> new Data(in.retainedSlice());
- case START_COMPRESSION -> new LinkFrame.StartCompression(new Compression(Compression.Algorithm.values()[in.readByte()], in.readByte()));
+      case START_COMPRESSION ->
+          new LinkFrame.StartCompression(
+              new Compression(Compression.Algorithm.values()[in.readByte()], in.readByte()));
       case REPORT ->
           new Report(
               OUTCOMES[in.readByte()],
@@ -187,8 +192,10 @@ public final class LinkCodec extends ByteToMessageDecoder {
         Purpose.values()[in.readByte()],
         in.readLong(),
         InetAddress.getByAddress(readBytes(in)),
-        in.readBoolean(), readChanges(in), in.isReadable() && in.readBoolean());
- }
+        in.readBoolean(),
+        readChanges(in),
+        in.isReadable() && in.readBoolean());
+  }
 
   private static List<StateChange> readChanges(ByteBuf in) {
     int count = in.readInt();

@@ -1,7 +1,7 @@
 package io.polarj.sql.protocol.link;
 
-import io.polarj.sql.protocol.packet.Compression;
 import io.netty.buffer.ByteBuf;
+import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.sql.session.StateChange;
 import java.net.InetAddress;
 import java.util.List;
@@ -50,15 +50,32 @@ public sealed interface LinkFrame {
       int waitTimeoutSeconds,
       int maxPacketBytes) {}
 
-  /** The first frame of a session's link. {@code tls}: whether the proxy offers TLS to clients. {@code compression}: whether it knows {@link StartCompression}, which that of release 0.2 does not. */
+  /**
+   * The first frame of a session's link. {@code tls}: whether the proxy offers TLS to clients.
+   * {@code compression}: whether it knows {@link StartCompression}, which that of release 0.2 does
+   * not.
+   */
   record Open(
-      Purpose purpose, long connectionId, InetAddress client, boolean tls, List<StateChange> state, boolean compression) implements LinkFrame {
-    public Open(Purpose purpose, long connectionId, InetAddress client, boolean tls, List<StateChange> state) {
+      Purpose purpose,
+      long connectionId,
+      InetAddress client,
+      boolean tls,
+      List<StateChange> state,
+      boolean compression)
+      implements LinkFrame {
+    public Open(
+        Purpose purpose,
+        long connectionId,
+        InetAddress client,
+        boolean tls,
+        List<StateChange> state) {
       this(purpose, connectionId, client, tls, state, true);
     }
   }
 
-  /** The client compresses from now on, and expects that of all bytes after the next {@link Data}. */
+  /**
+   * The client compresses from now on, and expects that of all bytes after the next {@link Data}.
+   */
   record StartCompression(Compression compression) implements LinkFrame {}
 
   /** The only frame of a link that interrupts an offloaded statement. */

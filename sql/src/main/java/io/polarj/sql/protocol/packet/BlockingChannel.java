@@ -58,11 +58,11 @@ public final class BlockingChannel<M> {
   }
 
   /** The number of messages that have arrived and wait to be read. */
- public int backlog() {
- return inbox.size();
- }
+  public int backlog() {
+    return inbox.size();
+  }
 
- /**
+  /**
    * The next message, or null once {@code stop} holds. If {@code stallSeconds} is positive, each
    * change of {@code progress} restarts the timeout with that value.
    */

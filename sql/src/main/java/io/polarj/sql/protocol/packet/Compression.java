@@ -1,13 +1,13 @@
 package io.polarj.sql.protocol.packet;
 
+import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdException;
+import io.polarj.sql.error.SqlError;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
-import java.util.Locale;
-import io.polarj.sql.error.SqlError;
-import com.github.luben.zstd.Zstd;
-import com.github.luben.zstd.ZstdException;
 
 /** The compression that a client has chosen in its handshake. It keeps no state between blocks. */
 public record Compression(Algorithm algorithm, int level) {
@@ -69,7 +69,8 @@ public record Compression(Algorithm algorithm, int level) {
     byte[] block = new byte[length];
     long produced = algorithm == Algorithm.ZSTD ? unzstd(packed, block) : inflate(packed, block);
     if (produced != length) {
-      throw new DataFormatException("the data does not have the " + length + " bytes of its header");
+      throw new DataFormatException(
+          "the data does not have the " + length + " bytes of its header");
     }
     return block;
   }

@@ -1,17 +1,18 @@
 package io.polarj.sql.protocol.packet;
 
-import java.util.function.BooleanSupplier;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.ChannelPromise;
-import java.util.zip.DataFormatException;
+import io.netty.handler.codec.CorruptedFrameException;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
-import io.netty.buffer.Unpooled;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import io.netty.handler.codec.CorruptedFrameException;
+import java.util.function.BooleanSupplier;
+import java.util.zip.DataFormatException;
 
 /**
  * MySQL's compressed protocol, as a layer between TLS and the {@link PacketFramer}. A frame has a
@@ -19,8 +20,8 @@ import io.netty.handler.codec.CorruptedFrameException;
  * plain, and the data. Frames and packets need not share their boundaries.
  *
  * <p>A few kilobytes of input can expand to gigabytes. The codec therefore holds one decompressed
- * frame of at most 16 MiB, and passes it on in slices while the receiver wants more. Confined to the
- * channel's event loop.
+ * frame of at most 16 MiB, and passes it on in slices while the receiver wants more. Confined to
+ * the channel's event loop.
  */
 public final class CompressionCodec extends ChannelDuplexHandler {
   private static final int HEADER_BYTES = 7;
@@ -50,9 +51,11 @@ public final class CompressionCodec extends ChannelDuplexHandler {
   /**
    * Compresses all input, and all output after the next write, which is the reply to the login.
    *
-   * @param wanted whether the receiver takes more packets. Call {@link #deliver} when it does again.
+   * @param wanted whether the receiver takes more packets. Call {@link #deliver} when it does
+   *     again.
    */
-  public static CompressionCodec install(ChannelPipeline pipeline, Compression compression, BooleanSupplier wanted) {
+  public static CompressionCodec install(
+      ChannelPipeline pipeline, Compression compression, BooleanSupplier wanted) {
     CompressionCodec codec = new CompressionCodec(compression, wanted);
     ChannelHandlerContext framer = pipeline.context(PacketFramer.class);
     if (framer == null) {
@@ -116,7 +119,8 @@ public final class CompressionCodec extends ChannelDuplexHandler {
   private boolean readFrame() throws DataFormatException {
     frame = Unpooled.EMPTY_BUFFER;
     if (received.readableBytes() < HEADER_BYTES
-        || received.readableBytes() < HEADER_BYTES + received.getUnsignedMediumLE(received.readerIndex())) {
+        || received.readableBytes()
+            < HEADER_BYTES + received.getUnsignedMediumLE(received.readerIndex())) {
       return false;
     }
     byte[] data = new byte[received.readUnsignedMediumLE()];
@@ -136,7 +140,9 @@ public final class CompressionCodec extends ChannelDuplexHandler {
     SqlException error = SqlError.NET_UNCOMPRESS.with(cause.getMessage());
     byte[] text = ("#" + error.sqlState() + error.getMessage()).getBytes(UTF_8);
     ByteBuf packet = Unpooled.buffer().writeMediumLE(3 + text.length).writeByte(sequence);
-    var _ = context.writeAndFlush(encode(packet.writeByte(0xff).writeShortLE(error.code()).writeBytes(text)));
+    var _ =
+        context.writeAndFlush(
+            encode(packet.writeByte(0xff).writeShortLE(error.code()).writeBytes(text)));
     context.fireExceptionCaught(new CorruptedFrameException(error.getMessage(), cause));
   }
 

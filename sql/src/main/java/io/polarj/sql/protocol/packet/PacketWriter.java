@@ -32,7 +32,7 @@ public final class PacketWriter {
   private int sequence;
   private long handOvers;
   private boolean capturing;
- private boolean countsBytes = true;
+  private boolean countsBytes = true;
 
   /**
    * {@code sink} takes ownership of each filled buffer. {@code awaitWritable} sends those buffers,
@@ -51,11 +51,11 @@ public final class PacketWriter {
   }
 
   /** Leaves Bytes_sent to the sink, which compresses them. */
- public void stopCountingBytes() {
- countsBytes = false;
- }
+  public void stopCountingBytes() {
+    countsBytes = false;
+  }
 
- /** Sets the sequence number of the next packet. */
+  /** Sets the sequence number of the next packet. */
   public void sequence(int next) {
     sequence = next & 0xff;
   }
@@ -154,7 +154,8 @@ public final class PacketWriter {
       return;
     }
     if (countsBytes) {
- statistics.add(StatusCounter.BYTES_SENT, buffer.readableBytes()); }
+      statistics.add(StatusCounter.BYTES_SENT, buffer.readableBytes());
+    }
     ByteBuf full = buffer;
     if (previous != null && previous.refCnt() == 1) {
       buffer = previous.clear(); // The sink has released it.

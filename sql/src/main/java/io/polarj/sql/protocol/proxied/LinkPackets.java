@@ -1,6 +1,5 @@
 package io.polarj.sql.protocol.proxied;
 
-import io.polarj.sql.protocol.packet.Compression;
 import io.netty.buffer.ByteBuf;
 import io.polarj.sql.monitor.SessionStatistics;
 import io.polarj.sql.monitor.StatusCounter;
@@ -8,19 +7,23 @@ import io.polarj.sql.protocol.link.LinkCodec;
 import io.polarj.sql.protocol.link.LinkFrame;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
 import io.polarj.sql.protocol.packet.BlockingChannel;
+import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.packet.PacketFramer;
 import io.polarj.sql.protocol.packet.PacketWriter;
 import java.util.function.LongSupplier;
 
-/** The packets of a client that is connected to the proxy, which frames them and provides TLS and compression. */
+/**
+ * The packets of a client that is connected to the proxy, which frames them and provides TLS and
+ * compression.
+ */
 final class LinkPackets implements PacketChannel {
   /** Bounds what the proxy buffers of a large row. */
   private static final int MAX_DATA_BYTES = 256 * 1024;
 
   private final BlockingChannel<LinkFrame> io;
   private final boolean tls;
- private final boolean compression;
+  private final boolean compression;
   private final SessionStatistics statistics;
   private final PacketWriter writer;
   private LongSupplier writeTimeoutSeconds = () -> 60;
@@ -28,7 +31,7 @@ final class LinkPackets implements PacketChannel {
   LinkPackets(BlockingChannel<LinkFrame> io, LinkFrame.Open open, SessionStatistics statistics) {
     this.io = io;
     this.tls = open.tls();
- this.compression = open.compression();
+    this.compression = open.compression();
     this.statistics = statistics;
     writer =
         new PacketWriter(

@@ -1,21 +1,22 @@
 package io.polarj.sql.protocol.packet;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import java.util.Arrays;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.zip.DataFormatException;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Random;
-import io.netty.buffer.Unpooled;
-import static org.assertj.core.api.Assertions.assertThat;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.zip.DataFormatException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class CompressionCodecTest {
@@ -49,7 +50,11 @@ class CompressionCodecTest {
   }
 
   private static ByteBuf frame(byte[] data, int length) {
-    return Unpooled.buffer().writeMediumLE(data.length).writeByte(0).writeMediumLE(length).writeBytes(data);
+    return Unpooled.buffer()
+        .writeMediumLE(data.length)
+        .writeByte(0)
+        .writeMediumLE(length)
+        .writeBytes(data);
   }
 
   @ParameterizedTest
@@ -62,7 +67,10 @@ class CompressionCodecTest {
     ByteBuf plain = Unpooled.buffer();
     for (int i = 0; i < 200; i++) {
       sent.add(String.valueOf(random.nextLong()).repeat(random.nextInt(1 << random.nextInt(13))));
-      plain.writeMediumLE(sent.getLast().length()).writeByte(0).writeBytes(sent.getLast().getBytes(UTF_8));
+      plain
+          .writeMediumLE(sent.getLast().length())
+          .writeByte(0)
+          .writeBytes(sent.getLast().getBytes(UTF_8));
     }
     ByteBuf wire = Unpooled.buffer();
     while (plain.isReadable()) {
@@ -73,11 +81,15 @@ class CompressionCodecTest {
     while (wire.isReadable()) {
       channel.writeInbound(piece(wire, random).copy());
     }
-    assertThat(packets.stream().map(packet -> packet.payload().toString(UTF_8)).toList().equals(sent)).as("seed %d", seed).isTrue();
+    assertThat(
+            packets.stream().map(packet -> packet.payload().toString(UTF_8)).toList().equals(sent))
+        .as("seed %d", seed)
+        .isTrue();
   }
 
   private static ByteBuf piece(ByteBuf bytes, Random random) {
-    return bytes.readSlice(Math.min(bytes.readableBytes(), random.nextInt(1 << random.nextInt(17))));
+    return bytes.readSlice(
+        Math.min(bytes.readableBytes(), random.nextInt(1 << random.nextInt(17))));
   }
 
   @ParameterizedTest
@@ -97,8 +109,16 @@ class CompressionCodecTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"ZLIB, 999, 0", "ZLIB, 1001, 0", "ZLIB, 1000, 3", "ZSTD, 999, 0", "ZSTD, 1001, 0", "ZSTD, 1000, 3"})
-  void frameOfAnotherSizeOrCutShortGetsError1157(Compression.Algorithm algorithm, int claimed, int cut) {
+  @CsvSource({
+    "ZLIB, 999, 0",
+    "ZLIB, 1001, 0",
+    "ZLIB, 1000, 3",
+    "ZSTD, 999, 0",
+    "ZSTD, 1001, 0",
+    "ZSTD, 1000, 3"
+  })
+  void frameOfAnotherSizeOrCutShortGetsError1157(
+      Compression.Algorithm algorithm, int claimed, int cut) {
     start(algorithm);
     byte[] packed = compression.compress(new byte[1000]);
     channel.writeInbound(frame(Arrays.copyOf(packed, packed.length - cut), claimed));
@@ -113,7 +133,8 @@ class CompressionCodecTest {
     byte[] data = ByteBufUtil.getBytes(reply.skipBytes(7));
     reply.release();
     try {
-      return Unpooled.wrappedBuffer(length == 0 ? data : compression.decompress(data, length)).getUnsignedShortLE(5);
+      return Unpooled.wrappedBuffer(length == 0 ? data : compression.decompress(data, length))
+          .getUnsignedShortLE(5);
     } catch (DataFormatException e) {
       throw new AssertionError(e);
     }
