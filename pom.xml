@@ -42,6 +42,7 @@
     <prometheus.version>1.7.0</prometheus.version>
     <jackson.version>2.22.3</jackson.version>
     <zstd.version>1.5.7-9</zstd.version>
+    <binlog-connector.version>0.41.5</binlog-connector.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <bouncycastle.version>1.84</bouncycastle.version>
     <chartjs.version>4.4.1</chartjs.version>
@@ -135,6 +136,7 @@
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.22</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>
+      <dependency><groupId>io.debezium</groupId><artifactId>mysql-binlog-connector-java</artifactId><version>${binlog-connector.version}</version></dependency>
       <dependency>
         <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${aws-sdk.version}</version>
         <exclusions>

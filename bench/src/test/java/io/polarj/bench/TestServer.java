@@ -1,12 +1,15 @@
 package io.polarj.bench;
 
 import io.polarj.bench.jdbc.Endpoint;
+import io.polarj.engine.api.BinlogSettings;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.pfs.local.LocalFileSystem;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.follow.Follower;
 import io.polarj.sql.protocol.Listener;
 import io.polarj.sql.protocol.MySqlServer;
 import io.polarj.sql.protocol.ServerContext;
@@ -17,7 +20,9 @@ import io.polarj.sql.session.SessionServices;
 import io.polarj.sql.variable.GlobalVariables;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 
 /** A server on local files, with a read-write and a read-only port on loopback. */
 public final class TestServer implements AutoCloseable {
@@ -25,6 +30,7 @@ public final class TestServer implements AutoCloseable {
   private final MySqlServer server;
   private final int port;
   private final int readOnlyPort;
+  private Optional<Follower> follower = Optional.empty();
 
   public TestServer(Path directory) throws IOException {
     engine =
@@ -46,6 +52,15 @@ public final class TestServer implements AutoCloseable {
     readOnlyPort = server.listen(new Listener("127.0.0.1", 0, true));
   }
 
+  /** Lets the server write a binary log, and follow that of another. */
+  public TestServer withBinlog() {
+    engine.raiseFormatLevel(FormatLevel.NEWEST);
+    engine.binlog().turnOn(() -> new BinlogSettings(0, 1L << 30, 1 << 20));
+    follower =
+        Optional.of(Follower.open(server.context().services(), server.context().engine(), "test"));
+    return this;
+  }
+
   public Endpoint endpoint(String database) {
     return new Endpoint("jdbc:mariadb://127.0.0.1:" + port + "/" + database, "root", "", true);
   }
@@ -58,6 +73,7 @@ public final class TestServer implements AutoCloseable {
   @Override
   public void close() {
     server.close();
+    follower.ifPresent(running -> running.close(Duration.ofMinutes(1)));
     engine.close();
   }
 }

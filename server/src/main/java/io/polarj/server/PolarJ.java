@@ -22,7 +22,9 @@ import io.polarj.server.config.StartException;
 import io.polarj.server.config.SupportedPlatform;
 import io.polarj.server.ctl.CtlCommand;
 import io.polarj.server.ctl.HostCommand;
+import io.polarj.server.history.BinlogChainCommand;
 import io.polarj.server.history.HistoryCommand;
+import io.polarj.server.migrate.MigrateCommand;
 import io.polarj.server.pfs.PfsCommand;
 import io.polarj.server.security.CertsCommand;
 import io.polarj.server.setup.InitCommand;
@@ -59,6 +61,7 @@ import picocli.CommandLine.Command;
       BackupCommand.class,
       RestoreCommand.class,
       BranchCommand.class,
+      MigrateCommand.class,
       UpgradeCommand.class,
       CertsCommand.class,
       SqlCommand.class,
@@ -132,6 +135,7 @@ public final class PolarJ implements Runnable {
   static CommandLine everything() {
     CommandLine line = new CommandLine(new PolarJ());
     CommandLine bench = line.getSubcommands().get("bench");
+    bench.addSubcommand(new BinlogChainCommand());
     bench.addSubcommand(new FaultsCommand());
     bench.addSubcommand(new FailoverCommand());
     bench.addSubcommand(new HistoryCommand());

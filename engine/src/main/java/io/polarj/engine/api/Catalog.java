@@ -8,6 +8,9 @@ import java.util.stream.Stream;
 
 /** The schemas and tables of a database. Their names are case-sensitive. Thread-safe. */
 public interface Catalog {
+  /** Holds the server's own tables. Only a lookup by name finds it and them. */
+  String INTERNAL_SCHEMA = "#polarj";
+
   /** Changes with every DDL statement. */
   long version();
 

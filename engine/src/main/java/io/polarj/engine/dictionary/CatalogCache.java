@@ -69,7 +69,7 @@ public final class CatalogCache implements Catalog {
 
   @Override
   public List<String> schemas() {
-    return List.copyOf(view.schemas().keySet());
+    return view.schemas().keySet().stream().filter(name -> !name.equals(INTERNAL_SCHEMA)).toList();
   }
 
   @Override
@@ -112,7 +112,7 @@ public final class CatalogCache implements Catalog {
     List<TableDef> found = new ArrayList<>(0);
     for (ObjectName name : index.find(prefix)) {
       StoredTable table = view.table(name);
-      if (table != null) {
+      if (table != null && !name.schema().equals(INTERNAL_SCHEMA)) {
         found.add(table.def());
       }
     }

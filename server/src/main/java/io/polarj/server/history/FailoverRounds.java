@@ -85,7 +85,7 @@ final class FailoverRounds {
     return view;
   }
 
-  private static boolean allServe(TopologyView view) {
+  static boolean allServe(TopologyView view) {
     return view.servingPrimary().isPresent()
         && Collections.frequency(view.states().values(), MemberState.REPLICA)
             == view.topology().members().size() - 1;

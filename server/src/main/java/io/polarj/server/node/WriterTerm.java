@@ -10,11 +10,13 @@ import io.polarj.pfs.file.PolarFile;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Network;
 import io.polarj.replication.failover.PrimaryLease;
+import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.StopProgress;
 import io.polarj.server.role.VolumeAccess;
 import io.polarj.sql.exec.ReplicationSource;
+import io.polarj.sql.follow.Follower;
 import io.polarj.sql.protocol.MySqlServer;
 import io.polarj.sql.scheduler.EventScheduler;
 import io.polarj.sql.session.UserLocks;
@@ -38,10 +40,16 @@ final class WriterTerm {
   /** The time that proxied sessions get to reclaim their user locks on a new primary. */
   private static final Duration USER_LOCK_GRACE = Duration.ofSeconds(3);
 
+  /** A switchover leaves a longer rollback of the applier to the next primary. */
+  private static final Duration APPLIER_STOP_LIMIT = Duration.ofSeconds(1);
+
+  private static final Duration APPLIER_CLOSE_LIMIT = Duration.ofSeconds(10);
+
   private final WriterContext context;
   private final WriterService service;
   private final MySqlServer server;
   private final EventScheduler events;
+  private final Optional<Follower> follower;
   private final MemorySegment probeBlock =
       Arena.ofAuto().allocate(VolumeDevice.ALIGNMENT, VolumeDevice.ALIGNMENT);
   private volatile boolean serving;
@@ -63,6 +71,15 @@ final class WriterTerm {
                 .map(ReplicationSource::address)
                 .orElse(context.node().primarySqlAddress()));
     events = new EventScheduler(server);
+    ClusterIdentity cluster = context.node().cluster();
+    follower =
+        service.engine().readOnly()
+            ? Optional.empty()
+            : Optional.of(
+                Follower.open(
+                    server.context().services(),
+                    server.context().engine(),
+                    Long.toHexString(cluster.clusterId()) + "/" + cluster.volume()));
   }
 
   private static WriterService openService(WriterContext context) {
@@ -97,6 +114,7 @@ final class WriterTerm {
     if (!service.engine().readOnly()) {
       events.start();
     }
+    follower.ifPresent(Follower::resume);
   }
 
   private UserLocks userLocks() {
@@ -138,10 +156,16 @@ final class WriterTerm {
   void halt(boolean drain) {
     serving = false;
     events.close();
-    boolean idle = drain && server.drain(context.node().settings().get(Keys.DRAIN_TIMEOUT));
+    boolean applierEnded = stopFollowing(drain ? APPLIER_STOP_LIMIT : Duration.ZERO);
+    boolean idle =
+        drain && server.drain(context.node().settings().get(Keys.DRAIN_TIMEOUT)) && applierEnded;
     server.disconnect();
     stopWaitingForStorage();
     service.halt(idle);
+  }
+
+  private boolean stopFollowing(Duration limit) {
+    return follower.map(running -> running.close(limit)).orElse(true);
   }
 
   void stopWaitingForStorage() {
@@ -172,6 +196,7 @@ final class WriterTerm {
     events.close();
     service.abortCommitWaits();
     reporting(() -> "ending client sessions", server::closeClients);
+    reporting(() -> "stopping replication from MySQL", () -> stopFollowing(APPLIER_CLOSE_LIMIT));
   }
 
   private void end(Runnable stopService) {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that choose the server and the account. */
-final class SqlTarget {
+public final class SqlTarget {
   private static final int DEFAULT_PORT = 3406;
 
   @Mixin private DataOption data;
@@ -55,7 +55,7 @@ final class SqlTarget {
       description = "Use TLS, and verify the server against this PEM certificate.")
   private String certificate;
 
-  Connection connect() {
+  public Connection connect() {
     boolean local = host == null && (port == null || DataDirectory.inUse(data.path()));
     Address server =
         local

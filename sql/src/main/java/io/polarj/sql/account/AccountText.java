@@ -1,9 +1,11 @@
 package io.polarj.sql.account;
 
 import io.polarj.sql.account.Resource.Level;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -76,11 +78,21 @@ public final class AccountText {
 
   public static String createUser(Account account, boolean withHash) {
     Account.Login login = account.login();
-    String hash = login.credentials().nativeHash();
+    String hash = login.credentials().authenticationString();
+    // A salt can hold quotes and control characters.
+    String literal =
+        login.credentials().importedHash().isEmpty()
+            ? "'" + hash + "'"
+            : "0x"
+                + HexFormat.of()
+                    .withUpperCase()
+                    .formatHex(hash.getBytes(StandardCharsets.US_ASCII));
     return "CREATE USER "
         + account.name().toSql()
-        + " IDENTIFIED WITH 'mysql_native_password'"
-        + (hash.isEmpty() ? "" : " AS '" + (withHash ? hash : "<secret>") + "'")
+        + " IDENTIFIED WITH '"
+        + login.credentials().plugin()
+        + "'"
+        + (hash.isEmpty() ? "" : " AS " + (withHash ? literal : "'<secret>'"))
         + (account.defaultRoles().isEmpty() ? "" : " DEFAULT ROLE " + names(account.defaultRoles()))
         + (login.requireSsl() ? " REQUIRE SSL" : " REQUIRE NONE")
         + limits(login)

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The authentication string that MySQL stores for caching_sha2_password: SHA-crypt with SHA-256.
@@ -15,6 +17,12 @@ public final class CachingSha2Hash {
       "./0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
   private static final int SALT_BYTES = 20;
   private static final int ROUNDS = 5000;
+  private static final int MAX_PASSWORD_BYTES = 256;
+
+  /** Thousands of rounds in hexadecimal, the salt and the digest. */
+  private static final Pattern FORMAT =
+      Pattern.compile("\\$A\\$(\\p{XDigit}{3})\\$(\\p{ASCII}{20})([./\\p{Alnum}]{43})");
+
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private CachingSha2Hash() {}
@@ -23,11 +31,27 @@ public final class CachingSha2Hash {
   public static String of(String password) {
     StringBuilder salt = new StringBuilder();
     RANDOM.ints(SALT_BYTES, 0, ALPHABET.length()).forEach(i -> salt.append(ALPHABET.charAt(i)));
-    byte[] digest = digest(password.getBytes(UTF_8), salt.toString().getBytes(UTF_8));
+    byte[] digest = digest(password.getBytes(UTF_8), salt.toString().getBytes(UTF_8), ROUNDS);
     return "$A$005$" + salt + encode(digest);
   }
 
-  private static byte[] digest(byte[] password, byte[] salt) {
+  public static boolean isValid(String hash) {
+    return FORMAT.matcher(hash).matches();
+  }
+
+  /** Whether the password has this valid hash. */
+  public static boolean matches(String hash, byte[] password) {
+    Matcher parts = FORMAT.matcher(hash);
+    if (!parts.matches() || password.length > MAX_PASSWORD_BYTES) {
+      return false;
+    }
+    byte[] digest =
+        digest(
+            password, parts.group(2).getBytes(UTF_8), 1000 * Integer.parseInt(parts.group(1), 16));
+    return MessageDigest.isEqual(encode(digest).getBytes(UTF_8), parts.group(3).getBytes(UTF_8));
+  }
+
+  private static byte[] digest(byte[] password, byte[] salt, int rounds) {
     MessageDigest sha = sha256();
     sha.update(password);
     sha.update(salt);
@@ -41,7 +65,7 @@ public final class CachingSha2Hash {
     byte[] digest = sha.digest();
     byte[] passwordBytes = cycle(repeated(sha, password, password.length), password.length);
     byte[] saltBytes = cycle(repeated(sha, salt, 16 + Byte.toUnsignedInt(digest[0])), salt.length);
-    for (int round = 0; round < ROUNDS; round++) {
+    for (int round = 0; round < rounds; round++) {
       boolean odd = round % 2 != 0;
       sha.update(odd ? passwordBytes : digest);
       if (round % 3 != 0) {

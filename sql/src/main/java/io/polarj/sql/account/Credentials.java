@@ -9,7 +9,8 @@ import java.util.Locale;
 
 /**
  * The verifiers of a password, in hexadecimal: its double SHA-1 and double SHA-256 hashes. Both are
- * empty without a password. Only the first is known for an imported mysql_native_password hash.
+ * empty without a password. Only the first is known for an imported mysql_native_password hash. For
+ * one of caching_sha2_password, the second holds that hash instead.
  */
 public record Credentials(String sha1, String sha256) {
   public static final Credentials NONE = new Credentials("", "");
@@ -29,6 +30,28 @@ public record Credentials(String sha1, String sha256) {
       throw SqlError.PASSWORD_FORMAT.with();
     }
     return new Credentials(hash.replace("*", "").toLowerCase(Locale.ROOT), "");
+  }
+
+  /** Imports the authentication string of caching_sha2_password. */
+  public static Credentials ofSha2Hash(String hash) {
+    if (!hash.isEmpty() && !CachingSha2Hash.isValid(hash)) {
+      throw SqlError.PASSWORD_FORMAT.with();
+    }
+    return new Credentials("", hash);
+  }
+
+  /** The salted hash that {@link #ofSha2Hash} has imported, or empty. */
+  public String importedHash() {
+    return sha1.isEmpty() ? sha256 : "";
+  }
+
+  /** The plugin to which {@link #authenticationString} belongs. */
+  public String plugin() {
+    return importedHash().isEmpty() ? "mysql_native_password" : "caching_sha2_password";
+  }
+
+  public String authenticationString() {
+    return importedHash().isEmpty() ? nativeHash() : importedHash();
   }
 
   public String nativeHash() {

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 public final class Passwords {
   private static final Pattern INTRODUCER =
       Pattern.compile(
-          "(?i)\\b(IDENTIFIED\\s++(BY|WITH)|SET\\s++PASSWORD|IDENTIFIED(?=\\s*+[/#*-]))\\b");
+          "(?i)\\b(IDENTIFIED\\s++(BY|WITH)|SET\\s++PASSWORD|(SOURCE|MASTER)_PASSWORD|IDENTIFIED(?=\\s*+[/#*-]))\\b");
 
   private Passwords() {}
 

@@ -149,6 +149,9 @@ final class AccountChanges {
     if (options.limits().values().stream().anyMatch(limit -> limit > 0)) {
       session.services().engine().requireFormat(FormatLevel.V0_3, "An account limit");
     }
+    if (user.credentials() != null && !user.credentials().importedHash().isEmpty()) {
+      session.services().engine().requireFormat(FormatLevel.V0_3, "A caching_sha2_password hash");
+    }
     Map<ResourceLimit, Long> limits = new HashMap<>(old.limits());
     limits.putAll(options.limits());
     return new Account.Login(

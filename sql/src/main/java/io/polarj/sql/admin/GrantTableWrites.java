@@ -223,6 +223,9 @@ final class GrantTableWrites {
     if (!account.login().limits().isEmpty()) {
       storage.requireFormat(FormatLevel.V0_3, "An account limit");
     }
+    if (!account.login().credentials().importedHash().isEmpty()) {
+      storage.requireFormat(FormatLevel.V0_3, "A caching_sha2_password hash");
+    }
     return storage.formatLevel().atLeast(FormatLevel.V0_3)
         ? account
         : AccountCatalog.inFormerFormat(account);

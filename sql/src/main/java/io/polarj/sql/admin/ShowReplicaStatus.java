@@ -1,11 +1,16 @@
 package io.polarj.sql.admin;
 
 import io.polarj.sql.exec.ReplicationSource;
+import io.polarj.sql.exec.SqlEngine;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** SHOW REPLICA STATUS with MySQL 8.4's columns. Log positions are redo LSNs. */
+/**
+ * SHOW REPLICA STATUS with MySQL 8.4's columns. A primary reports its MySQL source. Other nodes
+ * report the node that they follow, with redo LSNs as log positions.
+ */
 final class ShowReplicaStatus {
   /** A leading # marks a numeric column. */
   private static final String COLUMNS =
@@ -28,7 +33,9 @@ final class ShowReplicaStatus {
   private ShowReplicaStatus() {}
 
   /** {@code legacyNames} selects the column names of SHOW SLAVE STATUS. */
-  static ShowTable table(Optional<ReplicationSource> source, boolean legacyNames) {
+  static ShowTable table(SqlEngine engine, boolean legacyNames) {
+    Optional<ReplicationSource> source = engine.server().source();
+    Map<String, Object> external = engine.replicaControl().status();
     ShowTable table = new ShowTable();
     List<Object> row = new ArrayList<>();
     for (String column : COLUMNS.strip().split("\\s+", -1)) {
@@ -41,9 +48,16 @@ final class ShowReplicaStatus {
       } else {
         table.text(label);
       }
-      source.ifPresent(present -> row.add(value(present, name, numeric)));
+      row.add(
+          source.isPresent()
+              ? value(source.get(), name, numeric)
+              : external.getOrDefault(name, unset(name, numeric)));
     }
-    return source.isPresent() ? table.row(row.toArray()) : table;
+    return source.isPresent() || !external.isEmpty() ? table.row(row.toArray()) : table;
+  }
+
+  private static Object unset(String column, boolean numeric) {
+    return column.equals("SQL_Remaining_Delay") ? null : numeric ? (Object) 0L : "";
   }
 
   private static Object value(ReplicationSource source, String column, boolean numeric) {
@@ -64,8 +78,7 @@ final class ShowReplicaStatus {
       case "Source_UUID" -> source.serverUuid();
       case "Until_Condition" -> "None";
       case "Source_SSL_Allowed", "Source_SSL_Verify_Server_Cert" -> "No";
-      case "SQL_Remaining_Delay" -> null;
-      default -> numeric ? 0L : "";
+      default -> unset(column, numeric);
     };
   }
 }

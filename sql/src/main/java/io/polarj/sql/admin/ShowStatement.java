@@ -85,8 +85,9 @@ public final class ShowStatement {
       case COLLATION -> collations();
       case CHARACTER_SET -> characterSets();
 
-      case REPLICA_STATUS -> ShowReplicaStatus.table(engine.server().source(), false);
-      case SLAVE_STATUS -> ShowReplicaStatus.table(engine.server().source(), true);
+      case REPLICA_STATUS -> ShowReplicaStatus.table(engine, false);
+      case SLAVE_STATUS -> ShowReplicaStatus.table(engine, true);
+
       case REPLICAS -> ShowReplicas.table(engine.server().replicas(), session, false);
       case SLAVE_HOSTS -> ShowReplicas.table(engine.server().replicas(), session, true);
       case PLUGINS -> plugins();

@@ -30,6 +30,7 @@ public sealed interface Statement {
           ViewCommand,
           AccountCommand,
           BinlogCommand,
+          ReplicaCommand,
           NamedCommand,
           Show {}
 

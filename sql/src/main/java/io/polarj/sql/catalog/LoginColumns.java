@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.polarj.sql.account.Account;
+import io.polarj.sql.account.CachingSha2Hash;
 import io.polarj.sql.account.Credentials;
 import io.polarj.sql.account.ResourceLimit;
 import java.util.EnumMap;
@@ -40,11 +41,11 @@ final class LoginColumns {
     Credentials credentials = login.credentials();
     Row row =
         Row.of("ssl_type", login.requireSsl() ? "ANY" : "")
-            .and("plugin", NATIVE)
-            .and("authentication_string", credentials.nativeHash())
+            .and("plugin", credentials.plugin())
+            .and("authentication_string", credentials.authenticationString())
             .and("account_locked", login.locked());
     login.limits().forEach((limit, value) -> row.and(LIMITS.get(limit), value));
-    return credentials.sha256().isEmpty()
+    return credentials.sha256().isEmpty() || !credentials.importedHash().isEmpty()
         ? row
         : row.and(
             "User_attributes",
@@ -76,7 +77,8 @@ final class LoginColumns {
   private static boolean hasKnownPassword(String plugin, String hash) {
     return hash.isEmpty()
         ? List.of(NATIVE, "caching_sha2_password", "sha256_password").contains(plugin)
-        : plugin.equals(NATIVE) && hash.matches("\\*\\p{XDigit}{40}");
+        : (plugin.equals(NATIVE) && hash.matches("\\*\\p{XDigit}{40}"))
+            || (plugin.equals("caching_sha2_password") && CachingSha2Hash.isValid(hash));
   }
 
   /** Null if PolarJ enforces all that the row demands. */
@@ -95,6 +97,9 @@ final class LoginColumns {
   }
 
   private static Credentials credentials(String hash, JsonNode attributes) {
+    if (CachingSha2Hash.isValid(hash)) {
+      return Credentials.ofSha2Hash(hash);
+    }
     Credentials imported = Credentials.ofNativeHash(hash);
     String sha256 = attributes.path(SHA256).path(hash).asText();
     return !hash.isEmpty() && sha256.matches("[0-9a-f]{64}")

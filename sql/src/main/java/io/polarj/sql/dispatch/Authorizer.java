@@ -40,6 +40,7 @@ import io.polarj.sql.ast.NamedCommand;
 import io.polarj.sql.ast.PartitionAction;
 import io.polarj.sql.ast.ProgramCommand;
 import io.polarj.sql.ast.ProgramDdl;
+import io.polarj.sql.ast.ReplicaCommand;
 import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.ast.Show;
 import io.polarj.sql.ast.Statement;
@@ -80,6 +81,7 @@ final class Authorizer {
       case SessionCommand command -> sessionCommand(command);
       case AccountCommand command -> account(command);
       case BinlogCommand command -> binlog(command);
+      case ReplicaCommand _ -> privileges.requireGlobal(SUPER);
       case ProgramDdl ddl -> programDdl(ddl);
       case ProgramCommand.Call call ->
           privileges.require(Privilege.EXECUTE, routine(RoutineKind.PROCEDURE, call.name()));

@@ -18,6 +18,7 @@ import io.polarj.sql.ast.LoadData;
 import io.polarj.sql.ast.NamedCommand;
 import io.polarj.sql.ast.ProgramCommand;
 import io.polarj.sql.ast.ProgramDdl;
+import io.polarj.sql.ast.ReplicaCommand;
 import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.ast.Show;
 import io.polarj.sql.ast.Statement;
@@ -217,6 +218,7 @@ public final class StatementExecutor {
       case AccountCommand command -> new AccountStatements(engine, session).run(command, sink);
       case BinlogCommand command -> new BinlogStatements(engine, session).run(command, sink);
       case SessionCommand command -> sessionStatements.run(command, sink);
+      case ReplicaCommand command -> engine.replicaControl().run(command, session, sink);
       case ViewCommand command -> views.run(command, sink);
       case Statement.RenameTable rename when views.renamesViews(rename) ->
           views.rename(rename, sink);
@@ -256,6 +258,7 @@ public final class StatementExecutor {
           SessionCommand.Xa _,
           SessionCommand.XaRecover _,
           SessionCommand.Standby _,
+          ReplicaCommand _,
           AccountCommand _,
           ViewCommand _,
           ProgramDdl _,

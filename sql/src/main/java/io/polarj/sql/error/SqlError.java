@@ -49,6 +49,33 @@ public enum SqlError {
       "HY000",
       "Incorrect prefix key; the used key part isn't a string, the used length is longer than the key part, or the storage engine doesn't support unique prefix keys"),
   CANT_DROP_FIELD_OR_KEY(1091, "42000", "Can't DROP '%s'; check that column/key exists"),
+  KEY_NOT_FOUND(1032, "HY000", "Can't find record in '%s'"),
+  BAD_REPLICA(
+      1200,
+      "HY000",
+      "The server is not configured as replica; fix with CHANGE REPLICATION SOURCE TO"),
+  BAD_REPLICA_UNTIL_COND(
+      1277, "HY000", "Incorrect parameter or combination of parameters for START REPLICA UNTIL"),
+  REPLICA_INCIDENT(
+      1590,
+      "HY000",
+      "The source has changed data without logging it (LOST_EVENTS); copy the data again"),
+  REPLICA_FATAL_ERROR(1593, "HY000", "Fatal error: %s"),
+  CORRUPT_EVENT(1610, "HY000", "Corrupted replication event was detected: %s"),
+  REPLICA_CONVERSION_FAILED(1677, "HY000", "Table '%s' cannot take the source's rows: %s"),
+  BAD_REPLICA_AUTO_POSITION(
+      1776,
+      "HY000",
+      "Parameters SOURCE_LOG_FILE and SOURCE_LOG_POS cannot be set when SOURCE_AUTO_POSITION is active."),
+  REPLICA_MUST_STOP(
+      3081,
+      "HY000",
+      "This operation cannot be performed with running replication threads; run STOP REPLICA FOR CHANNEL '' first"),
+  REPLICA_WAS_RUNNING(3083, "HY000", "Replication thread(s) for channel '' are already running."),
+  REPLICA_WAS_NOT_RUNNING(
+      3084, "HY000", "Replication thread(s) for channel '' are already stopped."),
+  CANT_APPLY_JSON_DIFF(
+      3648, "HY000", "Could not apply a JSON diff: the local document differs at %s"),
   NO_SUCH_THREAD(1094, "HY000", "Unknown thread id: %d"),
   NO_TABLES_USED(1096, "HY000", "No tables used"),
   TABLE_NOT_LOCKED_FOR_WRITE(

@@ -5,7 +5,9 @@ import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableStore;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.schema.ColumnDef;
 import io.polarj.sql.ast.Statement;
+import io.polarj.sql.ast.TableName;
 import io.polarj.sql.bind.Binder;
 import io.polarj.sql.bind.BoundQuery;
 import io.polarj.sql.binlog.capture.ChangeCapture;
@@ -17,6 +19,7 @@ import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.variable.Variables;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -72,12 +75,29 @@ public final class DdlRunner {
         names,
         true,
         () -> {
-          engine.changeObjects(change, waitSeconds);
+          engine.changeObjects(
+              objects -> {
+                CatalogObjects changed = change.apply(objects);
+                changed
+                    .differences(objects)
+                    .forEach(key -> session.requireSchemaWritable(key.schema()));
+                return changed;
+              },
+              waitSeconds);
           return 0;
         });
   }
 
+  /** The values that rows get which do not name the column. */
+  public Supplier<Object> defaultValues(ColumnDef column, SessionContext session) {
+    return new ColumnDefaults(binder).values(column, session);
+  }
+
   void run(SessionContext session, Statement.Ddl ddl, ResultSink sink) {
+    if (ddl instanceof Statement.AlterDatabase alter) {
+      session.requireSchemaWritable(
+          new TableName(alter.name(), "").qualified(session.currentSchema()).schema());
+    }
     if (!DdlTarget.onlyTemporary(ddl, session)) {
       begin(session);
     } else if (!ddl.temporary()) {

@@ -51,6 +51,7 @@ public final class SqlEngine {
   private final PlanProvider plans;
   private final PlanRunner runner;
   private final DdlRunner ddlRunner;
+  private volatile ReplicaControl replicaControl = ReplicaControl.NONE;
 
   public SqlEngine(Engine engine, ServerInfo server) {
     this(engine, server, MemoryPool.HEAP, SpillSpace.inSystemDirectory());
@@ -255,6 +256,14 @@ public final class SqlEngine {
 
   public DdlRunner ddl() {
     return ddlRunner;
+  }
+
+  public ReplicaControl replicaControl() {
+    return replicaControl;
+  }
+
+  public void replicaControl(ReplicaControl control) {
+    replicaControl = control;
   }
 
   public StoredViews views() {

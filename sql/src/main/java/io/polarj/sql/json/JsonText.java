@@ -132,6 +132,15 @@ public final class JsonText {
         : real;
   }
 
+  /** The value that a document has after its text is stored again: its decimals are doubles. */
+  public static String asReloaded(String printed) {
+    try {
+      return printed.isEmpty() ? "null" : print(parse(printed));
+    } catch (Invalid e) {
+      throw new IllegalArgumentException("not a JSON value: " + printed, e);
+    }
+  }
+
   /** The number of levels in a document. A scalar or an empty container has one. */
   public static long depth(JsonNode node) {
     long deepest = 0;

@@ -202,10 +202,9 @@ final class AccountParser {
         throw SqlError.PLUGIN_IS_NOT_LOADED.with(plugin);
       }
       if (tokens.accept("AS")) {
-        if (!nativePlugin) {
-          throw SqlError.NOT_SUPPORTED_YET.with("importing a caching_sha2_password hash");
-        }
-        return Credentials.ofNativeHash(string());
+        String hash =
+            tokens.peek().kind() == TokenKind.BYTES ? TokenCursor.string(tokens.next()) : string();
+        return nativePlugin ? Credentials.ofNativeHash(hash) : Credentials.ofSha2Hash(hash);
       }
       if (!tokens.peek().is("BY")) {
         return Credentials.NONE;

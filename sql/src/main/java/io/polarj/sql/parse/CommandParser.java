@@ -56,6 +56,10 @@ final class CommandParser {
     if (binlog != null) {
       return binlog;
     }
+    Supplier<Statement.Command> replica = new ReplicaParser(tokens).production(first);
+    if (replica != null) {
+      return replica;
+    }
     Supplier<Statement.Command> view = new ViewParser(tokens).production(first);
     if (view != null) {
       return view;

@@ -5,6 +5,7 @@ import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.Collation;
 import io.polarj.sql.account.Account;
 import io.polarj.sql.account.AccountName;
+import io.polarj.sql.account.Credentials;
 import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
@@ -12,6 +13,7 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.protocol.auth.Accounts;
 import io.polarj.sql.protocol.auth.AuthPlugin;
+import io.polarj.sql.protocol.auth.ImportedPasswords;
 import io.polarj.sql.protocol.packet.Capabilities;
 import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.sql.protocol.packet.PacketChannel;
@@ -98,13 +100,12 @@ public final class Handshake {
     String host = Accounts.hostName(client);
     try {
       Account account = server.accounts().find(user, client, session.services().engine().catalog());
-      AuthPlugin plugin =
-          account != null && account.login().credentials().nativeOnly()
-              ? AuthPlugin.NATIVE
-              : Objects.requireNonNullElse(named, server.defaultPlugin());
+      Credentials credentials = account == null ? Credentials.NONE : account.login().credentials();
+      AuthPlugin plugin = choosePlugin(credentials, named);
       byte[] answer = plugin == named && firstAnswer != null ? firstAnswer : switchTo(plugin);
+      boolean fast = Accounts.proves(credentials, plugin, answer, nonce);
       if (account == null
-          || !Accounts.proves(account.login().credentials(), plugin, answer, nonce)
+          || !(fast || (answer.length > 0 && sendsPassword(credentials)))
           || (account.login().requireSsl() && !encrypted)) {
         throw SqlError.ACCESS_DENIED.with(user, host, answer.length > 0 ? "YES" : "NO");
       }
@@ -119,7 +120,7 @@ public final class Handshake {
           .accountUsage()
           .logIn(
               session, account, configured ? 0 : session.variable(Variables.MAX_USER_CONNECTIONS));
-      if (plugin == AuthPlugin.SHA2 && answer.length > 0) {
+      if (plugin == AuthPlugin.SHA2 && answer.length > 0 && fast) {
         channel.writer().begin().writeByte(1).writeByte(3).end(); // fast authentication succeeded
       }
       session.security().logIn(account.name(), server.accounts().configuredUsers());
@@ -127,6 +128,31 @@ public final class Handshake {
       throw EngineErrors.translated(e, "", "");
     }
     session.user(user + "@" + host);
+  }
+
+  /** An imported hash can verify only its own method. */
+  private AuthPlugin choosePlugin(Credentials credentials, AuthPlugin named) {
+    if (credentials.nativeOnly()) {
+      return AuthPlugin.NATIVE;
+    }
+    return credentials.importedHash().isEmpty()
+        ? Objects.requireNonNullElse(named, server.defaultPlugin())
+        : AuthPlugin.SHA2;
+  }
+
+  /** Asks for the password itself if the account has an imported hash, and verifies it. */
+  private boolean sendsPassword(Credentials credentials) throws PacketChannel.Closed {
+    if (credentials.importedHash().isEmpty()) {
+      return false;
+    }
+    channel.writer().begin().writeByte(1).writeByte(4).end(); // full authentication is needed
+    byte[] answer = readAnswer();
+    if (!encrypted && Arrays.equals(answer, new byte[] {2})) { // a request for the public key
+      channel.writer().begin().writeByte(1).writeBytes(ImportedPasswords.publicKey()).end();
+      answer = readAnswer();
+    }
+    return ImportedPasswords.verify(
+        credentials, encrypted ? answer : ImportedPasswords.decrypt(answer, nonce));
   }
 
   private void greet() {
@@ -244,10 +270,14 @@ public final class Handshake {
     PacketWriter out = channel.writer();
     out.begin().writeByte(0xfe).writeNulTerminated(plugin.pluginName());
     out.writeBytes(nonce).writeByte(0).end();
+    return readAnswer();
+  }
+
+  private byte[] readAnswer() throws PacketChannel.Closed {
     channel.flush();
     PacketFramer.Packet packet = channel.read(session.variable(Variables.CONNECT_TIMEOUT));
     try {
-      out.sequence(packet.sequence() + 1);
+      channel.writer().sequence(packet.sequence() + 1);
       return withoutTerminator(packet.reader().readRest());
     } finally {
       packet.payload().release();

@@ -61,6 +61,18 @@ public final class PrivateMysql implements AutoCloseable {
     return startOn(freePort(), options);
   }
 
+  /** Starts a server that writes a binary log with GTIDs, as a source or a replica. */
+  public static PrivateMysql startWithBinlog(int serverId, String... options) throws IOException {
+    Stream<String> binlog =
+        Stream.of(
+            "--log-bin=binlog",
+            "--sync-binlog=0",
+            "--server-id=" + serverId,
+            "--gtid-mode=ON",
+            "--enforce-gtid-consistency=ON");
+    return start(Stream.concat(binlog, Stream.of(options)).toArray(String[]::new));
+  }
+
   /** Starts a server on the given port, and returns when it accepts connections. */
   public static PrivateMysql startOn(int port, String... options) throws IOException {
     PrivateMysql server = new PrivateMysql(port, List.of(options));

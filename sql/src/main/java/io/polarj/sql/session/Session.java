@@ -58,6 +58,7 @@ public final class Session implements SessionContext, Client {
   private final TemporaryTables temporaryTables;
   private final SessionSecurity security;
   private final WriteAdmission writes;
+  private final SchemaGuard schemas;
   private final SessionStatistics statistics = new SessionStatistics();
   private final SessionPlacement placement = new SessionPlacement(this);
   private final CurrentDatabase database;
@@ -78,6 +79,7 @@ public final class Session implements SessionContext, Client {
     this.database = new CurrentDatabase(services, variables);
     this.security = new SessionSecurity(services.engine(), variables);
     this.writes = new WriteAdmission(services.globals(), security);
+    this.schemas = new SchemaGuard(services.sessions(), security);
     this.warnings = new Warnings(variables);
     this.consistency = new SessionConsistency(services.engine(), this);
     this.tracker = new SessionTracker(this, variables.values());
@@ -109,6 +111,7 @@ public final class Session implements SessionContext, Client {
     changed(StateKey.Kind.USER_LOCKS.key());
     variables.userNames().forEach(name -> changed(StateKey.Kind.USER_VARIABLE.key(name)));
     variables.reset();
+    replicating(false);
     statistics.reset();
     refreshDatabaseCollation();
     consistency.position(LogPosition.NONE);
@@ -362,11 +365,29 @@ public final class Session implements SessionContext, Client {
 
   @Override
   public void requireTable(String schema, String table, boolean writes) {
+    schemas.require(schema, writes);
     locks.requireTable(schema, table, writes);
   }
 
   @Override
+  public void requireSchemaWritable(String schema) {
+    schemas.require(schema, true);
+  }
+
+  @Override
+  public boolean replicating() {
+    return schemas.replicating();
+  }
+
+  /** A session that replicates may write despite read_only and to the databases of a migration. */
+  public void replicating(boolean value) {
+    schemas.replicating(value);
+    writes.exempt(value);
+  }
+
+  @Override
   public long runDdl(List<ObjectName> names, boolean exclusive, LongSupplier ddl) {
+    names.forEach(name -> requireSchemaWritable(name.schema()));
     long start = System.nanoTime();
     long affected = locks.runDdl(names, exclusive, ddl);
     consistency.committed();

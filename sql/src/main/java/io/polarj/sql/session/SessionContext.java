@@ -71,6 +71,14 @@ public interface SessionContext extends EvalSettings, StatementEffects, DdlSessi
   /** Throws if LOCK TABLES is in force and does not allow this use of the table. */
   void requireTable(String schema, String table, boolean writes);
 
+  /** Throws if the database is closed to this session's changes, as during a migration. */
+  default void requireSchemaWritable(String schema) {}
+
+  /** Whether the session repeats a source's changes, so that no triggers fire. */
+  default boolean replicating() {
+    return false;
+  }
+
   /** Throws if this session holds the global read lock. */
   void requireNoReadLock();
 

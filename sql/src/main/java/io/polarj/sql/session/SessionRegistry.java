@@ -10,6 +10,7 @@ import io.polarj.sql.monitor.NodeStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -26,12 +27,22 @@ public final class SessionRegistry {
 
   private final AtomicLong temporaryBytes = new AtomicLong();
   private final AccountUsage accountUsage = new AccountUsage();
+  private volatile Set<String> migratingSchemas = Set.of();
 
   private record Entry(Session session, Runnable disconnect, Runnable onCancel) {}
 
   private final NodeStatistics statistics = new NodeStatistics();
   private final AtomicLong nextId = new AtomicLong(1);
   private final ConcurrentSkipListMap<Long, Entry> sessions = new ConcurrentSkipListMap<>();
+
+  /** The databases that only replicating sessions may change. */
+  Set<String> migratingSchemas() {
+    return migratingSchemas;
+  }
+
+  public void migratingSchemas(Set<String> schemas) {
+    migratingSchemas = schemas;
+  }
 
   public long newConnectionId() {
     return nextId.getAndIncrement();

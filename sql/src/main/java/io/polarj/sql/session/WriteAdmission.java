@@ -32,8 +32,8 @@ public final class WriteAdmission {
   }
 
   /** Lets this session write whatever the variables say, as a replication applier must. */
-  public void exempt() {
-    exempt = true;
+  void exempt(boolean value) {
+    exempt = value;
   }
 
   /** Admits a write or a commit of the running statement, or throws error 1290. */

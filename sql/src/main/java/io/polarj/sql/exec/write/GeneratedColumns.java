@@ -10,6 +10,7 @@ import io.polarj.sql.expr.compile.RexCompiler;
 import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.session.SessionContext;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
@@ -75,6 +76,24 @@ public final class GeneratedColumns {
         row[column.ordinal()] = current.get(column.ordinal());
       } else {
         store(column, row, context, rowNumber, ignore);
+      }
+    }
+  }
+
+  /**
+   * Fills in the generated columns of a replicated row, whose old version is {@code current} or
+   * null. A stored column keeps the value that the source has {@code given}.
+   */
+  public void computeReplicated(Row current, Object[] row, BitSet given, EvalContext context) {
+    for (Column column : columns) {
+      if (given.get(column.ordinal()) && !column.def().virtual()) {
+        continue;
+      }
+      if (current != null
+          && column.inputs().stream().allMatch(i -> Objects.deepEquals(current.get(i), row[i]))) {
+        row[column.ordinal()] = current.get(column.ordinal());
+      } else {
+        store(column, row, context, 1, true);
       }
     }
   }

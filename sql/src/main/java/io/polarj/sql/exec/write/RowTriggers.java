@@ -22,7 +22,7 @@ public final class RowTriggers {
   RowTriggers(TableDef table, SessionContext session) {
     this.table = table;
     this.session = session;
-    this.triggers = TableTriggers.of(table);
+    this.triggers = session.replicating() ? TableTriggers.NONE : TableTriggers.of(table);
   }
 
   /** Whether the table has any trigger. */

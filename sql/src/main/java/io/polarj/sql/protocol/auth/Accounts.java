@@ -63,6 +63,10 @@ public final class Accounts {
     if (credentials.equals(Credentials.NONE)) {
       return answer.length == 0;
     }
+    if (!credentials.importedHash().isEmpty()) {
+      return plugin == AuthPlugin.SHA2
+          && ImportedPasswords.provesCached(credentials, answer, nonce);
+    }
     return switch (plugin) {
       case NATIVE ->
           Scramble.nativeMatches(answer, nonce, HexFormat.of().parseHex(credentials.sha1()));

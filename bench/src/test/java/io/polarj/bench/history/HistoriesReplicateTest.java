@@ -1,0 +1,145 @@
+package io.polarj.bench.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.bench.TestServer;
+import io.polarj.sql.binlog.GtidSet;
+import io.polarj.sql.reference.PrivateMysql;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs generated histories on MySQL, which PolarJ follows, which a second MySQL follows. All three
+ * must have the same tables, rows and accounts after each. {@code -Dpolarj.seed=N} selects others.
+ */
+@Tag("system")
+class HistoriesReplicateTest {
+  private static final long FIRST_SEED = Long.getLong("polarj.seed", 1);
+  private static final int HISTORIES =
+      Integer.getInteger("polarj.histories", Boolean.getBoolean("polarj.campaign") ? 2000 : 24);
+
+  /** Histories of two sessions spend their time in lock waits, and write only plain rows. */
+  private static final List<HistoryKind> KINDS =
+      List.of(
+          HistoryKind.ALTER,
+          HistoryKind.DML,
+          HistoryKind.GRANTS,
+          HistoryKind.DML,
+          HistoryKind.ALTER);
+
+  private static final List<String> SOURCE_SETTINGS =
+      List.of(
+          "binlog_row_image = FULL, GLOBAL binlog_transaction_compression = OFF",
+          "binlog_row_image = MINIMAL, GLOBAL binlog_row_value_options = PARTIAL_JSON",
+          "binlog_row_image = NOBLOB, GLOBAL binlog_transaction_compression = ON");
+
+  @Test
+  void historiesReachASecondMysqlThroughPolarj(@TempDir Path directory) throws Exception {
+    try (PrivateMysql source = PrivateMysql.startWithBinlog(101);
+        PrivateMysql last = PrivateMysql.startWithBinlog(102);
+        TestServer server = new TestServer(directory).withBinlog();
+        Connection first = DriverManager.getConnection(source.url("mariadb"));
+        Connection middle = DriverManager.getConnection(server.endpoint("").url() + "?user=root");
+        Connection end = DriverManager.getConnection(last.url("mariadb"));
+        Sandbox sandbox = new Sandbox(source.url("mariadb"))) {
+      rows(first, "SET GLOBAL log_bin_trust_function_creators = ON");
+      rows(end, "SET GLOBAL log_bin_trust_function_creators = ON");
+      follow(middle, first);
+      follow(end, middle);
+      long comparedRows = 0;
+      for (long seed = FIRST_SEED; seed < FIRST_SEED + HISTORIES; seed++) {
+        rows(
+            first,
+            "SET GLOBAL " + SOURCE_SETTINGS.get(Math.floorMod(seed, SOURCE_SETTINGS.size())));
+        HistoryKind kind = KINDS.get(Math.floorMod(seed, KINDS.size()));
+        Recording history = new Recording(sandbox);
+        kind.generate(seed, history);
+        String name =
+            kind
+                + "-"
+                + seed
+                + "\n"
+                + history.steps().stream().map(Step::toString).collect(Collectors.joining("\n"));
+        List<String> expected = contents(first);
+        catchUp(middle, first, name);
+        assertThat(contents(middle)).as("PolarJ after " + name).isEqualTo(expected);
+        catchUp(end, middle, name);
+        assertThat(contents(end)).as("the second MySQL after " + name).isEqualTo(expected);
+        comparedRows += expected.size();
+      }
+      assertThat(comparedRows).isGreaterThan(5L * HISTORIES);
+    }
+  }
+
+  private static void follow(Connection replica, Connection source) throws SQLException {
+    String port = source.getMetaData().getURL().replaceFirst(".*:(\\d+)/.*", "$1");
+    rows(
+        replica,
+        "CHANGE REPLICATION SOURCE TO SOURCE_HOST = '127.0.0.1', SOURCE_USER = 'root', SOURCE_AUTO_POSITION = 1, SOURCE_PORT = "
+            + port);
+    rows(replica, "START REPLICA");
+  }
+
+  private static void catchUp(Connection replica, Connection source, String history)
+      throws SQLException {
+    GtidSet wanted = GtidSet.parse(rows(source, "SELECT @@gtid_executed").getFirst());
+    while (true) {
+      try (Statement statement = replica.createStatement();
+          ResultSet status = statement.executeQuery("SHOW REPLICA STATUS")) {
+        assertThat(status.next()).isTrue();
+        if (GtidSet.parse(status.getString("Executed_Gtid_Set")).containsAll(wanted)) {
+          return;
+        }
+        assertThat(status.getString("Last_IO_Error") + status.getString("Last_SQL_Error"))
+            .as("%s after %s", replica.getMetaData().getURL(), history)
+            .isEmpty();
+      }
+      LockSupport.parkNanos(2_000_000);
+    }
+  }
+
+  private static List<String> contents(Connection server) throws SQLException {
+    rows(server, "SET time_zone = '+00:00'");
+    List<String> contents =
+        new ArrayList<>(rows(server, "SELECT user FROM mysql.user WHERE user LIKE 'history%'"));
+    contents.addAll(
+        rows(
+            server,
+            "SELECT trigger_name FROM information_schema.triggers WHERE trigger_schema LIKE 'history%'"));
+    for (String table :
+        rows(
+            server,
+            "SELECT CONCAT(table_schema, '.', table_name) FROM information_schema.tables WHERE table_schema LIKE 'history%' AND table_type = 'BASE TABLE'")) {
+      contents.add(table);
+      rows(server, "SELECT * FROM " + table).forEach(row -> contents.add(table + " " + row));
+    }
+    return contents.stream().sorted().toList();
+  }
+
+  private static List<String> rows(Connection server, String sql) throws SQLException {
+    List<String> rows = new ArrayList<>();
+    try (Statement statement = server.createStatement()) {
+      for (ResultSet result = statement.execute(sql) ? statement.getResultSet() : null;
+          result != null && result.next(); ) {
+        StringJoiner row = new StringJoiner("|");
+        for (int column = 1; column <= result.getMetaData().getColumnCount(); column++) {
+          row.add(Dump.text(result, column).orElse("NULL"));
+        }
+        rows.add(row.toString());
+      }
+    }
+    return rows;
+  }
+}

@@ -1,0 +1,255 @@
+package io.polarj.server.migrate;
+
+import io.polarj.server.config.StartException;
+import io.polarj.server.migrate.MigrationState.Phase;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Checks the source, copies it from one snapshot, and starts replication at that snapshot. Each
+ * attempt begins by removing what an unfinished one has left, whether that was in this process or
+ * in an earlier one. Single use.
+ */
+final class Migration {
+  /** A definition on the source is no longer the one that was copied. */
+  private static final class SchemaChanged extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  private static final int MAX_ATTEMPTS = 5;
+
+  /** The errors with which a table, a column or a snapshot disappears under a reader. */
+  private static final Set<Integer> CONCURRENT_DDL = Set.of(1054, 1146, 1305, 1360, 1412, 1539);
+
+  private final Target target;
+  private final Plan request;
+  private final String password;
+  private final int threads;
+  private final Consumer<String> output;
+
+  Migration(Target target, Plan request, String password, int threads, Consumer<String> output) {
+    this.target = target;
+    this.request = request;
+    this.password = password;
+    this.threads = threads;
+    this.output = output;
+  }
+
+  void run(boolean checkOnly) {
+    MigrationState state = MigrationState.of(target);
+    if (state.phase() == Phase.FOLLOWING && !checkOnly && isSame(state.plan())) {
+      output.accept("the copy is already complete");
+      follow("STOP REPLICA", request.source().changeStatement(password));
+      return;
+    }
+    if (state.phase() == Phase.FOLLOWING
+        || (state.phase() == Phase.COPYING && !isSame(state.plan()))) {
+      throw new StartException(
+          "a migration from "
+              + state.plan().source()
+              + " is in progress; end it with `polarj migrate finish` or `polarj migrate cancel`");
+    }
+    if (state.running() || (state.phase() == Phase.NONE && state.hasSource())) {
+      throw new StartException(
+          "the cluster already replicates from a source; run STOP REPLICA and RESET REPLICA ALL first");
+    }
+    connectToSource().close();
+    for (int attempt = 1; ; attempt++) {
+      try {
+        attempt(checkOnly);
+        return;
+      } catch (ServerError | SchemaChanged e) {
+        boolean ddl =
+            !(e instanceof ServerError error)
+                || (error.ofSource() && CONCURRENT_DDL.contains(error.code()));
+        String reason =
+            ddl ? "a definition has changed on the source" : ((ServerError) e).describe();
+        if (attempt == MAX_ATTEMPTS || !(ddl || ((ServerError) e).temporary())) {
+          throw new StartException(
+              "the copy has failed: "
+                  + reason
+                  + "; run the command again, or `polarj migrate cancel`",
+              e);
+        }
+        output.accept("starting the copy again: " + reason);
+        target.close();
+        target.retries().call(ServerError::temporary, this::connectToSource, () -> {}).close();
+      }
+    }
+  }
+
+  private boolean isSame(Plan other) {
+    return other.source().toString().equals(request.source().toString())
+        && Set.copyOf(other.databases()).equals(Set.copyOf(request.databases()));
+  }
+
+  private Client connectToSource() {
+    return request.source().connect(password);
+  }
+
+  /** Removes the databases and accounts of an unfinished migration, and forgets its source. */
+  static void undo(Target target, Plan plan) {
+    target.call(session -> {
+      session.execute("STOP REPLICA");
+      session.execute(plan.store(Phase.COPYING));
+      plan.databases()
+          .forEach(name -> session.execute("DROP DATABASE IF EXISTS " + Client.name(name)));
+      plan.replaced().forEach(session::execute);
+      AccountCopy.drop(session, Objects.requireNonNullElse(plan.accounts(), List.of()));
+      return null;
+    });
+    target.execute("SET GLOBAL gtid_purged = ''", "RESET REPLICA ALL");
+  }
+
+  private void attempt(boolean checkOnly) {
+    MigrationState state = MigrationState.of(target);
+    if (state.phase() == Phase.COPYING) {
+      output.accept("removing the incomplete copy");
+      undo(target, state.plan());
+    }
+    try (Client source = connectToSource()) {
+      output.accept("checking " + request.source() + " (" + source.value("SELECT VERSION()") + ")");
+      Findings findings = new Findings();
+      new SourceChecks(source, request.databases(), findings).run();
+      List<Definition> definitions = Definition.readAll(source, request.databases());
+      List<SourceTable> tables = SourceTable.readAll(source, request.databases());
+      Plan plan = createSchema(source, definitions, tables, findings);
+      findings.print(output);
+      if (findings.problems() > 0 || checkOnly) {
+        if (plan != null) {
+          undo(target, plan);
+        }
+        if (findings.problems() > 0) {
+          throw new StartException(
+              "nothing was copied, because of the problems above (" + findings.problems() + ")");
+        }
+        output.accept("PolarJ can take " + String.join(", ", request.databases()));
+        return;
+      }
+      copyRows(source, plan, definitions, tables);
+    }
+  }
+
+  /**
+   * Returns the stored plan, or null if PolarJ's own data is in the way and nothing was changed.
+   */
+  private Plan createSchema(
+      Client source, List<Definition> definitions, List<SourceTable> tables, Findings findings) {
+    Client session = target.client();
+    if (!"1".equals(session.value("SELECT @@local_infile + 0"))) {
+      findings.problem("PolarJ refuses LOAD DATA LOCAL; run SET GLOBAL local_infile = ON there");
+    }
+    List<String> existing =
+        session.column("SHOW DATABASES").stream().filter(request.databases()::contains).toList();
+    List<String> occupied = existing.stream().filter(name -> !isEmpty(session, name)).toList();
+    occupied.forEach(name ->
+        findings.problem("database " + name + " exists in PolarJ and is not empty; drop it first"));
+    if (!occupied.isEmpty()) {
+      return null;
+    }
+    boolean readable =
+        request.accounts() != null && source.refusal("SELECT 1 FROM mysql.user LIMIT 0").isEmpty();
+    AccountCopy accounts =
+        new AccountCopy(
+            session,
+            readable ? SourceAccount.readAll(source, request.databases(), definitions) : List.of(),
+            List.of(),
+            findings);
+    if (request.accounts() != null && !readable) {
+      findings.problem(
+          "the source's account cannot read mysql.user; grant that, or use --no-accounts");
+    }
+    Plan plan =
+        new Plan(
+            request.source(),
+            request.databases(),
+            request.accounts() == null ? null : accounts.names(),
+            existing.stream()
+                .map(name ->
+                    session
+                        .query("SHOW CREATE DATABASE " + Client.name(name))
+                        .getFirst()
+                        .get("Create Database"))
+                .toList());
+    session.execute(
+        plan.databases().stream()
+            .map(Client::name)
+            .collect(
+                Collectors.joining(", ", "CHANGE REPLICATION FILTER REPLICATE_DO_DB = (", ")")));
+    session.execute(plan.store(Phase.COPYING));
+    existing.forEach(name -> session.execute("DROP DATABASE " + Client.name(name)));
+    accounts.create();
+    Set<String> created =
+        SchemaCopy.create(session, definitions, findings).stream()
+            .map(Definition::qualifiedName)
+            .collect(Collectors.toSet());
+    accounts.grant();
+    tables.stream()
+        .filter(table -> created.contains(table.qualifiedName()))
+        .forEach(table -> SchemaCopy.checkDates(source, session, table, findings));
+    checkReplication(findings);
+    return plan;
+  }
+
+  private static boolean isEmpty(Client session, String database) {
+    return Stream.of(Definition.Kind.values())
+        .allMatch(
+            kind -> kind == Definition.Kind.DATABASE || kind.names(session, database).isEmpty());
+  }
+
+  /** The primary may be unable to reach a source that this process reaches. */
+  private void checkReplication(Findings findings) {
+    target.client().execute(request.source().changeStatement(password));
+    target
+        .client()
+        .refusal("MIGRATION CHECK")
+        .ifPresent(
+            reason -> findings.problem("PolarJ's primary cannot log in to the source: " + reason));
+  }
+
+  private void copyRows(
+      Client source, Plan plan, List<Definition> definitions, List<SourceTable> tables) {
+    long start = System.nanoTime();
+    BinlogPosition position;
+    long rows;
+    try (Snapshot snapshot = new Snapshot(this::connectToSource, tables, threads)) {
+      List<Definition> expected = definitions.stream().map(Definition::withoutCounter).toList();
+      if (!currentDefinitions(source).equals(expected)) {
+        throw new SchemaChanged();
+      }
+      position = snapshot.position();
+      output.accept("copying " + tables.size() + " tables from the snapshot at " + position);
+      rows = new RowCopy(target, output).run(snapshot, tables, definitions);
+      // A snapshot does not cover definitions: after a RENAME it shows another table's rows.
+      if (!Set.copyOf(currentDefinitions(source))
+          .containsAll(
+              expected.stream().filter(each -> each.kind() == Definition.Kind.TABLE).toList())) {
+        throw new SchemaChanged();
+      }
+    }
+    output.accept("copied %,d rows in %.1f s".formatted(rows, (System.nanoTime() - start) / 1e9));
+    target.execute(position.startStatements().toArray(String[]::new));
+    follow(plan.store(Phase.FOLLOWING));
+  }
+
+  private List<Definition> currentDefinitions(Client source) {
+    return Definition.readAll(source, request.databases()).stream()
+        .map(Definition::withoutCounter)
+        .toList();
+  }
+
+  private void follow(String... preparation) {
+    target.execute(preparation);
+    target.execute("START REPLICA");
+    MigrationState.await(target, Duration.ofMinutes(2), MigrationState::connected);
+    output.accept(
+        "PolarJ follows "
+            + request.source()
+            + "; next: `polarj migrate status`, `verify` and `finish`");
+  }
+}

@@ -1,0 +1,45 @@
+package io.polarj.server.migrate;
+
+import io.polarj.sql.account.Passwords;
+import java.sql.SQLException;
+import java.util.Objects;
+import java.util.Set;
+
+/** A failed statement or connection of a {@link Client}. */
+final class ServerError extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  /** Shutdown, lock timeout, deadlock, not the primary, interrupted, and killed connections. */
+  private static final Set<Integer> PASSING = Set.of(1053, 1205, 1213, 1290, 1317, 1927, 3169);
+
+  private final boolean ofSource;
+  private final int code;
+  private final boolean temporary;
+
+  ServerError(boolean ofSource, SQLException cause) {
+    super(
+        Passwords.redact(String.valueOf(cause.getMessage()).replaceFirst("^\\(conn=\\d+\\) ", "")),
+        cause);
+    this.ofSource = ofSource;
+    code = cause.getErrorCode();
+    temporary =
+        PASSING.contains(code) || Objects.toString(cause.getSQLState(), "").startsWith("08");
+  }
+
+  boolean ofSource() {
+    return ofSource;
+  }
+
+  int code() {
+    return code;
+  }
+
+  /** Whether a restart or failover explains it, so that a later attempt can succeed. */
+  boolean temporary() {
+    return temporary;
+  }
+
+  String describe() {
+    return (ofSource ? "the source: " : "PolarJ: ") + getMessage();
+  }
+}

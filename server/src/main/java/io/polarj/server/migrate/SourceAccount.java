@@ -1,0 +1,130 @@
+package io.polarj.server.migrate;
+
+import io.polarj.sql.error.SqlError;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A user or role of the source, with statements in MySQL's dialect.
+ *
+ * @param name as SQL
+ * @param grants those that are global or concern the copied databases, and the default roles
+ */
+record SourceAccount(String name, String create, List<String> grants) {
+  private static final String QUOTED = "`(?:[^`]|``)*+`";
+  private static final Pattern OBJECT =
+      Pattern.compile(" ON (?:(?:FUNCTION|PROCEDURE) )?(\\*|" + QUOTED + ")\\.");
+  private static final Pattern DEFAULT_ROLES = Pattern.compile(" DEFAULT ROLE (.+?)(?= REQUIRE )");
+  private static final Pattern MARIADB_LOGIN =
+      Pattern.compile(" (?:IDENTIFIED|REQUIRE) .*?( WITH GRANT OPTION.*)?$");
+  private static final Set<String> BUILT_IN =
+      Set.of("", "PUBLIC", "mariadb.sys", "mysql.infoschema", "mysql.session", "mysql.sys");
+
+  /** The accounts that can use the databases, their roles, and the definers. */
+  static List<SourceAccount> readAll(
+      Client source, List<String> databases, List<Definition> definitions) {
+    boolean mariadb = source.isMariadb();
+    source.refusal("SET print_identified_with_as_hex = 1"); // only MySQL has binary hashes
+    List<SourceAccount> others = new ArrayList<>();
+    for (Map<String, String> row :
+        source.query(
+            "SELECT user u, host h, "
+                + (mariadb ? "is_role" : "'N'")
+                + " r FROM mysql.user ORDER BY 1, 2")) {
+      boolean role = row.get("r").equals("Y");
+      String name = Client.name(row.get("u")) + (role ? "" : "@" + Client.name(row.get("h")));
+      if (!BUILT_IN.contains(row.get("u")) && isLoaded(source, name)) {
+        others.add(read(source, name, role, databases));
+      }
+    }
+    List<SourceAccount> chosen = new ArrayList<>();
+    List<String> references =
+        new ArrayList<>(
+            definitions.stream().map(Definition::sql).filter(Objects::nonNull).toList());
+    for (int before = -1; chosen.size() > before; others.removeAll(chosen)) {
+      before = chosen.size();
+      for (SourceAccount account : others) {
+        if (!account.grants.isEmpty()
+            || references.stream().anyMatch(text -> text.contains(account.name))) {
+          chosen.add(account);
+          references.addAll(account.grants);
+        }
+      }
+    }
+    return chosen;
+  }
+
+  /** With skip_name_resolve, a server ignores the stored accounts that have a host name. */
+  private static boolean isLoaded(Client source, String name) {
+    try {
+      source.execute("SHOW GRANTS FOR " + name);
+      return true;
+    } catch (ServerError e) {
+      if (e.code() != SqlError.NONEXISTING_GRANT.code()) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  private static SourceAccount read(
+      Client source, String name, boolean role, List<String> databases) {
+    List<String> grants = new ArrayList<>();
+    for (String line : source.column("SHOW GRANTS FOR " + name)) {
+      Matcher object = OBJECT.matcher(line);
+      boolean inScope =
+          object.find()
+              ? object.group(1).equals("*")
+                  || databases.stream().anyMatch(database -> covers(object.group(1), database))
+              : !line.startsWith("GRANT PROXY ");
+      if (inScope && !line.startsWith("GRANT USAGE ON *.*")) {
+        int account = Math.max(0, line.lastIndexOf(name));
+        grants.add(
+            line.substring(0, account).replaceFirst("^(SET DEFAULT ROLE .*) FOR $", "$1 TO ")
+                + MARIADB_LOGIN
+                    .matcher(line.substring(account))
+                    .replaceFirst(login -> login.group(1) == null ? "" : " WITH GRANT OPTION"));
+      }
+    }
+    if (role) {
+      return new SourceAccount(name, "CREATE ROLE " + name, grants);
+    }
+    String create =
+        source
+            .value("SHOW CREATE USER " + name)
+            .replace(" IDENTIFIED BY PASSWORD ", " IDENTIFIED WITH mysql_native_password AS ");
+    create = create.replaceFirst(" PASSWORD EXPIRE( ACCOUNT LOCK)", "$1"); // MySQL's roles
+    Matcher roles = DEFAULT_ROLES.matcher(create);
+    if (roles.find()) {
+      grants.add("SET DEFAULT ROLE " + roles.group(1) + " TO " + name);
+    }
+    return new SourceAccount(name, roles.replaceFirst(""), grants);
+  }
+
+  /** Whether the quoted database pattern of a grant matches the database. */
+  static boolean covers(String quoted, String database) {
+    String pattern = quoted.substring(1, quoted.length() - 1).replace("``", "`");
+    return pattern.equals(database)
+        || database.matches(
+            Pattern.compile("\\\\?+.", Pattern.DOTALL)
+                .matcher(pattern)
+                .replaceAll(part ->
+                    Matcher.quoteReplacement(
+                        switch (part.group()) {
+                          case "%" -> ".*";
+                          case "_" -> ".";
+                          default ->
+                              Pattern.quote(
+                                  part.group()
+                                      .substring(
+                                          part.group().length() > 1 && part.group().startsWith("\\")
+                                              ? 1
+                                              : 0));
+                        })));
+  }
+}

@@ -1,0 +1,150 @@
+package io.polarj.server.migrate;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the settings, privileges and tables of a source that stand in a migration's way. */
+final class SourceChecks {
+  private static final Pattern GRANT =
+      Pattern.compile("GRANT (.+?) ON (\\*|`(?:[^`]|``)+`)\\.\\* TO .*", Pattern.DOTALL);
+  private static final Pattern OLD_VERSION = Pattern.compile("([1-5]\\.|10\\.[0-4]\\.).*");
+
+  private final Client source;
+  private final List<String> databases;
+  private final Findings findings;
+
+  SourceChecks(Client source, List<String> databases, Findings findings) {
+    this.source = source;
+    this.databases = databases;
+    this.findings = findings;
+  }
+
+  void run() {
+    checkPrivileges();
+    checkSettings();
+    List<String> existing = source.column("SHOW DATABASES");
+    databases.stream()
+        .filter(name -> !existing.contains(name))
+        .forEach(name -> findings.problem("the source has no database " + name));
+    String names = Client.quoteAll(databases);
+    source
+        .query(
+            "SELECT CONCAT(table_schema, '.', table_name) n, table_type t, engine e FROM information_schema.tables"
+                + " WHERE table_schema IN "
+                + names
+                + " AND table_type <> 'VIEW' AND (table_type <> 'BASE TABLE' OR engine <> 'InnoDB')")
+        .forEach(row ->
+            findings.problem(
+                row.get("t").equals("BASE TABLE")
+                    ? "table %s: %s has no snapshots; convert it with ALTER TABLE ... ENGINE = InnoDB"
+                        .formatted(row.get("n"), row.get("e"))
+                    : "table %s: PolarJ has no %s tables".formatted(row.get("n"), row.get("t"))));
+    source
+        .query(
+            "SELECT CONCAT(constraint_schema, '.', table_name) n, unique_constraint_schema p FROM information_schema.referential_constraints"
+                + " WHERE constraint_schema IN "
+                + names
+                + " AND unique_constraint_schema NOT IN "
+                + names)
+        .forEach(row ->
+            findings.problem(
+                "table %s has a foreign key to database %s; add that to --databases"
+                    .formatted(row.get("n"), row.get("p"))));
+  }
+
+  private void checkSettings() {
+    Map<String, String> settings = new HashMap<>();
+    source
+        .query("SHOW GLOBAL VARIABLES")
+        .forEach(row -> settings.put(row.get("Variable_name"), row.get("Value")));
+    if (OLD_VERSION.matcher(settings.get("version")).matches()) {
+      findings.problem(
+          "version "
+              + settings.get("version")
+              + " is too old; upgrade to MySQL 8.0 or MariaDB 10.11");
+    }
+    if (!"ON".equals(settings.get("log_bin"))) {
+      findings.problem("the source writes no binary log; restart it with log_bin");
+    }
+    if (!"ROW".equals(settings.get("binlog_format"))) {
+      findings.problem(
+          "binlog_format is "
+              + settings.get("binlog_format")
+              + "; set it to ROW, and reconnect the source's clients");
+    }
+    if (!"0".equals(settings.get("lower_case_table_names"))) {
+      findings.warning(
+          "the source ignores the case of table names, and PolarJ does not; statements must spell them as they are stored");
+    }
+    if ("OFF".equals(settings.get("explicit_defaults_for_timestamp"))) {
+      findings.warning(
+          "explicit_defaults_for_timestamp is off; do not define TIMESTAMP columns during the migration");
+    }
+    try {
+      BinlogPosition.status(source).ifPresent(this::checkFilters);
+      if ("OFF".equals(settings.get("log_slave_updates"))
+          && !source.query("SHOW REPLICA STATUS").isEmpty()) {
+        findings.problem(
+            "the source is a replica that does not log what it applies; restart it with log_replica_updates");
+      }
+    } catch (ServerError e) {
+      if (e.temporary()) {
+        throw e;
+      }
+      findings.problem("cannot read the source's replication status: " + e.getMessage());
+    }
+  }
+
+  private void checkFilters(Map<String, String> status) {
+    String logged = Objects.toString(status.get("Binlog_Do_DB"), "");
+    List<String> ignored = List.of(Objects.toString(status.get("Binlog_Ignore_DB"), "").split(","));
+    databases.stream()
+        .filter(name ->
+            ignored.contains(name)
+                || !(logged.isEmpty() || List.of(logged.split(",")).contains(name)))
+        .forEach(name ->
+            findings.problem(
+                "binlog_do_db or binlog_ignore_db keeps database "
+                    + name
+                    + " out of the binary log"));
+  }
+
+  /** Without a privilege, the source would hide objects instead of refusing to list them. */
+  private void checkPrivileges() {
+    List<Matcher> grants =
+        source.column("SHOW GRANTS").stream().map(GRANT::matcher).filter(Matcher::matches).toList();
+    List<String> missing = new ArrayList<>();
+    Stream.of("SELECT", "REPLICATION SLAVE")
+        .filter(privilege -> !has(grants, privilege, null))
+        .forEach(missing::add);
+    Stream.of("SHOW VIEW", "TRIGGER", "EVENT")
+        .filter(privilege -> !databases.stream().allMatch(name -> has(grants, privilege, name)))
+        .forEach(missing::add);
+    if (!has(grants, "RELOAD", null)
+        && !databases.stream().allMatch(name -> has(grants, "LOCK TABLES", name))) {
+      missing.add("RELOAD");
+    }
+    if (!missing.isEmpty()) {
+      findings.problem(
+          "the source's account lacks privileges; GRANT "
+              + String.join(", ", missing)
+              + " ON *.* to it");
+    }
+  }
+
+  private static boolean has(List<Matcher> grants, String privilege, String database) {
+    return grants.stream()
+        .anyMatch(grant ->
+            (grant.group(2).equals("*")
+                    || (database != null && SourceAccount.covers(grant.group(2), database)))
+                && Stream.of(grant.group(1).split(", ?"))
+                    .anyMatch(Set.of(privilege, "ALL PRIVILEGES")::contains));
+  }
+}

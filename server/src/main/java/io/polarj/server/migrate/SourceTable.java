@@ -1,0 +1,165 @@
+package io.polarj.server.migrate;
+
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.LongStream;
+
+/**
+ * A table's columns and key ranges, and the query that reads its values without loss.
+ *
+ * @param key the first column of the primary key if that is an integer, or null
+ */
+record SourceTable(
+    String database, String name, List<Column> columns, String key, long estimatedRows) {
+  /** {@code type} is the DATA_TYPE of information_schema, and {@code extra} its EXTRA. */
+  record Column(String name, String type, String extra) {
+    boolean isGenerated() {
+      return isVirtual() || extra.contains("STORED GENERATED");
+    }
+
+    boolean isVirtual() {
+      return extra.contains("VIRTUAL GENERATED");
+    }
+
+    boolean isInteger() {
+      return type.matches("(tiny|small|medium|big)?int");
+    }
+
+    boolean isFloating() {
+      return type.equals("float") || type.equals("double");
+    }
+
+    boolean isDate() {
+      return type.equals("date") || type.equals("datetime");
+    }
+
+    boolean isJson() {
+      return type.equals("json");
+    }
+
+    /** Numbers and times are read as text. A FLOAT would lose digits unless it is a DOUBLE. */
+    String expression() {
+      String quoted = Client.name(name);
+      if (isFloating()) {
+        return "CAST(" + quoted + " + 0e0 AS BINARY)";
+      }
+      boolean printed =
+          isInteger() || isDate() || Set.of("decimal", "time", "timestamp", "year").contains(type);
+      return printed ? "CAST(" + quoted + " AS BINARY)" : quoted;
+    }
+
+    /** Reads the value of {@link #expression}. Text is in the column's character set. */
+    byte[] read(ResultSet row, int index) throws SQLException {
+      if (!isJson()) {
+        return row.getBytes(index);
+      }
+      String document = row.getString(index);
+      return document == null ? null : document.getBytes(StandardCharsets.UTF_8);
+    }
+  }
+
+  /** The rows that satisfy a condition on the key. An empty condition stands for all. */
+  record Chunk(SourceTable table, String condition) {
+    String from() {
+      return " FROM " + table.qualifiedName() + (condition.isEmpty() ? "" : " WHERE " + condition);
+    }
+
+    @Override
+    public String toString() {
+      return table + (condition.isEmpty() ? "" : " where " + condition);
+    }
+  }
+
+  /** Makes a session return text as it is stored. */
+  static final String UNCONVERTED_RESULTS = "SET character_set_results = NULL";
+
+  private static final long CHUNK_ROWS = 50_000;
+
+  /** The largest tables come first, so that none is left to one thread at the end. */
+  static List<SourceTable> readAll(Client server, List<String> databases) {
+    List<SourceTable> tables = new ArrayList<>();
+    for (String database : databases) {
+      String inSchema = " WHERE table_schema = " + Client.quote(database);
+      Map<String, List<Column>> columns = new HashMap<>();
+      server
+          .query(
+              "SELECT table_name t, column_name c, data_type d, extra e FROM information_schema.columns"
+                  + inSchema
+                  + " ORDER BY ordinal_position")
+          .forEach(row ->
+              columns
+                  .computeIfAbsent(row.get("t"), _ -> new ArrayList<>())
+                  .add(new Column(row.get("c"), row.get("d"), row.get("e"))));
+      Map<String, String> keys = new HashMap<>();
+      server
+          .query(
+              "SELECT table_name t, column_name c FROM information_schema.statistics"
+                  + inSchema
+                  + " AND index_name = 'PRIMARY' AND seq_in_index = 1")
+          .forEach(row -> keys.put(row.get("t"), row.get("c")));
+      for (Map<String, String> row :
+          server.query(
+              "SELECT table_name t, COALESCE(table_rows, 0) n FROM information_schema.tables"
+                  + inSchema
+                  + " AND table_type = 'BASE TABLE'")) {
+        List<Column> own = columns.getOrDefault(row.get("t"), List.of());
+        String key = keys.get(row.get("t"));
+        boolean divisible =
+            own.stream().anyMatch(column -> column.name().equals(key) && column.isInteger());
+        tables.add(
+            new SourceTable(
+                database, row.get("t"), own, divisible ? key : null, Long.parseLong(row.get("n"))));
+      }
+    }
+    tables.sort(Comparator.comparingLong(SourceTable::estimatedRows).reversed());
+    return tables;
+  }
+
+  /** Ranges that together cover every possible key. */
+  List<Chunk> chunks(Client source) {
+    long count = estimatedRows / CHUNK_ROWS;
+    if (key == null || count < 2) {
+      return List.of(new Chunk(this, ""));
+    }
+    String column = Client.name(key);
+    Map<String, String> ends =
+        source
+            .query(
+                "SELECT COALESCE(MIN(%1$s), 0) low, COALESCE(MAX(%1$s), 0) high FROM %2$s"
+                    .formatted(column, qualifiedName()))
+            .getFirst();
+    BigInteger low = new BigInteger(ends.get("low"));
+    BigInteger span = new BigInteger(ends.get("high")).subtract(low);
+    List<Chunk> chunks = new ArrayList<>();
+    String above = "";
+    for (BigInteger bound :
+        LongStream.range(1, count)
+            .mapToObj(i ->
+                low.add(span.multiply(BigInteger.valueOf(i)).divide(BigInteger.valueOf(count))))
+            .distinct()
+            .toList()) {
+      chunks.add(
+          new Chunk(this, (above.isEmpty() ? "" : above + " AND ") + column + " <= " + bound));
+      above = column + " > " + bound;
+    }
+    chunks.add(new Chunk(this, above));
+    return chunks;
+  }
+
+  String qualifiedName() {
+    return Client.name(database) + "." + Client.name(name);
+  }
+
+  @Override
+  public String toString() {
+    return database + "." + name;
+  }
+}

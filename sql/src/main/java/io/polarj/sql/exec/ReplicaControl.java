@@ -1,0 +1,29 @@
+package io.polarj.sql.exec;
+
+import io.polarj.sql.ast.ReplicaCommand;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.session.Session;
+import java.util.Map;
+
+/** Replication from a MySQL or MariaDB source, as statements see it. Thread-safe. */
+public interface ReplicaControl {
+  /** Of a node that is not a primary. */
+  ReplicaControl NONE =
+      new ReplicaControl() {
+        @Override
+        public void run(ReplicaCommand command, Session session, ResultSink sink) {
+          throw SqlError.OPTION_PREVENTS_STATEMENT.with("--read-only");
+        }
+
+        @Override
+        public Map<String, Object> status() {
+          return Map.of();
+        }
+      };
+
+  void run(ReplicaCommand command, Session session, ResultSink sink);
+
+  /** Values of SHOW REPLICA STATUS by column. Empty if no source is configured. */
+  Map<String, Object> status();
+}

@@ -1,0 +1,230 @@
+package io.polarj.sql.follow;
+
+import com.github.shyiko.mysql.binlog.network.Authenticator;
+import com.github.shyiko.mysql.binlog.network.ClientCapabilities;
+import com.github.shyiko.mysql.binlog.network.ServerException;
+import com.github.shyiko.mysql.binlog.network.protocol.ErrorPacket;
+import com.github.shyiko.mysql.binlog.network.protocol.GreetingPacket;
+import com.github.shyiko.mysql.binlog.network.protocol.Packet;
+import com.github.shyiko.mysql.binlog.network.protocol.PacketChannel;
+import com.github.shyiko.mysql.binlog.network.protocol.ResultSetRowPacket;
+import com.github.shyiko.mysql.binlog.network.protocol.command.DumpBinaryLogCommand;
+import com.github.shyiko.mysql.binlog.network.protocol.command.QueryCommand;
+import com.github.shyiko.mysql.binlog.network.protocol.command.SSLRequestCommand;
+import io.polarj.platform.clock.Clock;
+import io.polarj.sql.ast.ReplicaCommand.Option;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.follow.event.Event;
+import io.polarj.sql.follow.event.EventVerifier;
+import io.polarj.sql.session.Session;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.time.ZoneOffset;
+import java.util.Arrays;
+
+/**
+ * One binlog dump, on the packet layer of the binlog library. The library's own client is not used,
+ * because it verifies no checksums and continues after an event that it cannot read. Every read has
+ * a deadline. Only {@link #close} is thread-safe.
+ */
+final class SourceConnection implements AutoCloseable {
+  /**
+   * What the source reports about itself.
+   *
+   * @param uuid empty for MariaDB
+   * @param clockAheadMillis the difference between its clock and this node's
+   * @param systemZone the offset of its time zone SYSTEM
+   */
+  record Server(long id, String uuid, boolean mariadb, long clockAheadMillis, String systemZone) {
+    void requireOtherThan(Session session) {
+      if (uuid.equals(session.systemVariable("server_uuid"))) {
+        throw SqlError.REPLICA_FATAL_ERROR.with("the source is this database itself");
+      }
+    }
+
+    String identity() {
+      return mariadb ? "server_id " + id : uuid;
+    }
+  }
+
+  private static final int LOGIN_TIMEOUT_MILLIS = 15_000;
+  private static final int BUFFER_BYTES = 64 << 10;
+  private static final byte ERROR = (byte) 0xff;
+  private static final byte END = (byte) 0xfe;
+  private static final byte COM_REGISTER_SLAVE = 0x15;
+  private static final byte COM_BINLOG_DUMP_GTID = 0x1e;
+  private static final short THROUGH_GTID = 4;
+
+  private final Channel channel;
+  private final Socket socket = new Socket();
+  private PacketChannel packets;
+  private InputStream stream;
+  private EventVerifier verifier;
+
+  SourceConnection(Channel channel) {
+    this.channel = channel;
+  }
+
+  Server logIn(Clock clock) throws IOException {
+    socket.connect(
+        new InetSocketAddress(channel.text(Option.HOST), (int) channel.number(Option.PORT)),
+        LOGIN_TIMEOUT_MILLIS);
+    socket.setSoTimeout(LOGIN_TIMEOUT_MILLIS);
+    packets = new PacketChannel(socket);
+    try {
+      GreetingPacket greeting = new GreetingPacket(checked(packets.read()));
+      startTls(greeting);
+      new Authenticator(
+              greeting, packets, null, channel.text(Option.USER), channel.text(Option.PASSWORD))
+          .authenticate();
+      packets.authenticationComplete();
+      return describe(greeting.getServerVersion().contains("MariaDB"), clock);
+    } catch (IndexOutOfBoundsException | IllegalArgumentException | NegativeArraySizeException e) {
+      throw new IOException("the server does not answer like MySQL", e);
+    }
+  }
+
+  /** Encrypts whenever the source can. SOURCE_SSL makes that a requirement. */
+  private void startTls(GreetingPacket greeting) throws IOException {
+    if ((greeting.getServerCapabilities() & ClientCapabilities.SSL) != 0) {
+      SSLRequestCommand request = new SSLRequestCommand();
+      request.setCollation(greeting.getServerCollation());
+      SourceTls tls = new SourceTls(channel);
+      packets.write(request);
+      packets.upgradeToSSL(tls, null);
+    } else if (channel.on(Option.SSL)
+        || channel.on(Option.SSL_VERIFY_SERVER_CERT)
+        || !channel.text(Option.SSL_CA).isEmpty()) {
+      throw new IOException("TLS is required, but the source does not offer it");
+    }
+  }
+
+  private Server describe(boolean mariadb, Clock clock) throws IOException {
+    execute("SET time_zone = 'SYSTEM'");
+    String[] row =
+        row(
+            "SELECT @@server_id, "
+                + (mariadb ? "''" : "@@server_uuid")
+                + ", ROUND(UNIX_TIMESTAMP(NOW(3)) * 1000), TIMESTAMPDIFF(MINUTE, UTC_TIMESTAMP(), NOW())");
+    ZoneOffset zone = ZoneOffset.ofTotalSeconds(60 * Integer.parseInt(row[3]));
+    return new Server(
+        Long.parseLong(row[0]),
+        row[1],
+        mariadb,
+        Long.parseLong(row[2]) - clock.wallMillis(),
+        zone.equals(ZoneOffset.UTC) ? "+00:00" : zone.getId());
+  }
+
+  /** Asks for the transactions after the position. */
+  void requestDump(SourcePosition from, long replicaId, String replicaUuid) throws IOException {
+    // The applier can be busy with one ALTER TABLE for hours, and there is no relay log.
+    execute(
+        ("SET @master_binlog_checksum = @@global.binlog_checksum, @master_heartbeat_period = %s,"
+                + " @mariadb_slave_capability = 4, @slave_uuid = '%s', net_write_timeout = 86400")
+            .formatted(channel.heartbeat().toNanos(), replicaUuid));
+    verifier = new EventVerifier(!row("SELECT @master_binlog_checksum")[0].equals("NONE"));
+    // The replica's id, then empty fields for its address and account.
+    packets.write(() -> command(COM_REGISTER_SLAVE, 17).putInt((int) replicaId).array());
+    checked(packets.read());
+    if (channel.on(Option.AUTO_POSITION)) {
+      byte[] gtids = from.gtids().encode();
+      packets.write(() ->
+          command(COM_BINLOG_DUMP_GTID, 22 + gtids.length)
+              .putShort(THROUGH_GTID)
+              .putInt((int) replicaId)
+              .putInt(0)
+              .putLong(SourcePosition.FIRST_OFFSET)
+              .putInt(gtids.length)
+              .put(gtids)
+              .array());
+    } else {
+      packets.write(new DumpBinaryLogCommand(replicaId, from.file(), from.offset()));
+    }
+    socket.setSoTimeout(Math.toIntExact(channel.timeout().toMillis()));
+    stream = new BufferedInputStream(packets.getInputStream(), BUFFER_BYTES);
+  }
+
+  private static ByteBuffer command(byte code, int length) {
+    return ByteBuffer.allocate(1 + length).order(ByteOrder.LITTLE_ENDIAN).put(code);
+  }
+
+  Event next() throws IOException {
+    byte[] packet = readFrame();
+    if (packet.length == Packet.MAX_LENGTH) {
+      ByteArrayOutputStream joined = new ByteArrayOutputStream();
+      for (joined.write(packet); packet.length == Packet.MAX_LENGTH; joined.write(packet)) {
+        if (joined.size() > Event.MAX_BYTES) {
+          throw SqlError.CORRUPT_EVENT.with("an event is larger than 1 GiB");
+        }
+        packet = readFrame();
+      }
+      packet = joined.toByteArray();
+    }
+    if (checked(packet)[0] == END) {
+      throw new EOFException("the source has ended the stream");
+    }
+    return verifier.verify(packet, 1);
+  }
+
+  private byte[] readFrame() throws IOException {
+    return readFully(
+        ByteBuffer.wrap(readFully(4)).order(ByteOrder.LITTLE_ENDIAN).getInt() & Packet.MAX_LENGTH);
+  }
+
+  private byte[] readFully(int count) throws IOException {
+    byte[] bytes = new byte[count];
+    if (stream.readNBytes(bytes, 0, count) < count) {
+      throw new EOFException("the source has closed the connection");
+    }
+    return bytes;
+  }
+
+  private void execute(String sql) throws IOException {
+    packets.write(new QueryCommand(sql));
+    checked(packets.read());
+  }
+
+  /** Runs a query that returns one row without NULLs. */
+  private String[] row(String query) throws IOException {
+    execute(query);
+    skipToEnd(); // the columns
+    String[] values = new ResultSetRowPacket(checked(packets.read())).getValues();
+    skipToEnd();
+    return values;
+  }
+
+  private void skipToEnd() throws IOException {
+    byte[] packet;
+    do {
+      packet = checked(packets.read());
+    } while (packet[0] != END);
+  }
+
+  private static byte[] checked(byte[] packet) throws IOException {
+    if (packet.length == 0) {
+      throw new IOException("the source has sent an empty packet");
+    }
+    if (packet[0] == ERROR) {
+      ErrorPacket error = new ErrorPacket(Arrays.copyOfRange(packet, 1, packet.length));
+      throw new ServerException(error.getErrorMessage(), error.getErrorCode(), error.getSqlState());
+    }
+    return packet;
+  }
+
+  @Override
+  public void close() {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package io.polarj.sql.follow.event;
+
+import io.polarj.engine.schema.CharacterSet;
+import io.polarj.engine.schema.Collation;
+import io.polarj.sql.account.AccountName;
+import io.polarj.sql.charset.TextCodec;
+import io.polarj.sql.type.Collations;
+import io.polarj.sql.variable.SqlMode;
+import io.polarj.sql.variable.SqlModes;
+import java.math.BigDecimal;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** A statement in the binlog, with the settings of the session that ran it. Immutable. */
+public final class QueryEvent {
+  private static final int MARIADB_COMPRESSED = 165;
+  private static final long NO_FOREIGN_KEY_CHECKS = 1 << 26;
+  private static final int TOO_MANY_DATABASES = 254;
+
+  private final String schema;
+  private final byte[] text;
+  private final int errorCode;
+  private final Map<String, Object> variables = new LinkedHashMap<>();
+  private long sqlMode;
+  private int clientCollationId = Collation.DEFAULT.id();
+  private int utf8mb4CollationId;
+  private long micros;
+  private AccountName invoker;
+
+  public QueryEvent(Event event) {
+    EventReader in = event.body();
+    in.skip(8); // thread and duration
+    int schemaLength = in.u8();
+    errorCode = in.u16();
+    EventReader status = in.slice(in.u16());
+    schema = in.text(schemaLength);
+    in.skip(1);
+    EventReader rest = event.type() == MARIADB_COMPRESSED ? in.inflated() : in;
+    text = rest.bytes(rest.remaining());
+    while (status.remaining() > 0) {
+      readStatus(status);
+    }
+    variables.put(
+        "timestamp", BigDecimal.valueOf(event.timestampSeconds() * 1_000_000 + micros, 6));
+  }
+
+  /** A field has no length, so an unknown one hides the rest. Servers write the newest last. */
+  private void readStatus(EventReader in) {
+    switch (in.u8()) {
+      case 0 ->
+          variables.put(
+              "foreign_key_checks", (in.unsigned(4) & NO_FOREIGN_KEY_CHECKS) == 0 ? 1 : 0);
+      case 1 -> sqlMode = in.unsigned(8);
+      case 3 -> {
+        variables.put("auto_increment_increment", in.u16());
+        variables.put("auto_increment_offset", in.u16());
+      }
+      case 4 -> {
+        clientCollationId = in.u16();
+        variables.put("collation_connection", in.u16());
+        variables.put("collation_server", in.u16());
+      }
+      case 5 -> variables.put("time_zone", in.text(in.u8()));
+      case 6 -> in.skip(in.u8()); // catalog
+      case 7, 8 -> in.skip(2); // locale, collation of the database
+      case 9, 17, 129 -> in.skip(8); // tables of an UPDATE, transaction ids
+      case 11 -> invoker = new AccountName(in.text(in.u8()), in.text(in.u8()));
+      case 12 -> skipDatabases(in);
+      case 13, 128 -> micros = in.unsigned(3);
+      case 16 -> variables.put("explicit_defaults_for_timestamp", in.u8());
+      case 18 -> utf8mb4CollationId = in.u16();
+      case 19, 20 -> in.skip(1); // requirements that the source has enforced
+      default -> in.skip(in.remaining());
+    }
+  }
+
+  private static void skipDatabases(EventReader in) {
+    int count = in.u8();
+    for (int left = count == TOO_MANY_DATABASES ? 0 : count; left > 0; ) {
+      left -= in.u8() == 0 ? 1 : 0;
+    }
+  }
+
+  /** The current database, or empty. */
+  public String schema() {
+    return schema;
+  }
+
+  /** The character set of the text. Names and keywords stay readable if it is unknown. */
+  public CharacterSet characterSet() {
+    Collation collation = Collations.byId(clientCollationId);
+    return collation == null ? CharacterSet.UTF8MB4 : collation.characterSet();
+  }
+
+  public String sql() {
+    return TextCodec.of(characterSet())
+        .decodeStatement(text, (sqlMode & SqlModes.of(SqlMode.NO_BACKSLASH_ESCAPES).bits()) == 0);
+  }
+
+  /** The error with which the statement ended on the source, or 0. */
+  public int errorCode() {
+    return errorCode;
+  }
+
+  public long sqlMode() {
+    return sqlMode;
+  }
+
+  /** The session variables that the event records, by name. Collations are numbers. */
+  public Map<String, Object> variables() {
+    return Collections.unmodifiableMap(variables);
+  }
+
+  /** The id of default_collation_for_utf8mb4, or 0 if the event lacks it. */
+  public int utf8mb4CollationId() {
+    return utf8mb4CollationId;
+  }
+
+  /** The meaning of CURRENT_USER, or null. */
+  public AccountName invoker() {
+    return invoker;
+  }
+}

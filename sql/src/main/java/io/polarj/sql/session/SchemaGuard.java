@@ -1,0 +1,45 @@
+package io.polarj.sql.session;
+
+import io.polarj.engine.api.Catalog;
+import io.polarj.sql.account.AccountName;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
+
+/**
+ * Keeps a session out of the internal schema, and from changing the databases that a migration
+ * still fills. Unlike read_only, it affects only those databases and exempts no account. Used by
+ * the connection's thread only.
+ */
+final class SchemaGuard {
+  private final SessionRegistry sessions;
+  private final SessionSecurity security;
+  private boolean replicating;
+
+  SchemaGuard(SessionRegistry sessions, SessionSecurity security) {
+    this.sessions = sessions;
+    this.security = security;
+  }
+
+  /** Whether the session repeats a source's changes, which include those of its triggers. */
+  boolean replicating() {
+    return replicating;
+  }
+
+  void replicating(boolean value) {
+    replicating = value;
+  }
+
+  void require(String schema, boolean writes) {
+    if (schema.equals(Catalog.INTERNAL_SCHEMA)) {
+      AccountName account = security.privileges().account();
+      throw SqlError.DBACCESS_DENIED.with(account.user(), account.host(), schema);
+    }
+    if (writes && !replicating && sessions.migratingSchemas().contains(schema)) {
+      throw new SqlException(
+          SqlError.OPTION_PREVENTS_STATEMENT,
+          "Database '"
+              + schema
+              + "' is read-only until `polarj migrate finish` completes its migration");
+    }
+  }
+}
