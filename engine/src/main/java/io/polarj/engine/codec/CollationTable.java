@@ -22,7 +22,8 @@ import java.util.zip.GZIPInputStream;
  * must not change. Thread-safe.
  *
  * <p>A resource is gzipped text. Each section is a line {@code [name]} followed by the runs of a
- * {@link CodePointMap}, one per line in hexadecimal.
+ * {@link CodePointMap}, one per line in hexadecimal. The resource of a language holds only its
+ * differences from {@link Collation#tailoringOf}, and its {@link Contractions}.
  */
 public final class CollationTable {
   private static final Map<Collation, CollationTable> BY_SOURCE = new ConcurrentHashMap<>();
@@ -40,21 +41,28 @@ public final class CollationTable {
 
   private CollationTable(Collation source) {
     Map<String, List<int[]>> sections = read("collations/" + source.sqlName() + ".gz");
-    levels =
-        IntStream.iterate(1, n -> sections.containsKey("[ranks " + n + "]"), n -> n + 1)
-            .mapToObj(n ->
-                new WeightLevel(
-                    sections.get("[ranks " + n + "]"), sections.get("[weights " + n + "]")))
-            .toArray(WeightLevel[]::new);
+    levels = levels(sections, "[ranks ").mapToObj(n -> new WeightLevel(sections.get("[ranks " + n + "]"), sections.get("[weights " + n + "]"))).toArray(WeightLevel[]::new);
     upper = new CodePointMap(sections.get("[upper]"));
     lower = new CodePointMap(sections.get("[lower]"));
+  }
+
+  private CollationTable(Collation source, CollationTable base) {
+    Map<String, List<int[]>> sections = read("collations/" + source.sqlName() + ".gz");
+    levels = levels(sections, "[tailored ").mapToObj(n -> WeightLevel.tailored(n <= base.levels.length ? base.levels[n - 1] : null, sections.get("[tailored " + n + "]"), new Contractions(sections.get("[contractions " + n + "]")))).toArray(WeightLevel[]::new);
+    upper = new CodePointMap(sections.get("[upper]"), base.upper::find);
+    lower = new CodePointMap(sections.get("[lower]"), base.lower::find);
+  }
+
+  private static IntStream levels(Map<String, List<int[]>> sections, String name) {
+    return IntStream.iterate(1, n -> sections.containsKey(name + n + "]"), n -> n + 1);
   }
 
   /** The table of any collation except {@code binary}. */
   public static CollationTable of(Collation collation) {
     CollationTable table = BY_ID[collation.id()];
     if (table == null) {
-      table = BY_SOURCE.computeIfAbsent(source(collation), CollationTable::new);
+      CollationTable base = collation.tailoringOf() == null ? null : of(collation.tailoringOf());
+table = BY_SOURCE.computeIfAbsent(source(collation), source -> base == null ? new CollationTable(source) : new CollationTable(source, base));
       BY_ID[collation.id()] = table;
     }
     return table;
@@ -63,9 +71,8 @@ public final class CollationTable {
   /** The collation whose resource this one uses: all Unicode encodings share those of utf8mb4. */
   public static Collation source(Collation collation) {
     String name = collation.sqlName();
-    return collation.characterSet().isUnicode()
-        ? Collation.find("utf8mb4" + name.substring(name.indexOf('_')))
-        : collation;
+    Collation shared = collation.characterSet().isUnicode() ? Collation.find("utf8mb4" + name.substring(name.indexOf('_'))) : null;
+return shared == null ? collation : shared;
   }
 
   private static Map<String, List<int[]>> read(String resource) {
@@ -150,7 +157,10 @@ public final class CollationTable {
     levels[0].writeKey(sink, value, padSpace);
   }
 
-  int letterCount(int codePoint) {
+  /** All levels have the same contractions. */
+Contractions contractions() { return levels[0].contractions(); }
+
+int letterCount(int codePoint) {
     return levels[0].ranksOf(codePoint).length;
   }
 

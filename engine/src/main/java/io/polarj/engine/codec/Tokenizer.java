@@ -59,7 +59,7 @@ public final class Tokenizer {
   private Tokenizer(Collation collation) {
     weights = CollationTable.of(collation);
     // As in InnoDB, only binary collations keep the case of words.
-    foldsCase = collation.sqlName().endsWith("_cs");
+    foldsCase = collation.sqlName().contains("_cs") && collation.isCaseSensitive();
     stopwords = Arrays.stream(STOPWORDS.split(" ")).map(this::key).collect(Collectors.toSet());
   }
 

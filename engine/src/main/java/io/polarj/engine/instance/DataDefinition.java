@@ -126,6 +126,7 @@ final class DataDefinition {
   }
 
   void createSchema(String schema, Collation collation, long waitMillis) {
+NewFeatures.in(collation).forEach(this::requireFormat);
     kernel.awaitSpace();
     change(
         waitMillis,
@@ -139,6 +140,7 @@ final class DataDefinition {
   }
 
   void alterSchema(String schema, Collation collation, long waitMillis) {
+NewFeatures.in(collation).forEach(this::requireFormat);
     kernel.awaitSpace();
     change(
         waitMillis,

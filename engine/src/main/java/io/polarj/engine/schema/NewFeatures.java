@@ -1,5 +1,7 @@
 package io.polarj.engine.schema;
 
+import java.util.Objects;
+
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -11,11 +13,14 @@ public final class NewFeatures {
   public static Optional<String> firstIn(TableDef table) {
     return Stream.concat(
             table.extensions().stream().map(TableExtension::feature),
-            table.columns().stream().flatMap(NewFeatures::in))
+            Stream.concat(table.columns().stream().flatMap(NewFeatures::in), Stream.ofNullable(table.options().get("COLLATE")).map(Collation::find).filter(Objects::nonNull).flatMap(NewFeatures::in)))
         .findFirst();
   }
 
   private static Stream<String> in(ColumnDef column) {
-    return column.invisible() ? Stream.of("an invisible column") : Stream.empty();
-  }
+    return column.invisible() ? Stream.of("an invisible column") : in(column.type().collation()); }
+
+public static Stream<String> in(Collation collation) {
+ return collation.isNew() ? Stream.of("the collation " + collation.sqlName()) : Stream.empty();
+}
 }

@@ -35,7 +35,8 @@ public final class CharsetListing {
   private static Object[] row(Collation collation) {
     String name = collation.sqlName();
     CharacterSet set = collation.characterSet();
-    long sortLength = name.contains("_0900_a") ? 0 : name.contains("_unicode_") ? 8 : 1;
+    boolean uca = name.contains("_unicode_") || collation.tailoringOf() != null;
+long sortLength = name.endsWith("_ks") ? 24 : name.contains("_0900_a") ? 0 : uca ? 8 : 1;
     return new Object[] {
       name,
       set.sqlName(),

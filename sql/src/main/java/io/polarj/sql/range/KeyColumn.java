@@ -267,17 +267,20 @@ public final class KeyColumn {
       return Arrays.copyOf(bytes, Math.min(bytes.length, part.prefixLength()));
     }
     String text = (String) value;
-    int end = 0;
+    // The prefix can end inside a contraction, and an equal text can spell each letter as one.
+int contraction = CollationOrder.maxContraction(collation());
+int end = 0;
     int letters = 0;
     while (end < text.length()) {
       int character = text.codePointAt(end);
       letters += CollationOrder.letterCount(collation(), character);
-      if (letters > part.prefixLength()) {
+      if (letters > part.prefixLength() / contraction) {
         break;
       }
       end += Character.charCount(character);
     }
-    return letters < part.prefixLength() || collation().isBin()
+    if (contraction > 1) { return new PartialValue.StartingWith(CollationOrder.stablePrefix(collation(), text.substring(0, end))); }
+return letters < part.prefixLength() || collation().isBin()
         ? text.substring(0, end)
         : new PartialValue.StartingWith(text.substring(0, end));
   }
@@ -326,12 +329,15 @@ public final class KeyColumn {
         return KeyTree.ALL;
       }
     }
-    boolean truncated = !whole() && characters(text) >= part.prefixLength();
+    String stable = CollationOrder.stablePrefix(collation(), text);
+boolean unchanged = stable.length() == text.length();
+text = stable;
+boolean truncated = !whole() && characters(text) >= part.prefixLength();
     if (truncated) {
       text = text.substring(0, text.offsetByCodePoints(0, part.prefixLength()));
     }
     Object value = binary ? text.getBytes(StandardCharsets.ISO_8859_1) : text;
-    if (truncated || complete) {
+    if (truncated || (complete && unchanged)) {
       return point(value);
     }
     if (text.isEmpty()) {

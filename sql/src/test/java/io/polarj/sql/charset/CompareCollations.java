@@ -27,6 +27,9 @@ public final class CompareCollations {
   private static final int RANDOM_STRINGS = 10_000;
   private static final int BATCH = 20_000;
 
+/** Padding, and the parts of expansions and contractions. */
+private static final String COMMON = " \taAscChHdzlLnjy";
+
   private final Connection mysql;
   private final Collation collation;
   private final TextCodec codec;
@@ -75,7 +78,9 @@ public final class CompareCollations {
 
   private List<String> samples() {
     int[] characters =
-        IntStream.rangeClosed(0, Character.MAX_CODE_POINT).filter(codec::contains).toArray();
+        IntStream.rangeClosed(0, Character.MAX_CODE_POINT).filter(codec::contains)
+ // The base collation covers the characters that a language is unlikely to change.
+ .filter(c -> collation.tailoringOf() == null || c < 0x3100 || c % 61 == 0).toArray();
     List<String> samples =
         new ArrayList<>(IntStream.of(characters).mapToObj(Character::toString).toList());
     Random random = new Random(1);
@@ -85,7 +90,7 @@ public final class CompareCollations {
         int bound = Math.min(characters.length, 128 << random.nextInt(10));
         text.appendCodePoint(
             random.nextBoolean()
-                ? " \taAs".charAt(random.nextInt(5))
+                ? COMMON.charAt(random.nextInt(COMMON.length()))
                 : characters[random.nextInt(bound)]);
       }
       samples.add(text.toString());

@@ -51,7 +51,7 @@ public final class RecordCollations {
         Collation source = CollationTable.source(collation);
         Path file = Path.of(args[1], source.sqlName() + ".gz");
         if (source != Collation.BINARY && !Files.exists(file)) {
-          String text = new RecordCollations(source).record(mysql);
+          String text = source.tailoringOf() == null ? new RecordCollations(source).record(mysql) : new RecordTailoring(mysql, source).record();
           try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
             out.write(text.getBytes(StandardCharsets.US_ASCII));
           }
@@ -65,6 +65,10 @@ public final class RecordCollations {
    * A derived table of all characters {@code c} of a collation with their code points {@code n}.
    */
   static String characters(Collation collation) {
+return characters(collation, collation.characterSet().maxBytes() == 4 ? 17 : 1);
+}
+
+static String characters(Collation collation, int planes) {
     return """
     (WITH RECURSIVE b (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM b WHERE i < 255),
       points (n) AS (SELECT p.i * 65536 + h.i * 256 + l.i FROM b p, b h, b l WHERE p.i < %d)
@@ -72,8 +76,7 @@ public final class RecordCollations {
      WHERE n NOT BETWEEN 55296 AND 57343
        AND (n = 63 OR ORD(CONVERT(CHAR(n USING utf32) USING %2$s)) <> 63)) characters
     """
-        .formatted(
-            collation.characterSet().maxBytes() == 4 ? 17 : 1,
+        .formatted(planes,
             collation.characterSet().sqlName(),
             collation.sqlName());
   }
@@ -171,49 +174,5 @@ public final class RecordCollations {
       }
     }
     return ranks.section("ranks " + number) + weights.section("weights " + number);
-  }
-
-  /** Builds the runs of a {@code CodePointMap} from entries in ascending order. */
-  private static final class Runs {
-    private final List<int[]> runs = new ArrayList<>();
-    private int[] previous;
-    private int end;
-
-    void addCaseMapping(int codePoint, int unchanged, int mapped) {
-      if (mapped != unchanged && mapped != '?' && mapped != 0) {
-        add(codePoint, mapped);
-      }
-    }
-
-    void add(int key, int... numbers) {
-      int step = previous != null && key == end ? step(numbers) : -1;
-      if ((step == 0 || step == 1) && (runs.getLast()[1] == 1 || runs.getLast()[2] == step)) {
-        runs.getLast()[1]++;
-        runs.getLast()[2] = step;
-      } else {
-        runs.add(IntStream.concat(IntStream.of(key - end, 1, 0), IntStream.of(numbers)).toArray());
-      }
-      previous = numbers;
-      end = key + 1;
-    }
-
-    private int step(int[] numbers) {
-      int differing = Arrays.mismatch(previous, numbers);
-      if (differing < 0) {
-        return 0;
-      }
-      return previous.length == numbers.length && differing == numbers.length - 1
-          ? numbers[differing] - previous[differing]
-          : -1;
-    }
-
-    String section(String name) {
-      return runs.stream()
-          .map(run ->
-              IntStream.of(run)
-                  .mapToObj(Integer::toHexString)
-                  .collect(Collectors.joining(" ", "", "\n")))
-          .collect(Collectors.joining("", "[" + name + "]\n", ""));
-    }
   }
 }
