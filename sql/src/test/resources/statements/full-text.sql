@@ -236,9 +236,6 @@ ALTER TABLE d ADD FULLTEXT (n);
 = error 1283 HY000: Column 'n' cannot be part of FULLTEXT index
 ALTER TABLE d ADD FULLTEXT (t, l);
 = error 1283 HY000: Column 'l' cannot be part of FULLTEXT index
-ALTER TABLE d ADD FULLTEXT (l) WITH PARSER ngram;
-differs: parser plugins are not supported
-= error 1235 42000: This version of PolarJ doesn't yet support 'full-text parsers'
 ALTER TABLE d MODIFY b BLOB;
 = error 1283 HY000: Column 'b' cannot be part of FULLTEXT index
 CREATE TEMPORARY TABLE scratch (t TEXT, FULLTEXT (t));

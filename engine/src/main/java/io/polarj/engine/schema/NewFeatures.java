@@ -11,13 +11,22 @@ public final class NewFeatures {
 
   /** The name of the first such part, for an error message. */
   public static Optional<String> firstIn(TableDef table) {
-    return Stream.concat(
+    return Stream.of(
             table.extensions().stream().map(TableExtension::feature),
-            Stream.concat(table.columns().stream().flatMap(NewFeatures::in), Stream.ofNullable(table.options().get("COLLATE")).map(Collation::find).filter(Objects::nonNull).flatMap(NewFeatures::in)))
+            table.columns().stream().flatMap(NewFeatures::in),
+            table.indexes().stream().flatMap(NewFeatures::in),
+            Stream.ofNullable(table.options().get("COLLATE")).map(Collation::find).filter(Objects::nonNull).flatMap(NewFeatures::in))
+        .flatMap(features -> features)
         .findFirst();
   }
 
-  private static Stream<String> in(ColumnDef column) {
+  private static Stream<String> in(IndexDef index) {
+ WordRules words = index.options().words();
+ if (!words.equals(WordRules.DEFAULT)) { return Stream.of(words.ngram() ? "the ngram parser" : "an index without stopwords"); }
+ return Stream.empty();
+}
+
+private static Stream<String> in(ColumnDef column) {
     return column.invisible() ? Stream.of("an invisible column") : in(column.type().collation()); }
 
 public static Stream<String> in(Collation collation) {

@@ -1,5 +1,7 @@
 package io.polarj.sql.ast;
 
+import io.polarj.engine.schema.WordRules;
+
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.Constraint;
@@ -85,9 +87,9 @@ public sealed interface Statement {
       this(name, primary, unique, parts, IndexOptions.DEFAULT);
     }
 
-    @SuppressWarnings("DoNotCallSuggester")
     public static IndexOptions withParser(IndexOptions options, String parser) {
-      throw SqlError.NOT_SUPPORTED_YET.with("full-text parsers");
+      if (!parser.equalsIgnoreCase("ngram")) { throw SqlError.FUNCTION_NOT_DEFINED.with(parser); }
+return options.withWords(new WordRules(true, options.words().stopwords()));
     }
   }
 

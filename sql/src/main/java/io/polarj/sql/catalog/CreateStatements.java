@@ -206,7 +206,8 @@ public final class CreateStatements {
     if (!options.comment().isEmpty()) {
       line.append(" COMMENT ").append(TypeText.quote(options.comment()));
     }
-    return line.append(options.visible() ? "" : " /*!80000 INVISIBLE */").toString();
+    line.append(options.visible() ? "" : " /*!80000 INVISIBLE */");
+return line.append(options.words().ngram() ? " /*!50100 WITH PARSER " + name("ngram") + " */ " : "").toString();
   }
 
   private String name(String name) {

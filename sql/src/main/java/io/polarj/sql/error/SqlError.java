@@ -649,6 +649,7 @@ public enum SqlError {
   TOO_MANY_KEY_PARTS(1070, "42000", "Too many key parts specified; max %d parts allowed"),
   FT_MATCHING_KEY_NOT_FOUND(1191, "HY000", "Can't find FULLTEXT index matching the column list"),
   SPATIAL_CANT_HAVE_NULL(1252, "42000", "All parts of a SPATIAL index must be NOT NULL"),
+  FUNCTION_NOT_DEFINED(1128, "HY000", "Function '%s' is not defined"),
   BAD_FT_COLUMN(1283, "HY000", "Column '%s' cannot be part of FULLTEXT index"),
   CANT_CREATE_GEOMETRY_OBJECT(
       1416, "22003", "Cannot get geometry object from data you send to the GEOMETRY field"),

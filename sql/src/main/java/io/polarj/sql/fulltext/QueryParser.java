@@ -20,7 +20,7 @@ final class QueryParser {
   private static final Pattern NATURAL_TOKEN = Pattern.compile("\"[^\"]*+\"|[^\"]++");
   private static final Pattern BOOLEAN_TOKEN =
       Pattern.compile("\"[^\"]*+\"|[-+<>~*()@]|[^-+<>~*()@\"%\\s]++");
-  private static final Map<String, Operator> OPERATORS =
+  static final Map<String, Operator> OPERATORS =
       Map.of(
           "+",
           Operator.REQUIRED,
@@ -48,12 +48,17 @@ final class QueryParser {
     if (text.length() > MAX_LENGTH) {
       throw SqlError.WRONG_ARGUMENTS.with("AGAINST: more than " + MAX_LENGTH + " characters");
     }
-    return booleanMode
+    if (tokenizer.ngram()) { return new NgramQueryParser(text, tokenizer).parse(booleanMode); }
+return booleanMode
         ? new QueryParser(tokenizer, BOOLEAN_TOKEN.matcher(text)).group(0)
         : new QueryParser(tokenizer, NATURAL_TOKEN.matcher(text)).natural();
   }
 
-  private Query natural() {
+  static void requireDepth(int depth) {
+if (depth > MAX_DEPTH) { throw SqlError.WRONG_ARGUMENTS.with("AGAINST: more than " + MAX_DEPTH + " nested groups"); }
+}
+
+private Query natural() {
     List<Clause> clauses = new ArrayList<>();
     while (!next.equals(END)) {
       List<Query> queries =
@@ -64,9 +69,7 @@ final class QueryParser {
   }
 
   private Query group(int depth) {
-    if (depth > MAX_DEPTH) {
-      throw SqlError.WRONG_ARGUMENTS.with("AGAINST: more than " + MAX_DEPTH + " nested groups");
-    }
+    requireDepth(depth);
     List<Clause> clauses = new ArrayList<>();
     while (!accept(depth == 0 ? END : ")")) {
       Operator operator = OPERATORS.containsKey(next) ? OPERATORS.get(take()) : Operator.OPTIONAL;

@@ -1,5 +1,7 @@
 package io.polarj.sql.exec.ddl;
 
+import io.polarj.sql.session.SessionContext;
+
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexOptions;
@@ -30,7 +32,7 @@ final class IndexAlteration {
   private final Map<String, IndexDef> predecessors = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
   private final List<IndexSpec> added = new ArrayList<>();
 
-  IndexAlteration(TableDef old, List<AlterAction> actions, List<Column> columns) {
+  IndexAlteration(TableDef old, List<AlterAction> actions, List<Column> columns, SessionContext session) {
     this.old = old;
     this.columns = columns;
     Clauses clauses = new Clauses(actions);
@@ -47,7 +49,7 @@ final class IndexAlteration {
     }
     for (AlterAction clause : clauses.remaining(AlterAction.class)) {
       switch (clause) {
-        case AlterAction.AddIndex add -> added.add(add.index());
+        case AlterAction.AddIndex add -> added.add(SearchIndexes.inSession(add.index(), session));
         case AlterAction.PutColumn put -> added.addAll(put.indexes());
         case AlterAction.DropIndex drop -> throw SqlError.CANT_DROP_FIELD_OR_KEY.with(drop.name());
         default -> {}

@@ -60,7 +60,7 @@ final class TableAlteration {
             writtenOptions,
             conversions.isEmpty() ? oldCollation : conversions.getLast().collation());
     columns = new ColumnAlteration(old, actions, collation, session).resolve();
-    indexes = new IndexAlteration(old, actions, columns);
+    indexes = new IndexAlteration(old, actions, columns, session);
   }
 
   boolean rebuildRequested() {
