@@ -77,7 +77,7 @@ public final class Keys {
           "secure.file.priv",
           ValueType.directoryOrOff(),
           "off",
-          "The directory from which LOAD DATA without LOCAL may read.");
+          "The directory for LOAD DATA without LOCAL, and for SELECT ... INTO OUTFILE.");
   public static final Setting<AuthPlugin> AUTHENTICATION =
       declare(
           "authentication",

@@ -749,6 +749,12 @@ public enum SqlError {
       3837,
       "HY000",
       "Column '%s' has a functional index dependency and cannot be dropped or renamed."),
+  FILE_EXISTS(1086, "HY000", "File '%s' already exists"),
+  CANT_CREATE_FILE(1004, "HY000", "Can't create file '%s' (%s)"),
+  ERROR_ON_WRITE(1026, "HY000", "Error writing file '%s' (%s)"),
+  AMBIGUOUS_FIELD_TERM(1475, "HY000", "First character of the FIELDS TERMINATED string is ambiguous; please use non-optional and non-empty FIELDS ENCLOSED BY"),
+  MULTIPLE_INTO_CLAUSES(3953, "HY000", "Multiple INTO clauses in one query block."),
+  MISPLACED_INTO(3954, "HY000", "Misplaced INTO clause, INTO is not allowed inside subqueries, and must be placed at end of UNION clauses."),
   FILE_NOT_FOUND(29, "HY000", "File '%s' not found (%s)"),
   ERROR_ON_READ(1024, "HY000", "Error reading file '%s' (%s)"),
   WRONG_FIELD_TERMINATORS(

@@ -1,5 +1,7 @@
 package io.polarj.sql.exec;
 
+import io.polarj.sql.program.OutputFile;
+
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.expr.convert.StoreConversion;
@@ -32,7 +34,7 @@ public final class ResultValues {
                       type.kind() == TypeKind.TIMESTAMP
                           ? MySqlTypes.temporal(TypeKind.DATETIME, type.scale())
                           : type));
-      case VariableTarget.Caller _ -> throw new IllegalArgumentException("not a variable");
+      case VariableTarget.Caller _, OutputFile _ -> throw new IllegalArgumentException("not a variable");
     }
   }
 }

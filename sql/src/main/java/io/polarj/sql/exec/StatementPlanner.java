@@ -1,5 +1,7 @@
 package io.polarj.sql.exec;
 
+import io.polarj.sql.program.OutputFile;
+
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.ColumnDef;
@@ -175,7 +177,8 @@ final class StatementPlanner {
             query.hasLockingClause(),
             limited,
             counted == null ? null : new QueryPlan.CountedLimits(counted, selectList));
-    return query.targets().isEmpty() ? plan : new IntoVariablesPlan(plan, query.targets());
+    if (query.targets().isEmpty()) { return plan; }
+return query.targets().getFirst() instanceof OutputFile file ? new IntoFilePlan(plan, file) : new IntoVariablesPlan(plan, query.targets());
   }
 
   private static Expr expression(RexNode node, PlanContext context) {

@@ -28,15 +28,10 @@ final class LoadDataParser {
   private static final SqlParserPos POS = SqlParserPos.ZERO;
 
   private final TokenCursor tokens;
-  private String fieldEnd = "\t";
-  private String quote = "";
-  private String escape;
-  private String lineStart = "";
-  private String lineEnd = "\n";
 
   LoadDataParser(TokenCursor tokens) {
     this.tokens = tokens;
-    escape = tokens.options().modes().has(SqlMode.NO_BACKSLASH_ESCAPES) ? "" : "\\";
+    
   }
 
   LoadData parse() {
@@ -49,7 +44,8 @@ final class LoadDataParser {
     }
     boolean local = tokens.accept("LOCAL");
     tokens.expect("INFILE");
-    String file = TokenCursor.string(literal());
+    FileClauses clauses = new FileClauses(tokens);
+String file = clauses.fileName();
     InsertMode mode =
         tokens.accept("REPLACE")
             ? InsertMode.REPLACE
@@ -63,10 +59,9 @@ final class LoadDataParser {
       tokens.expectSymbol(")");
     }
     CharacterSet charset =
-        tokens.acceptAll("CHARACTER", "SET") || tokens.accept("CHARSET")
-            ? Collations.ofCharset(tokens.nameOrString()).characterSet()
-            : null;
-    LoadData.Format format = format();
+        clauses.charset();
+    LoadData.Format format = clauses.format();
+if (format.fieldEnd().isEmpty() && format.quote().isEmpty()) { throw SqlError.NOT_SUPPORTED_YET.with("LOAD DATA with fixed-width fields"); }
     long ignoredLines = tokens.accept("IGNORE") ? lineCount() : 0;
     List<LoadData.Field> fields = List.of();
     if (tokens.acceptSymbol("(") && !tokens.acceptSymbol(")")) {
@@ -75,73 +70,6 @@ final class LoadDataParser {
     }
     return new LoadData(
         file, local, charset, format, ignoredLines, fields, insert(table, mode, fields));
-  }
-
-  private LoadData.Format format() {
-    if (tokens.accept("FIELDS") || tokens.accept("COLUMNS")) {
-      oneOrMore(this::fieldOption);
-    }
-    if (tokens.accept("LINES")) {
-      oneOrMore(this::lineOption);
-    }
-    if (quote.length() > 1 || escape.length() > 1) {
-      throw SqlError.WRONG_FIELD_TERMINATORS.with();
-    }
-    if (fieldEnd.isEmpty() && quote.isEmpty()) {
-      throw SqlError.NOT_SUPPORTED_YET.with("LOAD DATA with fixed-width fields");
-    }
-    return new LoadData.Format(fieldEnd, quote, escape, lineStart, lineEnd);
-  }
-
-  private void oneOrMore(BooleanSupplier option) {
-    int count = 0;
-    while (option.getAsBoolean()) {
-      count++;
-    }
-    if (count == 0) {
-      throw tokens.syntaxError();
-    }
-  }
-
-  private boolean fieldOption() {
-    if (tokens.accept("TERMINATED")) {
-      fieldEnd = delimiter();
-    } else if (tokens.accept("ENCLOSED") || tokens.acceptAll("OPTIONALLY", "ENCLOSED")) {
-      quote = delimiter();
-    } else if (tokens.accept("ESCAPED")) {
-      escape = delimiter();
-    } else {
-      return false;
-    }
-    return true;
-  }
-
-  private boolean lineOption() {
-    if (tokens.accept("TERMINATED")) {
-      lineEnd = delimiter();
-    } else if (tokens.accept("STARTING")) {
-      lineStart = delimiter();
-    } else {
-      return false;
-    }
-    return true;
-  }
-
-  private String delimiter() {
-    tokens.expect("BY");
-    Object value = literal().value();
-    return new String(
-        value instanceof byte[] bytes
-            ? bytes
-            : TextCodec.of(tokens.options().charsets().client()).encode((String) value),
-        StandardCharsets.ISO_8859_1);
-  }
-
-  private Token literal() {
-    if (tokens.peek().kind() != TokenKind.STRING && tokens.peek().kind() != TokenKind.BYTES) {
-      throw tokens.syntaxError();
-    }
-    return tokens.next();
   }
 
   private long lineCount() {

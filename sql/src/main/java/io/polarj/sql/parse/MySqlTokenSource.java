@@ -57,7 +57,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
   private final ConnectionCharsets charsets;
   private final SqlModes modes;
   private final VariableResolver variables;
-  private final List<VariableTarget> targets = new ArrayList<>();
+  private final IntoClause into;
   private boolean definition;
   private boolean inserts;
   private int expressionDepth = NO_DEPTH;
@@ -69,8 +69,8 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
   private boolean duplicates;
 
   /** {@code tokens} covers the whole text. A trailing semicolon is not passed to the parser. */
-  MySqlTokenSource(List<Token> tokens, ParserOptions parserOptions) {
-    super(null);
+  MySqlTokenSource(String sql, List<Token> tokens, ParserOptions parserOptions) { super(null);
+this.into = new IntoClause(sql, tokens, parserOptions);
     this.tokens = tokens;
     this.variables = parserOptions.variables();
     this.modes = parserOptions.modes();
@@ -316,13 +316,11 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
     Token next = ahead(1);
     boolean unknown =
         switch (word) {
-          case "INTO" -> !intoTable() && next.kind() != TokenKind.USER_VARIABLE;
           default -> definition && index == 1 && isOtherObject(word);
         };
     if (unknown) {
       throw unsupported(
           switch (word) {
-            case "INTO" -> "SELECT ... INTO a file";
 
             default -> index == 1 && definition ? before(1).upper() + " " + objectKind(word) : word;
           });
@@ -373,25 +371,16 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
         || after("DELAYED");
   }
 
-  /** Consumes INTO @a, @b, which may appear at several positions in a SELECT. */
+  /** Consumes the INTO clause, which may appear at several positions in a SELECT. */
   private void readTargets() {
     while (tokens.get(index).is("INTO") && depth == 0 && !intoTable()) {
-      do {
-        if (!ahead(1).isName() || ahead(1).is("DUMPFILE")) {
-          refuse("INTO");
-        }
-        targets.add(
-            ahead(1).kind() == TokenKind.USER_VARIABLE
-                ? new VariableTarget.User(ahead(1).text())
-                : requireVariable(ahead(1).text()));
-        index += 2;
-      } while (tokens.get(index).isOperator(","));
+index = into.read(index, this);
     }
   }
 
-  /** The variables of the INTO clause. The list is complete once parsing has finished. */
+  /** The targets of the INTO clause. The list is complete once parsing has finished. */
   List<VariableTarget> targets() {
-    return targets;
+    return into.targets();
   }
 
   /** The token kind of a word that precedes a parenthesis, or -1. */

@@ -1,0 +1,111 @@
+package io.polarj.sql.exec;
+
+import io.polarj.sql.session.SessionContext;
+import java.nio.file.LinkOption;
+import java.util.List;
+import io.polarj.sql.operator.Execution;
+import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.error.SqlError;
+import java.io.OutputStream;
+import io.polarj.sql.program.OutputFile;
+import java.nio.file.Files;
+import io.polarj.sql.account.Privilege;
+import java.nio.file.StandardOpenOption;
+import io.polarj.sql.variable.TableVariables;
+import io.polarj.sql.load.FieldWriter;
+import java.nio.file.Path;
+import io.polarj.sql.load.ServerFiles;
+import java.io.UncheckedIOException;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import io.polarj.sql.result.ResultColumn;
+
+/** SELECT ... INTO OUTFILE or DUMPFILE. A statement that fails leaves no file. */
+record IntoFilePlan(QueryPlan query, OutputFile file) implements StatementPlan {
+  @Override
+  public Basis basis() {
+    return query.basis();
+  }
+
+  @Override
+  public boolean writes() {
+    return query.writes();
+  }
+
+  /** Empty, because the client receives no rows. */
+  @Override
+  public List<ResultColumn> columns() {
+    return List.of();
+  }
+
+  @Override
+  public boolean reads() {
+    return true;
+  }
+
+  @Override
+  public void run(Execution execution, ResultSink sink) {
+    SessionContext session = execution.session();
+    session.privileges().requireGlobal(Privilege.FILE);
+    session.preferPrimary(); // LOAD DATA looks for the file on the primary's host.
+    FieldWriter writer = new FieldWriter(file, query.columns().stream().map(ResultColumn::type).toList());
+    if (writer.isAmbiguous()) {
+      session.warn(SqlError.AMBIGUOUS_FIELD_TERM);
+    }
+    Path path = new ServerFiles(session.variable(TableVariables.SECURE_FILE_PRIV)).create(file.name());
+    long rows;
+    try {
+      rows = write(execution, writer, path);
+    } catch (RuntimeException e) {
+      try {
+        Files.deleteIfExists(path);
+      } catch (IOException second) {
+        e.addSuppressed(second);
+      }
+      throw e;
+    }
+    sink.ok(rows, 0, "");
+  }
+
+  private long write(Execution execution, FieldWriter writer, Path path) {
+    try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(path, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS), 1 << 16)) {
+      Rows rows = new Rows(writer, out);
+      query.run(execution, rows);
+      return rows.count;
+    } catch (IOException e) {
+      throw SqlError.ERROR_ON_WRITE.with(file.name(), e.getMessage());
+    } catch (UncheckedIOException e) {
+      throw SqlError.ERROR_ON_WRITE.with(file.name(), e.getCause().getMessage());
+    }
+  }
+
+  private static final class Rows implements ResultSink {
+    private final FieldWriter writer;
+    private final OutputStream out;
+    private long count;
+
+    Rows(FieldWriter writer, OutputStream out) {
+      this.writer = writer;
+      this.out = out;
+    }
+
+    @Override
+    public void columns(List<ResultColumn> columns) {}
+
+    @Override
+    public void row(Object[] values) {
+      try {
+        writer.write(values, out);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      count++;
+    }
+
+    @Override
+    public void end() {}
+
+    @Override
+    public void ok(long affectedRows, long lastInsertId, String info) {}
+  }
+}
