@@ -1,5 +1,10 @@
 package io.polarj.engine.codec;
 
+import java.util.TreeSet;
+import io.polarj.engine.schema.ArrayValues;
+import java.util.Set;
+import java.nio.charset.StandardCharsets;
+
 import io.polarj.engine.api.EncodedKey;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.Posting;
@@ -156,7 +161,8 @@ public final class KeyCodec {
       Object value = row[part.column()];
       key.add(
           switch (value) {
-            case byte[] bytes -> HexFormat.of().formatHex(bytes);
+            case byte[] array when table.columns().get(part.column()).multiValued() -> ArrayValues.keys(array).stream().map(element -> new String(element, StandardCharsets.UTF_8)).toList().toString();
+case byte[] bytes -> HexFormat.of().formatHex(bytes);
             case LocalDate date -> PartialDates.text(date);
             case LocalDateTime time ->
                 PartialDates.text(time.toLocalDate())
@@ -191,6 +197,7 @@ public final class KeyCodec {
       case BTREE -> List.of(key(row, rowId));
       case FULLTEXT -> postings(row, rowId);
       case SPATIAL -> List.of();
+case MULTI_VALUED -> elementKeys(row, rowId);
     };
   }
 
@@ -234,7 +241,17 @@ public final class KeyCodec {
     return withClusteredKey(sink, row, rowId);
   }
 
-  private List<byte[]> postings(IntFunction<Object> row, long rowId) {
+  private List<byte[]> elementKeys(IntFunction<Object> row, long rowId) {
+ int array = own[0].column();
+ List<byte[]> elements = ArrayValues.keys((byte[]) row.apply(array));
+ Set<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
+ for (byte[] element : elements.isEmpty() ? Collections.<byte[]>singletonList(null) : elements) {
+  keys.add(key(column -> column == array ? element : row.apply(column), rowId));
+ }
+ return List.copyOf(keys);
+}
+
+private List<byte[]> postings(IntFunction<Object> row, long rowId) {
     List<String> texts =
         index.columns().stream().map(part -> (String) row.apply(part.column())).toList();
     Map<EncodedKey, Integer> frequencies = Tokenizer.of(table, index).frequencies(texts);

@@ -190,7 +190,10 @@ public record ColumnDef(
     return generated() && generation.kind() == Generation.Kind.KEY_PART;
   }
 
-  public boolean hasExpressionDefault() {
+  /** Whether this is the hidden column of a multi-valued key part, which holds {@link ArrayValues}. */
+public boolean multiValued() { return hidden() && type.kind() == TypeKind.LONGBLOB; }
+
+public boolean hasExpressionDefault() {
     return defaultSql != null && defaultSql.startsWith("(");
   }
 }

@@ -7,5 +7,12 @@ public enum IndexKind {
   /** One entry for each distinct word of the columns. */
   FULLTEXT,
   /** No entries. The definition is kept for dumps, but no query can search by location. */
-  SPATIAL
+  SPATIAL,
+/** One entry for each element of an array, or one with NULL if there is none. The element precedes the other columns in the key; see {@link ArrayValues}. */
+MULTI_VALUED;
+
+/** Whether SQL has a keyword for this kind. The others are reported as BTREE. */
+public boolean isSearch() { return this == FULLTEXT || this == SPATIAL; }
+
+public String sqlName() { return (isSearch() ? this : BTREE).name(); }
 }

@@ -23,8 +23,7 @@ public final class KeyVersions {
   public static IndexDef created(TableDef table, IndexDef index, FormatLevel level) {
     boolean extended =
         level.atLeast(FormatLevel.V0_3)
-            && index.kind() != IndexKind.FULLTEXT
-            && index.kind() != IndexKind.SPATIAL
+            && !index.kind().isSearch()
             && index.columns().stream()
                 .anyMatch(part -> hasExtendedForm(table.columns().get(part.column()).type()));
     return index.withOptions(index.options().withExtendedKeys(extended));

@@ -23,8 +23,7 @@ public final class NewFeatures {
   private static Stream<String> in(IndexDef index) {
  WordRules words = index.options().words();
  if (!words.equals(WordRules.DEFAULT)) { return Stream.of(words.ngram() ? "the ngram parser" : "an index without stopwords"); }
- return Stream.empty();
-}
+ return index.kind() == IndexKind.MULTI_VALUED ? Stream.of("a multi-valued index") : Stream.empty(); }
 
 private static Stream<String> in(ColumnDef column) {
     return column.invisible() ? Stream.of("an invisible column") : in(column.type().collation()); }

@@ -33,11 +33,11 @@ final class UniqueCheck {
       byte[] entryKey,
       LockMode onDuplicate) {
     RecordWrite write = RecordWrite.entry(transaction, index, entryKey, 0);
-    if (!index.def().unique() || index.codec().hasNull(row)) {
+    if (!index.def().unique() || index.codec().hasNull(entryKey)) {
       write.run();
       return;
     }
-    KeyBounds sameKey = KeyBounds.prefix(index.codec().ownPrefix(row));
+    KeyBounds sameKey = KeyBounds.prefix(Arrays.copyOf(entryKey, index.codec().ownLength(entryKey)));
     while (true) {
       synchronized (mutexes[Math.floorMod(Arrays.hashCode(sameKey.low()), MUTEXES)]) {
         if (check(transaction, index, sameKey, row, onDuplicate) && write.attempt()) {

@@ -1,5 +1,13 @@
 package io.polarj.sql.ast;
 
+import io.polarj.engine.schema.TypeKind;
+import java.util.Set;
+import io.polarj.sql.type.WrittenType;
+import io.polarj.sql.error.SqlException;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlKind;
+
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.type.MySqlTypes;
@@ -17,23 +25,49 @@ import org.apache.calcite.util.Litmus;
  * length have length -1.
  */
 public final class CastType extends SqlTypeNameSpec {
-  private final ColumnType type;
+  private static final int MAX_ELEMENT_LENGTH = 512;
 
-  private CastType(ColumnType type, SqlParserPos pos) {
+private final ColumnType type;
+private final boolean array;
+
+private CastType(ColumnType type, boolean array, SqlParserPos pos) {
     super(new SqlIdentifier(type.kind().name(), pos), pos);
     this.type = type;
+this.array = array;
   }
 
   public static SqlDataTypeSpec spec(ColumnType type, SqlParserPos pos) {
-    return new SqlDataTypeSpec(new CastType(type, pos), pos);
+    return new SqlDataTypeSpec(new CastType(type, false, pos), pos);
   }
 
-  @SuppressWarnings("DoNotCallSuggester")
+  /** The type of {@code CAST(x AS type ARRAY)}, which only a key part may have. */
   public static SqlDataTypeSpec arrayOf(SqlDataTypeSpec element) {
-    throw SqlError.NOT_SUPPORTED_YET.with("multi-valued indexes");
+    ColumnType type = ((CastType) element.getTypeNameSpec()).type;
+    boolean string = MySqlTypes.isString(type);
+    if (Set.of(TypeKind.JSON, TypeKind.DOUBLE, TypeKind.FLOAT, TypeKind.YEAR, TypeKind.GEOMETRY).contains(type.kind())) {
+      throw SqlError.NOT_SUPPORTED_YET.with("CAST-ing data to array of " + type.kind());
+    }
+    if (string && (type.length() < 0 || type.length() > MAX_ELEMENT_LENGTH)) {
+      throw SqlError.NOT_SUPPORTED_YET.with("CAST-ing data to array of char/binary BLOBs");
+    }
+    if (string && !MySqlTypes.isBinary(type) && type.collation() != WrittenType.CHARACTERS.cast(null).collation()) {
+      throw SqlError.NOT_SUPPORTED_YET.with("specifying charset for multi-valued index");
+    }
+    SqlParserPos pos = element.getParserPosition();
+    return new SqlDataTypeSpec(new CastType(type, true, pos), pos);
+  }
+
+  /** The element type if the expression is a cast to an array, and otherwise null. */
+  public static ColumnType elementType(SqlNode expression) {
+    return expression instanceof SqlCall call && call.getKind() == SqlKind.CAST && call.<SqlDataTypeSpec>operand(1).getTypeNameSpec() instanceof CastType cast && cast.array ? cast.type : null;
+  }
+
+  public static SqlException misplacedArray() {
+    return SqlError.NOT_SUPPORTED_YET.with("CAST(... AS ... ARRAY) outside of a functional index");
   }
 
   public ColumnType type() {
+if (array) { throw misplacedArray(); }
     return type;
   }
 
@@ -59,7 +93,7 @@ public final class CastType extends SqlTypeNameSpec {
 
   @Override
   public boolean equalsDeep(SqlTypeNameSpec other, Litmus litmus) {
-    return (other instanceof CastType that && type.equals(that.type))
+    return (other instanceof CastType that && type.equals(that.type) && array == that.array)
         ? litmus.succeed()
         : litmus.fail("{} != {}", this, other);
   }

@@ -1,5 +1,9 @@
 package io.polarj.sql.bind;
 
+import io.polarj.sql.ast.CastType;
+import io.polarj.engine.schema.ColumnType;
+import org.apache.calcite.sql.SqlCall;
+
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.session.SessionContext;
@@ -16,10 +20,19 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 public final class TableExpressions {
   private TableExpressions() {}
 
-  /** Binds with default variables, so that the types do not depend on the writer's session. */
+  /** The element type of a multi-valued key part; null for any other expression. */
+public static ColumnType elementType(String sql) { return CastType.elementType(MySqlParser.parseExpression(sql)); }
+
+/** Of a multi-valued key part, only the operand of its cast is an expression. */
+private static SqlNode parse(String sql) {
+ SqlNode expression = MySqlParser.parseExpression(sql);
+ return CastType.elementType(expression) == null ? expression : ((SqlCall) expression).operand(0);
+}
+
+/** Binds with default variables, so that the types do not depend on the writer's session. */
   public static RexNode bind(String sql, TableDef table, SessionContext session) {
     return session.withDefaultVariables(
-        () -> bind(MySqlParser.parseExpression(sql), table, session, ExpressionBinder::bind));
+        () -> bind(parse(sql), table, session, ExpressionBinder::bind));
   }
 
   static RexNode bind(
@@ -43,7 +56,7 @@ public final class TableExpressions {
     return session.withDefaultVariables(() ->
         new BindSession(TableLookup.of(table), session, List.of())
             .validator
-            .expressions(List.of(MySqlParser.parseExpression(sql)), name(table))
+            .expressions(List.of(parse(sql)), name(table))
             .getFirst());
   }
 

@@ -139,7 +139,7 @@ final class CatalogViews {
                 part.prefixLength() > 0 ? (Long) (long) part.prefixLength() : null,
                 null,
                 column.nullable() ? "YES" : "",
-                index.kind().name(),
+                index.kind().sqlName(),
                 "",
                 index.options().comment(),
                 index.options().visible() ? "YES" : "NO",

@@ -187,7 +187,7 @@ public final class CreateStatements {
     if (index.primary()) {
       line.append("PRIMARY KEY");
     } else {
-      line.append(index.kind() == IndexKind.BTREE ? "" : index.kind() + " ");
+      line.append(index.kind().isSearch() ? index.kind() + " " : "");
       line.append(index.unique() ? "UNIQUE KEY " : "KEY ").append(name(index.name()));
     }
     line.append(" (");

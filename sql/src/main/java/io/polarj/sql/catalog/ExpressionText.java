@@ -220,7 +220,7 @@ final class ExpressionText {
     return "cast(" + value + " as " + castType(type) + ")";
   }
 
-  private static String castType(ColumnType type) {
+  static String castType(ColumnType type) {
     if (type.kind() == TypeKind.BIGINT) {
       return type.unsigned() ? "unsigned" : "signed";
     }

@@ -177,7 +177,7 @@ public final class TableDescription {
               part.prefixLength() > 0 ? (long) part.prefixLength() : null,
               null,
               column.nullable() ? "YES" : "",
-              index.kind().name(),
+              index.kind().sqlName(),
               "",
               index.options().comment(),
               index.options().visible() ? "YES" : "NO",

@@ -712,6 +712,12 @@ public enum SqlError {
       "Cannot create a functional index on a function that returns a JSON or GEOMETRY value."),
   FUNCTIONAL_AUTO_INCREMENT(
       3754, "HY000", "Functional index '%s' cannot refer to an auto-increment column."),
+  FUNCTIONAL_TRUNCATED(3751, "01000", "Data truncated for functional index '%s' at row %d"),
+  FUNCTIONAL_OUT_OF_RANGE(3752, "22003", "Value is out of range for functional index '%s' at row %d"),
+  INVALID_JSON_FOR_INDEX(3903, "22018", "Invalid JSON value for CAST for functional index '%s'."),
+  JSON_OUT_OF_RANGE_FOR_INDEX(3904, "22003", "Out of range JSON value for CAST for functional index '%s'."),
+  FUNCTIONAL_TOO_LONG(3907, "22001", "Data too long for functional index '%s'."),
+  NON_SCALAR_KEY_PART(3908, "HY000", "Cannot store an array or an object in a scalar key part of the index '%s'."),
   FUNCTIONAL_PRIMARY_KEY(3756, "HY000", "The primary key cannot be a functional index"),
   FUNCTIONAL_ON_LOB(
       3757,

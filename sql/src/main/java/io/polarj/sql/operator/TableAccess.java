@@ -1,5 +1,7 @@
 package io.polarj.sql.operator;
 
+import io.polarj.engine.schema.IndexKind;
+
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
@@ -65,7 +67,11 @@ public record TableAccess(
 
   /** Whether {@link #scan} can read the rows. */
   boolean scansOneIndex() {
-    return type != AccessType.POINT && type != AccessType.UNION;
+    return type != AccessType.POINT && type != AccessType.UNION && !repeatsRows();
+}
+
+/** Whether the ranges can hold several entries of one row. */
+boolean repeatsRows() { return index.kind() == IndexKind.MULTI_VALUED;
   }
 
   /** Returns the rows that match an outer row of a join, combined with that row's values. */
@@ -73,7 +79,7 @@ public record TableAccess(
     return switch (type) {
       case POINT -> new Single(get(execution, outer));
       case UNION -> new UnionScan(this, execution, outer);
-      default -> scan(execution, outer);
+      default -> repeatsRows() ? new UnionScan(this, execution, outer) : scan(execution, outer);
     };
   }
 

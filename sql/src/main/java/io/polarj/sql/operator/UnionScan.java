@@ -1,5 +1,7 @@
 package io.polarj.sql.operator;
 
+import java.util.List;
+
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.sql.spill.HashKey;
@@ -8,14 +10,15 @@ import java.util.Arrays;
 import java.util.Iterator;
 
 /**
- * Reads the ranges of several indexes in turn, and returns a row only the first time it is found.
+ * Reads the ranges of several indexes in turn, or those of a multi-valued index, and returns a row only the first time it is found.
  * Each branch checks the whole condition. Not thread-safe.
  */
 final class UnionScan implements RowSource {
   private final Execution execution;
   private final Object[] outer;
   private final Iterator<TableAccess> branches;
-  private final int[] keyColumns;
+  private final boolean repeatsRows;
+private final int[] keyColumns;
   private final Savepoint opened;
   private final KeyTable returned;
   private RowSource current = RowSource.EMPTY;
@@ -23,7 +26,8 @@ final class UnionScan implements RowSource {
   UnionScan(TableAccess access, Execution execution, Object[] outer) {
     this.execution = execution;
     this.outer = outer;
-    this.branches = access.union().iterator();
+    this.repeatsRows = access.repeatsRows();
+this.branches = (repeatsRows ? List.of(access) : access.union()).iterator();
     this.keyColumns = access.def().rowKeyColumns();
     this.opened = access.savepoint(execution);
     this.returned = new KeyTable(execution.memory());
@@ -47,7 +51,7 @@ final class UnionScan implements RowSource {
         keyColumns.length == 1
             ? row.get(keyColumns[0])
             : new HashKey(Arrays.stream(keyColumns).mapToObj(row::get).toArray());
-    return branches.hasNext() ? returned.add(key) : returned.find(key) < 0;
+    return repeatsRows || branches.hasNext() ? returned.add(key) : returned.find(key) < 0;
   }
 
   @Override

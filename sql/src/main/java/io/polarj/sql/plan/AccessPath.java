@@ -8,9 +8,9 @@ import org.apache.calcite.rex.RexNode;
 /**
  * A way to read a table, with its cost for one outer row.
  *
- * @param ranges null for a union and for a FULLTEXT index
+ * @param ranges null for a union and for a search
  * @param union the branches of an index union, and otherwise empty
- * @param match null except for a FULLTEXT index
+ * @param match null except for a FULLTEXT or multi-valued index
  * @param terms the restrictions that all rows satisfy, on any columns
  * @param rest the conditions still to be evaluated on each row
  * @param size what is read, of which {@code rows} rows remain
@@ -20,7 +20,7 @@ record AccessPath(
     AccessType type,
     IndexRanges ranges,
     List<AccessPath> union,
-    MatchCondition match,
+    IndexSearch match,
     boolean reverse,
     boolean indexOnly,
     boolean ordered,

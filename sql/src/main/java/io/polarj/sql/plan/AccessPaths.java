@@ -1,5 +1,7 @@
 package io.polarj.sql.plan;
 
+import io.polarj.engine.schema.IndexKind;
+
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.schema.IndexDef;
@@ -28,7 +30,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 
 /**
  * Chooses the cheapest access path for a table: a full scan, ranges of one index, a skip scan, an
- * index union or a full-text search. The unit of cost is one row of a table scan.
+ * index union, or a search of a full-text or multi-valued index. The unit of cost is one row of a table scan.
  */
 final class AccessPaths {
   static final double DIVE_COST = 2;
@@ -183,6 +185,7 @@ final class AccessPaths {
       }
     }
     paths.addAll(new IndexUnions(this, goal).paths());
+paths.addAll(arraySearches(goal, known));
     AccessPath best =
         Collections.min(paths, Comparator.comparingDouble(path -> rank(path, order, rowsRead)));
     if (context.prefersIndexes() || paths.stream().anyMatch(path -> isRival(path, best, goal))) {
@@ -342,7 +345,20 @@ final class AccessPaths {
     return statistics.selectivity(conditions, offset, compilation);
   }
 
-  private Optional<AccessPath> search(List<RexNode> conditions) {
+  private List<AccessPath> arraySearches(Goal goal, ImmutableBitSet known) {
+ List<AccessPath> paths = new ArrayList<>();
+ for (IndexDef index : def.indexes()) {
+  if (index.kind() == IndexKind.MULTI_VALUED && index.options().visible() && choice.allows(index)) {
+   ArraySearch.Finder finder = new ArraySearch.Finder(
+     IndexedExpressions.matcher(def, ArraySearch.arrayColumn(def, index), offset, context, compilation),
+     value -> compilation.references(value).movable() && known.contains(compilation.references(value).fields()));
+   ArraySearch.in(goal, def, index, finder).forEach(search -> paths.add(search.path(goal.conditions(), statistics.rows())));
+  }
+ }
+ return paths;
+}
+
+private Optional<AccessPath> search(List<RexNode> conditions) {
     return conditions.stream()
         .map(condition -> MatchCondition.of(condition, def, offset, compilation))
         .filter(match -> match != null && choice.allows(match.function().index()))
@@ -416,7 +432,7 @@ final class AccessPaths {
     return switch (path.type()) {
       case SCAN -> true;
       case LOOKUP, RANGE, SKIP_SCAN, LOOSE_SCAN ->
-          path.scanned() > SHORT_SCAN_ROWS && path.ranges().peekable(compilation) != null;
+          path.ranges() != null && path.scanned() > SHORT_SCAN_ROWS && path.ranges().peekable(compilation) != null;
       case POINT, UNION, FULLTEXT -> false;
     };
   }
@@ -424,7 +440,9 @@ final class AccessPaths {
   /** Builds the physical form of a path. {@code wholeRows} is set if DML needs the stored rows. */
   TableAccess access(AccessPath path, RowReader reader, Expr residual, boolean wholeRows) {
     KeyPlan ranges = path.ranges() == null ? null : path.ranges().compile(context, compilation);
-    boolean impossible = path.size().ranges() == 0;
+    KeyUse keyUse = path.ranges() == null ? KeyUse.NONE : path.ranges().keyUse(path.type(), compilation);
+if (path.match() instanceof ArraySearch search) { ranges = search.compile(context, compilation); keyUse = search.keyUse(compilation); }
+boolean impossible = path.size().ranges() == 0;
     if (checksContradictions(path)) {
       List<Term> terms = path.keyed() ? path.ranges().inexact() : path.ranges().conditions();
       ranges = RestrictionCompiler.unlessImpossible(ranges, terms, def, compilation);
@@ -441,7 +459,7 @@ final class AccessPaths {
         path.type(),
         ranges,
         PartitionPlanner.plan(table, path, context, compilation),
-        path.match() == null ? null : path.match().compile(compilation),
+        path.match() instanceof MatchCondition match ? match.compile(compilation) : null,
         path.union().stream().map(branch -> access(branch, reader, residual, true)).toList(),
         path.reverse(),
         path.indexOnly() && !path.index().primary() && !wholeRows,
@@ -449,8 +467,7 @@ final class AccessPaths {
         updates,
         reader,
         residual,
-        path.rows(),
-        path.ranges() == null ? KeyUse.NONE : path.ranges().keyUse(path.type(), compilation),
+        path.rows(), keyUse,
         impossible);
   }
 }

@@ -1,5 +1,7 @@
 package io.polarj.sql.plan;
 
+import java.util.function.Predicate;
+
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
@@ -66,7 +68,13 @@ final class IndexedExpressions extends RexShuttle {
     return implied;
   }
 
-  /** A column that rounds, pads or converts the values cannot stand for its expression. */
+  /** Tests whether an expression of a query is that of the generated column. */
+static Predicate<RexNode> matcher(TableDef table, int column, int offset, PlanContext context, Compilation compilation) {
+ RexNode expression = context.generation(table, column);
+ return given -> new IndexedExpressions(expression, offset, column, context, compilation).matches(expression, given);
+}
+
+/** A column that rounds, pads or converts the values cannot stand for its expression. */
   private static boolean storesExactly(ColumnType column, RexNode expression) {
     ColumnType value = MySqlTypes.columnType(expression.getType());
     return switch (column.kind()) {

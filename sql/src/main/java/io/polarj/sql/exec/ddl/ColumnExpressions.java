@@ -4,6 +4,7 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.Generation;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.ast.CastType;
 import io.polarj.sql.bind.TableExpressions;
 import io.polarj.sql.catalog.CanonicalText;
 import io.polarj.sql.error.SqlError;
@@ -90,7 +91,8 @@ record ColumnExpressions(TableDef table, SessionContext session) {
         throw SqlError.EXPRESSION_USES_VARIABLES.with(owner);
       }
     }
-    RexNode expression = bind(sql, use);
+    if (use != Use.KEY_PART && TableExpressions.elementType(sql) != null) { throw CastType.misplacedArray(); }
+RexNode expression = bind(sql, use);
     if (use != Use.DEFAULT) {
       requireDeterministic(expression, use, owner);
     }

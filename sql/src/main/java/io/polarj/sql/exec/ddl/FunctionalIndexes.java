@@ -1,5 +1,8 @@
 package io.polarj.sql.exec.ddl;
 
+import io.polarj.engine.schema.IndexKind;
+import io.polarj.engine.schema.IndexOptions;
+
 import io.polarj.engine.schema.Coercibility;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
@@ -25,6 +28,8 @@ final class FunctionalIndexes {
   /** Validates the functional parts of an index and gives them their canonical text. */
   static IndexSpec canonical(IndexSpec index, ColumnExpressions rules) {
     List<IndexPart> parts = new ArrayList<>();
+IndexOptions options = index.options();
+int arrays = 0;
     for (IndexPart part : index.parts()) {
       if (!part.functional()) {
         parts.add(part);
@@ -35,12 +40,16 @@ final class FunctionalIndexes {
               part.column(),
               ColumnExpressions.Use.KEY_PART,
               Objects.requireNonNullElse(index.name(), DEFAULT_NAME));
-      if (expression instanceof RexInputRef) {
+      if (TableExpressions.elementType(part.column()) != null) {
+ if (++arrays > 1) { throw SqlError.NOT_SUPPORTED_YET.with("more than one multi-valued key part per index"); }
+ if (part.descending()) { throw SqlError.WRONG_USAGE.with("multi-valued index", "explicit index order"); }
+ options = options.kind().isSearch() ? options : options.withKind(IndexKind.MULTI_VALUED);
+} else if (expression instanceof RexInputRef) {
         throw SqlError.FUNCTIONAL_ON_COLUMN.with();
       }
       parts.add(new IndexPart(rules.canonical(part.column()), 0, part.descending(), true));
     }
-    return new IndexSpec(index.name(), index.primary(), index.unique(), parts, index.options());
+    return new IndexSpec(index.name(), index.primary(), index.unique(), parts, options);
   }
 
   /** Sorted, so that the hidden columns do not depend on the order of the indexes. */
@@ -57,11 +66,9 @@ final class FunctionalIndexes {
   static List<ColumnDef> hiddenColumns(List<IndexSpec> indexes, ColumnExpressions rules) {
     List<ColumnDef> hidden = new ArrayList<>();
     for (String sql : expressions(indexes)) {
-      ColumnType type =
-          MySqlTypes.columnType(
-              TableExpressions.bind(sql, rules.table(), rules.session()).getType());
+      ColumnType type = TableExpressions.elementType(sql) != null ? ColumnType.of(TypeKind.LONGBLOB) : keyType(MySqlTypes.columnType(TableExpressions.bind(sql, rules.table(), rules.session()).getType()));
       hidden.add(
-          ColumnDef.of("!hidden!" + hidden.size(), keyType(type), true)
+          ColumnDef.of("!hidden!" + hidden.size(), type, true)
               .withGeneration(new Generation(sql, Generation.Kind.KEY_PART)));
     }
     return hidden;

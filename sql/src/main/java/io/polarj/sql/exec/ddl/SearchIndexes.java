@@ -30,6 +30,7 @@ static Statement.IndexSpec inSession(Statement.IndexSpec spec, SessionContext se
 /** As in MySQL, a plain index on a geometry column is a SPATIAL index. */
   static IndexKind kind(Statement.IndexSpec spec, List<ColumnDef> columns) {
     IndexKind kind = spec.options().kind();
+if (kind == IndexKind.MULTI_VALUED) { return kind; }
     if (kind == IndexKind.BTREE
         && columns.stream().anyMatch(column -> column.type().kind() == TypeKind.GEOMETRY)) {
       kind = IndexKind.SPATIAL;

@@ -1,5 +1,7 @@
 package io.polarj.sql.exec.ddl;
 
+import io.polarj.sql.bind.TableExpressions;
+
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
@@ -48,7 +50,7 @@ public final class StorageSizes {
     long bytes = 0;
     for (IndexColumn part : parts) {
       ColumnDef column = table.columns().get(part.column());
-      ColumnType type = column.type();
+ColumnType type = column.multiValued() ? TableExpressions.elementType(column.generation().sql()) : column.type();
       bytes += keyBytes(type, part.prefixLength());
       bytes += (isVarying(type) || isLarge(type) ? 2 : 0) + (column.nullable() ? 1 : 0);
     }

@@ -191,11 +191,11 @@ public final class TableDefinition {
       parts.add(
           new IndexColumn(
               ordinal,
-              kind == IndexKind.BTREE ? prefix(column, part.length()) : 0,
+              kind.isSearch() || column.multiValued() ? 0 : prefix(column, part.length()),
               part.descending()));
       bytes += StorageSizes.keyBytes(column.type(), parts.getLast().prefixLength());
     }
-    if (kind == IndexKind.BTREE && bytes > MAX_KEY_BYTES) {
+    if (!kind.isSearch() && bytes > MAX_KEY_BYTES) {
       throw SqlError.TOO_LONG_KEY.with(MAX_KEY_BYTES);
     }
     if (spec.primary() && !spec.options().visible()) {

@@ -1,5 +1,11 @@
 package io.polarj.sql.exec.write;
 
+import io.polarj.engine.schema.ColumnType;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.polarj.sql.expr.convert.ArrayElements;
+import io.polarj.sql.expr.convert.JsonArguments;
+import io.polarj.sql.type.MySqlTypes;
+
 import io.polarj.engine.api.Row;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
@@ -19,7 +25,7 @@ import org.apache.calcite.rex.RexNode;
 
 /** The compiled expressions of a table's generated columns. Immutable. */
 public final class GeneratedColumns {
-  private record Column(int ordinal, ColumnDef def, Expr value, List<Integer> inputs) {}
+  private record Column(int ordinal, ColumnDef def, Expr value, List<Integer> inputs, ArrayElements elements) {}
 
   private final List<Column> columns = new ArrayList<>();
 
@@ -32,13 +38,26 @@ public final class GeneratedColumns {
             new Column(
                 i,
                 column,
-                new RexCompiler(null).toStore(expression),
-                RelOptUtil.InputFinder.bits(expression).toList()));
+                column.multiValued() ? document(expression) : new RexCompiler(null).toStore(expression), RelOptUtil.InputFinder.bits(expression).toList(), column.multiValued() ? elements(table, i) : null));
       }
     }
   }
 
-  boolean isEmpty() {
+  private static Expr document(RexNode expression) {
+ Expr value = new RexCompiler(null).compile(expression);
+ List<ColumnType> types = List.of(MySqlTypes.columnType(expression.getType()));
+ return (row, context) -> {
+  JsonArguments arguments = new JsonArguments("cast_as_array", types, new Object[] {value.eval(row, context)});
+  return arguments.anyNull() ? null : arguments.document(0);
+ };
+}
+
+private static ArrayElements elements(TableDef table, int column) {
+ String index = table.indexes().stream().filter(each -> each.columns().stream().anyMatch(part -> part.column() == column)).findFirst().orElseThrow().name();
+ return new ArrayElements(TableExpressions.elementType(table.columns().get(column).generation().sql()), index);
+}
+
+boolean isEmpty() {
     return columns.isEmpty();
   }
 
@@ -100,8 +119,7 @@ public final class GeneratedColumns {
 
   private static void store(
       Column column, Object[] row, EvalContext context, int rowNumber, boolean ignore) {
-    row[column.ordinal()] =
-        StoreConversion.toColumn(
-            column.value().eval(row, context), column.def(), context.session(), rowNumber, ignore);
+    Object value = column.value().eval(row, context);
+row[column.ordinal()] = column.elements() != null && value != null ? column.elements().toColumn((JsonNode) value, rowNumber) : StoreConversion.toColumn(value, column.def(), context.session(), rowNumber, ignore);
   }
 }
