@@ -109,7 +109,7 @@ private void forEachPair(String text, Consumer<Word> visitor) {
   int character = text.codePointAt(at);
   int end = at + Character.charCount(character);
   boolean separates = character < ASCII && isSeparator(character);
-  boolean stopword = !separates && stopwords.contains(key(text.substring(at, end)));
+  boolean stopword = !separates && !word(text.substring(at, end)).indexed();
   if (!separates && previous >= 0) {
    EncodedKey key = key(text.substring(previous, end));
    visitor.accept(new Word(key, !afterStopword && !stopword && !stopwords.contains(key)));
@@ -155,7 +155,10 @@ private void forEachSeparated(String text, Consumer<Word> visitor) {
     return counts;
   }
 
-  public EncodedKey key(String word) {
+  /** A word of any length. */
+public Word word(String text) { EncodedKey key = key(text); return new Word(key, !stopwords.contains(key)); }
+
+private EncodedKey key(String word) {
     ByteSink sink = new ByteSink(word.length());
     weights.writeWordKey(sink, foldsCase ? lowerCase(word) : word);
     return new EncodedKey(sink.toArray());

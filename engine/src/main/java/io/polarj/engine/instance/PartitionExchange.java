@@ -3,6 +3,7 @@ package io.polarj.engine.instance;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexStructure;
+import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TableStorage;
@@ -43,11 +44,11 @@ record PartitionExchange(StoredTable table, int position, StoredTable leaf, Stor
     List<IndexDef> indexes = new ArrayList<>();
     for (IndexDef index : def.indexes()) {
       int stored = names.indexOf(key(index));
-      boolean extendedKeys = storage.def().indexes().get(stored).options().extendedKeys();
+      
       trees.add(storage.indexes().get(stored));
       indexes.add(
           TableDefinitions.withId(
-              index.withOptions(index.options().withExtendedKeys(extendedKeys)),
+              KeyVersions.like(storage.def().indexes().get(stored), index),
               trees.getLast().indexId()));
     }
     TableDef stored =

@@ -112,7 +112,7 @@ final class PreparedChange {
         .filter(existing -> existing.id() == index.id())
         .findFirst()
         .map(existing ->
-            index.withOptions(index.options().withExtendedKeys(existing.options().extendedKeys())))
+            KeyVersions.like(existing, index))
         .orElseGet(() -> KeyVersions.created(def, index, kernel.formatLevel()));
   }
 

@@ -29,7 +29,12 @@ public final class KeyVersions {
     return index.withOptions(index.options().withExtendedKeys(extended));
   }
 
-  private static boolean hasExtendedForm(ColumnType type) {
+  /** A new definition for the tree of an existing index, whose keys keep their format. */
+public static IndexDef like(IndexDef existing, IndexDef index) {
+ return index.withOptions(index.options().withExtendedKeys(existing.options().extendedKeys()));
+}
+
+private static boolean hasExtendedForm(ColumnType type) {
     return switch (type.kind()) {
       case DATE, DATETIME, CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT -> true;
       case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> true;

@@ -18,7 +18,7 @@ public final class NumericForms {
 
   private NumericForms() {}
 
-  /** The value whose numeric form is the number, if the number also parses as one, or null. */
+  /** The value whose numeric form is the number, or null. */
   public static Object equal(BigDecimal number, TypeKind kind) {
     Object value;
     if (kind == TypeKind.TIME) {
@@ -26,7 +26,7 @@ public final class NumericForms {
       value = time == null ? null : time.value();
     } else {
       TemporalParser.ParsedDate date = TemporalParser.date(number);
-      value = date != null && date.fields().isCalendarDate() ? date.fields().toDateTime() : null;
+      value = date != null && date.fields().isCalendarDate() ? date.fields().toDateTime() : nearest(number, kind, true);
     }
     return value != null && form(value, kind).compareTo(number) == 0 ? value : null;
   }

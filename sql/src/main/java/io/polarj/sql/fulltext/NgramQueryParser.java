@@ -55,7 +55,7 @@ final class NgramQueryParser {
   private Query word() {
     String word = takeWord();
     boolean wildcard = text.startsWith("*", at);
-    return isShort(word) ? new Query.Term(tokenizer.key(word), wildcard) : phrase(ngrams(word));
+    return isShort(word) ? new Query.Term(tokenizer.word(word).key(), wildcard) : phrase(ngrams(word));
   }
 
   /** A word that is shorter than an n-gram is not in the index, so its phrase matches no row. */
@@ -66,7 +66,7 @@ final class NgramQueryParser {
       if (word.isEmpty()) {
         at = text.offsetByCodePoints(at, 1);
       } else {
-        words.addAll(isShort(word) ? List.of(new Tokenizer.Word(tokenizer.key(word), false)) : ngrams(word));
+        words.addAll(isShort(word) ? List.of(tokenizer.word(word)) : ngrams(word));
       }
     }
     at++;

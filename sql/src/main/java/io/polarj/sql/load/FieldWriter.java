@@ -134,12 +134,13 @@ private boolean hasAmbiguousTerminator() {
       return;
     }
     // An ambiguous terminator cannot be escaped, and an ambiguous quote is doubled instead.
-    int special = isQuoted(type) ? quote : ambiguous ? NONE : fieldEnd;
+    int exempt = ambiguous && !isQuoted(type) ? fieldEnd : NONE;
+int special = isQuoted(type) ? quote : fieldEnd;
     int lineCharacter = first(lineEnd);
     int start = 0;
     for (int i = 0; i < bytes.length; i++) {
       int value = bytes[i] & 0xff;
-      if (value == 0 || value == escape || value == special || value == lineCharacter) {
+      if (value != exempt && (value == 0 || value == escape || value == special || value == lineCharacter)) {
         out.write(bytes, start, i - start);
         out.write(value == quote && ESCAPE_LETTERS.indexOf(quote) >= 0 ? quote : escape);
         out.write(value == 0 ? '0' : value);

@@ -38,7 +38,7 @@ final class GeneratedParser {
     this.lexerOptions = options.lexer();
     checkNesting(tokens);
     this.partitions = PartitionSyntax.of(sql, tokens, options);
-    this.source = new MySqlTokenSource(partitions.rest(), options);
+    this.source = new MySqlTokenSource(sql, partitions.rest(), options);
     this.parser = new SqlParserImpl(source);
     parser.setUnquotedCasing(Casing.UNCHANGED);
     parser.setQuotedCasing(Casing.UNCHANGED);
@@ -72,7 +72,8 @@ final class GeneratedParser {
 
   Statement statement() {
     Statement statement = parse(() -> parser.StatementEof(source.targets()));
-    return partitions.completion().apply(HintResolver.apply(statement, sql, tokens, lexerOptions));
+    if (!source.targets().isEmpty() && !(statement instanceof Statement.Query || statement instanceof Statement.Explain)) { throw SqlError.MISPLACED_INTO.with(); }
+return partitions.completion().apply(HintResolver.apply(statement, sql, tokens, lexerOptions));
   }
 
   SqlNode expression() {

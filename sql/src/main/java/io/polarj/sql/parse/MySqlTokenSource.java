@@ -272,7 +272,8 @@ this.into = new IntoClause(sql, tokens, parserOptions);
 
   private boolean beginsRowStatement(String word) {
     return switch (word) {
-      case "SELECT", "WITH", "VALUES", "INSERT", "REPLACE" -> true;
+      case "SELECT", "VALUES", "INSERT", "REPLACE" -> true;
+case "WITH" -> !ahead(1).is("PARSER") || ahead(2).is("AS") || ahead(2).isOperator("(");
       case "UPDATE", "DELETE" -> !after("ON");
       default -> false;
     };

@@ -44,15 +44,6 @@ final class TokenCursor {
     tokens.addAll(all);
   }
 
-  /** A cursor over tokens that are already lexed, up to an END token. */
-TokenCursor(String sql, List<Token> lexed, ParserOptions options) {
- this.options = options;
- this.sql = sql;
- this.lexer = new Lexer("", options.lexer());
- lexer.advance();
- tokens.addAll(lexed);
-}
-
 /** Makes the following expressions see the variables of a stored program. */
   void resolveIn(VariableResolver variables) {
     options = new ParserOptions(options.modes(), options.charsets(), variables);

@@ -352,7 +352,7 @@ paths.addAll(arraySearches(goal, known));
    ArraySearch.Finder finder = new ArraySearch.Finder(
      IndexedExpressions.matcher(def, ArraySearch.arrayColumn(def, index), offset, context, compilation),
      value -> compilation.references(value).movable() && known.contains(compilation.references(value).fields()));
-   ArraySearch.in(goal, def, index, finder).forEach(search -> paths.add(search.path(goal.conditions(), statistics.rows())));
+   ArraySearch.in(goal, def, index, finder).forEach(search -> paths.add(search.path(goal, statistics.rows())));
   }
  }
  return paths;

@@ -78,9 +78,9 @@ record ArraySearch(TableDef table, IndexDef index, List<Call> calls, IndexRanges
     return others == null && calls.size() == 1 && calls.getFirst().test == ArrayKeys.Test.MEMBER_OF;
   }
 
-  AccessPath path(List<RexNode> conditions, double tableRows) {
+  AccessPath path(AccessPaths.Goal goal, double tableRows) {
     double rows = tableRows * Math.min(1, SELECTIVITY * calls.size()) / (others == null ? 1 : 10);
-    return new AccessPath(index, isLookup() ? AccessType.LOOKUP : AccessType.RANGE, null, List.of(), this, false, false, false, conditions,
+    return new AccessPath(index, isLookup() ? AccessType.LOOKUP : AccessType.RANGE, null, List.of(), this, false, false, false, goal.plainTerms(), goal.conditions(),
         new RangeSize(rows, calls.size(), false), Math.max(0.1, rows), AccessPaths.DIVE_COST + rows * AccessPaths.rowCost(index, false));
   }
 

@@ -8,7 +8,7 @@ import io.polarj.engine.schema.Collation;
 import java.util.stream.IntStream;
 import java.sql.Connection;
 import java.util.TreeMap;
-import io.polarj.sql.ast.Statement;
+import java.sql.Statement;
 import java.sql.ResultSet;
 import java.util.Map;
 import java.util.Arrays;
@@ -50,7 +50,7 @@ final class RecordTailoring {
     findTailoredCharacters();
     findContractions();
     StringBuilder text = new StringBuilder();
-    for (int level = 0; level < weights.values().stream().mapToInt(levels -> levels.length).max().orElseThrow(); level++) {
+    for (int level = 0; level < levelCount(); level++) {
       Runs characters = new Runs();
       for (Map.Entry<Integer, int[][]> entry : tailored.entrySet()) {
         int[][] base = levels(CollationTable.of(collation.tailoringOf()).weightString(Character.toString(entry.getKey())));
@@ -72,7 +72,10 @@ final class RecordTailoring {
     return isLanguage("zh") || isLanguage("ja") ? 17 : collation.padSpace() ? 1 : 2;
   }
 
-  private boolean isLanguage(String code) {
+  private int levelCount() {
+return collation.sqlName().endsWith("_ks") ? 4 : collation.sqlName().endsWith("_as_cs") ? 3 : 1;}
+
+private boolean isLanguage(String code) {
     return collation.sqlName().contains("_" + code + "_");
   }
 
@@ -129,7 +132,10 @@ final class RecordTailoring {
 
   private List<String> keepUnexplained(List<String> texts) throws SQLException {
     Map<String, int[][]> unexplained = ask(texts);
-    unexplained.entrySet().removeIf(entry -> Arrays.deepEquals(entry.getValue(), predicted(entry.getKey())));
+    // MySQL gives a zero weight to Lithuanian accents after a dot above. That is not reproduced.
+int levels = levelCount();
+unexplained.values().removeIf(answer -> answer.length > levels);
+unexplained.entrySet().removeIf(entry -> Arrays.deepEquals(entry.getValue(), predicted(entry.getKey())));
     contractions.putAll(unexplained);
     weights.putAll(unexplained);
     return List.copyOf(unexplained.keySet());

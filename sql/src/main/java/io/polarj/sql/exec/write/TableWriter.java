@@ -1,5 +1,8 @@
 package io.polarj.sql.exec.write;
 
+import io.polarj.engine.schema.ArrayValues;
+import io.polarj.engine.schema.IndexKind;
+
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
@@ -232,8 +235,14 @@ public final class TableWriter {
             .filter(i -> i.name().equals(duplicate.index()))
             .findFirst()
             .orElseThrow();
-    Object[] key = index.columns().stream().map(part -> row[part.column()]).toArray();
-    return find(index, key);
+    Object[] key = ArrayValues.storedParts(table.def(), index).stream().map(part -> row[part.column()]).toArray();
+if (index.kind() != IndexKind.MULTI_VALUED) { return find(index, key); }
+for (byte[] element : ArrayValues.keys((byte[]) key[0])) {
+ key[0] = element;
+ Row existing = table.get(transaction, index, key, ReadMode.FOR_UPDATE);
+ if (existing != null) { return existing; }
+}
+return null;
   }
 
   /** Runs one row's change. With IGNORE, a violation undoes the change and its cascades. */
