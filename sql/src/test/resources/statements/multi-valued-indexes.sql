@@ -42,7 +42,8 @@ SELECT id FROM t ORDER BY id;
 ALTER TABLE t DROP j;
 = error 3837 HY000: Column 'j' has a functional index dependency and cannot be dropped or renamed.
 ALTER TABLE t RENAME INDEX a TO e, ADD x INT FIRST, DROP INDEX d;
-= rows 5
+differs: MySQL copies a table that has a functional index to add a column
+= rows 0
 CREATE TABLE u (j JSON, t TEXT, KEY (t(3), (CAST(j AS BINARY(4) ARRAY))), KEY ((CAST(t AS TIME(2) ARRAY))), KEY ((CAST(j AS DECIMAL(5,2) ARRAY))), KEY ((CAST(j AS CHAR(9) ARRAY))), KEY ((CAST(j AS SIGNED ARRAY))));
 = rows 0
 SHOW CREATE TABLE u;

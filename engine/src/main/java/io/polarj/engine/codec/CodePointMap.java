@@ -1,9 +1,8 @@
 package io.polarj.engine.codec;
 
-import java.util.function.IntFunction;
-
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /**
  * An immutable map from code points to short lists of numbers, held as runs of consecutive code
@@ -25,16 +24,16 @@ final class CodePointMap {
 
   private final List<int[]> runs;
   private final int[] starts;
-private final IntFunction<int[]> fallback;
+  private final IntFunction<int[]> fallback;
   private final Page[] pages = new Page[(Character.MAX_VALUE + 1) / PAGE_SIZE];
 
   CodePointMap(List<int[]> runs) {
-this(runs, _ -> null);
-}
+    this(runs, _ -> null);
+  }
 
-/** {@code fallback} supplies the entries that the runs lack. */
-CodePointMap(List<int[]> runs, IntFunction<int[]> fallback) {
-this.fallback = fallback;
+  /** {@code fallback} supplies the entries that the runs lack. */
+  CodePointMap(List<int[]> runs, IntFunction<int[]> fallback) {
+    this.fallback = fallback;
     this.runs = runs;
     this.starts = new int[runs.size()];
     int end = 0;
@@ -63,7 +62,8 @@ this.fallback = fallback;
   private int[] search(int codePoint) {
     int found = Arrays.binarySearch(starts, codePoint);
     int index = found >= 0 ? found : -found - 2;
-    if (index < 0 || codePoint - starts[index] >= runs.get(index)[1]) { return fallback.apply(codePoint);
+    if (index < 0 || codePoint - starts[index] >= runs.get(index)[1]) {
+      return fallback.apply(codePoint);
     }
     int[] run = runs.get(index);
     int[] numbers = Arrays.copyOfRange(run, HEADER, run.length);

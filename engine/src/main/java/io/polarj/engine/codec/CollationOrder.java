@@ -41,7 +41,8 @@ public final class CollationOrder {
 
   /**
    * Bytes that begin the sort key of every string whose first characters match those of {@code
-   * text} one by one. The collation must not be BINARY, and the text must be a {@link #stablePrefix}.
+   * text} one by one. The collation must not be BINARY, and the text must be a {@link
+   * #stablePrefix}.
    */
   public static byte[] prefixKey(Collation collation, String text) {
     ByteSink sink = new ByteSink(text.length() + 4);
@@ -56,20 +57,24 @@ public final class CollationOrder {
   }
 
   /**
- * The beginning of a text that sorts character by character, even if other text follows or matching characters replace its own. In Czech, that of {@code abc} is {@code ab}, because {@code ch} is one letter.
- */
-public static String stablePrefix(Collation collation, String text) {
- if (!collation.isNew()) { return text; }
- CollationTable table = CollationTable.of(collation);
- return text.substring(0, table.contractions().firstPossible(text, table::sameWeights));
-}
+   * The beginning of a text that sorts character by character, even if other text follows or
+   * matching characters replace its own. In Czech, that of {@code abc} is {@code ab}, because
+   * {@code ch} is one letter.
+   */
+  public static String stablePrefix(Collation collation, String text) {
+    if (!collation.isNew()) {
+      return text;
+    }
+    CollationTable table = CollationTable.of(collation);
+    return text.substring(0, table.contractions().firstPossible(text, table::sameWeights));
+  }
 
-/** The largest number of characters that sort as one letter. */
-public static int maxContraction(Collation collation) {
- return collation.isNew() ? CollationTable.of(collation).contractions().maxLength() : 1;
-}
+  /** The largest number of characters that sort as one letter. */
+  public static int maxContraction(Collation collation) {
+    return collation.isNew() ? CollationTable.of(collation).contractions().maxLength() : 1;
+  }
 
-/** An upper limit for the number of letters that a character sorts as: 2 if ß equals ss. */
+  /** An upper limit for the number of letters that a character sorts as: 2 if ß equals ss. */
   public static int letterCount(Collation collation, int codePoint) {
     if (collation.isBin() || collation == Collation.UTF8MB4_GENERAL_CI_V1) {
       return 1;

@@ -41,14 +41,26 @@ public final class CollationTable {
 
   private CollationTable(Collation source) {
     Map<String, List<int[]>> sections = read("collations/" + source.sqlName() + ".gz");
-    levels = levels(sections, "[ranks ").mapToObj(n -> new WeightLevel(sections.get("[ranks " + n + "]"), sections.get("[weights " + n + "]"))).toArray(WeightLevel[]::new);
+    levels =
+        levels(sections, "[ranks ")
+            .mapToObj(n ->
+                new WeightLevel(
+                    sections.get("[ranks " + n + "]"), sections.get("[weights " + n + "]")))
+            .toArray(WeightLevel[]::new);
     upper = new CodePointMap(sections.get("[upper]"));
     lower = new CodePointMap(sections.get("[lower]"));
   }
 
   private CollationTable(Collation source, CollationTable base) {
     Map<String, List<int[]>> sections = read("collations/" + source.sqlName() + ".gz");
-    levels = levels(sections, "[tailored ").mapToObj(n -> WeightLevel.tailored(n <= base.levels.length ? base.levels[n - 1] : null, sections.get("[tailored " + n + "]"), new Contractions(sections.get("[contractions " + n + "]")))).toArray(WeightLevel[]::new);
+    levels =
+        levels(sections, "[tailored ")
+            .mapToObj(n ->
+                WeightLevel.tailored(
+                    n <= base.levels.length ? base.levels[n - 1] : null,
+                    sections.get("[tailored " + n + "]"),
+                    new Contractions(sections.get("[contractions " + n + "]"))))
+            .toArray(WeightLevel[]::new);
     upper = new CodePointMap(sections.get("[upper]"), base.upper::find);
     lower = new CodePointMap(sections.get("[lower]"), base.lower::find);
   }
@@ -62,7 +74,11 @@ public final class CollationTable {
     CollationTable table = BY_ID[collation.id()];
     if (table == null) {
       CollationTable base = collation.tailoringOf() == null ? null : of(collation.tailoringOf());
-table = BY_SOURCE.computeIfAbsent(source(collation), source -> base == null ? new CollationTable(source) : new CollationTable(source, base));
+      table =
+          BY_SOURCE.computeIfAbsent(
+              source(collation),
+              source ->
+                  base == null ? new CollationTable(source) : new CollationTable(source, base));
       BY_ID[collation.id()] = table;
     }
     return table;
@@ -71,8 +87,11 @@ table = BY_SOURCE.computeIfAbsent(source(collation), source -> base == null ? ne
   /** The collation whose resource this one uses: all Unicode encodings share those of utf8mb4. */
   public static Collation source(Collation collation) {
     String name = collation.sqlName();
-    Collation shared = collation.characterSet().isUnicode() ? Collation.find("utf8mb4" + name.substring(name.indexOf('_'))) : null;
-return shared == null ? collation : shared;
+    Collation shared =
+        collation.characterSet().isUnicode()
+            ? Collation.find("utf8mb4" + name.substring(name.indexOf('_')))
+            : null;
+    return shared == null ? collation : shared;
   }
 
   private static Map<String, List<int[]>> read(String resource) {
@@ -158,9 +177,11 @@ return shared == null ? collation : shared;
   }
 
   /** All levels have the same contractions. */
-Contractions contractions() { return levels[0].contractions(); }
+  Contractions contractions() {
+    return levels[0].contractions();
+  }
 
-int letterCount(int codePoint) {
+  int letterCount(int codePoint) {
     return levels[0].ranksOf(codePoint).length;
   }
 

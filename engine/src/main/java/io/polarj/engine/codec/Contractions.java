@@ -1,12 +1,12 @@
 package io.polarj.engine.codec;
 
-import java.util.Map;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.BitSet;
-import java.util.ArrayList;
+import java.util.Map;
 
 /** The character sequences that sort as one letter, as Czech ch does, on one level. Immutable. */
 final class Contractions {
@@ -27,12 +27,18 @@ final class Contractions {
 
   /** A line has the number of characters, the characters and then the ranks. */
   Contractions(List<int[]> lines) {
-    all = lines.stream()
-        .map(line -> new Contraction(new String(line, 1, line[0]), Arrays.copyOfRange(line, 1 + line[0], line.length)))
-        .sorted(Comparator.comparingInt(contraction -> -contraction.text.length()))
-        .toList();
+    all =
+        lines.stream()
+            .map(line ->
+                new Contraction(
+                    new String(line, 1, line[0]),
+                    Arrays.copyOfRange(line, 1 + line[0], line.length)))
+            .sorted(Comparator.comparingInt(contraction -> -contraction.text.length()))
+            .toList();
     for (Contraction contraction : all) {
-      byFirstCharacter.computeIfAbsent(contraction.text.charAt(0), _ -> new ArrayList<>()).add(contraction);
+      byFirstCharacter
+          .computeIfAbsent(contraction.text.charAt(0), _ -> new ArrayList<>())
+          .add(contraction);
       contraction.text.chars().forEach(members::set);
     }
   }
@@ -45,7 +51,8 @@ final class Contractions {
   /** The longest contraction that starts at the offset, or null. */
   Contraction at(String text, int offset) {
     if (members.get(text.charAt(offset))) {
-      for (Contraction contraction : byFirstCharacter.getOrDefault(text.charAt(offset), List.of())) {
+      for (Contraction contraction :
+          byFirstCharacter.getOrDefault(text.charAt(offset), List.of())) {
         if (text.startsWith(contraction.text, offset)) {
           return contraction;
         }
@@ -59,7 +66,9 @@ final class Contractions {
     return all.isEmpty() ? 1 : all.getFirst().text.length();
   }
 
-  /** The first offset at which a text that begins with matching characters can have a contraction. */
+  /**
+   * The first offset at which a text that begins with matching characters can have a contraction.
+   */
   int firstPossible(String text, Matcher matcher) {
     for (int offset = 0; offset < text.length(); offset = text.offsetByCodePoints(offset, 1)) {
       for (Contraction contraction : all) {

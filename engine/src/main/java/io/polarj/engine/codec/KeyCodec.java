@@ -1,15 +1,11 @@
 package io.polarj.engine.codec;
 
-import java.util.TreeSet;
-import io.polarj.engine.schema.ArrayValues;
-import java.util.Set;
-import java.nio.charset.StandardCharsets;
-
 import io.polarj.engine.api.EncodedKey;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.Posting;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.schema.ArrayValues;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
@@ -18,6 +14,7 @@ import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.PartialDates;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
@@ -27,7 +24,9 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -161,8 +160,12 @@ public final class KeyCodec {
       Object value = row[part.column()];
       key.add(
           switch (value) {
-            case byte[] array when table.columns().get(part.column()).multiValued() -> ArrayValues.keys(array).stream().map(element -> new String(element, StandardCharsets.UTF_8)).toList().toString();
-case byte[] bytes -> HexFormat.of().formatHex(bytes);
+            case byte[] array when table.columns().get(part.column()).multiValued() ->
+                ArrayValues.keys(array).stream()
+                    .map(element -> new String(element, StandardCharsets.UTF_8))
+                    .toList()
+                    .toString();
+            case byte[] bytes -> HexFormat.of().formatHex(bytes);
             case LocalDate date -> PartialDates.text(date);
             case LocalDateTime time ->
                 PartialDates.text(time.toLocalDate())
@@ -197,7 +200,7 @@ case byte[] bytes -> HexFormat.of().formatHex(bytes);
       case BTREE -> List.of(key(row, rowId));
       case FULLTEXT -> postings(row, rowId);
       case SPATIAL -> List.of();
-case MULTI_VALUED -> elementKeys(row, rowId);
+      case MULTI_VALUED -> elementKeys(row, rowId);
     };
   }
 
@@ -242,16 +245,16 @@ case MULTI_VALUED -> elementKeys(row, rowId);
   }
 
   private List<byte[]> elementKeys(IntFunction<Object> row, long rowId) {
- int array = own[0].column();
- List<byte[]> elements = ArrayValues.keys((byte[]) row.apply(array));
- Set<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
- for (byte[] element : elements.isEmpty() ? Collections.<byte[]>singletonList(null) : elements) {
-  keys.add(key(column -> column == array ? element : row.apply(column), rowId));
- }
- return List.copyOf(keys);
-}
+    int array = own[0].column();
+    List<byte[]> elements = ArrayValues.keys((byte[]) row.apply(array));
+    Set<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
+    for (byte[] element : elements.isEmpty() ? Collections.<byte[]>singletonList(null) : elements) {
+      keys.add(key(column -> column == array ? element : row.apply(column), rowId));
+    }
+    return List.copyOf(keys);
+  }
 
-private List<byte[]> postings(IntFunction<Object> row, long rowId) {
+  private List<byte[]> postings(IntFunction<Object> row, long rowId) {
     List<String> texts =
         index.columns().stream().map(part -> (String) row.apply(part.column())).toList();
     Map<EncodedKey, Integer> frequencies = Tokenizer.of(table, index).frequencies(texts);

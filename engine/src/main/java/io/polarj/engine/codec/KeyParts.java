@@ -1,7 +1,6 @@
 package io.polarj.engine.codec;
 
 import io.polarj.engine.schema.ArrayValues;
-
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
@@ -31,7 +30,8 @@ final class KeyParts {
   /** The keys of a temporary table are never stored, so they can always be extended. */
   private static KeyPart[] parts(TableDef table, IndexDef index, int cut) {
     boolean extended = index.options().extendedKeys() || table.temporary();
-    return ArrayValues.storedParts(table, index).stream().map(part -> new KeyPart(table.columns().get(part.column()), part, extended, cut))
+    return ArrayValues.storedParts(table, index).stream()
+        .map(part -> new KeyPart(table.columns().get(part.column()), part, extended, cut))
         .toArray(KeyPart[]::new);
   }
 

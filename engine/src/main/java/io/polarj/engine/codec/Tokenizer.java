@@ -1,12 +1,11 @@
 package io.polarj.engine.codec;
 
-import io.polarj.engine.schema.WordRules;
-
 import io.polarj.engine.api.EncodedKey;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.WordRules;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -20,26 +19,26 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Splits text into the words or n-grams of a FULLTEXT index, with InnoDB's default lengths and stopwords.
- * These rules are part of the on-disk format: an entry is removed by tokenizing its row again.
- * Thread-safe.
+ * Splits text into the words or n-grams of a FULLTEXT index, with InnoDB's default lengths and
+ * stopwords. These rules are part of the on-disk format: an entry is removed by tokenizing its row
+ * again. Thread-safe.
  */
 public final class Tokenizer {
   public static final int MIN_WORD_LENGTH = 3;
   public static final int MAX_WORD_LENGTH = 84;
   public static final int NGRAM_LENGTH = 2;
-private static final int MAX_KEY_BYTES = 1024;
+  private static final int MAX_KEY_BYTES = 1024;
 
   /** Shorter stopwords are already excluded by their length. */
   private static final String STOPWORDS =
       "about are com for from how that the this und was what when where who will with www";
 
   /** An n-gram is left out if it is or contains one of these. */
-private static final String SHORT_STOPWORDS = "a i an as at be by de en in is it la of on or to";
+  private static final String SHORT_STOPWORDS = "a i an as at be by de en in is it la of on or to";
 
-private static final int ASCII = 128;
+  private static final int ASCII = 128;
 
-/**
+  /**
    * Spaces, punctuation and symbols. The JDK's character classes would change with its Unicode
    * version.
    */
@@ -54,7 +53,7 @@ private static final int ASCII = 128;
 
   private record Kind(Collation collation, WordRules rules) {}
 
-private static final Map<Kind, Tokenizer> BY_KIND = new ConcurrentHashMap<>();
+  private static final Map<Kind, Tokenizer> BY_KIND = new ConcurrentHashMap<>();
 
   /**
    * Words that are equal under the collation have equal keys. A prefix of a word has a prefix of
@@ -68,19 +67,25 @@ private static final Map<Kind, Tokenizer> BY_KIND = new ConcurrentHashMap<>();
 
   private final boolean ngram;
 
-private Tokenizer(Kind kind) {
-Collation collation = kind.collation;
-ngram = kind.rules.ngram();
+  private Tokenizer(Kind kind) {
+    Collation collation = kind.collation;
+    ngram = kind.rules.ngram();
     weights = CollationTable.of(collation);
     // As in InnoDB, only binary collations keep the case of words.
     foldsCase = collation.sqlName().contains("_cs") && collation.isCaseSensitive();
-    stopwords = !kind.rules.stopwords() ? Set.of() : Arrays.stream((ngram ? SHORT_STOPWORDS : STOPWORDS).split(" ")).map(this::key).collect(Collectors.toSet());
+    stopwords =
+        !kind.rules.stopwords()
+            ? Set.of()
+            : Arrays.stream((ngram ? SHORT_STOPWORDS : STOPWORDS).split(" "))
+                .map(this::key)
+                .collect(Collectors.toSet());
   }
 
   /** The tokenizer of a FULLTEXT index, whose columns all have the same collation. */
   public static Tokenizer of(TableDef table, IndexDef index) {
     ColumnDef first = table.columns().get(index.columns().getFirst().column());
-    return BY_KIND.computeIfAbsent(new Kind(first.type().collation().current(), index.options().words()), Tokenizer::new);
+    return BY_KIND.computeIfAbsent(
+        new Kind(first.type().collation().current(), index.options().words()), Tokenizer::new);
   }
 
   private static BitSet codePoints(String ranges) {
@@ -92,35 +97,43 @@ ngram = kind.rules.ngram();
     return set;
   }
 
-  public boolean ngram() { return ngram; }
-
-public static boolean isSeparator(int codePoint) { return SEPARATORS.get(codePoint); }
-
-/** Visits all words in order, including those that are not indexed. */
-public void forEachWord(String text, Consumer<Word> visitor) {
- if (ngram) { forEachPair(text, visitor); } else { forEachSeparated(text, visitor); }
-}
-
-/** As in MySQL, only ASCII characters separate n-grams. */
-private void forEachPair(String text, Consumer<Word> visitor) {
- int previous = -1;
- boolean afterStopword = false;
- for (int at = 0; at < text.length(); ) {
-  int character = text.codePointAt(at);
-  int end = at + Character.charCount(character);
-  boolean separates = character < ASCII && isSeparator(character);
-  boolean stopword = !separates && !word(text.substring(at, end)).indexed();
-  if (!separates && previous >= 0) {
-   EncodedKey key = key(text.substring(previous, end));
-   visitor.accept(new Word(key, !afterStopword && !stopword && !stopwords.contains(key)));
+  public boolean ngram() {
+    return ngram;
   }
-  previous = separates ? -1 : at;
-  afterStopword = stopword;
-  at = end;
- }
-}
 
-private void forEachSeparated(String text, Consumer<Word> visitor) {
+  public static boolean isSeparator(int codePoint) {
+    return SEPARATORS.get(codePoint);
+  }
+
+  /** Visits all words in order, including those that are not indexed. */
+  public void forEachWord(String text, Consumer<Word> visitor) {
+    if (ngram) {
+      forEachPair(text, visitor);
+    } else {
+      forEachSeparated(text, visitor);
+    }
+  }
+
+  /** As in MySQL, only ASCII characters separate n-grams. */
+  private void forEachPair(String text, Consumer<Word> visitor) {
+    int previous = -1;
+    boolean afterStopword = false;
+    for (int at = 0; at < text.length(); ) {
+      int character = text.codePointAt(at);
+      int end = at + Character.charCount(character);
+      boolean separates = character < ASCII && isSeparator(character);
+      boolean stopword = !separates && !word(text.substring(at, end)).indexed();
+      if (!separates && previous >= 0) {
+        EncodedKey key = key(text.substring(previous, end));
+        visitor.accept(new Word(key, !afterStopword && !stopword && !stopwords.contains(key)));
+      }
+      previous = separates ? -1 : at;
+      afterStopword = stopword;
+      at = end;
+    }
+  }
+
+  private void forEachSeparated(String text, Consumer<Word> visitor) {
     for (int at = 0; at < text.length(); ) {
       int start = at;
       int length = 0;
@@ -156,9 +169,12 @@ private void forEachSeparated(String text, Consumer<Word> visitor) {
   }
 
   /** A word of any length. */
-public Word word(String text) { EncodedKey key = key(text); return new Word(key, !stopwords.contains(key)); }
+  public Word word(String text) {
+    EncodedKey key = key(text);
+    return new Word(key, !stopwords.contains(key));
+  }
 
-private EncodedKey key(String word) {
+  private EncodedKey key(String word) {
     ByteSink sink = new ByteSink(word.length());
     weights.writeWordKey(sink, foldsCase ? lowerCase(word) : word);
     return new EncodedKey(sink.toArray());

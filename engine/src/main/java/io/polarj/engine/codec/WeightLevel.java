@@ -1,7 +1,6 @@
 package io.polarj.engine.codec;
 
 import java.nio.ByteBuffer;
-
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -21,21 +20,21 @@ final class WeightLevel {
   private final CodePointMap ranks;
   private final CodePointMap weights;
   private final Contractions contractions;
-private final int rankCount;
+  private final int rankCount;
   private final RankCode code;
 
   /** The key byte of each ASCII character that has one weight in any context, else 0. */
-private final int[] asciiBytes = new int[ASCII];
+  private final int[] asciiBytes = new int[ASCII];
 
   /** {@code weightRuns} maps each rank to the length and value of MySQL's weight. */
   WeightLevel(List<int[]> rankRuns, List<int[]> weightRuns) {
     this(new CodePointMap(rankRuns), weightRuns, Contractions.NONE);
-}
+  }
 
-private WeightLevel(CodePointMap ranks, List<int[]> weightRuns, Contractions contractions) {
-this.ranks = ranks;
-this.contractions = contractions;
-weights = new CodePointMap(weightRuns);
+  private WeightLevel(CodePointMap ranks, List<int[]> weightRuns, Contractions contractions) {
+    this.ranks = ranks;
+    this.contractions = contractions;
+    weights = new CodePointMap(weightRuns);
     rankCount = weightRuns.stream().mapToInt(run -> run[1]).sum();
     int[] simple = IntStream.range(0, ASCII).filter(c -> ranksOf(c).length == 1).toArray();
     BitSet asciiRanks = new BitSet();
@@ -44,27 +43,36 @@ weights = new CodePointMap(weightRuns);
     }
     code = new RankCode(rankCount + BYTE_VALUES, asciiRanks);
     for (int character : simple) {
-      asciiBytes[character] = contractions.contains(character) ? 0 : code.leadByte(ranksOf(character)[0]); } }
+      asciiBytes[character] =
+          contractions.contains(character) ? 0 : code.leadByte(ranksOf(character)[0]);
+    }
+  }
 
-/**
- * A level of a language's collation, whose ranks are MySQL's 16-bit weights themselves.
- *
- * @param base supplies the weights of all other characters; null if they have none
- */
-static WeightLevel tailored(WeightLevel base, List<int[]> weightRuns, Contractions contractions) {
- return new WeightLevel(
-   new CodePointMap(weightRuns, codePoint -> base == null ? new int[0] : base.shortWeights(codePoint)),
-   List.of(new int[] {0, 1 << Short.SIZE, 1, Short.BYTES, 0}), contractions);
-}
+  /**
+   * A level of a language's collation, whose ranks are MySQL's 16-bit weights themselves.
+   *
+   * @param base supplies the weights of all other characters; null if they have none
+   */
+  static WeightLevel tailored(WeightLevel base, List<int[]> weightRuns, Contractions contractions) {
+    return new WeightLevel(
+        new CodePointMap(
+            weightRuns, codePoint -> base == null ? new int[0] : base.shortWeights(codePoint)),
+        List.of(new int[] {0, 1 << Short.SIZE, 1, Short.BYTES, 0}),
+        contractions);
+  }
 
-private int[] shortWeights(int codePoint) {
- if (!contains(codePoint)) { return null; }
- ByteSink sink = new ByteSink(8);
- writeWeights(sink, Character.toString(codePoint));
- return ByteBuffer.wrap(sink.toArray()).asCharBuffer().chars().toArray();
-}
+  private int[] shortWeights(int codePoint) {
+    if (!contains(codePoint)) {
+      return null;
+    }
+    ByteSink sink = new ByteSink(8);
+    writeWeights(sink, Character.toString(codePoint));
+    return ByteBuffer.wrap(sink.toArray()).asCharBuffer().chars().toArray();
+  }
 
-Contractions contractions() { return contractions; }
+  Contractions contractions() {
+    return contractions;
+  }
 
   boolean contains(int codePoint) {
     return ranks.find(codePoint) != null;
@@ -113,10 +121,14 @@ Contractions contractions() { return contractions; }
     int pendingSpaces = 0;
     for (int i = sink.putTranslated(value, asciiBytes, space); i < value.length(); ) {
       int codePoint = value.codePointAt(i);
-if (codePoint < ASCII && asciiBytes[codePoint] > space && pendingSpaces == 0) { sink.put(asciiBytes[codePoint]); i++; continue; }
-Contractions.Contraction contraction = contractions.at(value, i);
-i += contraction == null ? Character.charCount(codePoint) : contraction.text().length();
-for (int rank : contraction == null ? ranksOf(codePoint) : contraction.ranks()) {
+      if (codePoint < ASCII && asciiBytes[codePoint] > space && pendingSpaces == 0) {
+        sink.put(asciiBytes[codePoint]);
+        i++;
+        continue;
+      }
+      Contractions.Contraction contraction = contractions.at(value, i);
+      i += contraction == null ? Character.charCount(codePoint) : contraction.text().length();
+      for (int rank : contraction == null ? ranksOf(codePoint) : contraction.ranks()) {
         int lead = code.leadByte(rank);
         if (lead == space) {
           pendingSpaces++;
@@ -139,10 +151,13 @@ for (int rank : contraction == null ? ranksOf(codePoint) : contraction.ranks()) 
   /** Writes the weights as MySQL's WEIGHT_STRING returns them. */
   void writeWeights(ByteSink sink, String value) {
     for (int i = 0; i < value.length(); ) {
-int codePoint = value.codePointAt(i);
-Contractions.Contraction contraction = contractions.at(value, i);
-i += contraction == null ? Character.charCount(codePoint) : contraction.text().length();
-for (int rank : contraction == null ? ranksOf(contains(codePoint) ? codePoint : '?') : contraction.ranks()) {
+      int codePoint = value.codePointAt(i);
+      Contractions.Contraction contraction = contractions.at(value, i);
+      i += contraction == null ? Character.charCount(codePoint) : contraction.text().length();
+      for (int rank :
+          contraction == null
+              ? ranksOf(contains(codePoint) ? codePoint : '?')
+              : contraction.ranks()) {
         int[] weight = weights.find(rank);
         sink.putBigEndian(weight[1], weight[0]);
       }

@@ -126,7 +126,7 @@ final class DataDefinition {
   }
 
   void createSchema(String schema, Collation collation, long waitMillis) {
-NewFeatures.in(collation).forEach(this::requireFormat);
+    NewFeatures.in(collation).forEach(this::requireFormat);
     kernel.awaitSpace();
     change(
         waitMillis,
@@ -140,7 +140,7 @@ NewFeatures.in(collation).forEach(this::requireFormat);
   }
 
   void alterSchema(String schema, Collation collation, long waitMillis) {
-NewFeatures.in(collation).forEach(this::requireFormat);
+    NewFeatures.in(collation).forEach(this::requireFormat);
     kernel.awaitSpace();
     change(
         waitMillis,

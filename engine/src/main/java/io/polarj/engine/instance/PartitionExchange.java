@@ -44,7 +44,7 @@ record PartitionExchange(StoredTable table, int position, StoredTable leaf, Stor
     List<IndexDef> indexes = new ArrayList<>();
     for (IndexDef index : def.indexes()) {
       int stored = names.indexOf(key(index));
-      
+
       trees.add(storage.indexes().get(stored));
       indexes.add(
           TableDefinitions.withId(

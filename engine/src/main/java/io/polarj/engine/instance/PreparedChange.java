@@ -111,8 +111,7 @@ final class PreparedChange {
     return old.def().indexes().stream()
         .filter(existing -> existing.id() == index.id())
         .findFirst()
-        .map(existing ->
-            KeyVersions.like(existing, index))
+        .map(existing -> KeyVersions.like(existing, index))
         .orElseGet(() -> KeyVersions.created(def, index, kernel.formatLevel()));
   }
 

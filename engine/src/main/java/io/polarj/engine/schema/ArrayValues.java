@@ -1,11 +1,11 @@
 package io.polarj.engine.schema;
 
-import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * The value of a {@link ColumnDef#multiValued} column: a sequence of {u16 length, bytes},
@@ -34,7 +34,8 @@ public final class ArrayValues {
   /** The keys of the elements. SQL NULL has none. */
   public static List<byte[]> keys(byte[] value) {
     List<byte[]> keys = new ArrayList<>();
-    for (ByteBuffer in = ByteBuffer.wrap(value == null ? new byte[0] : value); in.hasRemaining(); ) {
+    for (ByteBuffer in = ByteBuffer.wrap(value == null ? new byte[0] : value);
+        in.hasRemaining(); ) {
       keys.add(new byte[Short.toUnsignedInt(in.getShort())]);
       in.get(keys.getLast());
     }
@@ -43,6 +44,10 @@ public final class ArrayValues {
 
   /** The key parts of an index in their stored order, which has the array first. */
   public static List<IndexColumn> storedParts(TableDef table, IndexDef index) {
-    return index.kind() != IndexKind.MULTI_VALUED ? index.columns() : index.columns().stream().sorted(Comparator.comparing(part -> !table.columns().get(part.column()).multiValued())).toList();
+    return index.kind() != IndexKind.MULTI_VALUED
+        ? index.columns()
+        : index.columns().stream()
+            .sorted(Comparator.comparing(part -> !table.columns().get(part.column()).multiValued()))
+            .toList();
   }
 }

@@ -190,10 +190,14 @@ public record ColumnDef(
     return generated() && generation.kind() == Generation.Kind.KEY_PART;
   }
 
-  /** Whether this is the hidden column of a multi-valued key part, which holds {@link ArrayValues}. */
-public boolean multiValued() { return hidden() && type.kind() == TypeKind.LONGBLOB; }
+  /**
+   * Whether this is the hidden column of a multi-valued key part, which holds {@link ArrayValues}.
+   */
+  public boolean multiValued() {
+    return hidden() && type.kind() == TypeKind.LONGBLOB;
+  }
 
-public boolean hasExpressionDefault() {
+  public boolean hasExpressionDefault() {
     return defaultSql != null && defaultSql.startsWith("(");
   }
 }

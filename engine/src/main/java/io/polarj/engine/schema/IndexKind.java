@@ -8,11 +8,18 @@ public enum IndexKind {
   FULLTEXT,
   /** No entries. The definition is kept for dumps, but no query can search by location. */
   SPATIAL,
-/** One entry for each element of an array, or one with NULL if there is none. The element precedes the other columns in the key; see {@link ArrayValues}. */
-MULTI_VALUED;
+  /**
+   * One entry for each element of an array, or one with NULL if there is none. The element precedes
+   * the other columns in the key; see {@link ArrayValues}.
+   */
+  MULTI_VALUED;
 
-/** Whether SQL has a keyword for this kind. The others are reported as BTREE. */
-public boolean isSearch() { return this == FULLTEXT || this == SPATIAL; }
+  /** Whether SQL has a keyword for this kind. The others are reported as BTREE. */
+  public boolean isSearch() {
+    return this == FULLTEXT || this == SPATIAL;
+  }
 
-public String sqlName() { return (isSearch() ? this : BTREE).name(); }
+  public String sqlName() {
+    return (isSearch() ? this : BTREE).name();
+  }
 }

@@ -30,11 +30,11 @@ public final class KeyVersions {
   }
 
   /** A new definition for the tree of an existing index, whose keys keep their format. */
-public static IndexDef like(IndexDef existing, IndexDef index) {
- return index.withOptions(index.options().withExtendedKeys(existing.options().extendedKeys()));
-}
+  public static IndexDef like(IndexDef existing, IndexDef index) {
+    return index.withOptions(index.options().withExtendedKeys(existing.options().extendedKeys()));
+  }
 
-private static boolean hasExtendedForm(ColumnType type) {
+  private static boolean hasExtendedForm(ColumnType type) {
     return switch (type.kind()) {
       case DATE, DATETIME, CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT -> true;
       case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> true;

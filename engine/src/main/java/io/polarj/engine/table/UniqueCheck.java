@@ -37,7 +37,8 @@ final class UniqueCheck {
       write.run();
       return;
     }
-    KeyBounds sameKey = KeyBounds.prefix(Arrays.copyOf(entryKey, index.codec().ownLength(entryKey)));
+    KeyBounds sameKey =
+        KeyBounds.prefix(Arrays.copyOf(entryKey, index.codec().ownLength(entryKey)));
     while (true) {
       synchronized (mutexes[Math.floorMod(Arrays.hashCode(sameKey.low()), MUTEXES)]) {
         if (check(transaction, index, sameKey, row, onDuplicate) && write.attempt()) {

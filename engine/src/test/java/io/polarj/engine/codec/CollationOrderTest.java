@@ -92,25 +92,32 @@ class CollationOrderTest {
             .toArray();
     String text = new String(codePoints, 0, codePoints.length);
     CRC32 checksum = new CRC32();
-    Collation.DECLARABLE.stream().filter(collation -> !collation.isNew()).forEach(collation -> checksum.update(CollationOrder.sortKey(collation, text)));
-assertThat(checksum.getValue()).isEqualTo(4246111542L); }
+    Collation.DECLARABLE.stream()
+        .filter(collation -> !collation.isNew())
+        .forEach(collation -> checksum.update(CollationOrder.sortKey(collation, text)));
+    assertThat(checksum.getValue()).isEqualTo(4246111542L);
+  }
 
-@Test
-void sortKeysOfLanguagesArePinned() {
- int[] codePoints = IntStream.iterate(0, c -> c <= Character.MAX_CODE_POINT, c -> c + (c < 0x3100 ? 1 : 97)).toArray();
- String text = new String(codePoints, 0, codePoints.length) + "ch aa ddzs dž ll カー";
- CRC32 checksum = new CRC32();
- Collation.DECLARABLE.stream().filter(Collation::isNew).forEach(collation -> checksum.update(CollationOrder.sortKey(collation, text)));
- assertThat(checksum.getValue()).isEqualTo(1L);
-}
+  @Test
+  void sortKeysOfLanguagesArePinned() {
+    int[] codePoints =
+        IntStream.iterate(0, c -> c <= Character.MAX_CODE_POINT, c -> c + (c < 0x3100 ? 1 : 97))
+            .toArray();
+    String text = new String(codePoints, 0, codePoints.length) + "ch aa ddzs dž ll カー";
+    CRC32 checksum = new CRC32();
+    Collation.DECLARABLE.stream()
+        .filter(Collation::isNew)
+        .forEach(collation -> checksum.update(CollationOrder.sortKey(collation, text)));
+    assertThat(checksum.getValue()).isEqualTo(160594694L);
+  }
 
-@Test
-void contractionsSortAsOneLetter() {
- ascending(Collation.UTF8MB4_CZECH_CI, "c", "ci", "cz", "č", "hz", "ch", "cha", "i");
- ascending(Collation.UTF8MB4_DA_0900_AI_CI, "ab", "z", "æ", "ø", "aa");
- assertThat(CollationOrder.stablePrefix(Collation.UTF8MB4_CZECH_CI, "acab")).isEqualTo("acab");
- assertThat(CollationOrder.stablePrefix(Collation.UTF8MB4_CZECH_CI, "acaÇ")).isEqualTo("aca");
-}
+  @Test
+  void contractionsSortAsOneLetter() {
+    ascending(Collation.UTF8MB4_CZECH_CI, "c", "ci", "cz", "č", "hz", "ch", "cha", "i");
+    ascending(Collation.UTF8MB4_DA_0900_AI_CI, "ab", "z", "æ", "ø", "aa");
+    assertThat(CollationOrder.stablePrefix(Collation.UTF8MB4_CZECH_CI, "acab")).isEqualTo("acab");
+    assertThat(CollationOrder.stablePrefix(Collation.UTF8MB4_CZECH_CI, "acaÇ")).isEqualTo("aca");
+  }
 
   @Test
   void keysTakeOneBytePerAsciiCharacterAndThreePerIdeograph() {

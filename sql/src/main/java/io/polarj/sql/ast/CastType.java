@@ -1,19 +1,18 @@
 package io.polarj.sql.ast;
 
-import io.polarj.engine.schema.TypeKind;
-import java.util.Set;
-import io.polarj.sql.type.WrittenType;
-import io.polarj.sql.error.SqlException;
-import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlKind;
-
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
 import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.type.WrittenType;
+import java.util.Set;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlTypeNameSpec;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -27,13 +26,13 @@ import org.apache.calcite.util.Litmus;
 public final class CastType extends SqlTypeNameSpec {
   private static final int MAX_ELEMENT_LENGTH = 512;
 
-private final ColumnType type;
-private final boolean array;
+  private final ColumnType type;
+  private final boolean array;
 
-private CastType(ColumnType type, boolean array, SqlParserPos pos) {
+  private CastType(ColumnType type, boolean array, SqlParserPos pos) {
     super(new SqlIdentifier(type.kind().name(), pos), pos);
     this.type = type;
-this.array = array;
+    this.array = array;
   }
 
   public static SqlDataTypeSpec spec(ColumnType type, SqlParserPos pos) {
@@ -44,13 +43,16 @@ this.array = array;
   public static SqlDataTypeSpec arrayOf(SqlDataTypeSpec element) {
     ColumnType type = ((CastType) element.getTypeNameSpec()).type;
     boolean string = MySqlTypes.isString(type);
-    if (Set.of(TypeKind.JSON, TypeKind.DOUBLE, TypeKind.FLOAT, TypeKind.YEAR, TypeKind.GEOMETRY).contains(type.kind())) {
+    if (Set.of(TypeKind.JSON, TypeKind.DOUBLE, TypeKind.FLOAT, TypeKind.YEAR, TypeKind.GEOMETRY)
+        .contains(type.kind())) {
       throw SqlError.NOT_SUPPORTED_YET.with("CAST-ing data to array of " + type.kind());
     }
     if (string && (type.length() < 0 || type.length() > MAX_ELEMENT_LENGTH)) {
       throw SqlError.NOT_SUPPORTED_YET.with("CAST-ing data to array of char/binary BLOBs");
     }
-    if (string && !MySqlTypes.isBinary(type) && type.collation() != WrittenType.CHARACTERS.cast(null).collation()) {
+    if (string
+        && !MySqlTypes.isBinary(type)
+        && type.collation() != WrittenType.CHARACTERS.cast(null).collation()) {
       throw SqlError.NOT_SUPPORTED_YET.with("specifying charset for multi-valued index");
     }
     SqlParserPos pos = element.getParserPosition();
@@ -59,7 +61,12 @@ this.array = array;
 
   /** The element type if the expression is a cast to an array, and otherwise null. */
   public static ColumnType elementType(SqlNode expression) {
-    return expression instanceof SqlCall call && call.getKind() == SqlKind.CAST && call.<SqlDataTypeSpec>operand(1).getTypeNameSpec() instanceof CastType cast && cast.array ? cast.type : null;
+    return expression instanceof SqlCall call
+            && call.getKind() == SqlKind.CAST
+            && call.<SqlDataTypeSpec>operand(1).getTypeNameSpec() instanceof CastType cast
+            && cast.array
+        ? cast.type
+        : null;
   }
 
   public static SqlException misplacedArray() {
@@ -67,7 +74,9 @@ this.array = array;
   }
 
   public ColumnType type() {
-if (array) { throw misplacedArray(); }
+    if (array) {
+      throw misplacedArray();
+    }
     return type;
   }
 

@@ -1,11 +1,10 @@
 package io.polarj.sql.ast;
 
-import io.polarj.engine.schema.WordRules;
-
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.IndexOptions;
+import io.polarj.engine.schema.WordRules;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.program.VariableTarget;
 import java.util.ArrayList;
@@ -88,8 +87,10 @@ public sealed interface Statement {
     }
 
     public static IndexOptions withParser(IndexOptions options, String parser) {
-      if (!parser.equalsIgnoreCase("ngram")) { throw SqlError.FUNCTION_NOT_DEFINED.with(parser); }
-return options.withWords(new WordRules(true, options.words().stopwords()));
+      if (!parser.equalsIgnoreCase("ngram")) {
+        throw SqlError.FUNCTION_NOT_DEFINED.with(parser);
+      }
+      return options.withWords(new WordRules(true, options.words().stopwords()));
     }
   }
 

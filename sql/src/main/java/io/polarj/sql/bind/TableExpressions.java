@@ -1,10 +1,8 @@
 package io.polarj.sql.bind;
 
-import io.polarj.sql.ast.CastType;
 import io.polarj.engine.schema.ColumnType;
-import org.apache.calcite.sql.SqlCall;
-
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.ast.CastType;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.validate.TableLookup;
@@ -12,6 +10,7 @@ import io.polarj.sql.validate.TableNames;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -21,15 +20,19 @@ public final class TableExpressions {
   private TableExpressions() {}
 
   /** The element type of a multi-valued key part; null for any other expression. */
-public static ColumnType elementType(String sql) { return CastType.elementType(MySqlParser.parseExpression(sql)); }
+  public static ColumnType elementType(String sql) {
+    return CastType.elementType(MySqlParser.parseExpression(sql));
+  }
 
-/** Of a multi-valued key part, only the operand of its cast is an expression. */
-private static SqlNode parse(String sql) {
- SqlNode expression = MySqlParser.parseExpression(sql);
- return CastType.elementType(expression) == null ? expression : ((SqlCall) expression).operand(0);
-}
+  /** Of a multi-valued key part, only the operand of its cast is an expression. */
+  private static SqlNode parse(String sql) {
+    SqlNode expression = MySqlParser.parseExpression(sql);
+    return CastType.elementType(expression) == null
+        ? expression
+        : ((SqlCall) expression).operand(0);
+  }
 
-/** Binds with default variables, so that the types do not depend on the writer's session. */
+  /** Binds with default variables, so that the types do not depend on the writer's session. */
   public static RexNode bind(String sql, TableDef table, SessionContext session) {
     return session.withDefaultVariables(
         () -> bind(parse(sql), table, session, ExpressionBinder::bind));

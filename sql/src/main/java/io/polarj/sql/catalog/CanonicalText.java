@@ -16,7 +16,10 @@ public final class CanonicalText {
   public static String of(String sql, TableDef table, SessionContext session) {
     try {
       String printed =
-          "(" + QueryText.ofRowExpression(TableExpressions.validate(sql, table, session), TableExpressions.elementType(sql)) + ")";
+          "("
+              + QueryText.ofRowExpression(
+                  TableExpressions.validate(sql, table, session), TableExpressions.elementType(sql))
+              + ")";
       return TableExpressions.bind(printed, table, session)
               .equals(TableExpressions.bind(sql, table, session))
           ? printed

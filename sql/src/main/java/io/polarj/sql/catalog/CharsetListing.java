@@ -36,7 +36,7 @@ public final class CharsetListing {
     String name = collation.sqlName();
     CharacterSet set = collation.characterSet();
     boolean uca = name.contains("_unicode_") || collation.tailoringOf() != null;
-long sortLength = name.endsWith("_ks") ? 24 : name.contains("_0900_a") ? 0 : uca ? 8 : 1;
+    long sortLength = name.endsWith("_ks") ? 24 : name.contains("_0900_a") ? 0 : uca ? 8 : 1;
     return new Object[] {
       name,
       set.sqlName(),

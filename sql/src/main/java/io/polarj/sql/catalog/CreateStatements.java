@@ -7,7 +7,6 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
-import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.IndexOptions;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
@@ -207,7 +206,9 @@ public final class CreateStatements {
       line.append(" COMMENT ").append(TypeText.quote(options.comment()));
     }
     line.append(options.visible() ? "" : " /*!80000 INVISIBLE */");
-return line.append(options.words().ngram() ? " /*!50100 WITH PARSER " + name("ngram") + " */ " : "").toString();
+    return line.append(
+            options.words().ngram() ? " /*!50100 WITH PARSER " + name("ngram") + " */ " : "")
+        .toString();
   }
 
   private String name(String name) {

@@ -1,7 +1,6 @@
 package io.polarj.sql.catalog;
 
 import io.polarj.engine.schema.ColumnType;
-
 import io.polarj.sql.ast.LateralAlias;
 import io.polarj.sql.bind.ViewQuery;
 import io.polarj.sql.error.SqlError;
@@ -69,14 +68,17 @@ public final class QueryText {
   }
 
   /** A row expression, inside a cast to an array unless {@code elementType} is null. */
-public static String ofRowExpression(SqlNode validated, ColumnType elementType) {
- String text = ofRowExpression(validated);
- if (elementType == null) { return text; }
- String type = ExpressionText.castType(elementType).replaceFirst(" charset .*", "").replace(",", ", ");
- return "cast(" + text + " as " + type + " array)";
-}
+  public static String ofRowExpression(SqlNode validated, ColumnType elementType) {
+    String text = ofRowExpression(validated);
+    if (elementType == null) {
+      return text;
+    }
+    String type =
+        ExpressionText.castType(elementType).replaceFirst(" charset .*", "").replace(",", ", ");
+    return "cast(" + text + " as " + type + " array)";
+  }
 
-/** The name of a view's column. The text of an expression may not be a valid name. */
+  /** The name of a view's column. The text of an expression may not be a valid name. */
   public static String columnName(String name, int ordinal) {
     return name.isEmpty() || name.length() > MAX_NAME_LENGTH || name.endsWith(" ")
         ? "Name_exp_" + (ordinal + 1)

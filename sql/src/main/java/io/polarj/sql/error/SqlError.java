@@ -713,11 +713,14 @@ public enum SqlError {
   FUNCTIONAL_AUTO_INCREMENT(
       3754, "HY000", "Functional index '%s' cannot refer to an auto-increment column."),
   FUNCTIONAL_TRUNCATED(3751, "01000", "Data truncated for functional index '%s' at row %d"),
-  FUNCTIONAL_OUT_OF_RANGE(3752, "22003", "Value is out of range for functional index '%s' at row %d"),
+  FUNCTIONAL_OUT_OF_RANGE(
+      3752, "22003", "Value is out of range for functional index '%s' at row %d"),
   INVALID_JSON_FOR_INDEX(3903, "22018", "Invalid JSON value for CAST for functional index '%s'."),
-  JSON_OUT_OF_RANGE_FOR_INDEX(3904, "22003", "Out of range JSON value for CAST for functional index '%s'."),
+  JSON_OUT_OF_RANGE_FOR_INDEX(
+      3904, "22003", "Out of range JSON value for CAST for functional index '%s'."),
   FUNCTIONAL_TOO_LONG(3907, "22001", "Data too long for functional index '%s'."),
-  NON_SCALAR_KEY_PART(3908, "HY000", "Cannot store an array or an object in a scalar key part of the index '%s'."),
+  NON_SCALAR_KEY_PART(
+      3908, "HY000", "Cannot store an array or an object in a scalar key part of the index '%s'."),
   FUNCTIONAL_PRIMARY_KEY(3756, "HY000", "The primary key cannot be a functional index"),
   FUNCTIONAL_ON_LOB(
       3757,
@@ -758,9 +761,15 @@ public enum SqlError {
   FILE_EXISTS(1086, "HY000", "File '%s' already exists"),
   CANT_CREATE_FILE(1004, "HY000", "Can't create file '%s' (%s)"),
   ERROR_ON_WRITE(1026, "HY000", "Error writing file '%s' (%s)"),
-  AMBIGUOUS_FIELD_TERM(1475, "HY000", "First character of the FIELDS TERMINATED string is ambiguous; please use non-optional and non-empty FIELDS ENCLOSED BY"),
+  AMBIGUOUS_FIELD_TERM(
+      1475,
+      "HY000",
+      "First character of the FIELDS TERMINATED string is ambiguous; please use non-optional and non-empty FIELDS ENCLOSED BY"),
   MULTIPLE_INTO_CLAUSES(3953, "HY000", "Multiple INTO clauses in one query block."),
-  MISPLACED_INTO(3954, "HY000", "Misplaced INTO clause, INTO is not allowed inside subqueries, and must be placed at end of UNION clauses."),
+  MISPLACED_INTO(
+      3954,
+      "HY000",
+      "Misplaced INTO clause, INTO is not allowed inside subqueries, and must be placed at end of UNION clauses."),
   FILE_NOT_FOUND(29, "HY000", "File '%s' not found (%s)"),
   ERROR_ON_READ(1024, "HY000", "Error reading file '%s' (%s)"),
   WRONG_FIELD_TERMINATORS(

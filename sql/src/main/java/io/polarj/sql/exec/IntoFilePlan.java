@@ -1,24 +1,24 @@
 package io.polarj.sql.exec;
 
-import io.polarj.sql.session.SessionContext;
-import java.nio.file.LinkOption;
-import java.util.List;
-import io.polarj.sql.operator.Execution;
-import io.polarj.sql.result.ResultSink;
-import io.polarj.sql.error.SqlError;
-import java.io.OutputStream;
-import io.polarj.sql.program.OutputFile;
-import java.nio.file.Files;
 import io.polarj.sql.account.Privilege;
-import java.nio.file.StandardOpenOption;
-import io.polarj.sql.variable.TableVariables;
+import io.polarj.sql.error.SqlError;
 import io.polarj.sql.load.FieldWriter;
-import java.nio.file.Path;
 import io.polarj.sql.load.ServerFiles;
-import java.io.UncheckedIOException;
+import io.polarj.sql.operator.Execution;
+import io.polarj.sql.program.OutputFile;
+import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.variable.TableVariables;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
-import io.polarj.sql.result.ResultColumn;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
 
 /** SELECT ... INTO OUTFILE or DUMPFILE. A statement that fails leaves no file. */
 record IntoFilePlan(QueryPlan query, OutputFile file) implements StatementPlan {
@@ -48,11 +48,13 @@ record IntoFilePlan(QueryPlan query, OutputFile file) implements StatementPlan {
     SessionContext session = execution.session();
     session.privileges().requireGlobal(Privilege.FILE);
     session.preferPrimary(); // LOAD DATA looks for the file on the primary's host.
-    FieldWriter writer = new FieldWriter(file, query.columns().stream().map(ResultColumn::type).toList());
+    FieldWriter writer =
+        new FieldWriter(file, query.columns().stream().map(ResultColumn::type).toList());
     if (writer.isAmbiguous()) {
       session.warn(SqlError.AMBIGUOUS_FIELD_TERM);
     }
-    Path path = new ServerFiles(session.variable(TableVariables.SECURE_FILE_PRIV)).create(file.name());
+    Path path =
+        new ServerFiles(session.variable(TableVariables.SECURE_FILE_PRIV)).create(file.name());
     long rows;
     try {
       rows = write(execution, writer, path);
@@ -68,7 +70,10 @@ record IntoFilePlan(QueryPlan query, OutputFile file) implements StatementPlan {
   }
 
   private long write(Execution execution, FieldWriter writer, Path path) {
-    try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(path, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS), 1 << 16)) {
+    try (OutputStream out =
+        new BufferedOutputStream(
+            Files.newOutputStream(path, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS),
+            1 << 16)) {
       Rows rows = new Rows(writer, out);
       query.run(execution, rows);
       return rows.count;

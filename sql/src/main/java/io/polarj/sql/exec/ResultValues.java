@@ -1,10 +1,9 @@
 package io.polarj.sql.exec;
 
-import io.polarj.sql.program.OutputFile;
-
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.expr.convert.StoreConversion;
+import io.polarj.sql.program.OutputFile;
 import io.polarj.sql.program.ProgramVariable;
 import io.polarj.sql.program.VariableTarget;
 import io.polarj.sql.session.SessionContext;
@@ -34,7 +33,8 @@ public final class ResultValues {
                       type.kind() == TypeKind.TIMESTAMP
                           ? MySqlTypes.temporal(TypeKind.DATETIME, type.scale())
                           : type));
-      case VariableTarget.Caller _, OutputFile _ -> throw new IllegalArgumentException("not a variable");
+      case VariableTarget.Caller _, OutputFile _ ->
+          throw new IllegalArgumentException("not a variable");
     }
   }
 }

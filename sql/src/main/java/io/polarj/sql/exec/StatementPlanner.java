@@ -1,7 +1,5 @@
 package io.polarj.sql.exec;
 
-import io.polarj.sql.program.OutputFile;
-
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.ColumnDef;
@@ -38,6 +36,7 @@ import io.polarj.sql.partition.Partitioner;
 import io.polarj.sql.plan.PlanContext;
 import io.polarj.sql.plan.QueryPlanner;
 import io.polarj.sql.plan.ScanLocking;
+import io.polarj.sql.program.OutputFile;
 import io.polarj.sql.program.VariableTarget;
 import io.polarj.sql.rel.BufferedResult;
 import io.polarj.sql.rel.StoredCalls;
@@ -177,8 +176,12 @@ final class StatementPlanner {
             query.hasLockingClause(),
             limited,
             counted == null ? null : new QueryPlan.CountedLimits(counted, selectList));
-    if (query.targets().isEmpty()) { return plan; }
-return query.targets().getFirst() instanceof OutputFile file ? new IntoFilePlan(plan, file) : new IntoVariablesPlan(plan, query.targets());
+    if (query.targets().isEmpty()) {
+      return plan;
+    }
+    return query.targets().getFirst() instanceof OutputFile file
+        ? new IntoFilePlan(plan, file)
+        : new IntoVariablesPlan(plan, query.targets());
   }
 
   private static Expr expression(RexNode node, PlanContext context) {

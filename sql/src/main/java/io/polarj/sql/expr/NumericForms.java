@@ -26,7 +26,10 @@ public final class NumericForms {
       value = time == null ? null : time.value();
     } else {
       TemporalParser.ParsedDate date = TemporalParser.date(number);
-      value = date != null && date.fields().isCalendarDate() ? date.fields().toDateTime() : nearest(number, kind, true);
+      value =
+          date != null && date.fields().isCalendarDate()
+              ? date.fields().toDateTime()
+              : nearest(number, kind, true);
     }
     return value != null && form(value, kind).compareTo(number) == 0 ? value : null;
   }

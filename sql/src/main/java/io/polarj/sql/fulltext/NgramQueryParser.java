@@ -1,8 +1,8 @@
 package io.polarj.sql.fulltext;
 
 import io.polarj.engine.codec.Tokenizer;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Parses the text of AGAINST for an ngram index. Natural-language mode looks for any of the text's
@@ -23,8 +23,12 @@ final class NgramQueryParser {
     if (booleanMode) {
       return group(0);
     }
-    return new Query.Group(ngrams(text).stream().filter(Tokenizer.Word::indexed)
-        .map(word -> new Query.Clause(Query.Operator.OPTIONAL, new Query.Term(word.key(), false))).toList());
+    return new Query.Group(
+        ngrams(text).stream()
+            .filter(Tokenizer.Word::indexed)
+            .map(word ->
+                new Query.Clause(Query.Operator.OPTIONAL, new Query.Term(word.key(), false)))
+            .toList());
   }
 
   private Query group(int depth) {
@@ -42,7 +46,9 @@ final class NgramQueryParser {
         continue;
       }
       if (word || character == '(' || character == '"') {
-        clauses.add(new Query.Clause(operator, word ? word() : character == '(' ? group(depth + 1) : quoted()));
+        clauses.add(
+            new Query.Clause(
+                operator, word ? word() : character == '(' ? group(depth + 1) : quoted()));
       } else if (character == ')' && depth > 0) {
         break;
       }
@@ -55,7 +61,9 @@ final class NgramQueryParser {
   private Query word() {
     String word = takeWord();
     boolean wildcard = text.startsWith("*", at);
-    return isShort(word) ? new Query.Term(tokenizer.word(word).key(), wildcard) : phrase(ngrams(word));
+    return isShort(word)
+        ? new Query.Term(tokenizer.word(word).key(), wildcard)
+        : phrase(ngrams(word));
   }
 
   /** A word that is shorter than an n-gram is not in the index, so its phrase matches no row. */

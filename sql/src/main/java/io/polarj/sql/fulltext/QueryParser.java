@@ -48,17 +48,21 @@ final class QueryParser {
     if (text.length() > MAX_LENGTH) {
       throw SqlError.WRONG_ARGUMENTS.with("AGAINST: more than " + MAX_LENGTH + " characters");
     }
-    if (tokenizer.ngram()) { return new NgramQueryParser(text, tokenizer).parse(booleanMode); }
-return booleanMode
+    if (tokenizer.ngram()) {
+      return new NgramQueryParser(text, tokenizer).parse(booleanMode);
+    }
+    return booleanMode
         ? new QueryParser(tokenizer, BOOLEAN_TOKEN.matcher(text)).group(0)
         : new QueryParser(tokenizer, NATURAL_TOKEN.matcher(text)).natural();
   }
 
   static void requireDepth(int depth) {
-if (depth > MAX_DEPTH) { throw SqlError.WRONG_ARGUMENTS.with("AGAINST: more than " + MAX_DEPTH + " nested groups"); }
-}
+    if (depth > MAX_DEPTH) {
+      throw SqlError.WRONG_ARGUMENTS.with("AGAINST: more than " + MAX_DEPTH + " nested groups");
+    }
+  }
 
-private Query natural() {
+  private Query natural() {
     List<Clause> clauses = new ArrayList<>();
     while (!next.equals(END)) {
       List<Query> queries =

@@ -80,9 +80,11 @@ public final class Digest {
     lastEnd = lexer.end();
     switch (lexer.kind()) {
       case WORD -> {
- if (lexer.isWord("OUTFILE") || lexer.isWord("DUMPFILE")) { return false; // The file's name and format cannot be parameters.
- }
- word(); }
+        if (lexer.isWord("OUTFILE") || lexer.isWord("DUMPFILE")) {
+          return false; // The file's name and format cannot be parameters.
+        }
+        word();
+      }
       case OPERATOR -> operator();
       case STRING, INTEGER, DECIMAL, DOUBLE, BYTES -> literal();
       case PARAMETER -> {

@@ -1,17 +1,17 @@
 package io.polarj.sql.load;
 
-import io.polarj.engine.schema.TypeKind;
 import io.polarj.engine.schema.CharacterSet;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.io.OutputStream;
-import io.polarj.sql.error.SqlError;
-import io.polarj.sql.program.OutputFile;
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.charset.TextCodec;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.expr.ValueText;
+import io.polarj.sql.program.OutputFile;
 import io.polarj.sql.type.MySqlTypes;
 import java.io.IOException;
-import io.polarj.sql.expr.ValueText;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** Writes result rows as SELECT ... INTO OUTFILE and DUMPFILE do. Not thread-safe. */
 public final class FieldWriter {
@@ -28,21 +28,30 @@ public final class FieldWriter {
   private final int escape;
   private final int quote;
   private final int fieldEnd;
-private final boolean ambiguous;
+  private final boolean ambiguous;
 
   public FieldWriter(OutputFile file, List<ColumnType> types) {
     this.types = types;
-    format = file instanceof OutputFile.Text text ? text : new OutputFile.Text(file.name(), null, "", "", false, "", "", "");
-    nullText = file instanceof OutputFile.Dump ? "\0" : format.escape().isEmpty() ? "NULL" : format.escape() + "N";
+    format =
+        file instanceof OutputFile.Text text
+            ? text
+            : new OutputFile.Text(file.name(), null, "", "", false, "", "", "");
+    nullText =
+        file instanceof OutputFile.Dump
+            ? "\0"
+            : format.escape().isEmpty() ? "NULL" : format.escape() + "N";
     lineEnd = format.lineEnd().isEmpty() ? format.fieldEnd() : format.lineEnd();
     escape = first(format.escape());
     quote = first(format.quote());
     fieldEnd = first(format.fieldEnd());
-ambiguous = hasAmbiguousTerminator();
+    ambiguous = hasAmbiguousTerminator();
     if (format.charset() != null && format.charset().minBytes() > 1) {
       throw SqlError.NOT_SUPPORTED_YET.with("INTO OUTFILE in " + format.charset().sqlName());
     }
-    if (file instanceof OutputFile.Text && fieldEnd == NONE && quote == NONE && types.stream().noneMatch(FieldWriter::isLarge)) {
+    if (file instanceof OutputFile.Text
+        && fieldEnd == NONE
+        && quote == NONE
+        && types.stream().noneMatch(FieldWriter::isLarge)) {
       throw SqlError.NOT_SUPPORTED_YET.with("INTO OUTFILE with fixed-width fields");
     }
   }
@@ -53,21 +62,35 @@ ambiguous = hasAmbiguousTerminator();
 
   private static boolean isLarge(ColumnType type) {
     return switch (type.kind()) {
-      case TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, JSON, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, GEOMETRY -> true;
+      case TINYTEXT,
+          TEXT,
+          MEDIUMTEXT,
+          LONGTEXT,
+          JSON,
+          TINYBLOB,
+          BLOB,
+          MEDIUMBLOB,
+          LONGBLOB,
+          GEOMETRY ->
+          true;
       default -> false;
     };
   }
 
   /** Whether the field terminator can be confused with a part of a value. */
-  public boolean isAmbiguous() { return ambiguous; }
+  public boolean isAmbiguous() {
+    return ambiguous;
+  }
 
-private boolean hasAmbiguousTerminator() {
+  private boolean hasAmbiguousTerminator() {
     return (quote == NONE && ESCAPE_LETTERS.indexOf(fieldEnd) >= 0)
-        || (NUMBER_CHARACTERS.indexOf(fieldEnd) >= 0 && types.stream().anyMatch(type -> !isQuoted(type) && MySqlTypes.isNumeric(type)));
+        || (NUMBER_CHARACTERS.indexOf(fieldEnd) >= 0
+            && types.stream().anyMatch(type -> !isQuoted(type) && MySqlTypes.isNumeric(type)));
   }
 
   private boolean isQuoted(ColumnType type) {
-    return quote != NONE && !(format.quotesOnlyStrings() && fieldEnd != NONE && MySqlTypes.isNumeric(type));
+    return quote != NONE
+        && !(format.quotesOnlyStrings() && fieldEnd != NONE && MySqlTypes.isNumeric(type));
   }
 
   public void write(Object[] row, OutputStream out) throws IOException {
@@ -99,14 +122,18 @@ private boolean hasAmbiguousTerminator() {
       escaped(bytes, type, out);
       return;
     }
-    String text = switch (value) {
-      case byte[] utf8 -> new String(utf8, StandardCharsets.UTF_8);
-      case Boolean truth -> truth ? "1" : "0";
-      default -> ValueText.of(value, type);
-    };
-    CharacterSet charset = format.charset() != null && format.charset() != CharacterSet.BINARY
-        ? format.charset()
-        : MySqlTypes.isText(type.kind()) ? type.collation().characterSet() : CharacterSet.UTF8MB4;
+    String text =
+        switch (value) {
+          case byte[] utf8 -> new String(utf8, StandardCharsets.UTF_8);
+          case Boolean truth -> truth ? "1" : "0";
+          default -> ValueText.of(value, type);
+        };
+    CharacterSet charset =
+        format.charset() != null && format.charset() != CharacterSet.BINARY
+            ? format.charset()
+            : MySqlTypes.isText(type.kind())
+                ? type.collation().characterSet()
+                : CharacterSet.UTF8MB4;
     TextCodec codec = TextCodec.of(charset);
     if (charset.maxBytes() == 1 || charset.minBytes() > 1) {
       escaped(codec.encode(text), type, out);
@@ -129,18 +156,20 @@ private boolean hasAmbiguousTerminator() {
 
   private void escaped(byte[] bytes, ColumnType type, OutputStream out) throws IOException {
     int separator = quote == NONE ? fieldEnd : quote;
-    if (escape == NONE || (MySqlTypes.isNumeric(type) && NUMBER_CHARACTERS.indexOf(separator) < 0)) {
+    if (escape == NONE
+        || (MySqlTypes.isNumeric(type) && NUMBER_CHARACTERS.indexOf(separator) < 0)) {
       out.write(bytes);
       return;
     }
     // An ambiguous terminator cannot be escaped, and an ambiguous quote is doubled instead.
     int exempt = ambiguous && !isQuoted(type) ? fieldEnd : NONE;
-int special = isQuoted(type) ? quote : fieldEnd;
+    int special = isQuoted(type) ? quote : fieldEnd;
     int lineCharacter = first(lineEnd);
     int start = 0;
     for (int i = 0; i < bytes.length; i++) {
       int value = bytes[i] & 0xff;
-      if (value != exempt && (value == 0 || value == escape || value == special || value == lineCharacter)) {
+      if (value != exempt
+          && (value == 0 || value == escape || value == special || value == lineCharacter)) {
         out.write(bytes, start, i - start);
         out.write(value == quote && ESCAPE_LETTERS.indexOf(quote) >= 0 ? quote : escape);
         out.write(value == 0 ? '0' : value);

@@ -1,7 +1,5 @@
 package io.polarj.sql.operator;
 
-import io.polarj.engine.schema.IndexKind;
-
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
@@ -10,6 +8,7 @@ import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.monitor.StatusCounter;
@@ -68,10 +67,11 @@ public record TableAccess(
   /** Whether {@link #scan} can read the rows. */
   boolean scansOneIndex() {
     return type != AccessType.POINT && type != AccessType.UNION && !repeatsRows();
-}
+  }
 
-/** Whether the ranges can hold several entries of one row. */
-boolean repeatsRows() { return index.kind() == IndexKind.MULTI_VALUED;
+  /** Whether the ranges can hold several entries of one row. */
+  boolean repeatsRows() {
+    return index.kind() == IndexKind.MULTI_VALUED;
   }
 
   /** Returns the rows that match an outer row of a join, combined with that row's values. */

@@ -1,24 +1,23 @@
 package io.polarj.sql.operator;
 
-import java.util.List;
-
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.sql.spill.HashKey;
 import io.polarj.sql.spill.KeyTable;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.List;
 
 /**
- * Reads the ranges of several indexes in turn, or those of a multi-valued index, and returns a row only the first time it is found.
- * Each branch checks the whole condition. Not thread-safe.
+ * Reads the ranges of several indexes in turn, or those of a multi-valued index, and returns a row
+ * only the first time it is found. Each branch checks the whole condition. Not thread-safe.
  */
 final class UnionScan implements RowSource {
   private final Execution execution;
   private final Object[] outer;
   private final Iterator<TableAccess> branches;
   private final boolean repeatsRows;
-private final int[] keyColumns;
+  private final int[] keyColumns;
   private final Savepoint opened;
   private final KeyTable returned;
   private RowSource current = RowSource.EMPTY;
@@ -27,7 +26,7 @@ private final int[] keyColumns;
     this.execution = execution;
     this.outer = outer;
     this.repeatsRows = access.repeatsRows();
-this.branches = (repeatsRows ? List.of(access) : access.union()).iterator();
+    this.branches = (repeatsRows ? List.of(access) : access.union()).iterator();
     this.keyColumns = access.def().rowKeyColumns();
     this.opened = access.savepoint(execution);
     this.returned = new KeyTable(execution.memory());

@@ -1,16 +1,16 @@
 package io.polarj.sql.parse;
 
-import io.polarj.sql.ast.LoadData;
 import io.polarj.engine.schema.CharacterSet;
-import java.nio.charset.StandardCharsets;
-import io.polarj.sql.variable.SqlMode;
-import java.util.function.BooleanSupplier;
-import io.polarj.sql.lex.Token;
-import io.polarj.sql.type.Collations;
-import io.polarj.sql.error.SqlError;
-import io.polarj.sql.program.OutputFile;
-import io.polarj.sql.lex.TokenKind;
+import io.polarj.sql.ast.LoadData;
 import io.polarj.sql.charset.TextCodec;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.lex.Token;
+import io.polarj.sql.lex.TokenKind;
+import io.polarj.sql.program.OutputFile;
+import io.polarj.sql.type.Collations;
+import io.polarj.sql.variable.SqlMode;
+import java.nio.charset.StandardCharsets;
+import java.util.function.BooleanSupplier;
 
 /** Parses the clauses that LOAD DATA and SELECT ... INTO OUTFILE share. Single-use. */
 final class FileClauses {
@@ -36,7 +36,15 @@ final class FileClauses {
     String name = fileName();
     CharacterSet charset = charset();
     LoadData.Format format = format();
-    return new OutputFile.Text(name, charset, format.fieldEnd(), format.quote(), quotesOnlyStrings, format.escape(), format.lineStart(), format.lineEnd());
+    return new OutputFile.Text(
+        name,
+        charset,
+        format.fieldEnd(),
+        format.quote(),
+        quotesOnlyStrings,
+        format.escape(),
+        format.lineStart(),
+        format.lineEnd());
   }
 
   String fileName() {
@@ -45,7 +53,9 @@ final class FileClauses {
 
   /** Null if there is no CHARACTER SET clause. */
   CharacterSet charset() {
-    return tokens.acceptAll("CHARACTER", "SET") || tokens.accept("CHARSET") ? Collations.ofCharset(tokens.nameOrString()).characterSet() : null;
+    return tokens.acceptAll("CHARACTER", "SET") || tokens.accept("CHARSET")
+        ? Collations.ofCharset(tokens.nameOrString()).characterSet()
+        : null;
   }
 
   LoadData.Format format() {
@@ -58,7 +68,7 @@ final class FileClauses {
     if (quote.length() > 1 || escape.length() > 1) {
       throw SqlError.WRONG_FIELD_TERMINATORS.with();
     }
-    
+
     return new LoadData.Format(fieldEnd, quote, escape, lineStart, lineEnd);
   }
 
@@ -75,7 +85,10 @@ final class FileClauses {
   private boolean fieldOption() {
     if (tokens.accept("TERMINATED")) {
       fieldEnd = delimiter();
-    } else if (tokens.acceptAll("OPTIONALLY", "ENCLOSED")) { quotesOnlyStrings = true; quote = delimiter(); } else if (tokens.accept("ENCLOSED")) {
+    } else if (tokens.acceptAll("OPTIONALLY", "ENCLOSED")) {
+      quotesOnlyStrings = true;
+      quote = delimiter();
+    } else if (tokens.accept("ENCLOSED")) {
       quote = delimiter();
     } else if (tokens.accept("ESCAPED")) {
       escape = delimiter();
@@ -112,5 +125,4 @@ final class FileClauses {
     }
     return tokens.next();
   }
-
 }

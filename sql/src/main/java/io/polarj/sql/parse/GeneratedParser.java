@@ -72,8 +72,11 @@ final class GeneratedParser {
 
   Statement statement() {
     Statement statement = parse(() -> parser.StatementEof(source.targets()));
-    if (!source.targets().isEmpty() && !(statement instanceof Statement.Query || statement instanceof Statement.Explain)) { throw SqlError.MISPLACED_INTO.with(); }
-return partitions.completion().apply(HintResolver.apply(statement, sql, tokens, lexerOptions));
+    if (!source.targets().isEmpty()
+        && !(statement instanceof Statement.Query || statement instanceof Statement.Explain)) {
+      throw SqlError.MISPLACED_INTO.with();
+    }
+    return partitions.completion().apply(HintResolver.apply(statement, sql, tokens, lexerOptions));
   }
 
   SqlNode expression() {

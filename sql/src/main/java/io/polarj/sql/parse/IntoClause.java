@@ -1,12 +1,12 @@
 package io.polarj.sql.parse;
 
 import io.polarj.sql.ast.VariableResolver;
-import java.util.List;
-import io.polarj.sql.lex.Token;
 import io.polarj.sql.error.SqlError;
-import java.util.ArrayList;
+import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.program.VariableTarget;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The INTO clause of one SELECT: variables or a file. Single-use. */
 final class IntoClause {
@@ -27,11 +27,15 @@ final class IntoClause {
       throw SqlError.MULTIPLE_INTO_CLAUSES.with();
     }
     TokenCursor cursor = new TokenCursor(sql, tokens.subList(index + 1, tokens.size()), options);
-    if (cursor.peek().is("OUTFILE") || (cursor.peek().is("DUMPFILE") && cursor.peek(1).kind() == TokenKind.STRING)) {
+    if (cursor.peek().is("OUTFILE")
+        || (cursor.peek().is("DUMPFILE") && cursor.peek(1).kind() == TokenKind.STRING)) {
       targets.add(new FileClauses(cursor).outputFile());
     } else {
       do {
-        targets.add(cursor.peek().kind() == TokenKind.USER_VARIABLE ? new VariableTarget.User(cursor.next().text()) : variables.requireVariable(cursor.name()));
+        targets.add(
+            cursor.peek().kind() == TokenKind.USER_VARIABLE
+                ? new VariableTarget.User(cursor.next().text())
+                : variables.requireVariable(cursor.name()));
       } while (cursor.acceptSymbol(","));
     }
     return index + 1 + cursor.mark();

@@ -6,17 +6,11 @@ import io.polarj.sql.ast.LoadData;
 import io.polarj.sql.ast.MySqlInsert;
 import io.polarj.sql.ast.Statement.InsertMode;
 import io.polarj.sql.ast.TableReference;
-import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
-import io.polarj.sql.type.Collations;
-import io.polarj.sql.variable.SqlMode;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -31,7 +25,6 @@ final class LoadDataParser {
 
   LoadDataParser(TokenCursor tokens) {
     this.tokens = tokens;
-    
   }
 
   LoadData parse() {
@@ -45,7 +38,7 @@ final class LoadDataParser {
     boolean local = tokens.accept("LOCAL");
     tokens.expect("INFILE");
     FileClauses clauses = new FileClauses(tokens);
-String file = clauses.fileName();
+    String file = clauses.fileName();
     InsertMode mode =
         tokens.accept("REPLACE")
             ? InsertMode.REPLACE
@@ -58,10 +51,11 @@ String file = clauses.fileName();
       table.partitions().addAll(tokens.list(tokens::name));
       tokens.expectSymbol(")");
     }
-    CharacterSet charset =
-        clauses.charset();
+    CharacterSet charset = clauses.charset();
     LoadData.Format format = clauses.format();
-if (format.fieldEnd().isEmpty() && format.quote().isEmpty()) { throw SqlError.NOT_SUPPORTED_YET.with("LOAD DATA with fixed-width fields"); }
+    if (format.fieldEnd().isEmpty() && format.quote().isEmpty()) {
+      throw SqlError.NOT_SUPPORTED_YET.with("LOAD DATA with fixed-width fields");
+    }
     long ignoredLines = tokens.accept("IGNORE") ? lineCount() : 0;
     List<LoadData.Field> fields = List.of();
     if (tokens.acceptSymbol("(") && !tokens.acceptSymbol(")")) {

@@ -12,7 +12,6 @@ import io.polarj.sql.program.ProgramVariable;
 import io.polarj.sql.program.VariableTarget;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.SqlModes;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,8 +68,9 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
   private boolean duplicates;
 
   /** {@code tokens} covers the whole text. A trailing semicolon is not passed to the parser. */
-  MySqlTokenSource(String sql, List<Token> tokens, ParserOptions parserOptions) { super(null);
-this.into = new IntoClause(sql, tokens, parserOptions);
+  MySqlTokenSource(String sql, List<Token> tokens, ParserOptions parserOptions) {
+    super(null);
+    this.into = new IntoClause(sql, tokens, parserOptions);
     this.tokens = tokens;
     this.variables = parserOptions.variables();
     this.modes = parserOptions.modes();
@@ -273,7 +273,7 @@ this.into = new IntoClause(sql, tokens, parserOptions);
   private boolean beginsRowStatement(String word) {
     return switch (word) {
       case "SELECT", "VALUES", "INSERT", "REPLACE" -> true;
-case "WITH" -> !ahead(1).is("PARSER") || ahead(2).is("AS") || ahead(2).isOperator("(");
+      case "WITH" -> !ahead(1).is("PARSER") || ahead(2).is("AS") || ahead(2).isOperator("(");
       case "UPDATE", "DELETE" -> !after("ON");
       default -> false;
     };
@@ -322,7 +322,6 @@ case "WITH" -> !ahead(1).is("PARSER") || ahead(2).is("AS") || ahead(2).isOperato
     if (unknown) {
       throw unsupported(
           switch (word) {
-
             default -> index == 1 && definition ? before(1).upper() + " " + objectKind(word) : word;
           });
     }
@@ -375,7 +374,7 @@ case "WITH" -> !ahead(1).is("PARSER") || ahead(2).is("AS") || ahead(2).isOperato
   /** Consumes the INTO clause, which may appear at several positions in a SELECT. */
   private void readTargets() {
     while (tokens.get(index).is("INTO") && depth == 0 && !intoTable()) {
-index = into.read(index, this);
+      index = into.read(index, this);
     }
   }
 

@@ -44,7 +44,7 @@ final class TokenCursor {
     tokens.addAll(all);
   }
 
-/** Makes the following expressions see the variables of a stored program. */
+  /** Makes the following expressions see the variables of a stored program. */
   void resolveIn(VariableResolver variables) {
     options = new ParserOptions(options.modes(), options.charsets(), variables);
   }

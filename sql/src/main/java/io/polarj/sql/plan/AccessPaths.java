@@ -1,10 +1,9 @@
 package io.polarj.sql.plan;
 
-import io.polarj.engine.schema.IndexKind;
-
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.expr.Expr;
@@ -30,7 +29,8 @@ import org.apache.calcite.util.ImmutableBitSet;
 
 /**
  * Chooses the cheapest access path for a table: a full scan, ranges of one index, a skip scan, an
- * index union, or a search of a full-text or multi-valued index. The unit of cost is one row of a table scan.
+ * index union, or a search of a full-text or multi-valued index. The unit of cost is one row of a
+ * table scan.
  */
 final class AccessPaths {
   static final double DIVE_COST = 2;
@@ -185,7 +185,7 @@ final class AccessPaths {
       }
     }
     paths.addAll(new IndexUnions(this, goal).paths());
-paths.addAll(arraySearches(goal, known));
+    paths.addAll(arraySearches(goal, known));
     AccessPath best =
         Collections.min(paths, Comparator.comparingDouble(path -> rank(path, order, rowsRead)));
     if (context.prefersIndexes() || paths.stream().anyMatch(path -> isRival(path, best, goal))) {
@@ -346,19 +346,27 @@ paths.addAll(arraySearches(goal, known));
   }
 
   private List<AccessPath> arraySearches(Goal goal, ImmutableBitSet known) {
- List<AccessPath> paths = new ArrayList<>();
- for (IndexDef index : def.indexes()) {
-  if (index.kind() == IndexKind.MULTI_VALUED && index.options().visible() && choice.allows(index)) {
-   ArraySearch.Finder finder = new ArraySearch.Finder(
-     IndexedExpressions.matcher(def, ArraySearch.arrayColumn(def, index), offset, context, compilation),
-     value -> compilation.references(value).movable() && known.contains(compilation.references(value).fields()));
-   ArraySearch.in(goal, def, index, finder).forEach(search -> paths.add(search.path(goal, statistics.rows())));
+    List<AccessPath> paths = new ArrayList<>();
+    for (IndexDef index : def.indexes()) {
+      if (index.kind() == IndexKind.MULTI_VALUED
+          && index.options().visible()
+          && choice.allows(index)) {
+        ArraySearch.Finder finder =
+            new ArraySearch.Finder(
+                IndexedExpressions.matcher(
+                    def, ArraySearch.arrayColumn(def, index), offset, context, compilation),
+                value ->
+                    compilation.references(value).movable()
+                        && known.contains(compilation.references(value).fields()));
+        ArraySearch.in(goal, def, index, finder)
+            .forEach(
+                search -> paths.add(search.path(goal, statistics.rows(), rowCost(index, false))));
+      }
+    }
+    return paths;
   }
- }
- return paths;
-}
 
-private Optional<AccessPath> search(List<RexNode> conditions) {
+  private Optional<AccessPath> search(List<RexNode> conditions) {
     return conditions.stream()
         .map(condition -> MatchCondition.of(condition, def, offset, compilation))
         .filter(match -> match != null && choice.allows(match.function().index()))
@@ -432,7 +440,9 @@ private Optional<AccessPath> search(List<RexNode> conditions) {
     return switch (path.type()) {
       case SCAN -> true;
       case LOOKUP, RANGE, SKIP_SCAN, LOOSE_SCAN ->
-          path.ranges() != null && path.scanned() > SHORT_SCAN_ROWS && path.ranges().peekable(compilation) != null;
+          path.ranges() != null
+              && path.scanned() > SHORT_SCAN_ROWS
+              && path.ranges().peekable(compilation) != null;
       case POINT, UNION, FULLTEXT -> false;
     };
   }
@@ -440,9 +450,13 @@ private Optional<AccessPath> search(List<RexNode> conditions) {
   /** Builds the physical form of a path. {@code wholeRows} is set if DML needs the stored rows. */
   TableAccess access(AccessPath path, RowReader reader, Expr residual, boolean wholeRows) {
     KeyPlan ranges = path.ranges() == null ? null : path.ranges().compile(context, compilation);
-    KeyUse keyUse = path.ranges() == null ? KeyUse.NONE : path.ranges().keyUse(path.type(), compilation);
-if (path.match() instanceof ArraySearch search) { ranges = search.compile(context, compilation); keyUse = search.keyUse(compilation); }
-boolean impossible = path.size().ranges() == 0;
+    KeyUse keyUse =
+        path.ranges() == null ? KeyUse.NONE : path.ranges().keyUse(path.type(), compilation);
+    if (path.match() instanceof ArraySearch search) {
+      ranges = search.compile(context, compilation);
+      keyUse = search.keyUse(compilation);
+    }
+    boolean impossible = path.size().ranges() == 0;
     if (checksContradictions(path)) {
       List<Term> terms = path.keyed() ? path.ranges().inexact() : path.ranges().conditions();
       ranges = RestrictionCompiler.unlessImpossible(ranges, terms, def, compilation);
@@ -467,7 +481,8 @@ boolean impossible = path.size().ranges() == 0;
         updates,
         reader,
         residual,
-        path.rows(), keyUse,
+        path.rows(),
+        keyUse,
         impossible);
   }
 }

@@ -1,7 +1,5 @@
 package io.polarj.sql.plan;
 
-import java.util.function.Predicate;
-
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
@@ -10,6 +8,7 @@ import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexDynamicParam;
@@ -69,12 +68,15 @@ final class IndexedExpressions extends RexShuttle {
   }
 
   /** Tests whether an expression of a query is that of the generated column. */
-static Predicate<RexNode> matcher(TableDef table, int column, int offset, PlanContext context, Compilation compilation) {
- RexNode expression = context.generation(table, column);
- return given -> new IndexedExpressions(expression, offset, column, context, compilation).matches(expression, given);
-}
+  static Predicate<RexNode> matcher(
+      TableDef table, int column, int offset, PlanContext context, Compilation compilation) {
+    RexNode expression = context.generation(table, column);
+    return given ->
+        new IndexedExpressions(expression, offset, column, context, compilation)
+            .matches(expression, given);
+  }
 
-/** A column that rounds, pads or converts the values cannot stand for its expression. */
+  /** A column that rounds, pads or converts the values cannot stand for its expression. */
   private static boolean storesExactly(ColumnType column, RexNode expression) {
     ColumnType value = MySqlTypes.columnType(expression.getType());
     return switch (column.kind()) {

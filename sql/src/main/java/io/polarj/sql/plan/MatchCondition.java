@@ -17,7 +17,7 @@ import org.apache.calcite.sql.SqlKind;
 
 /** A condition that a FULLTEXT index can answer: a MATCH alone, or compared with a constant. */
 record MatchCondition(RexCall condition, RexCall match) implements IndexSearch {
-/** The share of a table that a search is assumed to find. */
+  /** The share of a table that a search is assumed to find. */
   static final double SELECTIVITY = 0.01;
 
   /** Returns null unless the condition searches the table whose columns start at {@code offset}. */

@@ -15,5 +15,14 @@ public sealed interface OutputFile extends VariableTarget {
    * @param charset null to write each column in its own character set
    * @param quotesOnlyStrings whether OPTIONALLY precedes ENCLOSED BY
    */
-  record Text(String name, CharacterSet charset, String fieldEnd, String quote, boolean quotesOnlyStrings, String escape, String lineStart, String lineEnd) implements OutputFile {}
+  record Text(
+      String name,
+      CharacterSet charset,
+      String fieldEnd,
+      String quote,
+      boolean quotesOnlyStrings,
+      String escape,
+      String lineStart,
+      String lineEnd)
+      implements OutputFile {}
 }

@@ -1,19 +1,19 @@
 package io.polarj.sql.range;
 
-import io.polarj.sql.expr.convert.ArrayElements;
-import java.util.Arrays;
-import io.polarj.sql.expr.convert.JsonArguments;
-import java.util.List;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.engine.api.KeyRange;
-import java.util.Locale;
-import io.polarj.sql.operator.KeyPlan;
-import io.polarj.sql.expr.Expr;
 import io.polarj.engine.schema.ArrayValues;
 import io.polarj.engine.schema.ColumnType;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.TreeSet;
-import java.util.Set;
 import io.polarj.sql.expr.EvalContext;
+import io.polarj.sql.expr.Expr;
+import io.polarj.sql.expr.convert.ArrayElements;
+import io.polarj.sql.expr.convert.JsonArguments;
+import io.polarj.sql.operator.KeyPlan;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  *
  * @param others the ranges of the index's other columns, or null
  */
-public record ArrayKeys(ArrayElements elements, List<Probe> probes, KeyPlan others) implements KeyPlan {
+public record ArrayKeys(ArrayElements elements, List<Probe> probes, KeyPlan others)
+    implements KeyPlan {
   /** The functions that the index serves. */
   public enum Test {
     MEMBER_OF,
@@ -53,7 +54,12 @@ public record ArrayKeys(ArrayElements elements, List<Probe> probes, KeyPlan othe
 
   /** The values of which a matching array has at least one, or null if it needs none. */
   private static Iterable<JsonNode> wanted(Probe probe, Object value) {
-    JsonArguments argument = new JsonArguments(probe.test.name().toLowerCase(Locale.ROOT), List.of(probe.type, probe.type), null, value);
+    JsonArguments argument =
+        new JsonArguments(
+            probe.test.name().toLowerCase(Locale.ROOT),
+            List.of(probe.type, probe.type),
+            null,
+            value);
     return switch (probe.test) {
       case MEMBER_OF -> List.of(argument.value(1));
       case JSON_OVERLAPS -> ArrayElements.items(argument.document(1));
@@ -66,10 +72,15 @@ public record ArrayKeys(ArrayElements elements, List<Probe> probes, KeyPlan othe
   }
 
   private static KeyRange after(byte[] element, KeyRange range) {
-    return new KeyRange(prepend(element, range.low()), range.low() == null || range.lowInclusive(), prepend(element, range.high()), range.high() == null || range.highInclusive());
+    return new KeyRange(
+        prepend(element, range.low()),
+        range.low() == null || range.lowInclusive(),
+        prepend(element, range.high()),
+        range.high() == null || range.highInclusive());
   }
 
   private static Object[] prepend(Object first, Object[] rest) {
-    return Stream.concat(Stream.of(first), rest == null ? Stream.empty() : Arrays.stream(rest)).toArray();
+    return Stream.concat(Stream.of(first), rest == null ? Stream.empty() : Arrays.stream(rest))
+        .toArray();
   }
 }

@@ -268,8 +268,8 @@ public final class KeyColumn {
     }
     String text = (String) value;
     // The prefix can end inside a contraction, and an equal text can spell each letter as one.
-int contraction = CollationOrder.maxContraction(collation());
-int end = 0;
+    int contraction = CollationOrder.maxContraction(collation());
+    int end = 0;
     int letters = 0;
     while (end < text.length()) {
       int character = text.codePointAt(end);
@@ -279,8 +279,11 @@ int end = 0;
       }
       end += Character.charCount(character);
     }
-    if (contraction > 1) { return new PartialValue.StartingWith(CollationOrder.stablePrefix(collation(), text.substring(0, end))); }
-return letters < part.prefixLength() || collation().isBin()
+    if (contraction > 1) {
+      return new PartialValue.StartingWith(
+          CollationOrder.stablePrefix(collation(), text.substring(0, end)));
+    }
+    return letters < part.prefixLength() || collation().isBin()
         ? text.substring(0, end)
         : new PartialValue.StartingWith(text.substring(0, end));
   }
@@ -330,9 +333,9 @@ return letters < part.prefixLength() || collation().isBin()
       }
     }
     String stable = CollationOrder.stablePrefix(collation(), text);
-boolean unchanged = stable.length() == text.length();
-text = stable;
-boolean truncated = !whole() && characters(text) >= part.prefixLength();
+    boolean unchanged = stable.length() == text.length();
+    text = stable;
+    boolean truncated = !whole() && characters(text) >= part.prefixLength();
     if (truncated) {
       text = text.substring(0, text.offsetByCodePoints(0, part.prefixLength()));
     }

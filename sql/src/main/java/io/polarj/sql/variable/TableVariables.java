@@ -1,10 +1,9 @@
 package io.polarj.sql.variable;
 
-import io.polarj.engine.codec.Tokenizer;
-
 import static io.polarj.sql.variable.SystemVariable.implemented;
 import static io.polarj.sql.variable.VariableScope.GLOBAL;
 
+import io.polarj.engine.codec.Tokenizer;
 import java.util.List;
 
 /** The system variables of temporary tables, FULLTEXT indexes and files. */
@@ -26,10 +25,17 @@ public final class TableVariables {
       SystemVariable.readOnly("secure_file_priv", GLOBAL, VariableTypes.TEXT, NO_DIRECTORY);
 
   /** Applies to the FULLTEXT indexes that a statement creates. */
-public static final SystemVariable<Boolean> FT_ENABLE_STOPWORD = implemented("innodb_ft_enable_stopword", VariableScope.BOTH, VariableTypes.BOOLEAN, true);
+  public static final SystemVariable<Boolean> FT_ENABLE_STOPWORD =
+      implemented("innodb_ft_enable_stopword", VariableScope.BOTH, VariableTypes.BOOLEAN, true);
 
-static final List<SystemVariable<?>> ALL =
-      List.of( FT_ENABLE_STOPWORD, SystemVariable.readOnly("ngram_token_size", GLOBAL, VariableTypes.UNSIGNED, (long) Tokenizer.NGRAM_LENGTH),TEMPORARY_TABLE_MEMORY, LOCAL_INFILE, SECURE_FILE_PRIV);
+  static final List<SystemVariable<?>> ALL =
+      List.of(
+          FT_ENABLE_STOPWORD,
+          SystemVariable.readOnly(
+              "ngram_token_size", GLOBAL, VariableTypes.UNSIGNED, (long) Tokenizer.NGRAM_LENGTH),
+          TEMPORARY_TABLE_MEMORY,
+          LOCAL_INFILE,
+          SECURE_FILE_PRIV);
 
   private TableVariables() {}
 }

@@ -27,8 +27,8 @@ public final class CompareCollations {
   private static final int RANDOM_STRINGS = 10_000;
   private static final int BATCH = 20_000;
 
-/** Padding, and the parts of expansions and contractions. */
-private static final String COMMON = " \taAscChHdzlLnjy";
+  /** Padding, and the parts of expansions and contractions. */
+  private static final String COMMON = " \taAscChHdzlLnjy";
 
   private final Connection mysql;
   private final Collation collation;
@@ -78,9 +78,11 @@ private static final String COMMON = " \taAscChHdzlLnjy";
 
   private List<String> samples() {
     int[] characters =
-        IntStream.rangeClosed(0, Character.MAX_CODE_POINT).filter(codec::contains)
- // The base collation covers the characters that a language is unlikely to change.
- .filter(c -> collation.tailoringOf() == null || c < 0x3100 || c % 61 == 0).toArray();
+        IntStream.rangeClosed(0, Character.MAX_CODE_POINT)
+            .filter(codec::contains)
+            // The base collation covers the characters that a language is unlikely to change.
+            .filter(c -> collation.tailoringOf() == null || c < 0x3100 || c % 61 == 0)
+            .toArray();
     List<String> samples =
         new ArrayList<>(IntStream.of(characters).mapToObj(Character::toString).toList());
     Random random = new Random(1);

@@ -18,8 +18,6 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -51,7 +49,10 @@ public final class RecordCollations {
         Collation source = CollationTable.source(collation);
         Path file = Path.of(args[1], source.sqlName() + ".gz");
         if (source != Collation.BINARY && !Files.exists(file)) {
-          String text = source.tailoringOf() == null ? new RecordCollations(source).record(mysql) : new RecordTailoring(mysql, source).record();
+          String text =
+              source.tailoringOf() == null
+                  ? new RecordCollations(source).record(mysql)
+                  : new RecordTailoring(mysql, source).record();
           try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
             out.write(text.getBytes(StandardCharsets.US_ASCII));
           }
@@ -65,10 +66,10 @@ public final class RecordCollations {
    * A derived table of all characters {@code c} of a collation with their code points {@code n}.
    */
   static String characters(Collation collation) {
-return characters(collation, collation.characterSet().maxBytes() == 4 ? 17 : 1);
-}
+    return characters(collation, collation.characterSet().maxBytes() == 4 ? 17 : 1);
+  }
 
-static String characters(Collation collation, int planes) {
+  static String characters(Collation collation, int planes) {
     return """
     (WITH RECURSIVE b (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM b WHERE i < 255),
       points (n) AS (SELECT p.i * 65536 + h.i * 256 + l.i FROM b p, b h, b l WHERE p.i < %d)
@@ -76,9 +77,7 @@ static String characters(Collation collation, int planes) {
      WHERE n NOT BETWEEN 55296 AND 57343
        AND (n = 63 OR ORD(CONVERT(CHAR(n USING utf32) USING %2$s)) <> 63)) characters
     """
-        .formatted(planes,
-            collation.characterSet().sqlName(),
-            collation.sqlName());
+        .formatted(planes, collation.characterSet().sqlName(), collation.sqlName());
   }
 
   private String record(Connection mysql) throws SQLException {

@@ -1,21 +1,21 @@
 package io.polarj.sql.charset;
 
 import io.polarj.engine.codec.CollationTable;
-import java.util.HashMap;
-import java.sql.PreparedStatement;
-import java.util.List;
 import io.polarj.engine.schema.Collation;
-import java.util.stream.IntStream;
-import java.sql.Connection;
-import java.util.TreeMap;
-import java.sql.Statement;
-import java.sql.ResultSet;
-import java.util.Map;
-import java.util.Arrays;
-import java.util.stream.Collectors;
 import java.nio.ByteBuffer;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -53,16 +53,26 @@ final class RecordTailoring {
     for (int level = 0; level < levelCount(); level++) {
       Runs characters = new Runs();
       for (Map.Entry<Integer, int[][]> entry : tailored.entrySet()) {
-        int[][] base = levels(CollationTable.of(collation.tailoringOf()).weightString(Character.toString(entry.getKey())));
+        int[][] base =
+            levels(
+                CollationTable.of(collation.tailoringOf())
+                    .weightString(Character.toString(entry.getKey())));
         if (!Arrays.equals(level(base, level), level(entry.getValue(), level))) {
           characters.add(entry.getKey(), level(entry.getValue(), level));
         }
       }
       List<int[]> lines = new ArrayList<>();
       for (Map.Entry<String, int[][]> entry : contractions.entrySet()) {
-        lines.add(Stream.of(IntStream.of(entry.getKey().length()), entry.getKey().chars(), IntStream.of(level(entry.getValue(), level))).flatMapToInt(part -> part).toArray());
+        lines.add(
+            Stream.of(
+                    IntStream.of(entry.getKey().length()),
+                    entry.getKey().chars(),
+                    IntStream.of(level(entry.getValue(), level)))
+                .flatMapToInt(part -> part)
+                .toArray());
       }
-      text.append(characters.section("tailored " + (level + 1))).append(Runs.section("contractions " + (level + 1), lines));
+      text.append(characters.section("tailored " + (level + 1)))
+          .append(Runs.section("contractions " + (level + 1), lines));
     }
     return text + upper.section("upper") + lower.section("lower");
   }
@@ -73,15 +83,17 @@ final class RecordTailoring {
   }
 
   private int levelCount() {
-return collation.sqlName().endsWith("_ks") ? 4 : collation.sqlName().endsWith("_as_cs") ? 3 : 1;}
+    return collation.sqlName().endsWith("_ks") ? 4 : collation.sqlName().endsWith("_as_cs") ? 3 : 1;
+  }
 
-private boolean isLanguage(String code) {
+  private boolean isLanguage(String code) {
     return collation.sqlName().contains("_" + code + "_");
   }
 
   private void findTailoredCharacters() throws SQLException {
     // Weightless NULs make room for expansions. An empty last level is no difference.
-    String query = """
+    String query =
+        """
         SELECT n, WEIGHT_STRING(CONCAT(c, '\\0\\0\\0\\0')),
           ORD(CONVERT(UPPER(c) USING utf32)), ORD(CONVERT(LOWER(c) USING utf32))
         FROM %s
@@ -89,7 +101,10 @@ private boolean isLanguage(String code) {
             <> TRIM(TRAILING 0x0000 FROM WEIGHT_STRING(CONCAT(c COLLATE %2$s, '\\0\\0\\0\\0')))
           OR n < 512
         ORDER BY n
-        """.formatted(RecordCollations.characters(collation, planes()), collation.tailoringOf().sqlName());
+        """
+            .formatted(
+                RecordCollations.characters(collation, planes()),
+                collation.tailoringOf().sqlName());
     CollationTable base = CollationTable.of(collation.tailoringOf());
     try (Statement statement = mysql.createStatement()) {
       statement.setFetchSize(BATCH);
@@ -111,31 +126,51 @@ private boolean isLanguage(String code) {
 
   /** Latin letters, combining accents, and the characters that the language changes. */
   private List<String> candidates() {
-    IntStream own = tailored.size() <= MAX_TAILORED_LETTERS
-        ? tailored.keySet().stream().mapToInt(c -> c)
-        : isLanguage("ja") ? IntStream.concat(IntStream.rangeClosed(0x3041, 0x30ff), IntStream.rangeClosed(0xff66, 0xff9f))
-            : isLanguage("zh") ? "重庆沈阳藏文".chars() : IntStream.empty();
-    return Stream.of(LATIN.chars(), "žŽ\u0300\u0301\u0302\u0303\u0304\u0306\u0307\u0308\u0309\u030a\u030b\u030c\u031b\u0323\u0326\u0327\u0328".chars(), own)
-        .flatMapToInt(part -> part).filter(Character::isBmpCodePoint).distinct().mapToObj(Character::toString).toList();
+    IntStream own =
+        tailored.size() <= MAX_TAILORED_LETTERS
+            ? tailored.keySet().stream().mapToInt(c -> c)
+            : isLanguage("ja")
+                ? IntStream.concat(
+                    IntStream.rangeClosed(0x3041, 0x30ff), IntStream.rangeClosed(0xff66, 0xff9f))
+                : isLanguage("zh") ? "重庆沈阳藏文".chars() : IntStream.empty();
+    return Stream.of(
+            LATIN.chars(),
+            "žŽ\u0300\u0301\u0302\u0303\u0304\u0306\u0307\u0308\u0309\u030a\u030b\u030c\u031b\u0323\u0326\u0327\u0328"
+                .chars(),
+            own)
+        .flatMapToInt(part -> part)
+        .filter(Character::isBmpCodePoint)
+        .distinct()
+        .mapToObj(Character::toString)
+        .toList();
   }
 
   private void findContractions() throws SQLException {
     List<String> letters = candidates();
     weights.putAll(ask(letters));
-    List<String> found = keepUnexplained(letters.stream().flatMap(a -> letters.stream().map(b -> a + b)).toList());
+    List<String> found =
+        keepUnexplained(letters.stream().flatMap(a -> letters.stream().map(b -> a + b)).toList());
     // Only Latin letters form longer contractions, such as Hungarian ddzs.
     while (!found.isEmpty()) {
-      found = keepUnexplained(found.stream().filter(text -> text.charAt(0) < 0x2000)
-          .flatMap(text -> letters.stream().flatMap(letter -> Stream.of(letter + text, text + letter))).distinct().toList());
+      found =
+          keepUnexplained(
+              found.stream()
+                  .filter(text -> text.charAt(0) < 0x2000)
+                  .flatMap(text ->
+                      letters.stream().flatMap(letter -> Stream.of(letter + text, text + letter)))
+                  .distinct()
+                  .toList());
     }
   }
 
   private List<String> keepUnexplained(List<String> texts) throws SQLException {
     Map<String, int[][]> unexplained = ask(texts);
     // MySQL gives a zero weight to Lithuanian accents after a dot above. That is not reproduced.
-int levels = levelCount();
-unexplained.values().removeIf(answer -> answer.length > levels);
-unexplained.entrySet().removeIf(entry -> Arrays.deepEquals(entry.getValue(), predicted(entry.getKey())));
+    int levels = levelCount();
+    unexplained.values().removeIf(answer -> answer.length > levels);
+    unexplained
+        .entrySet()
+        .removeIf(entry -> Arrays.deepEquals(entry.getValue(), predicted(entry.getKey())));
     contractions.putAll(unexplained);
     weights.putAll(unexplained);
     return List.copyOf(unexplained.keySet());
@@ -153,15 +188,18 @@ unexplained.entrySet().removeIf(entry -> Arrays.deepEquals(entry.getValue(), pre
     }
     int[][] rest = predicted(text.substring(end));
     return IntStream.range(0, Math.max(head.length, rest.length))
-        .mapToObj(i -> IntStream.concat(IntStream.of(level(head, i)), IntStream.of(level(rest, i))).toArray())
+        .mapToObj(i ->
+            IntStream.concat(IntStream.of(level(head, i)), IntStream.of(level(rest, i))).toArray())
         .toArray(int[][]::new);
   }
 
   private Map<String, int[][]> ask(List<String> texts) throws SQLException {
-    String query = """
+    String query =
+        """
         SELECT i, WEIGHT_STRING(CONCAT(s, '\\0\\0\\0\\0') COLLATE %s) FROM JSON_TABLE(?, '$[*]'
           COLUMNS (i FOR ORDINALITY, s VARCHAR(8) CHARACTER SET utf8mb4 PATH '$')) texts
-        """.formatted(collation.sqlName());
+        """
+            .formatted(collation.sqlName());
     Map<String, int[][]> answers = new HashMap<>();
     try (PreparedStatement statement = mysql.prepareStatement(query)) {
       for (int from = 0; from < texts.size(); from += BATCH) {
@@ -178,7 +216,9 @@ unexplained.entrySet().removeIf(entry -> Arrays.deepEquals(entry.getValue(), pre
 
   /** Splits a weight string at the zero weights that separate its levels. */
   private static int[][] levels(byte[] weightString) {
-    return Arrays.stream(ByteBuffer.wrap(weightString).asCharBuffer().toString().split("\0", -1)).map(level -> level.chars().toArray()).toArray(int[][]::new);
+    return Arrays.stream(ByteBuffer.wrap(weightString).asCharBuffer().toString().split("\0", -1))
+        .map(level -> level.chars().toArray())
+        .toArray(int[][]::new);
   }
 
   private static int[] level(int[][] levels, int level) {

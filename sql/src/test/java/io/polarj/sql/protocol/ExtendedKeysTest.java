@@ -1,12 +1,5 @@
 package io.polarj.sql.protocol;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.stream.IntStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.function.Supplier;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.platform.FormatLevel;
@@ -14,10 +7,19 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Indexes on long strings, contractions and partial dates give the results of a table without indexes. */
+/**
+ * Indexes on long strings, contractions and partial dates give the results of a table without
+ * indexes.
+ */
 class ExtendedKeysTest {
   private static final int ROUNDS = Boolean.getBoolean("polarj.campaign") ? 3000 : 70;
   private static final List<String> COLUMNS = List.of("s", "b", "d", "t");
@@ -76,8 +78,8 @@ class ExtendedKeysTest {
   }
 
   @ParameterizedTest
-@ValueSource(strings = {"", " PARTITION BY HASH (id) PARTITIONS 3"})
-void seededStatementsAgreeWithAnUnindexedTable(String partitions) throws IOException {
+  @ValueSource(strings = {"", " PARTITION BY HASH (id) PARTITIONS 3"})
+  void seededStatementsAgreeWithAnUnindexedTable(String partitions) throws IOException {
     try (ServerFixture server = ServerFixture.start(directory);
         RawClient client = RawClient.connect(server.port)) {
       client.run("SET sql_mode = 'STRICT_ALL_TABLES', transaction_isolation = 'READ-COMMITTED'");
@@ -85,7 +87,8 @@ void seededStatementsAgreeWithAnUnindexedTable(String partitions) throws IOExcep
       client.run(
           "CREATE TABLE indexed ("
               + DEFINITION
-              + ", PRIMARY KEY (p, id), KEY s (s, b DESC), KEY b (b DESC, d), KEY d (d, s), KEY t (t DESC))" + partitions);
+              + ", PRIMARY KEY (p, id), KEY s (s, b DESC), KEY b (b DESC, d), KEY d (d, s), KEY t (t DESC))"
+              + partitions);
       client.run("BEGIN");
       for (int id = 0; id < ROUNDS; id++) {
         compare(
@@ -139,35 +142,53 @@ void seededStatementsAgreeWithAnUnindexedTable(String partitions) throws IOExcep
   }
 
   @Test
-void exchangedPartitionKeepsTheFormatOfItsKeys() throws IOException {
- try (ServerFixture server = ServerFixture.start(directory, FormatLevel.V0_2); RawClient client = RawClient.connect(server.port)) {
-  client.run("CREATE TABLE old (d DATE PRIMARY KEY)");
-  client.run("INSERT INTO old VALUES ('2020-01-31')");
-  server.engine.raiseFormatLevel(FormatLevel.V0_3);
-  client.run("CREATE TABLE parts (d DATE PRIMARY KEY) PARTITION BY KEY () PARTITIONS 1");
-  client.run("INSERT INTO parts VALUES ('2021-01-31')");
-  client.run("ALTER TABLE parts EXCHANGE PARTITION p0 WITH TABLE old");
-  assertThat(client.run("SELECT d FROM parts WHERE d = '2020-01-31'").values()).hasSize(1);
-  assertThat(client.run("SELECT d FROM old WHERE d = '2021-01-31'").values()).hasSize(1);
- }
-}
-
-@ParameterizedTest
-@ValueSource(strings = {"czech_ci", "da_0900_ai_ci", "hu_0900_as_cs"})
-void indexesFindTextsWithContractions(String language) throws IOException {
- try (ServerFixture server = ServerFixture.start(directory); RawClient client = RawClient.connect(server.port)) {
-  Supplier<String> text = () -> Stream.generate(() -> pick("c", "h", "ch", "C", "ç", "a", "aa", "å", "s", "dzs", "d", " ")).limit(random.nextInt(5)).collect(Collectors.joining());
-  client.run("CREATE TABLE plain (id INT PRIMARY KEY, s VARCHAR(20)) COLLATE utf8mb4_" + language);
-  client.run("INSERT INTO plain VALUES " + IntStream.range(0, 300).mapToObj(id -> "(%d, '%s')".formatted(id, text.get())).collect(Collectors.joining(",")));
-  client.run("CREATE TABLE indexed (KEY whole (s), KEY two (s(2)), KEY five (s(5))) SELECT * FROM plain");
-  for (int i = 0; i < 2 * ROUNDS; i++) {
-   String where = pick("s = '$'", "s > '$'", "s <= '$'", "s LIKE '$%'", "s LIKE '$'").replace("$", text.get());
-   compare(client, "SELECT id FROM $table WHERE " + where + " ORDER BY id", "FORCE INDEX (" + pick("whole", "two", "five") + ")");
+  void exchangedPartitionKeepsTheFormatOfItsKeys() throws IOException {
+    try (ServerFixture server = ServerFixture.start(directory, FormatLevel.V0_2);
+        RawClient client = RawClient.connect(server.port)) {
+      client.run("CREATE TABLE old (d DATE PRIMARY KEY)");
+      client.run("INSERT INTO old VALUES ('2020-01-31')");
+      server.engine.raiseFormatLevel(FormatLevel.V0_3);
+      client.run("CREATE TABLE parts (d DATE PRIMARY KEY) PARTITION BY KEY () PARTITIONS 1");
+      client.run("INSERT INTO parts VALUES ('2021-01-31')");
+      client.run("ALTER TABLE parts EXCHANGE PARTITION p0 WITH TABLE old");
+      assertThat(client.run("SELECT d FROM parts WHERE d = '2020-01-31'").values()).hasSize(1);
+      assertThat(client.run("SELECT d FROM old WHERE d = '2021-01-31'").values()).hasSize(1);
+    }
   }
- }
-}
 
-@Test
+  @ParameterizedTest
+  @ValueSource(strings = {"czech_ci", "da_0900_ai_ci", "hu_0900_as_cs"})
+  void indexesFindTextsWithContractions(String language) throws IOException {
+    try (ServerFixture server = ServerFixture.start(directory);
+        RawClient client = RawClient.connect(server.port)) {
+      Supplier<String> text =
+          () ->
+              Stream.generate(
+                      () -> pick("c", "h", "ch", "C", "ç", "a", "aa", "å", "s", "dzs", "d", " "))
+                  .limit(random.nextInt(5))
+                  .collect(Collectors.joining());
+      client.run(
+          "CREATE TABLE plain (id INT PRIMARY KEY, s VARCHAR(20)) COLLATE utf8mb4_" + language);
+      client.run(
+          "INSERT INTO plain VALUES "
+              + IntStream.range(0, 300)
+                  .mapToObj(id -> "(%d, '%s')".formatted(id, text.get()))
+                  .collect(Collectors.joining(",")));
+      client.run(
+          "CREATE TABLE indexed (KEY whole (s), KEY two (s(2)), KEY five (s(5))) SELECT * FROM plain");
+      for (int i = 0; i < 2 * ROUNDS; i++) {
+        String where =
+            pick("s = '$'", "s > '$'", "s <= '$'", "s LIKE '$%'", "s LIKE '$'")
+                .replace("$", text.get());
+        compare(
+            client,
+            "SELECT id FROM $table WHERE " + where + " ORDER BY id",
+            "FORCE INDEX (" + pick("whole", "two", "five") + ")");
+      }
+    }
+  }
+
+  @Test
   void formerLevelStoresNothingNewAndItsIndexesNeedARebuild() throws IOException {
     try (ServerFixture server = ServerFixture.start(directory, FormatLevel.V0_2);
         RawClient client = RawClient.connect(server.port)) {
@@ -177,8 +198,12 @@ void indexesFindTextsWithContractions(String language) throws IOException {
       for (String sql :
           List.of(
               "INSERT INTO t (free) VALUES ('2020-02-00')",
-              "ALTER TABLE t ALTER free SET INVISIBLE", "ALTER TABLE t ADD FULLTEXT (s) WITH PARSER ngram", "ALTER TABLE t ADD KEY ((CAST(s AS SIGNED ARRAY)))",
- "ALTER TABLE t MODIFY s VARCHAR(9) COLLATE utf8mb4_czech_ci", "ALTER TABLE t COLLATE utf8mb4_czech_ci", "CREATE DATABASE czech COLLATE utf8mb4_czech_ci")) {
+              "ALTER TABLE t ALTER free SET INVISIBLE",
+              "ALTER TABLE t ADD FULLTEXT (s) WITH PARSER ngram",
+              "ALTER TABLE t ADD KEY ((CAST(s AS SIGNED ARRAY)))",
+              "ALTER TABLE t MODIFY s VARCHAR(9) COLLATE utf8mb4_czech_ci",
+              "ALTER TABLE t COLLATE utf8mb4_czech_ci",
+              "CREATE DATABASE czech COLLATE utf8mb4_czech_ci")) {
         assertThat(client.query(sql).message()).as(sql).contains("polarj upgrade finalize");
       }
       server.engine.raiseFormatLevel(FormatLevel.V0_3);

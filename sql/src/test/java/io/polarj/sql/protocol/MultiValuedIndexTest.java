@@ -1,14 +1,14 @@
 package io.polarj.sql.protocol;
 
-import java.util.stream.Stream;
-import org.junit.jupiter.params.provider.ValueSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.params.ParameterizedTest;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
-
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A multi-valued index is used, and gives the results of a table without it. */
 class MultiValuedIndexTest {
@@ -26,7 +26,9 @@ class MultiValuedIndexTest {
   }
 
   private String array() {
-    return random.nextInt(6) == 0 ? element() : Stream.generate(this::element).limit(random.nextInt(4)).toList().toString();
+    return random.nextInt(6) == 0
+        ? element()
+        : Stream.generate(this::element).limit(random.nextInt(4)).toList().toString();
   }
 
   private String document() {
@@ -34,7 +36,10 @@ class MultiValuedIndexTest {
   }
 
   private String condition() {
-    String value = random.nextInt(8) == 0 ? pick("NULL", "'[[1]]'", "'[null, 1]'", "'{}'", "'[\"x\"]'") : "'" + array() + "'";
+    String value =
+        random.nextInt(8) == 0
+            ? pick("NULL", "'[[1]]'", "'[null, 1]'", "'{}'", "'[\"x\"]'")
+            : "'" + array() + "'";
     return switch (random.nextInt(7)) {
       case 0 -> "JSON_CONTAINS(j->'$.a', " + value + ")";
       case 1 -> "JSON_OVERLAPS(j->'$.a', " + value + ")";
@@ -47,31 +52,62 @@ class MultiValuedIndexTest {
 
   private void compare(RawClient client, String sql) throws IOException {
     String indexed = "indexed FORCE INDEX (" + pick("numbers", "texts") + ")";
-    assertThat(client.run(sql.replace("$table", sql.startsWith("SELECT") || sql.startsWith("UPDATE") ? indexed : "indexed")).values()).as("seed %d: %s", seed, sql)
+    assertThat(
+            client
+                .run(
+                    sql.replace(
+                        "$table",
+                        sql.startsWith("SELECT") || sql.startsWith("UPDATE") ? indexed : "indexed"))
+                .values())
+        .as("seed %d: %s", seed, sql)
         .isEqualTo(client.run(sql.replace("$table", "plain")).values());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", " PARTITION BY HASH (id) PARTITIONS 3"})
-  void seededStatementsAgreeWithAnUnindexedTable(String partitions, @TempDir Path directory) throws IOException {
-    try (ServerFixture server = ServerFixture.start(directory); RawClient client = RawClient.connect(server.port)) {
+  void seededStatementsAgreeWithAnUnindexedTable(String partitions, @TempDir Path directory)
+      throws IOException {
+    try (ServerFixture server = ServerFixture.start(directory);
+        RawClient client = RawClient.connect(server.port)) {
       client.run("CREATE TABLE plain (id INT PRIMARY KEY, g INT, j JSON)");
-      client.run("CREATE TABLE indexed (id INT PRIMARY KEY, g INT, j JSON, KEY numbers ((CAST(j->'$.a' AS SIGNED ARRAY))), KEY texts (g DESC, (CAST(j->'$.a' AS CHAR(4) ARRAY))))" + partitions);
+      client.run(
+          "CREATE TABLE indexed (id INT PRIMARY KEY, g INT, j JSON, KEY numbers ((CAST(j->'$.a' AS SIGNED ARRAY))), KEY texts (g DESC, (CAST(j->'$.a' AS CHAR(4) ARRAY))))"
+              + partitions);
       client.run("BEGIN");
       for (int id = 0; id < ROUNDS; id++) {
-        compare(client, "INSERT INTO $table VALUES (%d, %d, %s)".formatted(id, random.nextInt(3), document()));
-        compare(client, "SELECT id FROM $table WHERE " + condition() + " ORDER BY id" + pick("", " FOR UPDATE"));
+        compare(
+            client,
+            "INSERT INTO $table VALUES (%d, %d, %s)".formatted(id, random.nextInt(3), document()));
+        compare(
+            client,
+            "SELECT id FROM $table WHERE "
+                + condition()
+                + " ORDER BY id"
+                + pick("", " FOR UPDATE"));
         if (id % 5 == 0) {
-          compare(client, "UPDATE $table SET g = (g + 1) % 3" + pick("", ", j = " + document()) + " WHERE id % 2 = 0 AND " + condition());
+          compare(
+              client,
+              "UPDATE $table SET g = (g + 1) % 3"
+                  + pick("", ", j = " + document())
+                  + " WHERE id % 2 = 0 AND "
+                  + condition());
           compare(client, "DELETE FROM $table WHERE id % 7 = 0 AND " + condition());
         }
       }
       client.run("COMMIT");
-      compare(client, "SELECT p.id * 1000 + t.id FROM plain p LEFT JOIN (SELECT id, j FROM $table) t ON p.id MEMBER OF (t.j->'$.a') ORDER BY 1");
+      compare(
+          client,
+          "SELECT p.id * 1000 + t.id FROM plain p LEFT JOIN (SELECT id, j FROM $table) t ON p.id MEMBER OF (t.j->'$.a') ORDER BY 1");
       assertThat(server.engine.check()).isEmpty();
       client.run("FLUSH STATUS");
-      client.run("SELECT id FROM indexed WHERE 99 MEMBER OF (j->'$.a') OR JSON_OVERLAPS(j->'$.a', '[98]')");
-      assertThat(client.run("SELECT VARIABLE_VALUE FROM performance_schema.session_status WHERE VARIABLE_NAME = 'Polarj_rows_examined'").values()).containsExactly("0");
+      client.run(
+          "SELECT id FROM indexed WHERE 99 MEMBER OF (j->'$.a') OR JSON_OVERLAPS(j->'$.a', '[98]')");
+      assertThat(
+              client
+                  .run(
+                      "SELECT VARIABLE_VALUE FROM performance_schema.session_status WHERE VARIABLE_NAME = 'Polarj_rows_examined'")
+                  .values())
+          .containsExactly("0");
     }
   }
 }

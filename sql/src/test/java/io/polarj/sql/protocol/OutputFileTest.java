@@ -1,20 +1,20 @@
 package io.polarj.sql.protocol;
 
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.function.Supplier;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Files;
-import java.util.stream.Collectors;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import java.util.List;
-import java.util.Random;
-
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** SELECT ... INTO OUTFILE and DUMPFILE. The expected bytes are those that MySQL 8.4 writes. */
 class OutputFileTest {
@@ -29,8 +29,10 @@ class OutputFileTest {
     server = ServerFixture.start(Files.createDirectory(directory.resolve("data")));
     server.services.globals().define("secure_file_priv", allowed.toString());
     root = RawClient.connect(server.port);
-    root.run("CREATE TABLE t (i INT, s VARCHAR(20), b VARBINARY(20), d DATE, l CHAR(1) CHARSET latin1)");
-    root.run("INSERT INTO t VALUES (-1, 'a\tb\n\"c\",é', 0x005C, '2020-01-02', 'é'), (NULL, '', NULL, NULL, 'N')");
+    root.run(
+        "CREATE TABLE t (i INT, s VARCHAR(20), b VARBINARY(20), d DATE, l CHAR(1) CHARSET latin1)");
+    root.run(
+        "INSERT INTO t VALUES (-1, 'a\tb\n\"c\",é', 0x005C, '2020-01-02', 'é'), (NULL, '', NULL, NULL, 'N')");
   }
 
   @AfterEach
@@ -50,24 +52,42 @@ class OutputFileTest {
   void filesHaveTheBytesOfMysql() throws IOException {
     assertThat(written("SELECT * FROM t WHERE i = -1 OR s = '' INTO OUTFILE 'f'"))
         .isEqualTo("-1\ta\\\tb\\\n\"c\",Ã©\t\\0\\\\\t2020-01-02\té\n\\N\t\t\\N\t\\N\tN\n");
-    assertThat(written("SELECT * INTO OUTFILE 'f' CHARSET latin1 FIELDS TERMINATED BY ',' OPTIONALLY ENCLOSED BY '\"' LINES STARTING BY '>' TERMINATED BY '\r\n' FROM t LIMIT 1"))
+    assertThat(
+            written(
+                "SELECT * INTO OUTFILE 'f' CHARSET latin1 FIELDS TERMINATED BY ',' OPTIONALLY ENCLOSED BY '\"' LINES STARTING BY '>' TERMINATED BY '\r\n' FROM t LIMIT 1"))
         .isEqualTo(">-1,\"a\tb\n\\\"c\\\",é\",\"\\0\\\\\",\"2020-01-02\",\"é\"\r\n");
-    assertThat(written("SELECT i, l FROM t INTO OUTFILE 'f' FIELDS ENCLOSED BY '\"' ESCAPED BY ''")).isEqualTo("\"-1\"\t\"é\"\nNULL\t\"N\"\n");
+    assertThat(written("SELECT i, l FROM t INTO OUTFILE 'f' FIELDS ENCLOSED BY '\"' ESCAPED BY ''"))
+        .isEqualTo("\"-1\"\t\"é\"\nNULL\t\"N\"\n");
     assertThat(written("SELECT i, b FROM t INTO DUMPFILE 'f'")).isEqualTo("-1\0\\\0\0");
   }
 
   @Test
   void loadDataReadsSeededValuesBack() throws IOException {
     Random random = new Random(1);
-    Supplier<String> hex = () -> random.ints(random.nextInt(6), 0, 10).mapToObj(i -> "00090A0D222C5C4E303B".substring(2 * i, 2 * i + 2)).collect(Collectors.joining("", "X'", "'"));
-    root.run("INSERT INTO t (i, s, b) VALUES " + IntStream.range(0, 300).mapToObj(i -> "(%d, %s, %s)".formatted(i, hex.get(), hex.get())).collect(Collectors.joining(",")));
+    Supplier<String> hex =
+        () ->
+            random
+                .ints(random.nextInt(6), 0, 10)
+                .mapToObj(i -> "00090A0D222C5C4E303B".substring(2 * i, 2 * i + 2))
+                .collect(Collectors.joining("", "X'", "'"));
+    root.run(
+        "INSERT INTO t (i, s, b) VALUES "
+            + IntStream.range(0, 300)
+                .mapToObj(i -> "(%d, %s, %s)".formatted(i, hex.get(), hex.get()))
+                .collect(Collectors.joining(",")));
     root.run("CREATE TABLE copy LIKE t");
     String rows = "SELECT CONCAT_WS('|', i, HEX(s), HEX(b), d, l) FROM ";
-    for (String format : List.of("", "FIELDS TERMINATED BY ',' ENCLOSED BY '\"'", "FIELDS TERMINATED BY ';' OPTIONALLY ENCLOSED BY '\"' LINES TERMINATED BY '\r\n'")) {
+    for (String format :
+        List.of(
+            "",
+            "FIELDS TERMINATED BY ',' ENCLOSED BY '\"'",
+            "FIELDS TERMINATED BY ';' OPTIONALLY ENCLOSED BY '\"' LINES TERMINATED BY '\r\n'")) {
       root.run("SELECT * FROM t INTO OUTFILE 'f' CHARSET utf8mb4 " + format);
       root.run("TRUNCATE copy");
       written("LOAD DATA INFILE 'f' INTO TABLE copy " + format);
-      assertThat(root.run(rows + "copy").values()).as(format).isEqualTo(root.run(rows + "t").values());
+      assertThat(root.run(rows + "copy").values())
+          .as(format)
+          .isEqualTo(root.run(rows + "t").values());
     }
   }
 
@@ -78,7 +98,9 @@ class OutputFileTest {
     Files.createSymbolicLink(allowed.resolve("dangling"), outside.resolve("f"));
     Files.writeString(allowed.resolve("old"), "kept");
     for (String name : List.of(outside + "/f", "../export-other/f", "link/f")) {
-      assertThat(root.query("SELECT 1 INTO OUTFILE '" + name + "'").error()).as(name).isEqualTo(1290);
+      assertThat(root.query("SELECT 1 INTO OUTFILE '" + name + "'").error())
+          .as(name)
+          .isEqualTo(1290);
     }
     assertThat(root.query("SELECT 1 INTO OUTFILE 'dangling'").error()).isEqualTo(1086);
     assertThat(root.query("SELECT 1 INTO DUMPFILE 'old'").error()).isEqualTo(1086);
@@ -95,7 +117,8 @@ class OutputFileTest {
     root.run("CREATE DEFINER = plain PROCEDURE export() SELECT 1 INTO OUTFILE 'f'");
     root.run("GRANT EXECUTE ON test.* TO plain");
     assertThat(root.query("CALL export()").error()).isEqualTo(1227);
-    assertThat(root.query("SELECT (SELECT s FROM t) FROM t INTO OUTFILE 'f'").error()).isEqualTo(1242);
+    assertThat(root.query("SELECT (SELECT s FROM t) FROM t INTO OUTFILE 'f'").error())
+        .isEqualTo(1242);
     assertThat(root.query("INSERT INTO t (i) SELECT 1 INTO OUTFILE 'f'").error()).isEqualTo(3954);
     root.run("EXPLAIN SELECT * FROM t INTO OUTFILE 'f'");
     assertThat(allowed).isEmptyDirectory();

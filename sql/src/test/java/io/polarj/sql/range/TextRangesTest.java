@@ -49,7 +49,10 @@ class TextRangesTest {
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.MATCH_ANY,
-      names = {"UTF8MB4_(0900|BIN|GENERAL|UNICODE|DA_|DANISH|GERMAN2|HU_|ZH_).*", "LATIN1_(SWEDISH_CI|GERMAN2_CI|BIN)"})
+      names = {
+        "UTF8MB4_(0900|BIN|GENERAL|UNICODE|DA_|DANISH|GERMAN2|HU_|ZH_).*",
+        "LATIN1_(SWEDISH_CI|GERMAN2_CI|BIN)"
+      })
   void everyMatchingTextIsInExactlyOneRange(Collation collation) {
     for (int prefixLength = 0; prefixLength <= 3; prefixLength++) {
       check(collation, new IndexColumn(0, prefixLength, false));

@@ -91,8 +91,10 @@ record ColumnExpressions(TableDef table, SessionContext session) {
         throw SqlError.EXPRESSION_USES_VARIABLES.with(owner);
       }
     }
-    if (use != Use.KEY_PART && TableExpressions.elementType(sql) != null) { throw CastType.misplacedArray(); }
-RexNode expression = bind(sql, use);
+    if (use != Use.KEY_PART && TableExpressions.elementType(sql) != null) {
+      throw CastType.misplacedArray();
+    }
+    RexNode expression = bind(sql, use);
     if (use != Use.DEFAULT) {
       requireDeterministic(expression, use, owner);
     }

@@ -206,7 +206,9 @@ public final class DdlExecutor {
                 create.ifNotExists(),
                 false,
                 columns,
-                create.indexes().stream().map(index -> SearchIndexes.inSession(index, session)).toList(),
+                create.indexes().stream()
+                    .map(index -> SearchIndexes.inSession(index, session))
+                    .toList(),
                 List.of(),
                 TableOptions.withCollation(create.options(), collation),
                 create.collated(),

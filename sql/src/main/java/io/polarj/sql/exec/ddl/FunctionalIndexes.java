@@ -1,12 +1,11 @@
 package io.polarj.sql.exec.ddl;
 
-import io.polarj.engine.schema.IndexKind;
-import io.polarj.engine.schema.IndexOptions;
-
 import io.polarj.engine.schema.Coercibility;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.Generation;
+import io.polarj.engine.schema.IndexKind;
+import io.polarj.engine.schema.IndexOptions;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.Statement.IndexPart;
 import io.polarj.sql.ast.Statement.IndexSpec;
@@ -28,8 +27,8 @@ final class FunctionalIndexes {
   /** Validates the functional parts of an index and gives them their canonical text. */
   static IndexSpec canonical(IndexSpec index, ColumnExpressions rules) {
     List<IndexPart> parts = new ArrayList<>();
-IndexOptions options = index.options();
-int arrays = 0;
+    IndexOptions options = index.options();
+    int arrays = 0;
     for (IndexPart part : index.parts()) {
       if (!part.functional()) {
         parts.add(part);
@@ -41,10 +40,14 @@ int arrays = 0;
               ColumnExpressions.Use.KEY_PART,
               Objects.requireNonNullElse(index.name(), DEFAULT_NAME));
       if (TableExpressions.elementType(part.column()) != null) {
- if (++arrays > 1) { throw SqlError.NOT_SUPPORTED_YET.with("more than one multi-valued key part per index"); }
- if (part.descending()) { throw SqlError.WRONG_USAGE.with("multi-valued index", "explicit index order"); }
- options = options.kind().isSearch() ? options : options.withKind(IndexKind.MULTI_VALUED);
-} else if (expression instanceof RexInputRef) {
+        if (++arrays > 1) {
+          throw SqlError.NOT_SUPPORTED_YET.with("more than one multi-valued key part per index");
+        }
+        if (part.descending()) {
+          throw SqlError.WRONG_USAGE.with("multi-valued index", "explicit index order");
+        }
+        options = options.kind().isSearch() ? options : options.withKind(IndexKind.MULTI_VALUED);
+      } else if (expression instanceof RexInputRef) {
         throw SqlError.FUNCTIONAL_ON_COLUMN.with();
       }
       parts.add(new IndexPart(rules.canonical(part.column()), 0, part.descending(), true));
@@ -66,7 +69,12 @@ int arrays = 0;
   static List<ColumnDef> hiddenColumns(List<IndexSpec> indexes, ColumnExpressions rules) {
     List<ColumnDef> hidden = new ArrayList<>();
     for (String sql : expressions(indexes)) {
-      ColumnType type = TableExpressions.elementType(sql) != null ? ColumnType.of(TypeKind.LONGBLOB) : keyType(MySqlTypes.columnType(TableExpressions.bind(sql, rules.table(), rules.session()).getType()));
+      ColumnType type =
+          TableExpressions.elementType(sql) != null
+              ? ColumnType.of(TypeKind.LONGBLOB)
+              : keyType(
+                  MySqlTypes.columnType(
+                      TableExpressions.bind(sql, rules.table(), rules.session()).getType()));
       hidden.add(
           ColumnDef.of("!hidden!" + hidden.size(), type, true)
               .withGeneration(new Generation(sql, Generation.Kind.KEY_PART)));

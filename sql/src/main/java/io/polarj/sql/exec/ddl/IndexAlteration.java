@@ -1,7 +1,5 @@
 package io.polarj.sql.exec.ddl;
 
-import io.polarj.sql.session.SessionContext;
-
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexOptions;
@@ -13,6 +11,7 @@ import io.polarj.sql.ast.Statement.IndexPart;
 import io.polarj.sql.ast.Statement.IndexSpec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.ddl.ColumnAlteration.Column;
+import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +31,8 @@ final class IndexAlteration {
   private final Map<String, IndexDef> predecessors = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
   private final List<IndexSpec> added = new ArrayList<>();
 
-  IndexAlteration(TableDef old, List<AlterAction> actions, List<Column> columns, SessionContext session) {
+  IndexAlteration(
+      TableDef old, List<AlterAction> actions, List<Column> columns, SessionContext session) {
     this.old = old;
     this.columns = columns;
     Clauses clauses = new Clauses(actions);

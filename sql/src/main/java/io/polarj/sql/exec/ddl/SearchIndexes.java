@@ -1,18 +1,17 @@
 package io.polarj.sql.exec.ddl;
 
-import io.polarj.sql.session.SessionContext;
-import io.polarj.engine.schema.IndexOptions;
-import io.polarj.engine.schema.WordRules;
-import io.polarj.sql.variable.TableVariables;
-
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexKind;
+import io.polarj.engine.schema.IndexOptions;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.engine.schema.WordRules;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.variable.TableVariables;
 import java.util.List;
 
 /** Validates the definitions of FULLTEXT and SPATIAL indexes. */
@@ -20,17 +19,23 @@ final class SearchIndexes {
   private SearchIndexes() {}
 
   /** A newly written index, with the stopword setting of the session. */
-static Statement.IndexSpec inSession(Statement.IndexSpec spec, SessionContext session) {
- IndexOptions options = spec.options();
- if (options.kind() != IndexKind.FULLTEXT) { return spec; }
- WordRules words = new WordRules(options.words().ngram(), session.variable(TableVariables.FT_ENABLE_STOPWORD));
- return new Statement.IndexSpec(spec.name(), spec.primary(), spec.unique(), spec.parts(), options.withWords(words));
-}
+  static Statement.IndexSpec inSession(Statement.IndexSpec spec, SessionContext session) {
+    IndexOptions options = spec.options();
+    if (options.kind() != IndexKind.FULLTEXT) {
+      return spec;
+    }
+    WordRules words =
+        new WordRules(options.words().ngram(), session.variable(TableVariables.FT_ENABLE_STOPWORD));
+    return new Statement.IndexSpec(
+        spec.name(), spec.primary(), spec.unique(), spec.parts(), options.withWords(words));
+  }
 
-/** As in MySQL, a plain index on a geometry column is a SPATIAL index. */
+  /** As in MySQL, a plain index on a geometry column is a SPATIAL index. */
   static IndexKind kind(Statement.IndexSpec spec, List<ColumnDef> columns) {
     IndexKind kind = spec.options().kind();
-if (kind == IndexKind.MULTI_VALUED) { return kind; }
+    if (kind == IndexKind.MULTI_VALUED) {
+      return kind;
+    }
     if (kind == IndexKind.BTREE
         && columns.stream().anyMatch(column -> column.type().kind() == TypeKind.GEOMETRY)) {
       kind = IndexKind.SPATIAL;

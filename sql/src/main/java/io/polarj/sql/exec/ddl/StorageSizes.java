@@ -1,12 +1,11 @@
 package io.polarj.sql.exec.ddl;
 
-import io.polarj.sql.bind.TableExpressions;
-
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.bind.TableExpressions;
 import io.polarj.sql.error.SqlError;
 import java.util.List;
 
@@ -50,7 +49,10 @@ public final class StorageSizes {
     long bytes = 0;
     for (IndexColumn part : parts) {
       ColumnDef column = table.columns().get(part.column());
-ColumnType type = column.multiValued() ? TableExpressions.elementType(column.generation().sql()) : column.type();
+      ColumnType type =
+          column.multiValued()
+              ? TableExpressions.elementType(column.generation().sql())
+              : column.type();
       bytes += keyBytes(type, part.prefixLength());
       bytes += (isVarying(type) || isLarge(type) ? 2 : 0) + (column.nullable() ? 1 : 0);
     }

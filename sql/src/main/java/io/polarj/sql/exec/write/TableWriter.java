@@ -1,8 +1,5 @@
 package io.polarj.sql.exec.write;
 
-import io.polarj.engine.schema.ArrayValues;
-import io.polarj.engine.schema.IndexKind;
-
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
@@ -10,7 +7,9 @@ import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException.DuplicateKey;
+import io.polarj.engine.schema.ArrayValues;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.monitor.StatusCounter;
@@ -235,14 +234,21 @@ public final class TableWriter {
             .filter(i -> i.name().equals(duplicate.index()))
             .findFirst()
             .orElseThrow();
-    Object[] key = ArrayValues.storedParts(table.def(), index).stream().map(part -> row[part.column()]).toArray();
-if (index.kind() != IndexKind.MULTI_VALUED) { return find(index, key); }
-for (byte[] element : ArrayValues.keys((byte[]) key[0])) {
- key[0] = element;
- Row existing = table.get(transaction, index, key, ReadMode.FOR_UPDATE);
- if (existing != null) { return existing; }
-}
-return null;
+    Object[] key =
+        ArrayValues.storedParts(table.def(), index).stream()
+            .map(part -> row[part.column()])
+            .toArray();
+    if (index.kind() != IndexKind.MULTI_VALUED) {
+      return find(index, key);
+    }
+    for (byte[] element : ArrayValues.keys((byte[]) key[0])) {
+      key[0] = element;
+      Row existing = table.get(transaction, index, key, ReadMode.FOR_UPDATE);
+      if (existing != null) {
+        return existing;
+      }
+    }
+    return null;
   }
 
   /** Runs one row's change. With IGNORE, a violation undoes the change and its cascades. */

@@ -1,7 +1,5 @@
 package io.polarj.sql.expr.builtin;
 
-import io.polarj.sql.expr.Comparison;
-
 import static io.polarj.sql.expr.convert.Coercion.DATETIME;
 import static io.polarj.sql.expr.convert.Coercion.DATE_FIELDS;
 import static io.polarj.sql.expr.convert.Coercion.DECIMAL;
@@ -16,6 +14,7 @@ import static io.polarj.sql.expr.function.FunctionRegistry.text;
 
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.expr.Comparison;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Temporals;
 import io.polarj.sql.expr.convert.Coercion;
@@ -191,9 +190,14 @@ final class DateArithmetic {
   /** A LocalDateTime if the value has a date, otherwise a Duration. */
   private static Object dateOrTime(Object value, EvalContext context) {
     TemporalParser.ParsedTime parsed = TemporalConversion.parseTime(value, context.settings());
-if (Comparison.isTemporal(value) && parsed.date() != null && !parsed.date().fields().isZeroDate()) {
- return parsed.date().fields().toDateTime(); // As in MySQL, day 0 counts as the day before day 1.
-}
+    if (Comparison.isTemporal(value)
+        && parsed.date() != null
+        && !parsed.date().fields().isZeroDate()) {
+      return parsed
+          .date()
+          .fields()
+          .toDateTime(); // As in MySQL, day 0 counts as the day before day 1.
+    }
     return parsed != null && parsed.date() != null
         ? TemporalConversion.calendarDateTime(value, context)
         : TemporalConversion.time(value, context);

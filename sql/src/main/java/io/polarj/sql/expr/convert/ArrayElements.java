@@ -1,20 +1,20 @@
 package io.polarj.sql.expr.convert;
 
-import io.polarj.engine.schema.TypeKind;
-import java.util.List;
-import io.polarj.sql.error.SqlError;
-import java.time.LocalDateTime;
-import java.math.RoundingMode;
-import io.polarj.engine.schema.ColumnType;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.polarj.sql.temporal.TemporalParser;
-import java.math.BigDecimal;
-import java.util.ArrayList;
-import java.util.Optional;
-import io.polarj.sql.expr.Values;
-import io.polarj.sql.type.MySqlTypes;
 import io.polarj.engine.schema.ArrayValues;
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Temporals;
+import io.polarj.sql.expr.Values;
+import io.polarj.sql.temporal.TemporalParser;
+import io.polarj.sql.type.MySqlTypes;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Converts JSON values to the elements of a multi-valued index. Equal JSON values give equal
@@ -56,16 +56,29 @@ public record ArrayElements(ColumnType type, String index) {
 
   private Result convert(JsonNode value) {
     if (value.isNull() || value.isContainerNode()) {
-      return new Invalid(value.isNull() ? SqlError.INVALID_JSON_FOR_INDEX : SqlError.NON_SCALAR_KEY_PART);
+      return new Invalid(
+          value.isNull() ? SqlError.INVALID_JSON_FOR_INDEX : SqlError.NON_SCALAR_KEY_PART);
     }
-    String text = value.isNumber() ? value.decimalValue().stripTrailingZeros().toPlainString() : value.asText();
+    String text =
+        value.isNumber()
+            ? value.decimalValue().stripTrailingZeros().toPlainString()
+            : value.asText();
     return switch (type.kind()) {
       case BIGINT, DECIMAL -> number(value.isBoolean() ? (value.booleanValue() ? "1" : "0") : text);
-      case DATE, DATETIME -> date(value.isNumber() ? TemporalParser.date(value.decimalValue()) : TemporalParser.date(text));
+      case DATE, DATETIME ->
+          date(
+              value.isNumber()
+                  ? TemporalParser.date(value.decimalValue())
+                  : TemporalParser.date(text));
       case TIME -> time(TemporalParser.time(text));
       default -> {
-        int length = MySqlTypes.isBinary(type) ? ArrayValues.key(text).length : text.codePointCount(0, text.length());
-        yield length > type.length() ? new Invalid(SqlError.FUNCTIONAL_TOO_LONG) : new Element(text);
+        int length =
+            MySqlTypes.isBinary(type)
+                ? ArrayValues.key(text).length
+                : text.codePointCount(0, text.length());
+        yield length > type.length()
+            ? new Invalid(SqlError.FUNCTIONAL_TOO_LONG)
+            : new Element(text);
       }
     };
   }
@@ -75,10 +88,13 @@ public record ArrayElements(ColumnType type, String index) {
       return new Invalid(SqlError.INVALID_JSON_FOR_INDEX);
     }
     BigDecimal number = Values.toDecimal(text).setScale(type.scale(), RoundingMode.HALF_UP);
-    if (type.kind() == TypeKind.DECIMAL ? number.precision() > type.length() : type.unsigned() && number.signum() < 0) {
+    if (type.kind() == TypeKind.DECIMAL
+        ? number.precision() > type.length()
+        : type.unsigned() && number.signum() < 0) {
       return new Invalid(SqlError.FUNCTIONAL_OUT_OF_RANGE);
     }
-    if (type.kind() == TypeKind.BIGINT && number.toBigInteger().bitLength() > Long.SIZE - (type.unsigned() ? 0 : 1)) {
+    if (type.kind() == TypeKind.BIGINT
+        && number.toBigInteger().bitLength() > Long.SIZE - (type.unsigned() ? 0 : 1)) {
       return new Invalid(SqlError.JSON_OUT_OF_RANGE_FOR_INDEX);
     }
     return new Element(number.toPlainString());
@@ -89,7 +105,10 @@ public record ArrayElements(ColumnType type, String index) {
       return new Invalid(SqlError.FUNCTIONAL_TRUNCATED);
     }
     LocalDateTime value = parsed.fields().toValue();
-    return new Element(type.kind() == TypeKind.DATE ? Values.toText(value.toLocalDate()) : Temporals.format(value, type.scale()));
+    return new Element(
+        type.kind() == TypeKind.DATE
+            ? Values.toText(value.toLocalDate())
+            : Temporals.format(value, type.scale()));
   }
 
   private Result time(TemporalParser.ParsedTime parsed) {
