@@ -55,6 +55,7 @@ DELETE FROM made WHERE name = 'bob';
 CREATE OR REPLACE VIEW later AS SELECT * FROM made;
 INSERT INTO parts VALUES (2), (2), (30);
 UPDATE parts SET n = n + 10, secret = @run WHERE n = 2 LIMIT 1;
+SET collation_connection = utf8mb4_polish_ci;
 ALTER TABLE parts TRUNCATE PARTITION low;
 CREATE EVENT IF NOT EXISTS followed ON SCHEDULE EVERY 1 SECOND STARTS '2037-01-01' DO DELETE FROM audit;
 ANALYZE TABLE made;

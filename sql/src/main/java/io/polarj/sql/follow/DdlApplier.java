@@ -111,6 +111,10 @@ final class DdlApplier {
     if (statement.tokens().stream().noneMatch(token -> token.is("TIMESTAMP"))) {
       variables.remove("explicit_defaults_for_timestamp");
     }
+    // A client's unusual collation must not stop replication. It affects only comparisons of
+    // literals.
+    variables.computeIfPresent(
+        "collation_connection", (_, id) -> Collations.byId((Integer) id) == null ? null : id);
     if (!Set.of("DATABASE", "SCHEMA").contains(statement.object())) {
       variables.remove("collation_server");
     }
