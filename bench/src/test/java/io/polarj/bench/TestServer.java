@@ -2,8 +2,10 @@ package io.polarj.bench;
 
 import io.polarj.bench.jdbc.Endpoint;
 import io.polarj.engine.api.BinlogSettings;
+import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.FormatLevel;
 import io.polarj.platform.clock.SystemClock;
@@ -23,14 +25,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** A server on local files, with a read-write and a read-only port on loopback. */
 public final class TestServer implements AutoCloseable {
   private final PrimaryEngine engine;
   private final MySqlServer server;
+  private final GlobalVariables globals = new GlobalVariables();
   private final int port;
   private final int readOnlyPort;
   private Optional<Follower> follower = Optional.empty();
+  private BackgroundThread flusher;
 
   public TestServer(Path directory) throws IOException {
     engine =
@@ -38,8 +43,7 @@ public final class TestServer implements AutoCloseable {
             new LocalFileSystem(directory, false),
             new EngineConfig(32L << 20, 8L << 20, 16 << 20, 64L << 20, 75, 5));
     SessionServices services =
-        new SessionServices(
-            engine, new GlobalVariables(), new SessionRegistry(), SystemClock.INSTANCE, 0);
+        new SessionServices(engine, globals, new SessionRegistry(), SystemClock.INSTANCE, 0);
     server =
         new MySqlServer(
             new ServerContext(
@@ -58,6 +62,24 @@ public final class TestServer implements AutoCloseable {
     engine.binlog().turnOn(() -> new BinlogSettings(0, 1L << 30, 1 << 20));
     follower =
         Optional.of(Follower.open(server.context().services(), server.context().engine(), "test"));
+  return this; }
+
+/** Makes that the default engine. The records of LSM tables then keep moving into extents. */
+  public TestServer using(IndexStructure structure) {
+    globals.define("default_storage_engine", structure.engineName());
+    if (structure == IndexStructure.LSM) {
+      flusher =
+          engine
+              .kernel()
+              .threads()
+              .essential(
+                  "test-flusher",
+                  () -> {
+                    engine.diagnostics().flushMemtables();
+                    return TimeUnit.MILLISECONDS.toNanos(20);
+                  });
+      flusher.start();
+    }
     return this;
   }
 
@@ -74,6 +96,9 @@ public final class TestServer implements AutoCloseable {
   public void close() {
     server.close();
     follower.ifPresent(running -> running.close(Duration.ofMinutes(1)));
+    if (flusher != null) {
+      flusher.close();
+    }
     engine.close();
   }
 }

@@ -116,6 +116,11 @@ public final class CompareCommand implements Callable<Integer> {
   private boolean reuse;
 
   @Option(
+      names = "--space",
+      description = "After the runs, compact the tables and report the size of their files.")
+  private boolean space;
+
+  @Option(
       names = "--large-table-size",
       paramLabel = "ROWS",
       defaultValue = "4000000",
@@ -139,6 +144,9 @@ public final class CompareCommand implements Callable<Integer> {
     Arguments arguments = new Arguments(spec.commandLine());
     List<Target> targets = targets(arguments);
     Selection workloads = workloads(arguments);
+    arguments.check(
+        !space || !workloads.datasets().isEmpty(),
+        "--space needs a workload that keeps its tables, such as oltp_point_select or tpch");
     Comparison.Method method = method(targets.getFirst(), arguments);
     threadCounts.forEach(threads -> arguments.atLeast(1, threads, "--threads"));
     arguments.checkWritable(report, "--report");
@@ -147,7 +155,12 @@ public final class CompareCommand implements Callable<Integer> {
     }
     Comparison comparison =
         new Comparison(
-            method, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+            method,
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>());
     try {
       measure(targets, workloads, comparison);
     } catch (SQLException e) {
@@ -180,6 +193,14 @@ public final class CompareCommand implements Callable<Integer> {
         new TimedRounds(targets, comparison.method(), comparison.problems(), System.out);
     for (TimedWorkload workload : workloads.timed()) {
       comparison.timings().add(timed.measure(workload));
+    }
+    if (space) {
+      List<String> tables =
+          workloads.datasets().stream().flatMap(dataset -> dataset.tables().stream()).toList();
+      for (Target target : targets) {
+        System.out.println("Compacting the tables of " + target.name());
+        comparison.space().add(Space.measure(target, tables));
+      }
     }
     comparison.problems().addAll(data.violations());
     if (!reuse && comparison.problems().isEmpty()) {

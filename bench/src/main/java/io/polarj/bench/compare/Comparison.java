@@ -13,6 +13,7 @@ import java.util.function.ToDoubleFunction;
  *
  * @param results the throughput workloads
  * @param timings the timed workloads
+ * @param space by server; empty unless it was measured
  * @param problems failed consistency checks, results that differ between servers, and the error
  *     that ended the comparison early
  */
@@ -21,6 +22,7 @@ record Comparison(
     List<Server> servers,
     List<Result> results,
     List<Timing> timings,
+    List<Space> space,
     List<String> problems) {
   record Method(
       String startedAt,

@@ -33,6 +33,10 @@ final class HtmlReport {
         .values()
         .forEach(report::workload);
     comparison.timings().forEach(timing -> report.timing(comparison, timing));
+    if (!comparison.space().isEmpty()) {
+      report.element("h2", "Space");
+      report.table(TextReport.space(comparison));
+    }
     report.servers(comparison.servers());
     try (InputStream page = HtmlReport.class.getResourceAsStream("report.html")) {
       return new String(page.readAllBytes(), StandardCharsets.UTF_8)

@@ -15,6 +15,10 @@ record Target(String name, Endpoint endpoint) {
   private static final Set<String> REPORTED_VARIABLES =
       Set.of(
           "version",
+          "default_storage_engine",
+          "rocksdb_block_cache_size",
+          "rocksdb_default_cf_options",
+          "rocksdb_flush_log_at_trx_commit",
           "innodb_buffer_pool_size",
           "innodb_doublewrite",
           "innodb_flush_log_at_trx_commit",

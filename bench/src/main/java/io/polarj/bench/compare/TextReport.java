@@ -16,7 +16,26 @@ final class TextReport {
       tables.add(table(summary(comparison)));
     }
     comparison.timings().forEach(timing -> tables.add(table(summary(comparison, timing))));
+    if (!comparison.space().isEmpty()) {
+      tables.add(table(space(comparison)));
+    }
     return String.join("\n", tables);
+  }
+
+  /** A header row, then one row for each server. */
+  static List<List<String>> space(Comparison comparison) {
+    Space baseline = comparison.space().getFirst();
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("Space after compaction", "Engine", "MiB", "/ " + baseline.server()));
+    for (Space space : comparison.space()) {
+      rows.add(
+          List.of(
+              space.server(),
+              space.engine(),
+              number((double) space.bytes() / (1 << 20)),
+              number((double) space.bytes() / baseline.bytes())));
+    }
+    return rows;
   }
 
   private static String table(List<List<String>> rows) {

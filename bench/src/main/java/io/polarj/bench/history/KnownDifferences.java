@@ -56,10 +56,12 @@ final class KnownDifferences {
 
   /**
    * The lines of SHOW CREATE TABLE, without what only MySQL prints: tablespaces, introducers of
-   * literals, and the quotes and parentheses that it adds to a CHECK condition.
+   * literals, and the quotes and parentheses that it adds to a CHECK condition. Both of PolarJ's
+   * engines count as InnoDB.
    */
   static List<String> comparableDefinition(String definition) {
     return definition
+        .replace("ENGINE=XENGINE", "ENGINE=InnoDB")
         .replaceAll("_(utf8mb4|latin1)'", "'")
         .replaceAll(" /\\*!50100 TABLESPACE .*? \\*/", "")
         .lines()

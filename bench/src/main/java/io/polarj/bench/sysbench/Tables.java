@@ -52,7 +52,7 @@ record Tables(int count, int rows, Distribution distribution) implements Dataset
         + table
         + " (id INTEGER NOT NULL AUTO_INCREMENT, k INTEGER DEFAULT '0' NOT NULL, "
         + "c CHAR(120) DEFAULT '' NOT NULL, pad CHAR(60) DEFAULT '' NOT NULL, "
-        + "PRIMARY KEY (id)) /*! ENGINE = innodb */";
+        + "PRIMARY KEY (id))";
   }
 
   private void insertRows(Statement statement, int table, SplittableRandom random)

@@ -95,6 +95,6 @@ enum Table {
 
   String createStatement(boolean withForeignKeys) {
     String constraints = withForeignKeys && !foreignKeys.isEmpty() ? ", " + foreignKeys : "";
-    return "CREATE TABLE " + sqlName() + " (" + definition + constraints + ") ENGINE = InnoDB";
+    return "CREATE TABLE " + sqlName() + " (" + definition + constraints + ")";
   }
 }

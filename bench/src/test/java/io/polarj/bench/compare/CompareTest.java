@@ -112,6 +112,36 @@ class CompareTest {
   }
 
   @Test
+  void spaceIsReportedForBothEnginesOfOneServer(@TempDir Path data) throws Exception {
+    try (TestServer server = new TestServer(data)) {
+      Path json = data.resolve("results.json");
+      assertThat(
+              bench(
+                  "compare",
+                  "btree=" + server.endpoint("a").url(),
+                  "lsm="
+                      + server.endpoint("b").url()
+                      + "?sessionVariables=default_storage_engine=XENGINE",
+                  "--workloads=oltp_point_select",
+                  "--tables=1",
+                  "--table-size=5000",
+                  "--threads=1",
+                  "--rounds=1",
+                  "--time=1",
+                  "--warmup=0",
+                  "--space",
+                  "--report=" + data.resolve("report.html"),
+                  "--json=" + json))
+          .as("%s", errors)
+          .isZero();
+      JsonNode space = new ObjectMapper().readTree(json.toFile()).get("space");
+      assertThat(space.findValuesAsText("engine")).containsExactly("InnoDB", "XENGINE");
+      assertThat(space.get(1).get("bytes").asLong())
+          .isBetween(1L, space.get(0).get("bytes").asLong() * 2 / 3);
+    }
+  }
+
+  @Test
   void resultThatDiffersBetweenServersIsAProblem() throws Exception {
     TimedWorkload workload =
         new TimedWorkload() {

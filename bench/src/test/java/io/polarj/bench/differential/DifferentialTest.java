@@ -5,28 +5,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.polarj.bench.TestServer;
 import io.polarj.bench.differential.Findings.Check;
 import io.polarj.bench.differential.Findings.Finding;
+import io.polarj.engine.schema.IndexStructure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the checks that need no MySQL. {@code -Dpolarj.seed=N} selects other queries. */
+@ParameterizedClass
+@EnumSource(IndexStructure.class)
 class DifferentialTest {
   private static final long SEED = Long.getLong("polarj.seed", 1);
   private static final int ROUNDS = Boolean.getBoolean("polarj.campaign") ? 10_000 : 200;
 
-  @TempDir static Path directory;
+  @Parameter IndexStructure structure;
   private static TestServer server;
 
-  @BeforeAll
-  static void start() throws IOException {
-    server = new TestServer(directory);
+  @BeforeParameterizedClassInvocation
+  static void start(IndexStructure structure, @TempDir Path directory) throws IOException {
+    server = new TestServer(directory).using(structure);
   }
 
-  @AfterAll
+  @AfterParameterizedClassInvocation
   static void stop() {
     server.close();
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.polarj.bench.TestServer;
 import io.polarj.bench.history.Campaign.History;
 import io.polarj.bench.history.Campaign.Totals;
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.sql.reference.PrivateMysql;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -13,8 +14,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares histories of every kind with MySQL. {@code -Dpolarj.seed=N} selects other ones. */
 @Tag("system")
@@ -23,14 +25,16 @@ class HistoriesOnMysqlTest {
   private static final int HISTORIES = 200;
   private static final int THREADS = 16;
 
-  @Test
-  void historiesGetMysqlsAnswers(@TempDir Path directory) throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void historiesGetMysqlsAnswers(IndexStructure structure, @TempDir Path directory)
+      throws Exception {
     List<History> histories =
         LongStream.range(FIRST_SEED, FIRST_SEED + HISTORIES)
             .mapToObj(seed -> History.generated(HistoryKind.of(seed), seed))
             .toList();
     try (PrivateMysql mysql = PrivateMysql.start();
-        TestServer server = new TestServer(directory)) {
+        TestServer server = new TestServer(directory).using(structure)) {
       ByteArrayOutputStream cases = new ByteArrayOutputStream();
       String subject = server.endpoint("").url() + "?user=root";
       Totals totals =

@@ -266,6 +266,11 @@ public interface Engine extends TableStore, AutoCloseable {
     return Binlog.OFF;
   }
 
+  /** The files of all tables and partitions. It takes no lock. */
+  default List<TableFile> tableFiles() {
+    return List.of();
+  }
+
   /** The state of every index of the LSM tables and partitions. It takes no lock. */
   default List<LsmIndexStatus> lsmIndexes() {
     return List.of();

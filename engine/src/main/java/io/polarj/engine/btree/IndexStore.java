@@ -36,6 +36,12 @@ public interface IndexStore {
   /** The lowest key that is at least {@code from}, or null if there is none. */
   byte[] ceilingKey(byte[] from);
 
+  /** A key that no record exceeds and that was once stored, or null if there is none. */
+  default byte[] highestKey() {
+    IndexCursor last = descending(null, null);
+    return last.next() ? last.key() : null;
+  }
+
   IndexCursor scan(KeyBounds bounds, boolean reverse);
 
   /** Scans upwards from {@code low}, inclusive, to {@code high}, exclusive. Null is unbounded. */

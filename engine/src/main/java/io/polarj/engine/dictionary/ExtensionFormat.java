@@ -1,6 +1,7 @@
 package io.polarj.engine.dictionary;
 
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.schema.Archiving;
 import io.polarj.engine.schema.PartitionName;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableExtension;
@@ -27,6 +28,8 @@ record ExtensionFormat<T extends TableExtension>(
           new ExtensionFormat<>(
               5, PartitionName.class, PartitionCodec::writeName, PartitionCodec::readName),
           new ExtensionFormat<>(2, TableStorage.class, StorageCodec::write, StorageCodec::read),
+          new ExtensionFormat<>(
+              20, Archiving.class, StorageCodec::writeArchiving, StorageCodec::readArchiving),
           new ExtensionFormat<>(
               3, ColumnAttributes.class, ColumnAttributes::write, ColumnAttributes::read),
           new ExtensionFormat<>(

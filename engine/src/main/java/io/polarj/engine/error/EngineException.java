@@ -221,6 +221,15 @@ public sealed class EngineException extends RuntimeException {
     }
   }
 
+  /** The store of cold extents has failed a request. Only the statement that needs it fails. */
+  public static final class ColdStoreFailure extends EngineException {
+    private static final long serialVersionUID = 1L;
+
+    public ColdStoreFailure(Throwable cause) {
+      super("the cold store cannot be used: " + cause.getMessage(), cause);
+    }
+  }
+
   /** The requested feature is not implemented. */
   public static final class NotSupported extends EngineException {
     private static final long serialVersionUID = 1L;

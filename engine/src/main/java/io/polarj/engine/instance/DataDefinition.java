@@ -355,17 +355,30 @@ final class DataDefinition {
     changes.forEach(change -> requireFormat(change.definition()));
     statements.run(
         waitMillis,
-        statement -> {
-          Collection<PreparedTable> prepared = prepare(statement, changes, verifier, waitMillis);
-          SpaceReserve.use(() -> commit(statement, () -> store(prepared)));
-          prepared.forEach(change -> change.releaseOld(statement));
-        });
+        statement -> complete(statement, prepare(statement, changes, verifier, waitMillis, null)));
+  }
+
+  /** Makes a change in the thread's statement, without failing any other. */
+  void alterQuietly(DdlStatement statement, TableChange change, QuietChange quiet) {
+    complete(statement, prepare(statement, List.of(change), Verifier.NONE, 0, quiet));
+  }
+
+  private void complete(DdlStatement statement, Collection<PreparedTable> prepared) {
+    SpaceReserve.use(() -> commit(statement, () -> store(prepared)));
+    prepared.forEach(change -> change.releaseOld(statement));
     purge.wake();
   }
 
-  /** Builds and verifies the changes while the tables are in use, then locks them exclusively. */
+  /**
+   * Builds and verifies the changes while the tables are in use, then locks them exclusively.
+   * {@code quiet} is null for a statement of a user.
+   */
   private Collection<PreparedTable> prepare(
-      DdlStatement statement, List<TableChange> changes, Verifier verifier, long waitMillis) {
+      DdlStatement statement,
+      List<TableChange> changes,
+      Verifier verifier,
+      long waitMillis,
+      QuietChange quiet) {
     List<ObjectName> names =
         changes.stream()
             .flatMap(change -> Stream.of(change.table(), ObjectName.of(change.definition())))
@@ -373,7 +386,7 @@ final class DataDefinition {
     statement.lock(names, MetadataMode.SHARED_UPGRADABLE);
     names.forEach(this::requireNoView);
     Map<ObjectName, PreparedTable> prepared = new LinkedHashMap<>();
-    try (TableBuilds builds = new TableBuilds(kernel, transactions, statement, sortSpace)) {
+    try (TableBuilds builds = new TableBuilds(kernel, transactions, statement, sortSpace, quiet)) {
       for (TableChange change : changes) {
         StoredTable old = require(change.table().schema(), change.table().table());
         PreparedTable storage =

@@ -102,6 +102,36 @@ final class DdlStatement implements AutoCloseable {
     return keep;
   }
 
+  /**
+   * Locks the tables exclusively on all nodes, and keeps the locks if the condition then holds.
+   * Returns false, with the locks that it had before, if it does not or if a wait ends in vain.
+   */
+  boolean tryLockExclusively(Collection<ObjectName> names, BooleanSupplier condition) {
+    int heldBefore = owner.metadata().count();
+    int loggedBefore = loggedLocks.size();
+    boolean locked;
+    try {
+      lock(names, MetadataMode.EXCLUSIVE);
+      locked = true;
+    } catch (EngineException.LockWaitTimeout
+        | EngineException.ReplicaLockTimeout
+        | EngineException.Deadlock e) {
+      locked = false;
+    }
+    if (locked && condition.getAsBoolean()) {
+      return true;
+    }
+    List<Long> logged = loggedLocks.subList(loggedBefore, loggedLocks.size());
+    if (!logged.isEmpty()) {
+      services.log.release(logged);
+      logged.clear();
+      flushLog();
+    }
+    replicated.removeAll(names);
+    services.locks.releaseSince(owner, heldBefore);
+    return false;
+  }
+
   boolean blocksWriters(ObjectName table) {
     return owner.metadata().covers(table, MetadataMode.SHARED_NO_WRITE);
   }

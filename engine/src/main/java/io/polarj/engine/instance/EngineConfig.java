@@ -1,6 +1,7 @@
 package io.polarj.engine.instance;
 
 import io.polarj.engine.kernel.KernelSettings;
+import io.polarj.engine.lsm.ColdSettings;
 import io.polarj.platform.spill.SpillSpace;
 import java.nio.file.Path;
 
@@ -17,6 +18,7 @@ import java.nio.file.Path;
  * @param pendingRedoBytes memory for the pending redo of a replica or of recovery
  * @param spillDirectory where pending redo beyond that memory is kept
  * @param changeBufferBytes the size limit of the change buffer; 0 turns it off
+ * @param cold the store of cold extents, whose cache is in the spill directory
  */
 public record EngineConfig(
     long bufferPoolBytes,
@@ -27,7 +29,8 @@ public record EngineConfig(
     int lockWaitSeconds,
     long pendingRedoBytes,
     Path spillDirectory,
-    long changeBufferBytes) {
+    long changeBufferBytes,
+    ColdSettings cold) {
   public EngineConfig {
     require(bufferPoolBytes >= 1 << 20, "bufferPoolBytes", bufferPoolBytes, "at least 1 MiB");
     require(
@@ -74,6 +77,29 @@ public record EngineConfig(
         0);
   }
 
+  public EngineConfig(
+      long bufferPoolBytes,
+      long redoFileBytes,
+      int logBufferBytes,
+      long maxCheckpointAgeBytes,
+      int dirtyPercent,
+      int lockWaitSeconds,
+      long pendingRedoBytes,
+      Path spillDirectory,
+      long changeBufferBytes) {
+    this(
+        bufferPoolBytes,
+        redoFileBytes,
+        logBufferBytes,
+        maxCheckpointAgeBytes,
+        dirtyPercent,
+        lockWaitSeconds,
+        pendingRedoBytes,
+        spillDirectory,
+        changeBufferBytes,
+        ColdSettings.NONE);
+  }
+
   private static void require(boolean ok, String name, long value, String allowed) {
     if (!ok) {
       throw new IllegalArgumentException(name + " is " + value + "; it must be " + allowed);
@@ -99,7 +125,8 @@ public record EngineConfig(
         lockWaitSeconds,
         pendingRedoBytes,
         spillDirectory,
-        changeBufferBytes);
+        changeBufferBytes,
+        cold);
   }
 
   public EngineConfig withLockWaitSeconds(int seconds) {
@@ -112,7 +139,8 @@ public record EngineConfig(
         seconds,
         pendingRedoBytes,
         spillDirectory,
-        changeBufferBytes);
+        changeBufferBytes,
+        cold);
   }
 
   public EngineConfig withPendingRedo(long bytes, Path directory) {
@@ -125,7 +153,8 @@ public record EngineConfig(
         lockWaitSeconds,
         bytes,
         directory,
-        changeBufferBytes);
+        changeBufferBytes,
+        cold);
   }
 
   public EngineConfig withChangeBufferBytes(long bytes) {
@@ -138,7 +167,22 @@ public record EngineConfig(
         lockWaitSeconds,
         pendingRedoBytes,
         spillDirectory,
-        bytes);
+        bytes,
+        cold);
+  }
+
+  public EngineConfig withCold(ColdSettings settings) {
+    return new EngineConfig(
+        bufferPoolBytes,
+        redoFileBytes,
+        logBufferBytes,
+        maxCheckpointAgeBytes,
+        dirtyPercent,
+        lockWaitSeconds,
+        pendingRedoBytes,
+        spillDirectory,
+        changeBufferBytes,
+        settings);
   }
 
   KernelSettings kernel() {

@@ -15,13 +15,13 @@ import java.util.Locale;
 
 /**
  * EXCHANGE PARTITION: a leaf's hidden table and an ordinary table swap their definitions and keep
- * their ids, files and row layouts. The caller has checked that columns and indexes agree.
+ * their ids, files, storage and row layouts. The caller has checked that columns and indexes agree.
  */
 record PartitionExchange(StoredTable table, int position, StoredTable leaf, StoredTable other) {
 
   /** The dictionary rows that commit the exchange. Older snapshots can read neither side. */
   List<StoredTable> rows(long version, long builtLsn) {
-    TableDef def = table.def();
+    TableDef def = TableStorage.of(other.def()).applyToLeaf(table.def(), position);
     Partitioning old = Partitioning.of(def);
     Partitioning changed =
         old.withLeaves(
@@ -51,8 +51,7 @@ record PartitionExchange(StoredTable table, int position, StoredTable leaf, Stor
               KeyVersions.like(storage.def().indexes().get(stored), index),
               trees.getLast().indexId()));
     }
-    TableDef stored =
-        TableStorage.of(def).withStructure(IndexStructure.of(storage.def())).applyTo(def);
+    TableDef stored = TableStorage.of(storage.def()).applyTo(def);
     return new StoredTable(
         TableDefinitions.with(stored, storage.id(), version, indexes), trees, storage.layout());
   }

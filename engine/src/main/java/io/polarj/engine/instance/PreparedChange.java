@@ -8,9 +8,9 @@ import io.polarj.engine.dictionary.StoredTable.StoredIndex;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.schema.AutoIncrementSequence;
 import io.polarj.engine.schema.IndexDef;
-import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TableStorage;
 import io.polarj.engine.table.BuildTarget;
 import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.table.TableContents;
@@ -33,6 +33,7 @@ final class PreparedChange {
   private final StoredTable old;
   private final List<StoredIndex> newIndexes = new ArrayList<>();
   private StoredTable result;
+  private boolean servesOpenSnapshots;
 
   PreparedChange(
       DataDefinition ddl,
@@ -88,8 +89,8 @@ final class PreparedChange {
       result = empty.withDef(TableDefinitions.renamed(empty.def(), def.schema(), def.name(), 0));
       return Optional.of(BuildTarget.copy(tables.of(old), tables.of(result), change.conversion()));
     }
-    if (IndexStructure.of(def) != IndexStructure.of(old.def())) {
-      throw new IllegalArgumentException("changing the index structure needs a conversion");
+    if (!TableStorage.of(def).equals(TableStorage.of(old.def()))) {
+      throw new IllegalArgumentException("changing the storage needs a conversion");
     }
     RowLayout layout = layout(def);
     List<IndexDef> indexes = new ArrayList<>();
@@ -136,8 +137,9 @@ final class PreparedChange {
     return newIndexes.getLast();
   }
 
-  /** Records the oldest snapshot that the filled trees can serve. */
-  void built(long lsn) {
+  /** Records the oldest snapshot that the filled trees can serve, and whether a copy may. */
+  void built(long lsn, boolean copyServesOpenSnapshots) {
+    servesOpenSnapshots = copyServesOpenSnapshots;
     result = result.withBuiltLsn(index -> copies() || newIndexes.contains(index), lsn);
   }
 
@@ -180,8 +182,10 @@ final class PreparedChange {
     if (!copies()) {
       return List.of(changed);
     }
-    // As after TRUNCATE, no snapshot that is already open on any node may read the new table.
-    StoredTable copy = changed.withBuiltLsn(_ -> true, kernel.newestLsn() + 1);
+    // As after TRUNCATE, no snapshot that is already open on any node may read the new table,
+    // unless the change is quiet.
+    StoredTable copy =
+        servesOpenSnapshots ? changed : changed.withBuiltLsn(_ -> true, kernel.newestLsn() + 1);
     // Of two tables with one name, the newer wins. The old table is therefore renamed with its
     // copy.
     return change.table().equals(ObjectName.of(def))

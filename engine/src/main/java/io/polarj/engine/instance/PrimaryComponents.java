@@ -10,6 +10,7 @@ import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.kernel.WarmStart;
+import io.polarj.engine.lsm.ColdObjects;
 import io.polarj.engine.lsm.LeafLocks;
 import io.polarj.engine.lsm.LsmMaintenance;
 import io.polarj.engine.lsm.LsmSizes;
@@ -19,6 +20,7 @@ import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.recovery.CheckpointParticipant;
 import io.polarj.engine.recovery.RedoRetention;
 import io.polarj.engine.replay.ForkMarker;
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.space.SpaceReserve;
 import io.polarj.engine.statistics.StatisticsStore;
 import io.polarj.engine.table.AutoIncrement;
@@ -38,11 +40,15 @@ import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.spill.SpillSpace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Assembles, starts and stops the components of a primary's engine, in dependency order. */
 final class PrimaryComponents {
   /** Keeps all redo of an engine that was opened held, until the real holds are in place. */
   static final RedoRetention STARTUP_REDO_HOLD = () -> 0;
+
+  private static final int LSM_TABLES_PER_ROUND = 64;
 
   final FileSystem fileSystem;
   final Hooks hooks;
@@ -60,6 +66,9 @@ final class PrimaryComponents {
   final DdlRunner ddlStatements;
   final DataDefinition ddl;
   final StatisticsStore statistics;
+
+  /** The ids of the LSM tables that purge has yet to open. */
+  private final Queue<Long> unopenedLsmTables = new ConcurrentLinkedQueue<>();
 
   /** The dependencies of the kernel and of DDL that are created after them. */
   static final class Hooks implements CheckpointParticipant {
@@ -135,7 +144,8 @@ final class PrimaryComponents {
     lsm =
         new LsmMaintenance(kernel, new PrimaryLsmHost(table, purge, maintenance.treePages), sizes);
     LeafLocks leafLocks = new LeafLocks(transactions.rowLocks(), transactions.rowLocks()::hasLocks);
-    LsmTrees lsmTrees = new LsmTrees(kernel, kernel.treeLatches(), leafLocks, sizes, lsm);
+    ColdObjects cold = new ColdObjects(config.cold(), config.spillDirectory());
+    LsmTrees lsmTrees = new LsmTrees(kernel, kernel.treeLatches(), leafLocks, sizes, cold, lsm);
     tables =
         new TableRegistry(
             transactions,
@@ -189,7 +199,13 @@ final class PrimaryComponents {
     kernel.start();
     SpaceReserve.use(() -> ddl.cleanUp(fileSystem));
     ForkMarker.consume(fileSystem, binlog::start);
-    purge.afterRound(this::releaseSpace);
+    catalog.view().byId().values().stream()
+        .filter(table -> IndexStructure.of(table.def()) == IndexStructure.LSM)
+        .forEach(table -> unopenedLsmTables.add(table.id()));
+    purge.afterRound(() -> {
+      releaseSpace();
+      openLsmTables();
+    });
     rollbacks.start();
     purge.start();
     lsm.start();
@@ -199,6 +215,15 @@ final class PrimaryComponents {
   private void transactionEnded() {
     purge.wake();
     binlog.wake();
+  }
+
+  /**
+   * Only open trees are compacted and counted. Purge's thread can open a table without its lock.
+   */
+  private void openLsmTables() {
+    for (int i = 0; i < LSM_TABLES_PER_ROUND && !unopenedLsmTables.isEmpty(); i++) {
+      tableById(unopenedLsmTables.remove());
+    }
   }
 
   private void releaseSpace() {
@@ -239,6 +264,7 @@ final class PrimaryComponents {
     binlog.close();
     rollbacks.close();
     purge.close();
+    tables.lsmTrees().close();
     lsm.close();
     try {
       maintenance.close();
@@ -272,6 +298,7 @@ final class PrimaryComponents {
     rollbacks.stop();
     purge.stop();
     maintenance.abandon();
+    tables.lsmTrees().close();
     lsm.close();
     kernel.abandon();
     binlog.close();

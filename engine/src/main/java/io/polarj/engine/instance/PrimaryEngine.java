@@ -15,6 +15,7 @@ import io.polarj.engine.api.PurgeStatus;
 import io.polarj.engine.api.Statistics;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.TableChange;
+import io.polarj.engine.api.TableFile;
 import io.polarj.engine.api.TableRename;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.XaBranches;
@@ -67,6 +68,7 @@ public final class PrimaryEngine implements Engine {
   private final EngineBounds bounds;
   private final EngineDiagnostics diagnostics;
   private final StatisticsRefresher refresher;
+  private final PartitionArchiver archiver;
   private volatile boolean closed;
 
   /** Creates a database on an empty volume and opens it. */
@@ -117,6 +119,7 @@ public final class PrimaryEngine implements Engine {
     ddlStatements = components.ddlStatements;
     bounds = new EngineBounds(components);
     diagnostics = new EngineDiagnostics(components);
+    archiver = new PartitionArchiver(components);
     refresher = new StatisticsRefresher(this, tables, components.statistics, kernel.threads());
   }
 
@@ -211,6 +214,11 @@ public final class PrimaryEngine implements Engine {
   /** The server starts it. Without it, statistics change only through {@link #statistics}. */
   public StatisticsRefresher statisticsRefresher() {
     return refresher;
+  }
+
+  /** The server starts it. */
+  public PartitionArchiver archiver() {
+    return archiver;
   }
 
   @Override
@@ -325,7 +333,16 @@ public final class PrimaryEngine implements Engine {
 
   @Override
   public List<LsmIndexStatus> lsmIndexes() {
-    return LsmIndexes.of(catalog.view(), tables.lsmTrees(), components.dictionary::has);
+    return storageReports().lsmIndexes(tables.lsmTrees());
+  }
+
+  @Override
+  public List<TableFile> tableFiles() {
+    return storageReports().files(components.fileSystem);
+  }
+
+  private StorageReports storageReports() {
+    return new StorageReports(catalog.view(), components.dictionary::has);
   }
 
   @Override
@@ -428,9 +445,11 @@ public final class PrimaryEngine implements Engine {
       return;
     }
     refresher.stop();
+    archiver.stop();
     closed = true;
     kernel.abortSpaceWaits();
     refresher.close();
+    archiver.close();
     components.close();
   }
 
@@ -442,6 +461,7 @@ public final class PrimaryEngine implements Engine {
    */
   public void halt(boolean idle) {
     refresher.stop();
+    archiver.stop();
     components.halt(idle);
   }
 
@@ -452,7 +472,9 @@ public final class PrimaryEngine implements Engine {
     }
     closed = true;
     refresher.stop();
+    archiver.stop();
     components.abandon();
     refresher.close();
+    archiver.close();
   }
 }

@@ -10,6 +10,7 @@ import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.ReadOnlyEngine;
 import io.polarj.engine.api.Statistics;
 import io.polarj.engine.api.Table;
+import io.polarj.engine.api.TableFile;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.binlog.ReplicaBinlog;
 import io.polarj.engine.buffer.Tablespaces;
@@ -21,6 +22,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.ReplicaKernel;
 import io.polarj.engine.lock.DdlLock;
 import io.polarj.engine.lock.ReplicaMetadataLocks;
+import io.polarj.engine.lsm.ColdObjects;
 import io.polarj.engine.lsm.LeafLocks;
 import io.polarj.engine.lsm.LsmSizes;
 import io.polarj.engine.lsm.LsmTrees;
@@ -77,6 +79,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   private final Set<Long> analyzedTables = new HashSet<>();
 
   private final EngineConfig config;
+  private final FileSystem fileSystem;
   private final ReplicaMetadataLocks locks;
   private volatile boolean stateKnown;
   private volatile boolean ready;
@@ -104,6 +107,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
 
   private ReplicaEngine(FileSystem fileSystem, EngineConfig config) {
     this.config = config;
+    this.fileSystem = fileSystem;
     table = new TransactionTable(1, List.of(), 0);
     kernel = ReplicaKernel.open(fileSystem, config.kernel(), this::logical);
     changeBuffer = new ReplicaChangeBuffer(kernel);
@@ -126,6 +130,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
             kernel.treeLatches(),
             LeafLocks.NONE,
             LsmSizes.forBufferPool(config.bufferPoolBytes()),
+            new ColdObjects(config.cold(), config.spillDirectory()),
             null);
     tables =
         new TableRegistry(
@@ -336,7 +341,12 @@ public final class ReplicaEngine implements ReadOnlyEngine {
 
   @Override
   public List<LsmIndexStatus> lsmIndexes() {
-    return LsmIndexes.of(catalog.view(), lsmTrees, dictionary::has);
+    return new StorageReports(catalog.view(), dictionary::has).lsmIndexes(lsmTrees);
+  }
+
+  @Override
+  public List<TableFile> tableFiles() {
+    return new StorageReports(catalog.view(), dictionary::has).files(fileSystem);
   }
 
   @Override
@@ -416,6 +426,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   public void close() {
     if (!closed) {
       closed = true;
+      lsmTrees.close();
       kernel.close();
     }
   }

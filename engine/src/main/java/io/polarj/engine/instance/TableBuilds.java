@@ -6,6 +6,7 @@ import io.polarj.engine.alter.RowMover;
 import io.polarj.engine.alter.SortSpace;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.lock.MetadataMode;
 import io.polarj.engine.table.BuildTarget;
@@ -13,6 +14,7 @@ import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.RowLog;
 import io.polarj.engine.trx.Transactions;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,16 +35,33 @@ final class TableBuilds implements AutoCloseable {
   /** After this many rounds that gain little on the writers, the writers wait for the rest. */
   private static final int MAX_SLOW_ROUNDS = 3;
 
+  /** A quiet change gives up after this many attempts, because it keeps other DDL waiting. */
+  private static final int MAX_QUIET_ATTEMPTS = 10;
+
+  private static final Duration QUIET_PAUSE = Duration.ofSeconds(2);
+
+  /** How long a quiet change keeps its table locked while it waits for old snapshots. */
+  private static final Duration QUIET_LOCKED_WAIT = Duration.ofMillis(500);
+
   private final Kernel kernel;
   private final Transactions transactions;
   private final DdlStatement statement;
   private final SortSpace space;
   private final BuildProgress progress;
 
+  /** Null for a statement of a user. */
+  private final QuietChange quiet;
+
   /** The builds that must still catch up with the writers. */
   private final Map<PreparedChange, OnlineBuild> online = new LinkedHashMap<>();
 
-  TableBuilds(Kernel kernel, Transactions transactions, DdlStatement statement, SortSpace space) {
+  TableBuilds(
+      Kernel kernel,
+      Transactions transactions,
+      DdlStatement statement,
+      SortSpace space,
+      QuietChange quiet) {
+    this.quiet = quiet;
     this.kernel = kernel;
     this.transactions = transactions;
     this.statement = statement;
@@ -52,6 +71,9 @@ final class TableBuilds implements AutoCloseable {
 
   private void checkMayContinue() {
     statement.checkInterrupted();
+    if (quiet != null) {
+      quiet.checkNotCancelled();
+    }
     kernel.awaitSpace();
   }
 
@@ -84,6 +106,18 @@ final class TableBuilds implements AutoCloseable {
 
   /** Brings all builds up to date. On return the statement blocks the writers of the tables. */
   void finish(List<ObjectName> tables) {
+    if (quiet != null) {
+      lockQuietly(tables);
+    } else {
+      blockWriters(tables);
+    }
+    for (PreparedChange change : List.copyOf(online.keySet())) {
+      online.get(change).catchUp();
+      complete(change);
+    }
+  }
+
+  private void blockWriters(List<ObjectName> tables) {
     int slowRounds = 0;
     long previous = Long.MAX_VALUE;
     while (slowRounds < MAX_SLOW_ROUNDS && !blockWritersIfClose(tables)) {
@@ -95,10 +129,27 @@ final class TableBuilds implements AutoCloseable {
       online.values().forEach(OnlineBuild::catchUp);
     }
     statement.lock(tables, MetadataMode.SHARED_NO_WRITE);
-    for (PreparedChange change : List.copyOf(online.keySet())) {
-      online.get(change).catchUp();
-      complete(change);
+  }
+
+  private void lockQuietly(List<ObjectName> tables) {
+    for (int attempt = 0; attempt < MAX_QUIET_ATTEMPTS; attempt++) {
+      if (catchUpAndAwaitSnapshots(QUIET_PAUSE)) {
+        if (statement.tryLockExclusively(
+            tables,
+            () -> backlog() <= MAX_LOCKED_BACKLOG && catchUpAndAwaitSnapshots(QUIET_LOCKED_WAIT))) {
+          return;
+        }
+        quiet.pause(QUIET_PAUSE);
+      }
     }
+    throw new EngineException.LockWaitTimeout("a table that long transactions may still read");
+  }
+
+  /** Returns whether the builds are valid for every open snapshot. */
+  private boolean catchUpAndAwaitSnapshots(Duration limit) {
+    online.values().forEach(OnlineBuild::catchUp);
+    return quiet.awaitSnapshots(
+        online.values().stream().mapToLong(OnlineBuild::builtLsn).max().orElse(0), limit);
   }
 
   BuildProgress progress() {
@@ -118,7 +169,7 @@ final class TableBuilds implements AutoCloseable {
 
   private void complete(PreparedChange change) {
     try (OnlineBuild build = online.remove(change)) {
-      change.built(build.builtLsn());
+      change.built(build.builtLsn(), quiet != null);
     }
   }
 

@@ -11,6 +11,7 @@ import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TableStorage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -43,6 +44,9 @@ final class TableFiles {
    * any node gets {@code TableChanged} from them.
    */
   List<StoredTable> create(List<TableDef> defs) {
+    if (defs.stream().anyMatch(def -> TableStorage.of(def).cold())) {
+      lsmTrees.prepareColdStore();
+    }
     StoredTable[] created = new StoredTable[defs.size()];
     AtomicInteger next = new AtomicInteger();
     AtomicReference<RuntimeException> failure = new AtomicReference<>();

@@ -19,6 +19,7 @@ public final class LockOwner {
   private volatile Client client;
   private long reportedId;
   private volatile int weight;
+  private volatile boolean yields;
   private volatile boolean interrupted;
   private volatile Thread waiter;
   private long timeoutNanos = 50_000_000_000L;
@@ -38,6 +39,15 @@ public final class LockOwner {
   /** Sets the cost of choosing this owner as a deadlock victim: the rows that it has modified. */
   public void weight(int modifiedRows) {
     weight = modifiedRows;
+  }
+
+  /** Makes this owner the victim of any deadlock over metadata locks. */
+  public void yieldInDeadlocks() {
+    yields = true;
+  }
+
+  boolean yields() {
+    return yields;
   }
 
   int weight() {

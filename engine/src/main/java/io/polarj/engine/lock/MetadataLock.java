@@ -239,7 +239,7 @@ final class MetadataLock {
     /** As in MySQL, DML is the victim rather than DDL. FLUSH TABLES WITH READ LOCK just retries. */
     @Override
     long weight() {
-      if (globalReadLock) {
+      if (globalReadLock || owner.yields()) {
         return -1;
       }
       return ticket.mode.isDml() && !name.isSchema() ? super.weight() : Long.MAX_VALUE;

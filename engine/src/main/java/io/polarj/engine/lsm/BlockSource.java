@@ -5,5 +5,5 @@ interface BlockSource {
   byte[] read(int offset, int length);
 
   /** A hint that these bytes will be read soon. Never blocks. */
-  void prefetch(int offset, int length);
+  default void prefetch(int offset, int length) {}
 }

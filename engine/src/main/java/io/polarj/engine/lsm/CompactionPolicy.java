@@ -16,8 +16,15 @@ final class CompactionPolicy {
   private static final int TOMBSTONE_WEIGHT_BYTES = 128;
 
   private final LsmSizes sizes;
+  private final boolean cold;
 
   CompactionPolicy(LsmSizes sizes) {
+    this(sizes, false);
+  }
+
+  /** With {@code cold}, extents are rewritten on their way into L2. */
+  CompactionPolicy(LsmSizes sizes, boolean cold) {
+    this.cold = cold;
     this.sizes = sizes;
   }
 
@@ -98,6 +105,6 @@ final class CompactionPolicy {
   boolean isReusable(Extent extent, ManifestEntry.State level) {
     ExtentInfo info = extent.info();
     boolean clean = info.tombstones() == 0 && info.withHeaders() <= info.records() / 2;
-    return !isSmall(extent) && (clean || level != ManifestEntry.State.LEVEL_2);
+    return !isSmall(extent) && ((clean && !cold) || level != ManifestEntry.State.LEVEL_2);
   }
 }

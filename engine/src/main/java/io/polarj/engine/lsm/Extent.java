@@ -23,7 +23,7 @@ final class Extent {
     this.info = info;
     this.pageNos = pageNos;
     this.pages = new ExtentPages(tree, id, pageNos);
-    this.blocks = pages;
+    this.blocks = info.isCold() ? tree.cold().blocks(info.object()) : pages;
     this.firstCacheKey = tree.cache().reserveKeys(info.records());
   }
 
@@ -56,10 +56,9 @@ final class Extent {
     return loaded;
   }
 
-  /** Reads the index from its pages, even if it is loaded. */
-  ExtentIndex readIndex() {
+  private ExtentIndex readIndex() {
     try {
-      return new ExtentIndex(pages.read(info.blockBytes(), info.indexBytes()));
+      return new ExtentIndex(pages.read(info.isCold() ? 0 : info.blockBytes(), info.indexBytes()));
     } catch (BufferUnderflowException e) {
       throw tree.corrupt("the block index of extent " + id + " is malformed");
     }
@@ -75,9 +74,12 @@ final class Extent {
     return tree.cache().search(firstCacheKey + block, key, () -> readBlock(block));
   }
 
-  /** The number of records below a key within the extent's range. */
+  /** The number of records below a key in the extent's range. For cold blocks it is a guess. */
   int recordsBelow(byte[] key) {
     int block = index().blockFrom(key);
+    if (info.isCold()) {
+      return (index().recordsBefore(block) + index().recordsBefore(block + 1)) / 2;
+    }
     return index().recordsBefore(block) + cachedBlock(block).lowerBound(key);
   }
 

@@ -13,7 +13,8 @@ import java.util.stream.LongStream;
  * @param withHeaders the records whose version header could not be cleared yet
  * @param rawBytes the keys and values before encoding and compression
  * @param blockBytes the compressed blocks
- * @param indexBytes the {@link ExtentIndex}, which follows them
+ * @param indexBytes the {@link ExtentIndex}, which follows them unless they are cold
+ * @param object the digest of the cold object that has the blocks, or else empty
  */
 @SuppressWarnings("ArrayRecordComponent")
 record ExtentInfo(
@@ -25,14 +26,18 @@ record ExtentInfo(
     int blockBytes,
     int indexBytes,
     byte[] firstKey,
-    byte[] lastKey) {
+    byte[] lastKey,
+    byte[] object) {
 
   byte[] encode() {
-    ByteBuffer out = ByteBuffer.allocate(9 * Varint.MAX_BYTES + firstKey.length + lastKey.length);
+    ByteBuffer out =
+        ByteBuffer.allocate(
+            10 * Varint.MAX_BYTES + firstKey.length + lastKey.length + object.length);
     LongStream.of(run, records, tombstones, withHeaders, rawBytes, blockBytes, indexBytes)
         .forEach(number -> Varint.put(out, number));
     Keys.write(out, firstKey);
     Keys.write(out, lastKey);
+    Keys.write(out, object);
     return Arrays.copyOf(out.array(), out.position());
   }
 
@@ -48,7 +53,16 @@ record ExtentInfo(
         Varint.get(in, Integer.MAX_VALUE),
         Varint.get(in, Integer.MAX_VALUE),
         Keys.read(in),
+        Keys.read(in),
         Keys.read(in));
+  }
+
+  boolean isCold() {
+    return object.length > 0;
+  }
+
+  long coldBytes() {
+    return isCold() ? blockBytes : 0;
   }
 
   long bytes() {

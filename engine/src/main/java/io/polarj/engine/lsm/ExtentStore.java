@@ -41,7 +41,16 @@ final class ExtentStore {
     }
   }
 
-  /** Writes the blocks and the index. After an exception the pages are free again. */
+  /** Puts an extent's blocks into the cold store, and returns their digest. */
+  byte[] upload(byte[] blocks) {
+    checkNotCancelled();
+    return tree.cold().put(blocks);
+  }
+
+  /**
+   * Writes the part of an extent that stays on the volume. After an exception the pages are free
+   * again.
+   */
   Extent store(ExtentInfo info, byte[] bytes) {
     long id = ids.getAsLong();
     List<Integer> pageNos = new ArrayList<>();

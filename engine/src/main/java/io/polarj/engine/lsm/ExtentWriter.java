@@ -23,6 +23,7 @@ final class ExtentWriter {
   private final Predicate<byte[]> clearHeader;
   private final int maxBytes;
   private final boolean filtered;
+  private final boolean cold;
   private final long run;
   private final BlockBuilder block = new BlockBuilder();
   private final List<Extent> written = new ArrayList<>();
@@ -50,11 +51,13 @@ final class ExtentWriter {
       Predicate<byte[]> clearHeader,
       int extentBytes,
       boolean filtered,
+      boolean cold,
       long run) {
     this.store = store;
     this.clearHeader = clearHeader;
     this.maxBytes = extentBytes / PageLayout.PAGE_BYTES * ExtentPages.PAGE_DATA;
     this.filtered = filtered;
+    this.cold = cold;
     this.run = run;
   }
 
@@ -113,6 +116,7 @@ final class ExtentWriter {
     byte[] index =
         draft.index.encode(
             filtered ? BloomFilter.of(draft.hashes.build().toArray()) : BloomFilter.NONE);
+    byte[] object = cold ? store.upload(draft.blocks.toByteArray()) : new byte[0];
     ExtentInfo info =
         new ExtentInfo(
             run,
@@ -123,9 +127,10 @@ final class ExtentWriter {
             draft.blocks.size(),
             index.length,
             draft.firstKey,
-            block.lastKey());
+            block.lastKey(),
+            object);
     draft.blocks.writeBytes(index);
-    written.add(store.store(info, draft.blocks.toByteArray()));
+    written.add(store.store(info, cold ? index : draft.blocks.toByteArray()));
     draft = null;
   }
 

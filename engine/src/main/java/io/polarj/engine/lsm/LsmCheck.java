@@ -65,6 +65,9 @@ final class LsmCheck {
         report("extents " + previous.id() + " and " + extent.id() + " of one run overlap");
       }
       try {
+        if (extent.info().isCold()) {
+          tree.cold().verify(extent.info().object());
+        }
         defect(extent).ifPresent(defect -> report("extent " + extent.id() + " " + defect));
       } catch (EngineException.Corruption e) {
         findings.add(e.getMessage());

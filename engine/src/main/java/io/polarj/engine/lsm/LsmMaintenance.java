@@ -12,7 +12,8 @@ import java.util.function.Supplier;
 
 /**
  * The background work on a primary's LSM trees. One thread flushes and another compacts, so a long
- * compaction delays no flush. They start with the first tree. Thread-safe.
+ * compaction delays no flush. A third compacts the cold trees, which may wait for their store. They
+ * start with the first tree. Thread-safe.
  */
 public final class LsmMaintenance {
   private static final long MAX_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -24,6 +25,7 @@ public final class LsmMaintenance {
   private final Set<TreeMaintenance> trees = ConcurrentHashMap.newKeySet();
   private final MaintenanceThread flusher;
   private final MaintenanceThread compactor;
+  private final MaintenanceThread coldCompactor;
   private final LongAdder throttledNanos = new LongAdder();
 
   // Guarded by the monitor.
@@ -36,7 +38,13 @@ public final class LsmMaintenance {
     this.sizes = sizes;
     compactor =
         new MaintenanceThread(
-            kernel.threads(), "lsm-compaction", trees, TreeMaintenance::compactIfDue);
+            kernel.threads(),
+            "lsm-compaction",
+            trees,
+            tree -> !tree.isCold() && tree.compactIfDue());
+    coldCompactor =
+        new MaintenanceThread(
+            kernel.threads(), "lsm-cold", trees, tree -> tree.isCold() && tree.compactIfDue());
     flusher = new MaintenanceThread(kernel.threads(), "lsm-flush", trees, this::flushAndRelease);
   }
 
@@ -45,9 +53,13 @@ public final class LsmMaintenance {
     tree.release();
     boolean flushed = tree.flushIfDue();
     if (flushed) {
-      compactor.wake();
+      compactorOf(tree).wake();
     }
     return flushed;
+  }
+
+  private MaintenanceThread compactorOf(TreeMaintenance tree) {
+    return tree.isCold() ? coldCompactor : compactor;
   }
 
   public synchronized void start() {
@@ -60,6 +72,7 @@ public final class LsmMaintenance {
       started = true;
       flusher.start();
       compactor.start();
+      coldCompactor.start();
     }
   }
 
@@ -106,7 +119,7 @@ public final class LsmMaintenance {
     return tree.throttlesWriters()
         && !tree.closing()
         && !flusher.isFailing(tree)
-        && !compactor.isFailing(tree);
+        && !compactorOf(tree).isFailing(tree);
   }
 
   /** Flushes the memtables of all open trees to L0, on this thread. */
@@ -122,7 +135,7 @@ public final class LsmMaintenance {
 
   /** Runs an action while no shape changes, except by an index build. */
   public <T> T paused(Supplier<T> action) {
-    return compactor.paused(() -> flusher.paused(action));
+    return coldCompactor.paused(() -> compactor.paused(() -> flusher.paused(action)));
   }
 
   /** The error of each thread whose work fails for some tree, by thread name. */
@@ -130,11 +143,16 @@ public final class LsmMaintenance {
     Map<String, String> errors = new TreeMap<>();
     flusher.reportError(errors);
     compactor.reportError(errors);
+    coldCompactor.reportError(errors);
     return errors;
   }
 
-  long throttledMillis() {
-    return TimeUnit.NANOSECONDS.toMillis(throttledNanos.sum());
+  Map<String, Long> counters() {
+    Map<String, Long> counters =
+        LsmCounters.of(
+            trees.stream().map(TreeMaintenance::shape).toList(), new CompactionPolicy(sizes));
+    counters.put("Xengine_throttled_time", TimeUnit.NANOSECONDS.toMillis(throttledNanos.sum()));
+    return counters;
   }
 
   /** Cancels the work in progress and waits for the threads. */
@@ -145,5 +163,6 @@ public final class LsmMaintenance {
     trees.forEach(TreeMaintenance::close);
     flusher.close();
     compactor.close();
+    coldCompactor.close();
   }
 }

@@ -7,7 +7,7 @@ package io.polarj.engine.lsm;
  * @param extentBytes the size limit of an extent, unless a single record is larger
  */
 public record LsmSizes(long memtableBytes, int extentBytes, long blockCacheBytes) {
-  private static final int MAX_EXTENT_BYTES = 2 << 20;
+  static final int MAX_EXTENT_BYTES = 2 << 20;
 
   /** Scales the sizes with the buffer pool, which holds the memtables. */
   public static LsmSizes forBufferPool(long poolBytes) {

@@ -78,6 +78,11 @@ public final class LsmTree implements IndexStore {
   }
 
   @Override
+  public byte[] highestKey() {
+    return levels.read(Shape::highestKey);
+  }
+
+  @Override
   public IndexCursor scan(KeyBounds bounds, boolean reverse) {
     return levels.scan(bounds.low(), bounds.high(), reverse);
   }

@@ -1,6 +1,7 @@
 package io.polarj.engine.lsm;
 
 import io.polarj.engine.api.LsmIndexStatus;
+import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.MtrSource;
 import io.polarj.engine.mtr.TreeLatches;
@@ -10,12 +11,13 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The open LSM trees of a node, and the block cache that they share. Thread-safe. */
-public final class LsmTrees {
+public final class LsmTrees implements AutoCloseable {
   private final MtrSource mtrs;
   private final TreeLatches latches;
   private final LeafLocks locks;
   private final LsmSizes sizes;
   private final BlockCache cache;
+  private final ColdObjects cold;
   private final LsmMaintenance maintenance;
   private final Map<Long, LsmTree> open = new ConcurrentHashMap<>();
 
@@ -25,10 +27,12 @@ public final class LsmTrees {
       TreeLatches latches,
       LeafLocks locks,
       LsmSizes sizes,
+      ColdObjects cold,
       LsmMaintenance maintenance) {
     this.mtrs = mtrs;
     this.latches = latches;
     this.locks = locks;
+    this.cold = cold;
     this.sizes = sizes;
     this.cache = new BlockCache(sizes.blockCacheBytes());
     this.maintenance = maintenance;
@@ -40,14 +44,20 @@ public final class LsmTrees {
         indexId,
         _ ->
             new LsmTree(
-                new Levels(new TreeLocation(mtrs, latches, cache, spaceId, rootPageNo, indexId)),
-                locks,
-                format,
-                maintenance));
+                new Levels(location(spaceId, rootPageNo, indexId)), locks, format, maintenance));
+  }
+
+  private TreeLocation location(int spaceId, int rootPageNo, long indexId) {
+    return new TreeLocation(mtrs, latches, cache, cold, spaceId, rootPageNo, indexId);
+  }
+
+  /** Throws {@code ColdStoreFailure} unless cold tables can be stored. */
+  public void prepareColdStore() {
+    cold.prepare();
   }
 
   /** Forgets the tree of a dropped index or table, once its background work has ended. */
-  public void close(long indexId) {
+  public void forget(long indexId) {
     LsmTree tree = open.get(indexId);
     if (tree != null) {
       tree.close(); // First: another caller must find the tree and wait too.
@@ -57,15 +67,15 @@ public final class LsmTrees {
 
   /** On the primary: closes a tree that no node uses any more, and frees its pages. */
   public void destroy(int spaceId, int rootPageNo, long indexId) {
-    close(indexId);
-    maintenance.destroy(new TreeLocation(mtrs, latches, cache, spaceId, rootPageNo, indexId));
+    forget(indexId);
+    maintenance.destroy(location(spaceId, rootPageNo, indexId));
   }
 
   /** Forgets all trees of a tablespace that is about to be removed. */
-  public void closeSpace(int spaceId) {
+  public void forgetSpace(int spaceId) {
     open.values().stream()
         .filter(tree -> tree.spaceId() == spaceId)
-        .forEach(tree -> close(tree.indexId()));
+        .forEach(tree -> forget(tree.indexId()));
   }
 
   /** On a replica: call it for an LSM_SHAPE record, before the applied LSN passes it. */
@@ -83,21 +93,29 @@ public final class LsmTrees {
   }
 
   /** Reads the manifest of one of the table's trees, without opening it. */
-  public LsmIndexStatus status(TableDef table, int rootPageNo, long indexId) {
+  public LsmIndexStatus status(ObjectName owner, TableDef table, int rootPageNo, long indexId) {
     LsmTree tree = open.get(indexId);
     Levels levels =
         tree != null
             ? tree.levels()
-            : new Levels(
-                new TreeLocation(
-                    mtrs, latches, cache, Math.toIntExact(table.id()), rootPageNo, indexId));
-    return levels.read(shape -> ShapeStatus.of(table, indexId, shape, new CompactionPolicy(sizes)));
+            : new Levels(location(Math.toIntExact(table.id()), rootPageNo, indexId));
+    return levels.read(
+        shape -> ShapeStatus.of(owner, table, indexId, shape, new CompactionPolicy(sizes)));
   }
 
   /** The values of SHOW STATUS. */
   public Map<String, Long> counters() {
     Map<String, Long> counters = new TreeMap<>(cache.counters());
-    counters.put("Xengine_throttled_time", maintenance == null ? 0 : maintenance.throttledMillis());
+    counters.putAll(cold.counters());
+    if (maintenance != null) {
+      counters.putAll(maintenance.counters());
+    }
     return counters;
+  }
+
+  /** Ends the requests to the cold store. */
+  @Override
+  public void close() {
+    cold.close();
   }
 }

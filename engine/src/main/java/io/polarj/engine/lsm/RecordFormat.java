@@ -7,8 +7,9 @@ import java.util.function.LongPredicate;
  *
  * @param lookups whether the index is searched by whole keys. Otherwise L2 gets no Bloom filters,
  *     which would be a large part of its size.
+ * @param cold whether the blocks of L2 go to the cold store
  */
-public record RecordFormat(HeaderCleaner headers, boolean lookups) {
+public record RecordFormat(HeaderCleaner headers, boolean lookups, boolean cold) {
   /** Zeroes the version headers that no snapshot needs, because they compress badly. */
   @FunctionalInterface
   public interface HeaderCleaner {

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -113,6 +114,16 @@ final class Shape {
     return retired;
   }
 
+  /** The highest key of any record or tombstone, or null. Reads no block. */
+  byte[] highestKey() {
+    Stream<byte[]> ofMemtables = memtables.stream().map(memtable -> memtable.tree().highestKey());
+    Stream<byte[]> ofRuns = runs.stream().map(run -> run.extents().getLast().lastKey());
+    return Stream.concat(ofMemtables, ofRuns)
+        .filter(Objects::nonNull)
+        .max(Keys::compare)
+        .orElse(null);
+  }
+
   /** The size of the live memtables and extents. */
   long storedBytes() {
     return memtableBytes() + runs.stream().mapToLong(SortedRun::bytes).sum();
@@ -151,10 +162,13 @@ final class Shape {
     return new MergeCursor(sources, reverse);
   }
 
-  /** The number of live records in a range. It is exact for a few records, as in a B+tree. */
+  /**
+   * The number of live records in a range. It is exact for a few records, as in a B+tree, but never
+   * reads the cold store.
+   */
   long estimate(byte[] low, byte[] high) {
     long rough = roughEstimate(low, high);
-    if (rough > MAX_COUNTED) {
+    if (rough > MAX_COUNTED || level2.hasColdExtents()) {
       return rough;
     }
     long live = 0;

@@ -1,6 +1,7 @@
 package io.polarj.engine.lsm;
 
 import io.polarj.engine.api.LsmIndexStatus;
+import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.schema.TableDef;
 import java.util.List;
@@ -9,14 +10,17 @@ import java.util.List;
 final class ShapeStatus {
   private ShapeStatus() {}
 
-  static LsmIndexStatus of(TableDef table, long indexId, Shape shape, CompactionPolicy policy) {
+  static LsmIndexStatus of(
+      ObjectName owner, TableDef table, long indexId, Shape shape, CompactionPolicy policy) {
     WriteTotals totals = shape.manifest().totals();
     return new LsmIndexStatus(
+        owner,
         table,
         table.indexes().stream().filter(index -> index.id() == indexId).findFirst().orElseThrow(),
         shape.memtableBytes(),
         List.of(
             level(shape.level0()), level(List.of(shape.level1())), level(List.of(shape.level2()))),
+        shape.level2().sum(ExtentInfo::coldBytes),
         shape.retired().stream()
             .filter(entry -> !entry.state().isMemtable())
             .mapToLong(entry -> (long) entry.pageNos().length * PageLayout.PAGE_BYTES)

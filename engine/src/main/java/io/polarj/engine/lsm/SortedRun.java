@@ -13,6 +13,7 @@ final class SortedRun {
   private final long[] recordsBefore;
 
   private final long tombstones;
+  private final boolean cold;
 
   /** The extents may be in any order. */
   SortedRun(Collection<Extent> unordered) {
@@ -23,6 +24,7 @@ final class SortedRun {
       recordsBefore[i + 1] = recordsBefore[i] + extents.get(i).info().records();
     }
     tombstones = sum(ExtentInfo::tombstones);
+    cold = sum(ExtentInfo::coldBytes) > 0;
   }
 
   List<Extent> extents() {
@@ -35,6 +37,10 @@ final class SortedRun {
 
   long bytes() {
     return sum(ExtentInfo::bytes);
+  }
+
+  boolean hasColdExtents() {
+    return cold;
   }
 
   long tombstones() {

@@ -11,6 +11,7 @@ record TreeLocation(
     MtrSource mtrs,
     TreeLatches latches,
     BlockCache cache,
+    ColdObjects cold,
     int spaceId,
     int rootPageNo,
     long indexId) {

@@ -67,7 +67,7 @@ final class TreeMaintenance {
     this.host = host;
     this.format = format;
     this.sizes = sizes;
-    this.policy = new CompactionPolicy(sizes);
+    this.policy = new CompactionPolicy(sizes, format.cold());
     this.nextId = new AtomicLong(levels.shape().manifest().nextId());
     this.extents = new ExtentStore(tree, kernel, host, nextId::getAndIncrement, this::closing);
     levels.shape().memtables().forEach(Memtable::countFromSample);
@@ -104,8 +104,17 @@ final class TreeMaintenance {
     return tree.indexId();
   }
 
+  boolean isCold() {
+    return format.cold();
+  }
+
   boolean closing() {
     return closed || kernel.closing();
+  }
+
+  /** The shape that was read last. */
+  Shape shape() {
+    return levels.loadedShape();
   }
 
   boolean needsFlush() {
@@ -234,6 +243,7 @@ final class TreeMaintenance {
         value -> format.headers().clear(value, seenByAll),
         sizes.extentBytes(),
         format.lookups() || level != ManifestEntry.State.LEVEL_2,
+        format.cold() && level == ManifestEntry.State.LEVEL_2,
         run);
   }
 

@@ -7,10 +7,18 @@ import java.util.Objects;
 /**
  * How a table or a partition is stored. The ENGINE option does not decide that: releases up to 0.2
  * kept it as it was written, for tables that are all B+trees. Immutable.
+ *
+ * @param cold whether the last level of each LSM tree is in the cold store
  */
-public record TableStorage(IndexStructure structure) implements TableExtension {
+public record TableStorage(IndexStructure structure, boolean cold) implements TableExtension {
   /** The storage of a table without this extension. */
-  public static final TableStorage DEFAULT = new TableStorage(IndexStructure.BTREE);
+  public static final TableStorage DEFAULT = new TableStorage(IndexStructure.BTREE, false);
+
+  public TableStorage {
+    if (cold && structure != IndexStructure.LSM) {
+      throw new IllegalArgumentException("only LSM trees can be cold");
+    }
+  }
 
   public static TableStorage of(TableDef table) {
     return Objects.requireNonNullElse(table.extension(TableStorage.class), DEFAULT);
@@ -25,8 +33,9 @@ public record TableStorage(IndexStructure structure) implements TableExtension {
         .orElseGet(() -> of(table));
   }
 
+  /** B+trees are never cold. */
   public TableStorage withStructure(IndexStructure value) {
-    return new TableStorage(value);
+    return new TableStorage(value, cold && value == IndexStructure.LSM);
   }
 
   /** The table with this storage. */
@@ -42,6 +51,15 @@ public record TableStorage(IndexStructure structure) implements TableExtension {
       extensions.add(this);
     }
     return leaf.withExtensions(extensions);
+  }
+
+  /** The partitioned table whose leaf at that position has this storage. */
+  public TableDef applyToLeaf(TableDef table, int position) {
+    Partitioning old = Partitioning.of(table);
+    return table.withExtension(
+        Partitioning.class,
+        old.withLeaves(leaf ->
+            leaf == position ? applyTo(table, old.leaves().get(leaf)) : old.leaves().get(leaf)));
   }
 
   @Override

@@ -56,8 +56,8 @@ public final class TableData {
   public void initializeCounters() {
     counters.rows.add(clustered.tree().estimate(null, null));
     if (hiddenKey) {
-      var last = clustered.tree().descending(null, null);
-      counters.nextRowId.set(last.next() ? KeyCodec.rowId(last.key()) + 1 : 1);
+      byte[] last = clustered.tree().highestKey();
+      counters.nextRowId.set(last != null ? KeyCodec.rowId(last) + 1 : 1);
     }
   }
 

@@ -12,6 +12,7 @@ import io.polarj.engine.mtr.TreeLatches;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TableStorage;
 import io.polarj.engine.trx.Transactions;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,7 +109,7 @@ public final class TableRegistry {
       // On the primary, DDL closes the trees that it drops.
       before.data().secondaries().stream()
           .filter(index -> data.secondary(index.id()) == null)
-          .forEach(index -> lsmTrees.close(index.id()));
+          .forEach(index -> lsmTrees.forget(index.id()));
     }
     if (before == null && counted) {
       data.initializeCounters();
@@ -121,7 +122,7 @@ public final class TableRegistry {
     IndexStore tree =
         IndexStructure.of(def) == IndexStructure.LSM
             ? lsmTrees.open(
-                stored.spaceId(), where.rootPageNo(), where.indexId(), recordFormat(index))
+                stored.spaceId(), where.rootPageNo(), where.indexId(), recordFormat(def, index))
             : new BTree(
                 mtrs,
                 latches,
@@ -132,10 +133,12 @@ public final class TableRegistry {
     return new IndexTree(index, new KeyCodec(def, index), tree, where.builtLsn(), changeBuffer);
   }
 
-  private static RecordFormat recordFormat(IndexDef index) {
+  private static RecordFormat recordFormat(TableDef table, IndexDef index) {
     boolean clustered = index.primary();
     return new RecordFormat(
-        (value, seenByAll) -> Version.clearHeader(value, clustered, seenByAll), clustered);
+        (value, seenByAll) -> Version.clearHeader(value, clustered, seenByAll),
+        clustered,
+        TableStorage.of(table).cold());
   }
 
   public LsmTrees lsmTrees() {
@@ -157,7 +160,7 @@ public final class TableRegistry {
       latches.remove(table.data().clustered().id());
       table.data().secondaries().forEach(index -> latches.remove(index.id()));
     }
-    lsmTrees.closeSpace(Math.toIntExact(id));
+    lsmTrees.forgetSpace(Math.toIntExact(id));
   }
 
   /** Reads a table's AUTO_INCREMENT counter without opening the table. */

@@ -69,11 +69,8 @@ final class Fixture {
   }
 
   /** Rebuilds the table online. */
-  static void convert(Engine engine, IndexStructure structure) {
-    TableDef converted =
-        TableStorage.DEFAULT
-            .withStructure(structure)
-            .applyTo(engine.catalog().table(SCHEMA, TABLE));
+  static void convert(Engine engine, TableStorage storage) {
+    TableDef converted = storage.applyTo(engine.catalog().table(SCHEMA, TABLE));
     engine.alterTables(
         List.of(new TableChange(ObjectName.of(converted), converted, row -> row)),
         TableChange.Verifier.NONE,

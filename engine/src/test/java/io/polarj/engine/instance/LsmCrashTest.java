@@ -11,6 +11,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.schema.IndexStructure;
+import io.polarj.engine.schema.TableStorage;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Random;
@@ -47,7 +48,8 @@ class LsmCrashTest {
       switch (this) {
         case FLUSH -> engine.diagnostics().flushMemtables();
         case COMPACTION -> engine.diagnostics().compactLsmTrees();
-        case CONVERSION_TO_LSM, CONVERSION_TO_BTREE -> Fixture.convert(engine, after());
+        case CONVERSION_TO_LSM, CONVERSION_TO_BTREE ->
+            Fixture.convert(engine, TableStorage.DEFAULT.withStructure(after()));
       }
       engine.kernel().flushAndCheckpoint();
     }

@@ -12,6 +12,7 @@ import io.polarj.engine.api.ReadOnlyEngine;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.Statistics;
 import io.polarj.engine.api.Table;
+import io.polarj.engine.api.TableFile;
 import io.polarj.engine.api.TableIndex;
 import io.polarj.engine.api.TableStatistics;
 import io.polarj.engine.api.Transaction;
@@ -252,6 +253,11 @@ final class LeasedEngine implements ReadOnlyEngine {
   @Override
   public FormatLevel formatLevel() {
     return instance().engine().formatLevel();
+  }
+
+  @Override
+  public List<TableFile> tableFiles() {
+    return instance().engine().tableFiles();
   }
 
   @Override

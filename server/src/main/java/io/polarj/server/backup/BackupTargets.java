@@ -2,7 +2,6 @@ package io.polarj.server.backup;
 
 import io.polarj.backup.RedoArchiver;
 import io.polarj.backup.store.ObjectStore;
-import io.polarj.backup.store.S3Settings;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.server.config.Keys;
@@ -29,16 +28,9 @@ public final class BackupTargets {
 
   /** Refuses a malformed target or an incomplete S3 configuration. Does not access the target. */
   public static ObjectStore open(String target, Settings settings, Duration retryLimit) {
-    S3Settings s3 =
-        new S3Settings(
-            settings.get(Keys.BACKUP_S3_ENDPOINT),
-            settings.get(Keys.BACKUP_S3_REGION),
-            settings.get(Keys.BACKUP_S3_ACCESS_KEY),
-            settings.get(Keys.BACKUP_S3_SECRET_KEY),
-            settings.get(Keys.BACKUP_S3_CREDENTIALS_COMMAND),
-            settings.get(Keys.BACKUP_S3_CA));
+
     try {
-      return ObjectStore.open(target, s3, retryLimit);
+      return ObjectStore.open(target, settings.s3(), retryLimit);
     } catch (IllegalArgumentException e) {
       throw new StartException(e.getMessage(), e);
     }

@@ -302,6 +302,18 @@ public final class Keys {
           backupTarget(),
           "",
           "Default target of the backup and restore commands. If empty, they use backup.archive.");
+  public static final Setting<String> COLD_TARGET =
+      declare(
+          "cold.target",
+          backupTarget(),
+          "",
+          "Directory or s3://BUCKET/PREFIX for the extents of tables with COLD_STORAGE=1. It must be the same on all nodes and standbys. A bucket uses the settings backup.s3.*.");
+  public static final Setting<Long> COLD_CACHE_SIZE =
+      declare(
+          "cold.cache.size",
+          size(),
+          "1G",
+          "Limit on each node's cache of cold extents, in spill.directory.");
   public static final Setting<String> BACKUP_ARCHIVE =
       declare(
           "backup.archive",

@@ -1,6 +1,10 @@
 package io.polarj.server.config;
 
+import io.polarj.backup.ColdTarget;
+import io.polarj.backup.store.S3Settings;
 import io.polarj.engine.instance.EngineConfig;
+import io.polarj.engine.lsm.ColdSettings;
+import io.polarj.engine.lsm.ColdStore;
 import io.polarj.pfs.polarswitch.SwitchSettings;
 import io.polarj.pfs.polarswitch.ring.DaemonSettings;
 import io.polarj.platform.disk.DeviceMode;
@@ -308,7 +312,24 @@ public final class Settings {
         Math.toIntExact(get(Keys.LOCK_WAIT_TIMEOUT).toSeconds()),
         get(Keys.REDO_PENDING_MEMORY),
         spillDirectory(dataDirectory),
-        get(Keys.CHANGE_BUFFER_SIZE));
+        get(Keys.CHANGE_BUFFER_SIZE),
+        new ColdSettings(this::openColdStore, get(Keys.COLD_CACHE_SIZE)));
+  }
+
+  private ColdStore openColdStore() {
+    String target = get(Keys.COLD_TARGET);
+    return target.isEmpty() ? ColdStore.NONE : ColdTarget.open(target, s3());
+  }
+
+  /** The access to {@code s3://} targets. */
+  public S3Settings s3() {
+    return new S3Settings(
+        get(Keys.BACKUP_S3_ENDPOINT),
+        get(Keys.BACKUP_S3_REGION),
+        get(Keys.BACKUP_S3_ACCESS_KEY),
+        get(Keys.BACKUP_S3_SECRET_KEY),
+        get(Keys.BACKUP_S3_CREDENTIALS_COMMAND),
+        get(Keys.BACKUP_S3_CA));
   }
 
   public Path spillDirectory(Path dataDirectory) {

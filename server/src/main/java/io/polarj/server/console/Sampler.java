@@ -60,6 +60,28 @@ final class Sampler {
     putIfReported(sample, "memory", process, status.get(Resources.RESIDENT_BYTES));
     putIfReported(sample, "volume", "used", status.get(Resources.VOLUME_USED_BYTES));
     putIfReported(sample, "volume", "size", status.get(Resources.VOLUME_BYTES));
+    addLsmGauges(sample, status);
+  }
+
+  /** Only the primary reports these. A database without extents has no such charts. */
+  private static void addLsmGauges(Sample sample, Map<String, Long> status) {
+    long flushed = status.getOrDefault("Xengine_flushed_bytes", 0L);
+    if (flushed == 0) {
+      return;
+    }
+    long stored = 0;
+    for (int level = 0; level <= 2; level++) {
+      long bytes = status.get("Xengine_level" + level + "_bytes");
+      sample.put("levels", "L" + level, (double) bytes);
+      stored += bytes;
+    }
+    sample.put(
+        "compression",
+        "ratio",
+        (double) status.get("Xengine_uncompressed_bytes") / Math.max(1, stored));
+    putIfReported(sample, "debt", "debt", status.get("Xengine_compaction_debt_bytes"));
+    sample.put(
+        "amplification", "ratio", 1 + (double) status.get("Xengine_compacted_bytes") / flushed);
   }
 
   private static void putIfReported(Sample sample, String chart, String line, Long value) {

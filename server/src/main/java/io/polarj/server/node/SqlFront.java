@@ -150,6 +150,7 @@ final class SqlFront {
     if (engine instanceof PrimaryEngine primary) {
       globals.follow(engine.catalog());
       primary.spillSpace(node.spillSpace());
+      primary.archiver().start();
       binlog.applyTo(primary);
       primary
           .bounds()

@@ -12,6 +12,7 @@ const FIXED_COLORS = {p50: 0, p95: 1, p99: 2, used: 0, size: 2};
 const MARKERS = {FAILOVER: '#e8557a', SWITCHOVER: '#7a87a1'};
 
 const all = lines => Object.values(lines);
+const times = ratio => `${ratio.toFixed(1)}×`;
 
 /** `headline` sums up the newest sample. The axis spans at least `bottom` to `top`. */
 const CHARTS = {
@@ -26,6 +27,10 @@ const CHARTS = {
     headline: lines => `min ${percent(Math.min(...all(lines)))}`,
   },
   volume: {format: bytes, binary: true, headline: ({used, size}) => `${percent(used / size)} used`},
+  levels: {format: bytes, binary: true, headline: lines => bytes(sum(all(lines)))},
+  compression: {format: times, top: 4, headline: ({ratio}) => times(ratio)},
+  debt: {format: bytes, binary: true, headline: ({debt}) => bytes(debt)},
+  amplification: {format: times, top: 4, headline: ({ratio}) => times(ratio)},
 };
 
 Chart.defaults.color = '#7a87a1';

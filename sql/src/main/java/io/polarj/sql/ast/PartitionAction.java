@@ -2,6 +2,7 @@ package io.polarj.sql.ast;
 
 import io.polarj.sql.ast.PartitionClause.Definition;
 import java.util.List;
+import java.util.Map;
 
 /** A clause of ALTER TABLE that concerns partitions. An empty list of names means ALL. */
 public sealed interface PartitionAction {
@@ -22,7 +23,9 @@ public sealed interface PartitionAction {
 
   record Truncate(List<String> names) implements PartitionAction {}
 
-  record RebuildLeaves(List<String> names) implements PartitionAction {}
+  /** {@code storage} has the options that convert the leaves. */
+  record RebuildLeaves(List<String> names, Map<String, String> storage)
+      implements PartitionAction {}
 
   record Coalesce(int count) implements PartitionAction {}
 

@@ -48,6 +48,8 @@ public final class InformationSchema {
     DigestViews.tables().forEach(this::add);
     TimeZoneViews.tables().forEach(this::add);
     LockViews.tables().forEach(this::add);
+    add(new LsmViews(engine).table());
+    add(new TablespaceRows(engine).table());
   }
 
   private void add(VirtualTable table) {

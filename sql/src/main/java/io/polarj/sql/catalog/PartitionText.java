@@ -1,5 +1,6 @@
 package io.polarj.sql.catalog;
 
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.Partition;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.Partitioning.Kind;
@@ -118,9 +119,13 @@ final class PartitionText {
     if (partition.options().containsKey("COMMENT")) {
       text.append(" COMMENT = ").append(TypeText.quote(partition.options().get("COMMENT")));
     }
-    return text.append(" ENGINE = ")
-        .append(TableStorage.of(table, partition).structure().engineName())
-        .toString();
+    TableStorage storage = TableStorage.of(table, partition);
+    text.append(" ENGINE = ").append(storage.structure().engineName());
+    if (storage.structure() == IndexStructure.LSM
+        && storage.cold() != TableStorage.of(table).cold()) {
+      text.append(" COLD_STORAGE = ").append(storage.cold() ? 1 : 0);
+    }
+    return text.toString();
   }
 
   private String name(String name) {

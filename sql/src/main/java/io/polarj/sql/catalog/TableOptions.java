@@ -1,10 +1,12 @@
 package io.polarj.sql.catalog;
 
 import io.polarj.engine.api.Catalog;
+import io.polarj.engine.schema.Archiving;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TableStorage;
 import io.polarj.sql.type.Collations;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -118,6 +120,12 @@ public final class TableOptions {
       if (value != null) {
         text.add(name + "=" + value);
       }
+    }
+    if (TableStorage.of(table).cold()) {
+      text.add("COLD_STORAGE=1");
+    }
+    if (Archiving.of(table) != null) {
+      text.add("HOT_PARTITIONS=" + Archiving.of(table).hotPartitions());
     }
     return text.toString();
   }

@@ -89,6 +89,9 @@ public final class EngineErrors {
               e);
       case EngineException.StorageFailure failure ->
           new SqlException(SqlError.INTERNAL, "Storage failure: " + failure.getMessage(), e);
+      case EngineException.ColdStoreFailure failure ->
+          new SqlException(
+              SqlError.GET_ERRNO, "Got error from storage engine: " + failure.getMessage(), e);
       case EngineException.NotServing silent ->
           // SQLSTATE class 08 makes multi-host drivers fail over to the next host.
           new SqlException(

@@ -117,7 +117,10 @@ public enum SqlError {
   UNKNOWN_SYSTEM_VARIABLE(1193, "HY000", "Unknown system variable '%s'"),
   LOCK_WAIT_TIMEOUT(1205, "HY000", "Lock wait timeout exceeded; try restarting transaction"),
   DEADLOCK(1213, "40001", "Deadlock found when trying to get lock; try restarting transaction"),
+  GET_ERRNO(1030, "HY000", "Got error %d - '%s' from storage engine"),
   WRONG_ARGUMENTS(1210, "HY000", "Incorrect arguments to %s"),
+  ILLEGAL_HA_CREATE_OPTION(
+      1478, "HY000", "Table storage engine '%s' does not support the create option '%s'"),
   WRONG_USAGE(1221, "HY000", "Incorrect usage of %s and %s"),
   SUBQUERY_NO_1_ROW(1242, "21000", "Subquery returns more than 1 row"),
   CANT_UPDATE_WITH_READLOCK(

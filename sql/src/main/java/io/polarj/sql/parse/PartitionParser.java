@@ -173,7 +173,7 @@ final class PartitionParser {
     return new Definition(tokens.nameOrString(), null, List.of(), options(), List.of());
   }
 
-  private Map<String, String> options() {
+  Map<String, String> options() {
     Map<String, String> options = new HashMap<>();
     while (tokens.peek().kind() == TokenKind.WORD) {
       if (tokens.peek(1).is("DIRECTORY")) {
@@ -185,7 +185,7 @@ final class PartitionParser {
       String option = tokens.peek().upper();
       boolean numeric =
           switch (option) {
-            case "MAX_ROWS", "MIN_ROWS", "NODEGROUP" -> true;
+            case "MAX_ROWS", "MIN_ROWS", "NODEGROUP", "COLD_STORAGE" -> true;
             case "ENGINE", "COMMENT", "TABLESPACE" -> false;
             default -> throw tokens.syntaxError();
           };

@@ -10,6 +10,7 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.Token;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -132,7 +133,7 @@ record PartitionSyntax(List<Token> rest, UnaryOperator<Statement> completion) {
                   : new PartitionAction.Add(tokens.atEnd() ? List.of() : parser.definitions(), 0);
           case "DROP" -> new PartitionAction.Drop(tokens.list(parser::name));
           case "TRUNCATE" -> new PartitionAction.Truncate(namesOrAll(tokens, parser));
-          case "REBUILD" -> new PartitionAction.RebuildLeaves(namesOrAll(tokens, parser));
+          case "REBUILD" -> rebuild(tokens, parser);
           case "COALESCE" -> new PartitionAction.Coalesce(parser.number());
           case "REORGANIZE" -> reorganize(tokens, parser);
           case "EXCHANGE" -> exchange(tokens, parser);
@@ -145,6 +146,16 @@ record PartitionSyntax(List<Token> rest, UnaryOperator<Statement> completion) {
 
   private static List<String> namesOrAll(TokenCursor tokens, PartitionParser parser) {
     return tokens.accept("ALL") ? List.of() : tokens.list(parser::name);
+  }
+
+  private static PartitionAction rebuild(TokenCursor tokens, PartitionParser parser) {
+    List<String> names = namesOrAll(tokens, parser);
+    SqlException unknown = tokens.syntaxError();
+    Map<String, String> options = parser.options();
+    if (!Set.of("ENGINE", "COLD_STORAGE").containsAll(options.keySet())) {
+      throw unknown;
+    }
+    return new PartitionAction.RebuildLeaves(names, options);
   }
 
   private static PartitionAction reorganize(TokenCursor tokens, PartitionParser parser) {

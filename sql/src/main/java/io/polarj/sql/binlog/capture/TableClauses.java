@@ -8,6 +8,9 @@ final class TableClauses {
   private TableClauses() {}
 
   static void rewrite(StatementText text) {
+    if (removeConversion(text)) {
+      return;
+    }
     int depth = 0;
     boolean inPartitions = false;
     for (int i = 0; i < text.size(); i++) {
@@ -25,8 +28,29 @@ final class TableClauses {
           && text.at(i).is("ENGINE")
           && namesOtherEngine(text.at(value))) {
         text.replace(value, value, "InnoDB");
+      } else if ((depth == 0 || inPartitions)
+          && text.isAny(i, "COLD_STORAGE", "HOT_PARTITIONS")
+          && text.at(value).text().matches("[0-9]+")) {
+        // MySQL lacks these. An option without effect keeps the commas around it valid.
+        text.replace(i, value, inPartitions ? "" : "DELAY_KEY_WRITE=0");
       }
     }
+  }
+
+  /** MySQL's REBUILD PARTITION takes no options. Returns whether the statement had any. */
+  private static boolean removeConversion(StatementText text) {
+    boolean rebuilds = false;
+    for (int i = 0; i < text.size(); i++) {
+      if (rebuilds
+          && text.isAny(i, "STORAGE", "ENGINE", "COLD_STORAGE")
+          && !text.at(i - 1).is("PARTITION")
+          && !text.at(i - 1).isOperator(",")) {
+        text.replace(i, text.size() - 2, "");
+        return true;
+      }
+      rebuilds |= text.at(i).is("PARTITION") && text.at(i - 1).is("REBUILD");
+    }
+    return false;
   }
 
   /** MySQL cannot make every change with the algorithm or the lock that PolarJ can. */

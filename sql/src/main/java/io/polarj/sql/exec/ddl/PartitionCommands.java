@@ -10,9 +10,11 @@ import io.polarj.engine.schema.Partitioning.Kind;
 import io.polarj.engine.schema.Partitioning.Listing;
 import io.polarj.engine.schema.Partitioning.Method;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TableStorage;
 import io.polarj.sql.ast.AlterMethod;
 import io.polarj.sql.ast.PartitionAction;
 import io.polarj.sql.ast.PartitionClause.Definition;
+import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.validate.PartitionNames;
@@ -62,18 +64,31 @@ final class PartitionCommands {
       case PartitionAction.Add add -> add(add);
       case PartitionAction.Drop drop -> drop(drop.names());
       case PartitionAction.Truncate truncate -> truncate(truncate.names());
-      case PartitionAction.RebuildLeaves rebuild ->
-          apply(
-              table,
-              PartitionChange.rebuilding(
-                  leaves(rebuild.names(), "REBUILD").stream()
-                      .mapToObj(leaf -> old.leaves().get(leaf).tableId())
-                      .collect(Collectors.toSet())));
+      case PartitionAction.RebuildLeaves rebuild -> rebuild(rebuild);
       case PartitionAction.Coalesce coalesce -> coalesce(coalesce.count());
       case PartitionAction.Reorganize reorganize -> reorganize(reorganize);
       case PartitionAction.Repartition _, PartitionAction.Exchange _ ->
           throw new IllegalArgumentException(action + " is not a command on partitions");
     }
+  }
+
+  private void rebuild(PartitionAction.RebuildLeaves rebuild) {
+    EngineOption.check(new TableName(table.schema(), table.name()), rebuild.storage(), session);
+    BitSet leaves = leaves(rebuild.names(), "REBUILD");
+    Partitioning converted =
+        old.withLeaves(position -> {
+          Partition leaf = old.leaves().get(position);
+          return leaves.get(position)
+              ? StorageOptions.changed(TableStorage.of(table, leaf), rebuild.storage())
+                  .applyTo(table, leaf)
+              : leaf;
+        });
+    apply(
+        with(converted),
+        PartitionChange.rebuilding(
+            leaves.stream()
+                .mapToObj(leaf -> old.leaves().get(leaf).tableId())
+                .collect(Collectors.toSet())));
   }
 
   private boolean hasValues() {

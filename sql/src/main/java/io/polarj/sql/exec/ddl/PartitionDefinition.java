@@ -8,6 +8,7 @@ import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.Partitioning.Listing;
 import io.polarj.engine.schema.Partitioning.Method;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TableStorage;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.PartitionClause;
 import io.polarj.sql.ast.PartitionClause.Definition;
@@ -120,10 +121,9 @@ record PartitionDefinition(TableDef table, SessionContext session) {
       throw SqlError.TOO_LONG_TABLE_PARTITION_COMMENT.with(name, MAX_COMMENT_LENGTH);
     }
     EngineOption.check(new TableName(table.schema(), table.name()), definition.options(), session);
-    Map<String, String> written = Map.copyOf(options);
-    options.remove("ENGINE");
-    return StorageOptions.ofLeaf(
-        table, new Partition(name, List.of(), options, List.of(), 0), written);
+    Partition partition =
+        new Partition(name, List.of(), StorageOptions.others(options), List.of(), 0);
+    return StorageOptions.changed(TableStorage.of(table), options).applyTo(table, partition);
   }
 
   /** Checks an existing partitioning against changed columns, and converts its values to them. */

@@ -65,7 +65,7 @@ final class TableAlteration {
 
   boolean rebuildRequested() {
     return actions.contains(new AlterAction.Rebuild())
-        || writtenOptions.containsKey("ENGINE")
+        || StorageOptions.chooseStorage(writtenOptions)
         || indexes.needsRebuild();
   }
 

@@ -1,0 +1,138 @@
+package io.polarj.engine.lsm;
+
+import io.polarj.engine.error.EngineException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * The blocks of cold extents. Each extent is one object, named by the SHA-256 of its content. An
+ * object is never changed or deleted, so replicas, standbys, backups and branches can share it. It
+ * is fetched whole, verified, and kept in a {@link DiskCache}. Thread-safe.
+ */
+public final class ColdObjects implements AutoCloseable {
+  private final ColdStore store;
+  private final DiskCache cache;
+  private final Map<String, CompletableFuture<byte[]>> fetching = new ConcurrentHashMap<>();
+  private final LongAdder reads = new LongAdder();
+  private final LongAdder writes = new LongAdder();
+  private final LongAdder errors = new LongAdder();
+
+  public ColdObjects(ColdSettings settings, Path cacheDirectory) {
+    store = settings.store().get();
+    cache = new DiskCache(cacheDirectory, settings.cacheBytes());
+  }
+
+  /** Throws {@code ColdStoreFailure} unless the store can be used. */
+  public void prepare() {
+    try {
+      store.prepare();
+    } catch (IOException e) {
+      throw failure(e);
+    }
+  }
+
+  /** Stores an object and returns its digest. */
+  byte[] put(byte[] content) {
+    byte[] digest = digest(content);
+    try {
+      store.put(name(digest), content);
+    } catch (IOException e) {
+      throw failure(e);
+    }
+    writes.increment();
+    return digest;
+  }
+
+  /** The blocks in the object with that digest. */
+  BlockSource blocks(byte[] digest) {
+    String name = name(digest);
+    return (offset, length) -> {
+      byte[] cached = cache.read(name, offset, length);
+      return cached != null ? cached : Arrays.copyOfRange(fetchOnce(name), offset, offset + length);
+    };
+  }
+
+  /** Reads the object from the store even if it is cached, and verifies it. */
+  void verify(byte[] digest) {
+    fetch(name(digest));
+  }
+
+  /** Threads that miss the same object share one request. */
+  private byte[] fetchOnce(String name) {
+    CompletableFuture<byte[]> own = new CompletableFuture<>();
+    CompletableFuture<byte[]> running = fetching.putIfAbsent(name, own);
+    if (running != null) {
+      try {
+        return running.join();
+      } catch (CompletionException e) {
+        throw new EngineException.ColdStoreFailure(e.getCause());
+      }
+    }
+    try {
+      byte[] content = fetch(name);
+      own.complete(content);
+      return content;
+    } catch (RuntimeException | Error e) {
+      own.completeExceptionally(e instanceof EngineException.ColdStoreFailure ? e.getCause() : e);
+      throw e;
+    } finally {
+      fetching.remove(name);
+    }
+  }
+
+  private byte[] fetch(String name) {
+    try {
+      byte[] content = store.get(name);
+      reads.increment();
+      if (!name(digest(content)).equals(name)) {
+        throw new IOException(
+            "the object " + name + " is damaged; restore it from a copy of the store");
+      }
+      cache.put(name, content);
+      return content;
+    } catch (IOException e) {
+      throw failure(e);
+    }
+  }
+
+  private EngineException failure(IOException cause) {
+    errors.increment();
+    return new EngineException.ColdStoreFailure(cause);
+  }
+
+  private static String name(byte[] digest) {
+    String hex = HexFormat.of().formatHex(digest);
+    return "extents/" + hex.substring(0, 2) + "/" + hex;
+  }
+
+  private static byte[] digest(byte[] content) {
+    try {
+      return MessageDigest.getInstance("SHA-256").digest(content);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has SHA-256", e);
+    }
+  }
+
+  Map<String, Long> counters() {
+    return Map.of(
+        "Xengine_cold_reads", reads.sum(),
+        "Xengine_cold_writes", writes.sum(),
+        "Xengine_cold_errors", errors.sum(),
+        "Xengine_cold_cache_bytes", cache.bytes());
+  }
+
+  @Override
+  public void close() {
+    cache.close();
+    store.close();
+  }
+}

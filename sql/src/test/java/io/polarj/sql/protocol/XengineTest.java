@@ -1,0 +1,247 @@
+package io.polarj.sql.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** ENGINE=XENGINE, HOT_PARTITIONS and COLD_STORAGE, as a client sees them. */
+class XengineTest {
+  private static final String PARTITIONS =
+      " PARTITION BY RANGE (id) (PARTITION p0 VALUES LESS THAN (10), PARTITION p1 VALUES LESS THAN (20), PARTITION p2 VALUES LESS THAN (30))";
+  private static final String ARCHIVED =
+      "SELECT DISTINCT PARTITION_NAME FROM information_schema.XENGINE_INDEXES WHERE TABLE_NAME = 't' ORDER BY 1";
+
+  private static ServerFixture server;
+  private Connection connection;
+
+  @BeforeAll
+  static void start(@TempDir Path directory) throws IOException {
+    server = ServerFixture.start(directory);
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
+  }
+
+  @BeforeEach
+  void connect() throws SQLException {
+    connection = DriverManager.getConnection(server.mariadbUrl(""));
+    run("DROP TABLE IF EXISTS t, other");
+  }
+
+  @AfterEach
+  void disconnect() throws SQLException {
+    connection.close();
+    assertThat(server.engine.check()).isEmpty();
+  }
+
+  private List<String> run(String sql) throws SQLException {
+    return run(connection, sql);
+  }
+
+  /** The last column of each row. */
+  private static List<String> run(Connection on, String sql) throws SQLException {
+    List<String> values = new ArrayList<>();
+    try (Statement statement = on.createStatement()) {
+      ResultSet rows = statement.execute(sql) ? statement.getResultSet() : null;
+      while (rows != null && rows.next()) {
+        values.add(rows.getString(rows.getMetaData().getColumnCount()));
+      }
+    }
+    return values;
+  }
+
+  private String definition(String table) throws SQLException {
+    return run("SHOW CREATE TABLE " + table).getFirst();
+  }
+
+  private void assertError(int code, String sql) {
+    assertThatThrownBy(() -> run(sql))
+        .isInstanceOfSatisfying(
+            SQLException.class,
+            e -> assertThat(e.getErrorCode()).as(e.getMessage()).isEqualTo(code));
+  }
+
+  @Test
+  void conversionInBothDirectionsKeepsTheRowsAndShrinksTheFile() throws SQLException {
+    run("CREATE TABLE t (id INT PRIMARY KEY, k INT, v VARCHAR(300), KEY (k))");
+    run(
+        "INSERT INTO t WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 1000) SELECT i, i % 7, REPEAT(MD5(i), 9) FROM n");
+    String sum = "SELECT SUM(CRC32(CONCAT(id, k, v))) FROM t FORCE INDEX (k) WHERE k >= 0";
+    String size =
+        "SELECT FILE_SIZE FROM information_schema.INNODB_TABLESPACES WHERE NAME = 'test/t'";
+    List<String> rows = run(sum);
+    long btreeBytes = Long.parseLong(run(size).getFirst());
+
+    run("ALTER TABLE t ENGINE = xengine, ALGORITHM = INPLACE, LOCK = NONE");
+    assertThat(definition("t")).contains("ENGINE=XENGINE");
+    assertThat(run(sum)).isEqualTo(rows);
+    assertThat(Long.parseLong(run(size).getFirst())).isLessThan(btreeBytes / 2);
+    run("ALTER TABLE t ADD COLUMN w INT DEFAULT 5, ALGORITHM = INSTANT");
+    run("CREATE INDEX w ON t (w, k)");
+    assertThat(
+            run(
+                "SELECT CONCAT_WS(' ', INDEX_NAME, MEMTABLE_BYTES, L0_EXTENTS, L2_EXTENTS, RECORDS, COMPRESSION_RATIO > 2, WRITE_AMPLIFICATION) FROM information_schema.XENGINE_INDEXES"))
+        .containsExactly("PRIMARY 0 0 1 1000 1 1.00", "k 0 0 1 1000 1 1.00", "w 0 0 1 1000 1 1.00");
+    assertThat(run("SHOW GLOBAL STATUS LIKE 'Xengine_level2_bytes'"))
+        .isEqualTo(run("SELECT SUM(L2_BYTES) FROM information_schema.XENGINE_INDEXES"));
+
+    run("ALTER TABLE t ENGINE = InnoDB");
+    assertThat(run(sum)).isEqualTo(rows);
+    assertThat(run("SELECT 1 FROM information_schema.XENGINE_INDEXES")).isEmpty();
+  }
+
+  @Test
+  void transactionSpansBothEnginesAndAForeignKeyConnectsThem() throws SQLException {
+    run("SET default_storage_engine = 'xengine'");
+    run("CREATE TABLE t (id INT PRIMARY KEY)");
+    run(
+        "CREATE TABLE other (id INT, FOREIGN KEY (id) REFERENCES t (id) ON DELETE CASCADE) ENGINE = InnoDB");
+    assertThat(
+            run(
+                "SELECT ENGINE FROM information_schema.TABLES WHERE TABLE_SCHEMA = 'test' ORDER BY TABLE_NAME"))
+        .containsExactly("InnoDB", "XENGINE");
+    run("INSERT INTO t VALUES (1), (2)");
+    run("INSERT INTO other VALUES (1), (2)");
+    run("BEGIN");
+    run("DELETE FROM t WHERE id = 1");
+    assertThat(run("SELECT id FROM other")).containsExactly("2");
+    run("ROLLBACK");
+    assertThat(run("SELECT id FROM t JOIN other USING (id) ORDER BY 1")).containsExactly("1", "2");
+  }
+
+  @Test
+  void tableThatAnEarlierReleaseCalledXengineStaysABtreeUntilItIsConverted() throws SQLException {
+    run("CREATE TABLE other (id INT PRIMARY KEY)");
+    server.engine.createTable(
+        server
+            .engine
+            .catalog()
+            .table("test", "other")
+            .withName("test", "t")
+            .withOptions(Map.of("ENGINE", "XENGINE")));
+    run("OPTIMIZE TABLE t");
+    assertThat(definition("t")).contains("ENGINE=InnoDB");
+    run("ALTER TABLE t ENGINE = XENGINE");
+    assertThat(definition("t")).contains("ENGINE=XENGINE");
+  }
+
+  @Test
+  void unsupportedCombinationsAreRefused() throws SQLException {
+    assertError(1221, "CREATE TABLE t (id INT) HOT_PARTITIONS = 1");
+    assertError(1221, "CREATE TABLE t (id INT) HOT_PARTITIONS = 1 PARTITION BY HASH (id)");
+    assertError(1210, "CREATE TABLE t (id INT) HOT_PARTITIONS = many" + PARTITIONS);
+    assertError(1478, "CREATE TABLE t (id INT) COLD_STORAGE = 1");
+    assertThatThrownBy(() -> run("CREATE TABLE t (id INT) ENGINE = XENGINE COLD_STORAGE = 1"))
+        .hasMessageContaining("cold.target");
+    run("CREATE TEMPORARY TABLE t (id INT) ENGINE = XENGINE");
+    assertThat(run("SHOW WARNINGS")).containsExactly("Using storage engine InnoDB for table 't'");
+  }
+
+  @Test
+  void partitionsHaveTheirOwnEnginesInDefinitionsAndExchanges() throws SQLException {
+    run("CREATE TABLE t (id INT PRIMARY KEY)" + PARTITIONS);
+    run("INSERT INTO t VALUES (1), (11), (21)");
+    run("ALTER TABLE t REBUILD PARTITION p1 ENGINE = XENGINE");
+    String definition = definition("t");
+    run("DROP TABLE t");
+    run(definition);
+    assertThat(run(ARCHIVED)).containsExactly("p1");
+
+    run("INSERT INTO t VALUES (11)");
+    run("CREATE TABLE other (id INT PRIMARY KEY)");
+    run("ALTER TABLE t EXCHANGE PARTITION p1 WITH TABLE other");
+    assertThat(run(ARCHIVED)).isEmpty();
+    assertThat(definition("t")).doesNotContain("XENGINE");
+    assertThat(definition("other")).contains("ENGINE=XENGINE");
+    assertThat(run("SELECT id FROM other")).containsExactly("11");
+
+    run("ALTER TABLE t ENGINE = XENGINE");
+    assertThat(run(ARCHIVED)).containsExactly("p0", "p1", "p2");
+  }
+
+  @Test
+  void archiverKeepsTheLastPartitionsAsBtrees() throws SQLException {
+    run("CREATE TABLE t (id INT PRIMARY KEY, k INT, KEY (k)) HOT_PARTITIONS = 2" + PARTITIONS);
+    run("INSERT INTO t VALUES (1, 3), (11, 2), (21, 1)");
+    assertThat(server.engine.archiver().runOnce()).isTrue();
+    assertThat(run(ARCHIVED)).containsExactly("p0");
+
+    run("ALTER TABLE t ADD PARTITION (PARTITION p3 VALUES LESS THAN (40))");
+    run("ALTER TABLE t ADD COLUMN v INT");
+    server.engine.archiver().runOnce();
+    assertThat(run(ARCHIVED)).containsExactly("p0", "p1");
+    assertThat(definition("t")).contains("HOT_PARTITIONS=2");
+
+    run("ALTER TABLE t HOT_PARTITIONS = 3");
+    server.engine.archiver().runOnce();
+    assertThat(run(ARCHIVED)).containsExactly("p0");
+    assertThat(run("SELECT id FROM t ORDER BY k")).containsExactly("21", "11", "1");
+  }
+
+  @Test
+  void archivingFailsNeitherAnOpenSnapshotNorATransactionThatStartsToWrite() throws Exception {
+    run("CREATE TABLE t (id INT PRIMARY KEY) HOT_PARTITIONS = 2" + PARTITIONS);
+    run("INSERT INTO t VALUES (1)");
+    try (Connection snapshot = DriverManager.getConnection(server.mariadbUrl(""))) {
+      run(snapshot, "START TRANSACTION WITH CONSISTENT SNAPSHOT");
+      run("BEGIN");
+      run("SELECT id FROM t");
+      CompletableFuture<Boolean> archived =
+          CompletableFuture.supplyAsync(server.engine.archiver()::runOnce);
+      Awaitility.await()
+          .atMost(Duration.ofMinutes(1))
+          .pollInterval(Duration.ofMillis(5))
+          .until(() ->
+              server.engine.metadataLocks().stream()
+                  .anyMatch(lock -> lock.mode().equals("EXCLUSIVE")));
+
+      // Behind a user's ALTER TABLE, this write would end in a deadlock.
+      run("INSERT INTO t VALUES (21)");
+      run("COMMIT");
+      assertThat(archived.get()).isTrue();
+      assertThat(run(ARCHIVED)).containsExactly("p0");
+      assertThat(run(snapshot, "SELECT id FROM t")).containsExactly("1");
+    }
+  }
+
+  @Test
+  void archivingWaitsForASnapshotThatIsOlderThanTheRows() throws Exception {
+    run("CREATE TABLE t (id INT PRIMARY KEY) HOT_PARTITIONS = 2" + PARTITIONS);
+    try (Connection snapshot = DriverManager.getConnection(server.mariadbUrl(""))) {
+      run(snapshot, "START TRANSACTION WITH CONSISTENT SNAPSHOT");
+      run("INSERT INTO t VALUES (1)");
+      long written =
+          Long.parseLong(run("SHOW GLOBAL STATUS LIKE 'Xengine_flushed_bytes'").getFirst());
+      CompletableFuture<Boolean> archived =
+          CompletableFuture.supplyAsync(server.engine.archiver()::runOnce);
+      Awaitility.await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> server.engine.status().counters().get("Xengine_flushed_bytes") > written);
+
+      assertThat(run(snapshot, "SELECT id FROM t")).isEmpty();
+      assertThat(archived).isNotDone();
+      run(snapshot, "COMMIT");
+      assertThat(archived.get()).isTrue();
+      assertThat(run(ARCHIVED)).containsExactly("p0");
+    }
+  }
+}
