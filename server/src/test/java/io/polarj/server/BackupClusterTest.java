@@ -11,6 +11,7 @@ import io.polarj.server.embedded.EmbeddedPolarJ;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,7 +40,8 @@ class BackupClusterTest {
 
   /** {@code access} holds the settings that the target needs. */
   static void restoreBeforeDrop(Path root, String target, String access) throws Exception {
-    Path data = configure(root.resolve("data"), access + "backup.archive = " + target);
+    String cold = "\ncold.target = " + target + "-cold\n";
+    Path data = configure(root.resolve("data"), access + "backup.archive = " + target + cold);
     Instant beforeDrop;
     String orders;
     String newer;
@@ -75,6 +77,11 @@ class BackupClusterTest {
     Path restored =
         access.isEmpty() ? root.resolve("restored") : configure(root.resolve("restored"), access);
     tool(restored, "restore", "--from", target, "--until", beforeDrop.toString()).done();
+    Files.writeString(
+        restored.resolve(Settings.FILE),
+        cold,
+        StandardOpenOption.CREATE,
+        StandardOpenOption.APPEND);
     try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(restored, 1);
         SqlSession sql = SqlSession.open(cluster.jdbcUrl("app"));
         SqlSession replica = SqlSession.open(cluster.replicaJdbcUrl(1, "app"))) {
@@ -108,7 +115,10 @@ class BackupClusterTest {
   @Test
   void aBranchIsIndependentAndSurvivesARestart() throws Exception {
     Path target = root.resolve("target");
-    Path data = configure(root.resolve("data"), "backup.archive = " + target);
+    Path data =
+        configure(
+            root.resolve("data"),
+            "backup.archive = " + target + "\ncold.target = " + root.resolve("cold"));
     String port;
     try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(data);
         SqlSession parent = SqlSession.open(cluster.jdbcUrl("app"))) {
@@ -163,17 +173,19 @@ class BackupClusterTest {
     }
   }
 
+  /** The rows are spread over cold extents, local extents, a memtable and a B+tree. */
   private static void fill(SqlSession sql, String table) {
     sql.run(
         "CREATE TABLE "
             + table
-            + " (id INT AUTO_INCREMENT PRIMARY KEY, note VARCHAR(40), KEY (note))",
+            + " (id INT AUTO_INCREMENT PRIMARY KEY, note VARCHAR(40), KEY (note)) PARTITION BY RANGE (id) (PARTITION cold VALUES LESS THAN (200) ENGINE = XENGINE COLD_STORAGE = 1, PARTITION warm VALUES LESS THAN (400) ENGINE = XENGINE, PARTITION memtable VALUES LESS THAN (600) ENGINE = XENGINE, PARTITION btree VALUES LESS THAN MAXVALUE)",
         "INSERT INTO "
             + table
             + " (note) VALUES ('first')"
             + IntStream.range(0, 1000)
                 .mapToObj(i -> ", ('row " + i + "')")
-                .collect(Collectors.joining()));
+                .collect(Collectors.joining()),
+        "ALTER TABLE " + table + " REBUILD PARTITION cold, warm");
   }
 
   private static Path configure(Path data, String settings) throws IOException {

@@ -125,6 +125,7 @@ class StandbyClusterTest {
           .atMost(LIMIT)
           .until(() -> west.tool("upgrade", "status").out().contains("the format level is 0.3"));
 
+      execute(east.port, "ALTER TABLE app.t ENGINE = XENGINE");
       east.tool("switchover").done();
       assertFollows(west, east, 3);
       west.tool("standby", "reseed").done();

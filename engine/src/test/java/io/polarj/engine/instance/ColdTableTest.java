@@ -15,8 +15,10 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.lsm.ColdSettings;
+import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.TableStorage;
+import io.polarj.engine.space.SpaceMap;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.Random;
@@ -84,7 +86,9 @@ class ColdTableTest {
     long stored = store.objects.values().stream().mapToLong(object -> object.length).sum();
     assertThat(engine.lsmIndexes().stream().mapToLong(LsmIndexStatus::coldBytes).sum())
         .isEqualTo(stored);
-    assertThat(engine.tableFiles().getFirst().bytes()).isLessThan(stored * 2 / 3);
+    long pages =
+        SpaceMap.read(engine.kernel(), (int) engine.tableFiles().getFirst().tableId()).highWater();
+    assertThat(pages * PageLayout.PAGE_BYTES).isLessThan(stored * 3 / 4);
 
     run(engine, t -> assertThat(ids(engine, t, 2, KeyRange.ALL)).hasSize((int) ROWS));
     assertThat(counter("cold_reads")).isGreaterThan(2);

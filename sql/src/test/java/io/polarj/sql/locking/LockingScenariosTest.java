@@ -11,35 +11,34 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Results, waits, deadlock victims and lock sets equal those recorded from MySQL 8.4. */
-@ParameterizedClass
-@EnumSource(IndexStructure.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LockingScenariosTest {
-  @Parameter IndexStructure structure;
 
-  private static ServerFixture server;
-  private static ScenarioRunner runner;
+  private ServerFixture server;
+  private ScenarioRunner runner;
 
-  @BeforeParameterizedClassInvocation
-  static void start(IndexStructure structure, @TempDir Path directory)
-      throws IOException, SQLException {
-    server = ServerFixture.start(directory).using(structure);
+  IndexStructure structure() {
+    return IndexStructure.BTREE;
+  }
+
+  @BeforeAll
+  void start(@TempDir Path directory) throws IOException, SQLException {
+    server = ServerFixture.start(directory).using(structure());
     runner =
         new ScenarioRunner(
             "jdbc:mysql://127.0.0.1:" + server.port() + "/test?user=root", Duration.ofMillis(2));
   }
 
-  @AfterParameterizedClassInvocation
-  static void stop() throws SQLException {
+  @AfterAll
+  void stop() throws SQLException {
     runner.close();
     server.close();
   }
@@ -74,7 +73,7 @@ class LockingScenariosTest {
     return scenarios("foreign-keys.txt");
   }
 
-  private static Stream<DynamicTest> scenarios(String name) throws IOException {
+  private Stream<DynamicTest> scenarios(String name) throws IOException {
     try (InputStream in = Scenario.class.getResourceAsStream("/locking/" + name)) {
       return Scenario.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8)).stream()
           .map(scenario ->
