@@ -63,6 +63,12 @@ public final class RowCodec {
     defaults = row(stored.length > 0 ? stored : encode(new Object[forms.length], 0), 0);
   }
 
+  /** The bytes of a new row before its variable-length data, unless its offsets are wide. */
+  public int fixedBytes() {
+    RowFormat format = format(layout.version());
+    return HEADER + format.bitmapBytes + format.fixedBytes + format.variableFields * Short.BYTES;
+  }
+
   private RowFormat format(int version) {
     RowFormat format = formats[version];
     if (format == null) {

@@ -113,6 +113,21 @@ final class Block {
     position++;
   }
 
+  /** Where each value begins in the block, and where the last one ends. */
+  int[] valueOffsets() {
+    int[] offsets = new int[count + 1];
+    offsets[0] = valuesStart;
+    position = -1;
+    nextKeyOffset = keysStart;
+    for (int record = 0; record < count; record++) {
+      varint();
+      int rest = varint();
+      offsets[record + 1] = offsets[record] + varint();
+      nextKeyOffset += rest;
+    }
+    return offsets;
+  }
+
   private int varint() {
     int value = 0;
     for (int shift = 0; ; shift += 7) {

@@ -90,9 +90,9 @@ final class Extent {
   /** Reads and decompresses a block, past the cache. */
   byte[] readBlock(int block) {
     int offset = index().offset(block);
-    byte[] frame = blocks.read(offset, index().offset(block + 1) - offset);
+    byte[] stored = blocks.read(offset, index().offset(block + 1) - offset);
     try {
-      return BlockCompression.decompress(frame);
+      return BlockCompression.decompress(stored);
     } catch (IllegalArgumentException e) {
       throw tree.corrupt("block " + block + " of extent " + id + " is damaged: " + e.getMessage());
     }

@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -21,6 +22,7 @@ final class ExtentWriter {
 
   private final ExtentStore store;
   private final Predicate<byte[]> clearHeader;
+  private final BlockCompression compression;
   private final int maxBytes;
   private final boolean filtered;
   private final boolean cold;
@@ -48,16 +50,17 @@ final class ExtentWriter {
 
   ExtentWriter(
       ExtentStore store,
-      Predicate<byte[]> clearHeader,
+      RecordFormat format,
+      LongPredicate seenByAll,
       int extentBytes,
-      boolean filtered,
-      boolean cold,
+      boolean lastLevel,
       long run) {
     this.store = store;
-    this.clearHeader = clearHeader;
+    this.clearHeader = value -> format.headers().clear(value, seenByAll);
+    this.compression = new BlockCompression(format.fixedBytes());
     this.maxBytes = extentBytes / PageLayout.PAGE_BYTES * ExtentPages.PAGE_DATA;
-    this.filtered = filtered;
-    this.cold = cold;
+    this.filtered = format.lookups() || !lastLevel;
+    this.cold = format.cold() && lastLevel;
     this.run = run;
   }
 
@@ -95,7 +98,7 @@ final class ExtentWriter {
   private void finishBlock() {
     store.checkNotCancelled();
     int records = block.count();
-    byte[] compressed = BlockCompression.compress(block.finish());
+    byte[] compressed = compression.compress(block.finish());
     draft.blocks.writeBytes(compressed);
     draft.index.addBlock(compressed.length, records, block.lastKey());
   }

@@ -15,7 +15,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.LongPredicate;
 
 /**
  * Changes the shape of one tree on the primary: switches and flushes memtables, compacts, loads and
@@ -237,13 +236,12 @@ final class TreeMaintenance {
   }
 
   private ExtentWriter newWriter(ManifestEntry.State level, long run) {
-    LongPredicate seenByAll = host::isSeenByAll;
     return new ExtentWriter(
         extents,
-        value -> format.headers().clear(value, seenByAll),
+        format,
+        host::isSeenByAll,
         sizes.extentBytes(),
-        format.lookups() || level != ManifestEntry.State.LEVEL_2,
-        format.cold() && level == ManifestEntry.State.LEVEL_2,
+        level == ManifestEntry.State.LEVEL_2,
         run);
   }
 

@@ -4,6 +4,7 @@ import io.polarj.engine.btree.BTree;
 import io.polarj.engine.btree.IndexStore;
 import io.polarj.engine.changebuffer.ChangeBuffer;
 import io.polarj.engine.codec.KeyCodec;
+import io.polarj.engine.codec.RowCodec;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.lsm.LsmTrees;
 import io.polarj.engine.lsm.RecordFormat;
@@ -122,7 +123,7 @@ public final class TableRegistry {
     IndexStore tree =
         IndexStructure.of(def) == IndexStructure.LSM
             ? lsmTrees.open(
-                stored.spaceId(), where.rootPageNo(), where.indexId(), recordFormat(def, index))
+                stored.spaceId(), where.rootPageNo(), where.indexId(), recordFormat(stored, index))
             : new BTree(
                 mtrs,
                 latches,
@@ -133,12 +134,17 @@ public final class TableRegistry {
     return new IndexTree(index, new KeyCodec(def, index), tree, where.builtLsn(), changeBuffer);
   }
 
-  private static RecordFormat recordFormat(TableDef table, IndexDef index) {
+  private static RecordFormat recordFormat(StoredTable stored, IndexDef index) {
     boolean clustered = index.primary();
+    int fixedBytes =
+        clustered
+            ? Version.HEADER + new RowCodec(stored.def().columns(), stored.layout()).fixedBytes()
+            : Version.ENTRY_BYTES;
     return new RecordFormat(
         (value, seenByAll) -> Version.clearHeader(value, clustered, seenByAll),
+        fixedBytes,
         clustered,
-        TableStorage.of(table).cold());
+        TableStorage.of(stored.def()).cold());
   }
 
   public LsmTrees lsmTrees() {

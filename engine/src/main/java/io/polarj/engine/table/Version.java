@@ -20,7 +20,7 @@ final class Version {
   private static final int POINTER = 8;
   private static final int FLAGS = 16;
   private static final int ENTRY_FLAGS = 8;
-  private static final int ENTRY_BYTES = 9;
+  static final int ENTRY_BYTES = 9;
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,7 @@ class StatementCorpusTest {
                                 prepared ? StatementCorpusTest::shortened : line -> line))));
   }
 
+  @Tag("system")
   @TestFactory
   Stream<DynamicTest> lsmTablesGiveTheSameAnswers(@TempDir Path other)
       throws IOException, URISyntaxException {

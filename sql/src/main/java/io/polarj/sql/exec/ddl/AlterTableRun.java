@@ -73,6 +73,7 @@ final class AlterTableRun {
     PartitionAlteration partitions =
         PartitionAlteration.of(edit.table(old.schema(), old.name()), columns, actions, session);
     rules.validatePartitioning(partitions.definition());
+    StorageOptions.requireArchivable(partitions.definition());
     AlterPlan plan =
         new AlterPlan(
             work(alteration, columns, verified, partitions),

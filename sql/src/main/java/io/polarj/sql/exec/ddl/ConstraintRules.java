@@ -60,7 +60,7 @@ record ConstraintRules(
   }
 
   void validatePartitioning(TableDef table) {
-    StorageOptions.requireArchivable(table);
+
     if (Partitioning.of(table) == null) {
       return;
     }

@@ -231,6 +231,7 @@ public final class DdlExecutor {
     TableDef definition = table.withConstraints(constraints);
     defaults.checks(definition, session);
     rules(store).validate(definition, constraints);
+    StorageOptions.requireArchivable(definition);
     TableDef stamped = TableOptions.createdAt(definition, session.statementTime());
     capture().createTable(definition, () -> store.createTable(stamped, waitSeconds));
   }

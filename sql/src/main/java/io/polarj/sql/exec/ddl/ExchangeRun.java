@@ -3,10 +3,13 @@ package io.polarj.sql.exec.ddl;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableChange;
+import io.polarj.engine.schema.Archiving;
 import io.polarj.engine.schema.CheckConstraint;
 import io.polarj.engine.schema.PartitionName;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TableExtension;
+import io.polarj.engine.schema.TableStorage;
 import io.polarj.sql.ast.PartitionAction;
 import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.SqlError;
@@ -80,7 +83,10 @@ record ExchangeRun(Engine engine, SessionContext session, TableDef table, TableD
                 List.<Object>of(
                     i.name().toLowerCase(Locale.ROOT), i.unique(), i.kind(), i.columns()))
             .collect(Collectors.toSet());
-    return List.of(columns, indexes, def.extensions());
+    // The rows keep their storage, which archiving can change at any time.
+    List<TableExtension> extensions =
+        TableStorage.DEFAULT.applyTo(def).withExtension(Archiving.class, null).extensions();
+    return List.of(columns, indexes, extensions);
   }
 
   private static Set<String> checks(TableDef def) {
