@@ -62,9 +62,10 @@ public final class TestServer implements AutoCloseable {
     engine.binlog().turnOn(() -> new BinlogSettings(0, 1L << 30, 1 << 20));
     follower =
         Optional.of(Follower.open(server.context().services(), server.context().engine(), "test"));
-  return this; }
+    return this;
+  }
 
-/** Makes that the default engine. The records of LSM tables then keep moving into extents. */
+  /** Makes that the default engine. The records of LSM tables then keep moving into extents. */
   public TestServer using(IndexStructure structure) {
     globals.define("default_storage_engine", structure.engineName());
     if (structure == IndexStructure.LSM) {
