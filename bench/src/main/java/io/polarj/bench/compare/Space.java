@@ -9,20 +9,6 @@ import java.util.stream.Collectors;
 
 /** The space that one server needs for the benchmark's tables, after it has compacted them. */
 record Space(String server, String engine, long bytes) {
-  /** MyRocks keeps many tables in one file, and reports the sizes of a file's parts. */
-  private static final String ROCKSDB_FILES =
-      """
-      SELECT SUM(DATA_BLOCK_SIZE + INDEX_BLOCK_SIZE + FILTER_BLOCK_SIZE)
-      FROM information_schema.ROCKSDB_SST_PROPS
-      WHERE SST_NAME IN (
-        SELECT SST_NAME FROM information_schema.ROCKSDB_INDEX_FILE_MAP
-        JOIN information_schema.ROCKSDB_DDL USING (COLUMN_FAMILY, INDEX_NUMBER)
-        WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME IN (%s))\
-      """;
-
-  private static final String TABLESPACE_FILES =
-      "SELECT SUM(ALLOCATED_SIZE) FROM information_schema.%s WHERE NAME IN (%s)";
-
   static Space measure(Target target, List<String> tables)
       throws SQLException, InterruptedException {
     return target.call(endpoint -> {
@@ -42,10 +28,21 @@ record Space(String server, String engine, long bytes) {
     });
   }
 
+  /** MyRocks keeps many tables in one file, and reports the sizes of a file's parts. */
   private static String ofRocksDb(Statement statement, List<String> tables) throws SQLException {
     statement.execute("SET GLOBAL rocksdb_force_flush_memtable_now = 1");
     statement.execute("SET GLOBAL rocksdb_compact_cf = 'default'");
-    return value(statement, ROCKSDB_FILES.formatted(list(tables, "'%s'")));
+    return value(
+        statement,
+        """
+        SELECT SUM(DATA_BLOCK_SIZE + INDEX_BLOCK_SIZE + FILTER_BLOCK_SIZE)
+        FROM information_schema.ROCKSDB_SST_PROPS
+        WHERE SST_NAME IN (
+          SELECT SST_NAME FROM information_schema.ROCKSDB_INDEX_FILE_MAP
+          JOIN information_schema.ROCKSDB_DDL USING (COLUMN_FAMILY, INDEX_NUMBER)
+          WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME IN (%s))\
+        """
+            .formatted(list(tables, "'%s'")));
   }
 
   private static String ofTablespaces(Statement statement, List<String> tables)
@@ -56,7 +53,9 @@ record Space(String server, String engine, long bytes) {
     boolean mariadb = value(statement, "SELECT VERSION()").contains("MariaDB");
     String view = mariadb ? "INNODB_SYS_TABLESPACES" : "INNODB_TABLESPACES";
     return value(
-        statement, TABLESPACE_FILES.formatted(view, list(tables, "CONCAT(DATABASE(), '/%s')")));
+        statement,
+        "SELECT SUM(ALLOCATED_SIZE) FROM information_schema.%s WHERE NAME IN (%s)"
+            .formatted(view, list(tables, "CONCAT(DATABASE(), '/%s')")));
   }
 
   private static String list(List<String> tables, String pattern) {

@@ -2,7 +2,6 @@ package io.polarj.engine.instance;
 
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.schema.IndexDef;
-import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;

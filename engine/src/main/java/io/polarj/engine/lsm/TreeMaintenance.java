@@ -131,11 +131,15 @@ final class TreeMaintenance {
 
   /** Flushes the records that the memtables have now. */
   void flushAll() {
-    int memtables = levels.shape().memtables().size();
-    for (int i = 0; i < memtables; i++) {
-      flush(true);
-    }
-    release();
+    exclusively(
+        flushing,
+        () -> {
+          int memtables = levels.shape().memtables().size();
+          for (int i = 0; i < memtables; i++) {
+            flush(true);
+          }
+          return release();
+        });
   }
 
   private boolean flush(boolean force) {
@@ -277,14 +281,16 @@ final class TreeMaintenance {
 
   /** Frees the retired entries that no other node may need. Returns whether there were any. */
   boolean release() {
-    return !levels.shape().retired().isEmpty()
-        && exclusively(
-            releasing,
-            () -> {
-              List<ManifestEntry> unused = retiredUpTo(host.remoteHorizon());
-              unused.forEach(this::releaseEntry);
-              return !unused.isEmpty();
-            });
+    return exclusively(
+        releasing,
+        () -> {
+          if (levels.shape().retired().isEmpty()) {
+            return false;
+          }
+          List<ManifestEntry> unused = retiredUpTo(host.remoteHorizon());
+          unused.forEach(this::releaseEntry);
+          return !unused.isEmpty();
+        });
   }
 
   private synchronized List<ManifestEntry> retiredUpTo(long lsn) {
