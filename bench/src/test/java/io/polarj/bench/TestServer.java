@@ -84,6 +84,10 @@ public final class TestServer implements AutoCloseable {
     return this;
   }
 
+  public int port() {
+    return port;
+  }
+
   public Endpoint endpoint(String database) {
     return new Endpoint("jdbc:mariadb://127.0.0.1:" + port + "/" + database, "root", "", true);
   }

@@ -31,6 +31,8 @@ class BackupClusterTest {
   private static final String CHECKSUM =
       "SELECT CONCAT(COUNT(*), ' ', SUM(CRC32(CONCAT(id, note)))) FROM app.";
 
+  private static final String GTIDS = "SELECT @@gtid_executed";
+
   @TempDir Path root;
 
   @Test
@@ -41,7 +43,9 @@ class BackupClusterTest {
   /** {@code access} holds the settings that the target needs. */
   static void restoreBeforeDrop(Path root, String target, String access) throws Exception {
     String cold = "\ncold.target = " + target + "-cold\n";
-    Path data = configure(root.resolve("data"), access + "backup.archive = " + target + cold);
+    Path data =
+        configure(root.resolve("data"), access + "binlog = on\nbackup.archive = " + target + cold);
+    String gtids;
     Instant beforeDrop;
     String orders;
     String newer;
@@ -57,6 +61,7 @@ class BackupClusterTest {
         sql.run("INSERT INTO orders (note) VALUES ('very last')");
         orders = sql.run(CHECKSUM + "orders");
         newer = sql.run(CHECKSUM + "newer");
+        gtids = sql.run(GTIDS);
         beforeDrop = Instant.now();
         await().until(() -> System.currentTimeMillis() > beforeDrop.toEpochMilli());
         sql.run("DROP TABLE orders");
@@ -75,7 +80,9 @@ class BackupClusterTest {
     Directories.delete(data);
 
     Path restored =
-        access.isEmpty() ? root.resolve("restored") : configure(root.resolve("restored"), access);
+        access.isEmpty()
+            ? root.resolve("restored")
+            : configure(root.resolve("restored"), access + "binlog = on");
     tool(restored, "restore", "--from", target, "--until", beforeDrop.toString()).done();
     Files.writeString(
         restored.resolve(Settings.FILE),
@@ -91,8 +98,17 @@ class BackupClusterTest {
         assertThat(node.run(CHECKSUM + "newer")).isEqualTo(newer);
       }
       sql.run("INSERT INTO orders (note) VALUES ('after the restore')");
+      assertForked(gtids, sql.run(GTIDS));
     }
     tool(restored, "check", "--volume", "db").done();
+  }
+
+  /** A copy has the original's GTIDs, and its one new transaction has a UUID of its own. */
+  private static void assertForked(String original, String copy) {
+    assertThat(copy.split(",\n", -1))
+        .hasSize(2)
+        .contains(original)
+        .anyMatch(set -> set.endsWith(":1"));
   }
 
   private static void backUpUnderLoad(EmbeddedPolarJ cluster, Path data) throws Exception {
@@ -118,7 +134,7 @@ class BackupClusterTest {
     Path data =
         configure(
             root.resolve("data"),
-            "backup.archive = " + target + "\ncold.target = " + root.resolve("cold"));
+            "binlog = on\nbackup.archive = " + target + "\ncold.target = " + root.resolve("cold"));
     String port;
     try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(data);
         SqlSession parent = SqlSession.open(cluster.jdbcUrl("app"))) {
@@ -126,6 +142,7 @@ class BackupClusterTest {
       fill(parent, "orders");
       String original = parent.run(CHECKSUM + "orders");
       parent.run(EVENT);
+      String gtids = parent.run(GTIDS);
       parent.run("BEGIN", "DELETE FROM orders WHERE id > 1");
       tool(data, "branch", "create", "trial", "--port", port).done();
       parent.run("COMMIT");
@@ -133,6 +150,7 @@ class BackupClusterTest {
           .containsExactly("ON", "OFF");
       assertThat(onPort(port, CHECKSUM + "orders")).isEqualTo(original);
       onPort(port, "UPDATE app.orders SET note = 'branch'");
+      assertForked(gtids, onPort(port, GTIDS));
       assertThat(parent.run("SELECT note FROM orders")).isEqualTo("first");
 
       assertThat(tool(data, "branch", "create", "trial", "--port", port).err()).contains("exists");

@@ -49,7 +49,7 @@ class StandbyClusterTest {
     void configure(String settings) throws IOException {
       Files.writeString(
           data.resolve(Settings.FILE),
-          Tool.SMALL + "user.root.password = " + PASSWORD + "\n" + settings);
+          Tool.SMALL + "binlog = on\nuser.root.password = " + PASSWORD + "\n" + settings);
     }
 
     void up(int readers, Site source) throws IOException {
@@ -136,6 +136,7 @@ class StandbyClusterTest {
           .contains("stays primary");
       west.tool("standby", "switchover").done();
       assertFollows(east, west, 5);
+      assertThat(binlogStatus(east)).isEqualTo(binlogStatus(west)).doesNotContain(",");
 
       // A clean shutdown ships the whole log, so the former primary follows without a copy.
       west.close();
@@ -145,8 +146,26 @@ class StandbyClusterTest {
       west.up(1, east);
       assertThat(progress).noneMatch(step -> step.contains("base copy"));
       assertFollows(west, east, 7);
+      assertThat(binlogStatus(west))
+          .as("a forced promotion takes a new UUID")
+          .isEqualTo(binlogStatus(east))
+          .startsWith("binlog.100001")
+          .contains(",");
 
       assertRemovalUnblocksCommits(east, west);
+    }
+  }
+
+  private static String binlogStatus(Site site) throws SQLException {
+    try (Connection connection = connect(site.port);
+        Statement statement = connection.createStatement();
+        ResultSet status = statement.executeQuery("SHOW BINARY LOG STATUS")) {
+      assertThat(status.next()).isTrue();
+      return status.getString("File")
+          + " "
+          + status.getLong("Position")
+          + " "
+          + status.getString("Executed_Gtid_Set");
     }
   }
 

@@ -22,6 +22,11 @@ public interface Binlog {
     return List.of();
   }
 
+  /** Like {@link #files}, but a replica without a lease returns those that it last saw. */
+  default List<BinlogFile> knownFiles() {
+    return enabled() ? files() : List.of();
+  }
+
   /** The current state of a file, or null if there is none with that number. */
   default BinlogFile file(long number) {
     return null;

@@ -1,7 +1,6 @@
 package io.polarj.engine.binlog;
 
 import io.polarj.engine.api.BinlogEvent;
-import io.polarj.engine.api.BinlogFile;
 import io.polarj.engine.api.BinlogSettings;
 import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.dictionary.Dictionary;
@@ -223,11 +222,9 @@ public final class PrimaryBinlog extends StoredBinlog {
     return findings;
   }
 
-  /** The values for SHOW STATUS. */
+  /** The values for SHOW STATUS. Reads no page. */
   public Map<String, Long> counters() {
-    return enabled()
-        ? Map.of("Polarj_binlog_bytes", files().stream().mapToLong(BinlogFile::sizeBytes).sum())
-        : Map.of();
+    return enabled() ? Map.of("Polarj_binlog_bytes", publisher.totalBytes()) : Map.of();
   }
 
   @Override

@@ -17,7 +17,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Moves committed transactions from undo to the files of the binary log, in commit order, and
- * creates and removes those files. The caller serializes all calls except {@link #newest}.
+ * creates and removes those files. The caller serializes the calls that are not marked as
+ * thread-safe.
  *
  * <p>The row of the newest file names the last commit that the log contains, so a transaction is
  * published exactly once, whatever interrupts the work. After an exception, {@link #reload}
@@ -42,6 +43,7 @@ final class Publisher {
   private BinlogIndex.History history;
   private FileAppender appender;
   private volatile StoredFile newest;
+  private volatile long totalBytes;
 
   Publisher(
       Kernel kernel, Transactions transactions, Dictionary dictionary, BooleanSupplier stopping) {
@@ -61,6 +63,11 @@ final class Publisher {
   /** The durable state of the newest file, or null. Thread-safe. */
   StoredFile newest() {
     return newest;
+  }
+
+  /** The size of all files at the last check of their expiry. Thread-safe. */
+  long totalBytes() {
+    return totalBytes;
   }
 
   void reload() {
@@ -275,14 +282,16 @@ final class Publisher {
     for (StoredFile stored : files) {
       bytes += stored.file().sizeBytes();
     }
+    totalBytes = bytes;
     while (files.size() > 1) {
       BinlogFile oldest = files.getFirst().file();
       // A consumer must be able to finish a transaction that alone exceeds the limit.
-      boolean tooLarge = bytes > settings.maxBytes() && files.size() > 2;
+      boolean tooLarge = totalBytes > settings.maxBytes() && files.size() > 2;
       if (!tooLarge && oldest.modifiedMillis() >= oldestKept) {
         return;
       }
       bytes -= oldest.sizeBytes();
+      totalBytes = bytes;
       removeOldest();
     }
   }

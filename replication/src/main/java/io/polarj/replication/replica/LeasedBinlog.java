@@ -12,10 +12,13 @@ import java.util.function.Function;
 /** The binary log of a replica, which is read under the lease like rows. Thread-safe. */
 final class LeasedBinlog implements Binlog {
   private final Engine engine;
+  private final ServingGate gate;
+  private volatile List<BinlogFile> knownFiles = List.of();
 
   /** {@code engine} begins {@link LeasedTransaction}s. */
-  LeasedBinlog(Engine engine) {
+  LeasedBinlog(Engine engine, ServingGate gate) {
     this.engine = engine;
+    this.gate = gate;
   }
 
   private <T> T leased(Function<Binlog, T> read) {
@@ -39,6 +42,14 @@ final class LeasedBinlog implements Binlog {
   @Override
   public List<BinlogFile> files() {
     return leased(Binlog::files);
+  }
+
+  @Override
+  public List<BinlogFile> knownFiles() {
+    if (gate.open()) {
+      knownFiles = files();
+    }
+    return knownFiles;
   }
 
   @Override

@@ -41,12 +41,13 @@ final class LeasedEngine implements ReadOnlyEngine {
   private final Runnable close;
   private final Catalog catalog = new CurrentCatalog();
   private final Statistics statistics = new CurrentStatistics();
-  private final Binlog binlog = new LeasedBinlog(this);
+  private final Binlog binlog;
 
   LeasedEngine(
       ServingGate gate, ReplicaApplier applier, ConsistentReads consistentReads, Runnable close) {
     this.current = applier::instance;
     this.gate = gate;
+    this.binlog = new LeasedBinlog(this, gate);
     this.applier = applier;
     this.consistentReads = consistentReads;
     this.close = close;

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The settings that a backup carries: sizes only, and no secrets, paths or addresses. */
+/**
+ * The settings that a backup carries: sizes and the binary log, but no secrets, paths or addresses.
+ */
 public final class SourceSettings {
   private static final List<Setting<?>> KEPT =
       List.of(
@@ -28,6 +30,11 @@ public final class SourceSettings {
     Map<String, String> values = new TreeMap<>();
     KEPT.forEach(setting -> values.put(setting.name(), settings.text(setting)));
     values.put(Keys.VOLUME_SIZE.name(), String.valueOf(volumeBytes));
+    // A restored cluster would otherwise remove its binary log. Release 0.2 knows none of these.
+    if (settings.get(Keys.BINLOG)) {
+      List.of(Keys.BINLOG, Keys.BINLOG_RETENTION, Keys.BINLOG_SIZE_MAX)
+          .forEach(setting -> values.put(setting.name(), settings.text(setting)));
+    }
     return values;
   }
 
@@ -52,7 +59,7 @@ public final class SourceSettings {
     values.put(Keys.VOLUME_SIZE.name(), mebibytes(Math.ceilDiv(volume, chunk) * chunk));
     values.put(Keys.DISK_SIZE.name(), mebibytes(disk));
     StringBuilder text =
-        new StringBuilder("# Sizes of the cluster that the backup was taken from.\n");
+        new StringBuilder("# Settings of the cluster that the backup was taken from.\n");
     values.forEach((name, value) -> text.append(name).append(" = ").append(value).append('\n'));
     return text.toString();
   }

@@ -518,6 +518,7 @@ public enum SqlError {
       1366, "HY000", "Incorrect %s value: '%s' for column '%s' at row %d"),
   NO_BINARY_LOGGING(1381, "HY000", "You are not using binary logging"),
   SOURCE_FATAL_ERROR_READING_BINLOG(1236, "HY000", "%s"),
+  BINLOG_LOGGING_IMPOSSIBLE(1598, "HY000", "Binary logging not possible. Message: %s."),
   UNKNOWN_TARGET_BINLOG(1373, "HY000", "Target log not found in binlog index"),
   ERROR_WHEN_EXECUTING_COMMAND(1220, "HY000", "Error when executing command %s: %s"),
   BINLOG_UNSAFE_SYSTEM_FUNCTION(

@@ -49,16 +49,17 @@ public final class SessionBinlog {
 
   /** Gives a variable of the log its value. Only with {@code exact} does this wait for the log. */
   VariableValues report(VariableValues stored, SystemVariable<?> variable, boolean exact) {
-    if (variable == BinlogVariables.LOG_BIN) {
-      return stored.with(BinlogVariables.LOG_BIN, log().enabled());
-    }
-    if (variable == BinlogVariables.GTID_MODE) {
-      return stored.with(BinlogVariables.GTID_MODE, log().enabled() ? "ON" : "OFF");
-    }
-    List<BinlogFile> files = log().files();
+    List<BinlogFile> files = log().knownFiles();
     if (files.isEmpty()) {
       return stored;
     }
+    if (variable == BinlogVariables.LOG_BIN) {
+      return stored.with(BinlogVariables.LOG_BIN, true);
+    }
+    if (variable == BinlogVariables.GTID_MODE) {
+      return stored.with(BinlogVariables.GTID_MODE, "ON");
+    }
+
     if (variable == BinlogVariables.GTID_PURGED) {
       return stored.with(
           BinlogVariables.GTID_PURGED, GtidSet.ofCounts(files.getFirst().previous()).toString());

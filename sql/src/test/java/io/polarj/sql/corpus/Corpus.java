@@ -54,7 +54,7 @@ final class Corpus {
           throw new IllegalStateException("The mysqld on the PATH is not MySQL 8.4");
         }
       }
-      loadTimeZone(statement);
+      loadTimeZone(mysql);
       return mysql;
     } catch (SQLException | RuntimeException e) {
       mysql.close();
@@ -63,6 +63,13 @@ final class Corpus {
   }
 
   /** A new MySQL server knows no named zone. This copies the JDK's rules from 1970 to 2037. */
+  static void loadTimeZone(PrivateMysql mysql) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(mysql.url("mariadb"));
+        Statement statement = connection.createStatement()) {
+      loadTimeZone(statement);
+    }
+  }
+
   private static void loadTimeZone(Statement mysql) throws SQLException {
     mysql.execute("INSERT INTO mysql.time_zone VALUES (1, 'N')");
     mysql.execute("INSERT INTO mysql.time_zone_name VALUES ('" + NAMED_ZONE + "', 1)");

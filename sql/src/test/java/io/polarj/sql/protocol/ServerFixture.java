@@ -16,6 +16,7 @@ import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.SessionRegistry;
 import io.polarj.sql.session.SessionServices;
 import io.polarj.sql.spill.MemoryPool;
+import io.polarj.sql.variable.BinlogVariables;
 import io.polarj.sql.variable.GlobalVariables;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -136,6 +137,11 @@ public final class ServerFixture implements AutoCloseable {
 
   public PrimaryEngine engine() {
     return engine;
+  }
+
+  /** Call it before the first statement. The database "test" is not in the log. */
+  public void turnOnBinlog() {
+    engine.binlog().turnOn(() -> BinlogVariables.limits(services.globals().values()));
   }
 
   public int port() {

@@ -61,6 +61,14 @@ public final class ChangeCapture {
         && session.variable(BinlogVariables.SQL_LOG_BIN);
   }
 
+  /** Refuses a change that has no events, unless the session is not being logged. */
+  public void requireUnlogged(String change) {
+    if (logs()) {
+      throw SqlError.BINLOG_LOGGING_IMPOSSIBLE.with(
+          change + " have no events. Run them after SET sql_log_bin = 0");
+    }
+  }
+
   /** Null if the table's changes are not logged. */
   public RowEvents rows(TableDef table, Transaction transaction) {
     return logs() && !table.temporary() ? new RowEvents(table, transaction) : null;
@@ -142,13 +150,30 @@ public final class ChangeCapture {
           long first = Long.parseUnsignedLong(table.options().getOrDefault("AUTO_INCREMENT", "0"));
           StatementText text =
               new StatementText(
-                  new CreateStatements(engine.catalog(), session).createTable(table, first),
+                  new CreateStatements(engine.catalog(), session)
+                      .createTable(permanent(table), first),
                   new LexerOptions(
                       session.sqlMode(SqlMode.ANSI_QUOTES), false, ConnectionCharsets.UTF8));
           TableClauses.rewrite(text);
           return text.toString();
         },
         create);
+  }
+
+  /**
+   * The definition of CREATE TABLE ... LIKE still has the id of its model, which may be temporary.
+   */
+  private static TableDef permanent(TableDef table) {
+    return new TableDef(
+        0,
+        0,
+        table.schema(),
+        table.name(),
+        table.columns(),
+        table.indexes(),
+        table.options(),
+        table.constraints(),
+        table.extensions());
   }
 
   /** Drops a table. Its children may be dropped only by the next step of the statement. */

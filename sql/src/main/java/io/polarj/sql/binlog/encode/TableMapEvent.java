@@ -85,7 +85,7 @@ final class TableMapEvent {
     } else {
       field(SIMPLE_PRIMARY_KEY, key, (field, part) -> field.packed(part.column()));
     }
-    flags(COLUMN_VISIBILITY, columns, column -> true);
+    flags(COLUMN_VISIBILITY, columns, column -> !column.invisible());
   }
 
   private List<ColumnDef> having(Predicate<ColumnFormat> test) {

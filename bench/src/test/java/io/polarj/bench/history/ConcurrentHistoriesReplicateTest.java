@@ -1,0 +1,62 @@
+package io.polarj.bench.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.bench.TestServer;
+import io.polarj.sql.reference.PrivateReplica;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Generated histories run concurrently on PolarJ, and a MySQL replica must end with the same
+ * contents. {@code -Dpolarj.seed=N} selects other ones.
+ */
+@Tag("system")
+class ConcurrentHistoriesReplicateTest {
+  private static final long FIRST_SEED = Long.getLong("polarj.seed", 1);
+  private static final int ROUNDS = Boolean.getBoolean("polarj.campaign") ? 50 : 1;
+  private static final int HISTORIES_PER_ROUND = 20;
+
+  @Test
+  void aMysqlReplicaHasTheSameContents(@TempDir Path directory) throws Exception {
+    try (PrivateReplica replica = PrivateReplica.start();
+        TestServer server = new TestServer(directory).withBinlog();
+        ExecutorService threads = Executors.newCachedThreadPool()) {
+      replica.follow(server.port());
+      List<Sandbox> sandboxes =
+          Stream.generate(() -> new Sandbox(server.endpoint("").url() + "?user=root"))
+              .limit(HISTORIES_PER_ROUND)
+              .toList();
+      for (int round = 0; round < ROUNDS; round++) {
+        long first = FIRST_SEED + (long) round * HISTORIES_PER_ROUND;
+        List<Future<Recording>> histories = new ArrayList<>();
+        for (Sandbox sandbox : sandboxes) {
+          long seed = first + histories.size();
+          histories.add(threads.submit(() -> generate(seed, sandbox)));
+        }
+        for (Future<Recording> history : histories) {
+          assertThat(history.get().steps()).isNotEmpty();
+        }
+        assertThat(replica.differences(server.port())).as("seeds from %d", first).isEmpty();
+      }
+      for (Sandbox sandbox : sandboxes) {
+        sandbox.close();
+      }
+    }
+  }
+
+  private static Recording generate(long seed, Sandbox sandbox) throws SQLException {
+    Recording history = new Recording(sandbox);
+    HistoryKind.of(seed).generate(seed, history);
+    return history;
+  }
+}
