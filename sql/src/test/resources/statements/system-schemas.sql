@@ -59,6 +59,14 @@ SHOW COLUMNS FROM mysql.role_edges;
 = WITH_ADMIN_OPTION | enum('N','Y') | NO |  | N | 
 SHOW COLUMNS FROM information_schema.KEYWORDS LIKE 'none';
 = Field | Type | Null | Key | Default | Extra
+CHECK TABLE mysql.db;
+= Table | Op | Msg_type | Msg_text
+= mysql.db | check | status | OK
+CREATE TEMPORARY TABLE edges LIKE mysql.role_edges;
+= rows 0
+SELECT COUNT(to_user) FROM edges;
+= COUNT(to_user)
+= 0
 DESCRIBE system_schemas_absent.t;
 = error 1049 42000: Unknown database 'system_schemas_absent'
 SELECT plugin_type FROM information_schema.plugins WHERE plugin_name = 'caching_sha2_password';

@@ -124,6 +124,9 @@ final class ProxyTest {
         Statement statement = session.connection().createStatement()) {
       session.run("SET PERSIST group_concat_max_len = 2048");
       List<String> values = new ArrayList<>();
+      try (ResultSet followers = statement.executeQuery("SHOW SLAVE HOSTS")) {
+        assertThat(followers.next()).isFalse();
+      }
       try (ResultSet replicas = statement.executeQuery("SHOW REPLICAS")) {
         while (replicas.next()) {
           try (SqlSession replica =

@@ -10,7 +10,10 @@ import java.util.stream.Stream;
 final class ShowReplicas {
   private ShowReplicas() {}
 
-  /** {@code legacyNames} selects the column names of SHOW SLAVE HOSTS. */
+  /**
+   * {@code legacyNames} selects SHOW SLAVE HOSTS. That form omits the read replicas, because
+   * Percona Toolkit waits for each listed host to reach a position in the binary log.
+   */
   static ShowTable table(List<ConnectedReplica> replicas, Session session, boolean legacyNames) {
     ShowTable table =
         new ShowTable()
@@ -23,7 +26,7 @@ final class ShowReplicas {
         session.services().sessions().replicas().stream()
             .map(each ->
                 new ConnectedReplica(each.serverId(), each.host(), each.port(), each.uuid()));
-    Stream.concat(replicas.stream(), consumers)
+    Stream.concat(legacyNames ? Stream.empty() : replicas.stream(), consumers)
         .sorted(Comparator.comparingLong(ConnectedReplica::serverId))
         .forEach(replica ->
             table.row(

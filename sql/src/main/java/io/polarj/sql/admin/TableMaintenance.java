@@ -18,6 +18,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.catalog.StoredViews;
+import io.polarj.sql.catalog.SystemTables;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
@@ -69,6 +70,8 @@ final class TableMaintenance {
           result.row(full, named, "Error", problem);
         }
         result.row(full, named, "status", problem == null ? "OK" : "Operation failed");
+      } else if (SystemTables.declared(name.schema(), name.name()) != null) {
+        result.row(full, named, "status", "OK"); // Its rows are computed, so nothing is stored.
       } else if (table == null) {
         result.row(full, named, "Error", "Table '" + full + "' doesn't exist");
         result.row(full, named, "status", "Operation failed");

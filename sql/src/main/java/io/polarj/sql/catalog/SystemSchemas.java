@@ -1,6 +1,7 @@
 package io.polarj.sql.catalog;
 
 import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.type.Collations;
 import java.util.List;
 import java.util.Locale;
@@ -31,9 +32,13 @@ public final class SystemSchemas {
         : Collation.DEFAULT;
   }
 
-  /** The TABLE_TYPE of a schema's tables. Those of sys have no query that a tool could read. */
-  static String tableType(String schema) {
-    return schema.equals(INFORMATION_SCHEMA) || schema.equals(SYS) ? "SYSTEM VIEW" : "BASE TABLE";
+  /** TABLE_TYPE as in MySQL, by which tools decide whether to copy or check a table. */
+  static String tableType(TableDef table) {
+    return switch (table.schema()) {
+      case INFORMATION_SCHEMA -> "SYSTEM VIEW";
+      case SYS -> table.name().equals("sys_config") ? "BASE TABLE" : "VIEW";
+      default -> "BASE TABLE";
+    };
   }
 
   /** The ENGINE that a system schema's tables report, or null. */

@@ -36,7 +36,7 @@ final class TableStatus {
   }
 
   private static Row withoutData(TableDef table) {
-    Row row = named(table.schema(), table.name(), SystemSchemas.tableType(table.schema()));
+    Row row = named(table.schema(), table.name(), SystemSchemas.tableType(table));
     Stream.of("TABLE_ROWS", "AVG_ROW_LENGTH", "DATA_LENGTH", "MAX_DATA_LENGTH", "INDEX_LENGTH")
         .forEach(size -> row.and(size, 0));
     return row.and("DATA_FREE", 0)

@@ -85,6 +85,7 @@ final class CompatibilityVariables {
           readOnly("lower_case_file_system", GLOBAL, TEXT, "OFF"),
           readOnly("system_time_zone", GLOBAL, TEXT, systemTimeZone()),
           readOnly("performance_schema", GLOBAL, BOOLEAN, true),
+          readOnly("disabled_storage_engines", GLOBAL, TEXT, ""),
           readOnly("have_ssl", GLOBAL, TEXT, "DISABLED"),
           readOnly("have_openssl", GLOBAL, TEXT, "DISABLED"),
           readOnly("have_profiling", GLOBAL, TEXT, "NO"),

@@ -78,6 +78,16 @@ class SystemTablesOnMysqlTest {
   }
 
   @Test
+  void tablesHaveTheSameType() throws SQLException {
+    String query =
+        "SELECT CONCAT_WS(' ', table_schema, table_name, table_type) FROM information_schema.tables"
+            + MYSQL_TABLES;
+    assertThat(values(own, query))
+        .isNotEmpty()
+        .containsExactlyInAnyOrderElementsOf(values(reference, query));
+  }
+
+  @Test
   void tablesOfMysqlHaveTheSamePrimaryKeys() throws SQLException {
     String query =
         """

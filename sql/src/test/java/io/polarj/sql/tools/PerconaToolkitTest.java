@@ -51,11 +51,12 @@ class PerconaToolkitTest {
         tool("pt-online-schema-change")
             .run(
                 "--no-version-check",
+                "--recursion-method=none",
                 "--execute",
                 "--chunk-size=100",
                 "--alter=ADD extra INT DEFAULT 2",
                 "--alter-foreign-keys-method=rebuild_constraints",
-                "D=altered,t=parent");
+                "h=127.0.0.1,P=" + server.port() + ",D=altered,t=parent");
     assertThat(printed).contains("Successfully altered");
     assertThat(sql("SELECT SUM(extra), SUM(name) FROM altered.parent")).isEqualTo("1000\t125250\n");
     assertThat(sql("SHOW CREATE TABLE altered.child")).contains("REFERENCES `parent`");
@@ -70,7 +71,11 @@ class PerconaToolkitTest {
     }
     sql("UPDATE other.parent SET name = 'changed' WHERE id = 321");
     tool("pt-table-checksum")
-        .run("--no-version-check", "--chunk-size=100", "--databases=one,same,other");
+        .run(
+            "--no-version-check",
+            "--recursion-method=none",
+            "--chunk-size=100",
+            "--databases=one,same,other");
     String differences =
         """
         SELECT b.db, SUM(b.this_cnt), SUM(a.this_crc <> b.this_crc)

@@ -29,6 +29,7 @@ import io.polarj.sql.ast.Statement.Truncate;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.binlog.capture.ChangeCapture;
 import io.polarj.sql.catalog.SystemSchemas;
+import io.polarj.sql.catalog.SystemTables;
 import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.program.TableTriggers;
@@ -250,7 +251,14 @@ public final class DdlExecutor {
    * names.
    */
   private void createTableLike(CreateTableLike create) {
-    TableDef like = TableTriggers.NONE.attachTo(existing(create.like()));
+    TableName source = create.like().qualified(session.currentSchema());
+    TableDef system = SystemTables.declared(source.schema(), source.name());
+    TableDef like =
+        system != null
+            ? system.withOptions(
+                TableOptions.withCollation(
+                    Map.of(), TableOptions.collation(system, engine.catalog())))
+            : TableTriggers.NONE.attachTo(existing(create.like()));
     String schema = schema(create.name());
     if (!absent(store(create.temporary()), schema, create.name().name(), create.ifNotExists())) {
       return;
