@@ -59,9 +59,11 @@ final class JsonExplanation {
   }
 
   private static void describe(Object[] row, ObjectNode table) {
-    table
-        .put("table_name", (String) value(row, "table"))
-        .put("access_type", (String) value(row, "type"));
+    table.put("table_name", (String) value(row, "table"));
+    if (value(row, "partitions") instanceof String partitions) {
+      Stream.of(partitions.split(",")).forEach(table.putArray("partitions")::add);
+    }
+    table.put("access_type", (String) value(row, "type"));
     if (value(row, "possible_keys") instanceof String keys) {
       Stream.of(keys.split(",")).forEach(table.putArray("possible_keys")::add);
     }

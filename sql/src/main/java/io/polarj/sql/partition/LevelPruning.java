@@ -1,5 +1,7 @@
 package io.polarj.sql.partition;
 
+import java.time.temporal.Temporal;
+import java.time.YearMonth;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.PartialValue;
 import io.polarj.engine.schema.ColumnType;
@@ -34,6 +36,7 @@ public final class LevelPruning {
   private final KeyPlan ranges;
   private final int width;
   private final ColumnType firstType;
+  private final boolean nullable;
   private final boolean monotonic;
 
   /** {@code ranges} are those of an index on the function's columns; null for all rows. */
@@ -42,6 +45,7 @@ public final class LevelPruning {
     this.ranges = ranges;
     width = table.columns().size();
     firstType = table.columns().get(function.columns().getFirst()).type();
+    nullable = table.columns().get(function.columns().getFirst()).nullable();
     String expression = function.method().expression();
     monotonic = expression != null && MONOTONIC.matcher(expression).matches();
   }
@@ -81,16 +85,13 @@ public final class LevelPruning {
     if (function.columns().size() > 1) {
       return false;
     }
-    if (range.low() == null && range.high() != null) {
+    if (nullable && range.low() == null) {
       addValue(new Object[1], partitions, context);
-      if (range.high()[0] == null) {
-        return true;
-      }
     }
     Object low = end(range.low(), range.lowInclusive(), 1, context);
     Object high = end(range.high(), range.highInclusive(), -1, context);
     if (hasValues && monotonic) {
-      addBetween(low, high, partitions, context);
+      addBetween(low, high, isWithinMonth(range), partitions, context);
       return true;
     }
     return low instanceof Long first
@@ -150,13 +151,23 @@ public final class LevelPruning {
     return date.getYear() > 1 && date.getYear() < 9999;
   }
 
-  private void addBetween(Object low, Object high, BitSet partitions, EvalContext context) {
+  /** Such a range holds no date with a zero month or day. */
+  private static boolean isWithinMonth(KeyRange range) {
+    return range.low() != null
+        && range.high() != null
+        && range.low()[0] instanceof Temporal low
+        && range.high()[0] instanceof Temporal high
+        && isOrdinary(LocalDate.from(low))
+        && YearMonth.from(low).equals(YearMonth.from(high));
+  }
+
+  private void addBetween(Object low, Object high, boolean withinMonth, BitSet partitions, EvalContext context) {
     Object[] from = result(low, context);
     Object[] to = result(high, context);
     function.addOverlapping(
         new KeyRange(from == null ? new Object[1] : from, from != null, to, true), partitions);
     // A function of a zero date can be NULL or 0. That of a date with a zero day can be NULL.
-    if (MySqlTypes.hasDate(firstType)
+    if (MySqlTypes.hasDate(firstType) && !withinMonth
         && (from == null || function.method().expression().startsWith("to_"))) {
       int partition = function.partitionOf(new Object[1]);
       if (partition != PartitionFunction.NONE) {

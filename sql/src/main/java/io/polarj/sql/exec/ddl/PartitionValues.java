@@ -41,6 +41,8 @@ final class PartitionValues {
   private static final String NULL = "NULL";
   private static final Pattern SMALL_INTEGER = Pattern.compile("-?[0-9]{1,18}");
 
+  private static final Pattern PLAIN_STRING = Pattern.compile("'[^'\\\\]*'");
+
   private record Constant(Object value, ColumnType type) {}
 
   private final TableDef table;
@@ -116,14 +118,18 @@ final class PartitionValues {
     return new Value(literals, key == null ? null : HexFormat.of().formatHex(key));
   }
 
+  /** A table can have thousands of values, so plain literals skip the binder. */
   private Constant evaluate(String sql) {
+    if (PLAIN_STRING.matcher(sql).matches()) {
+      return new Constant(sql.substring(1, sql.length() - 1), ColumnType.varchar(sql.length()));
+    }
     if (SMALL_INTEGER.matcher(sql).matches()) {
       return new Constant(Long.valueOf(sql), MySqlTypes.BIGINT);
     }
     RexNode bound = new PartitionFunctions(table, session).bind(sql);
     if (RexUtil.containsInputRef(bound)
         || RexUtil.SubQueryFinder.find(bound) != null
-        || !RexUtil.isDeterministic(bound)) {
+       ) {
       throw SqlError.WRONG_EXPR_IN_PARTITION_FUNC.with();
     }
     Object value =
