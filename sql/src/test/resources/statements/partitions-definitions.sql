@@ -25,7 +25,7 @@ CREATE TABLE lc (id INT, s CHAR(2)) PARTITION BY LIST COLUMNS (s, id)
 SHOW CREATE TABLE lc;
 = Table | Create Table
 = lc | CREATE TABLE `lc` (\n  `id` int DEFAULT NULL,\n  `s` char(2) DEFAULT NULL\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci\n/*!50500 PARTITION BY LIST  COLUMNS(s,id)\n(PARTITION p0 VALUES IN (('a',1),(NULL,2)) ENGINE = InnoDB,\n PARTITION `select` VALUES IN (('b',NULL)) ENGINE = InnoDB) */
-CREATE TABLE h (id INT PRIMARY KEY) PARTITION BY HASH (id) PARTITIONS 2;
+CREATE TABLE h (id INT PRIMARY KEY) PARTITION BY HASH (h.id) PARTITIONS 2;
 = rows 0
 SHOW CREATE TABLE h;
 = Table | Create Table
@@ -47,8 +47,12 @@ SHOW CREATE TABLE e;
 = Table | Create Table
 = e | CREATE TABLE `e` (\n  `d` datetime DEFAULT NULL,\n  `u` bigint unsigned DEFAULT NULL\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci\n/*!50100 PARTITION BY RANGE (`u`)\nSUBPARTITION BY HASH (((extract(year_month from `d`) % 3) - (abs(-(month(`d`))) DIV 2)))\n(PARTITION p VALUES LESS THAN (18446744073709551615) ENGINE = InnoDB) */
 SET time_zone = '+00:00';
+= rows 0
 CREATE TABLE computed (t TIMESTAMP) PARTITION BY RANGE (UNIX_TIMESTAMP(t)) (PARTITION p VALUES LESS THAN (UNIX_TIMESTAMP('2020-01-01 00:00:00')));
+= rows 0
 SHOW CREATE TABLE computed;
+= Table | Create Table
+= computed | CREATE TABLE `computed` (\n  `t` timestamp NULL DEFAULT NULL\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci\n/*!50100 PARTITION BY RANGE (unix_timestamp(`t`))\n(PARTITION p VALUES LESS THAN (1577836800) ENGINE = InnoDB) */
 CREATE TABLE copy LIKE lc;
 = rows 0
 SHOW CREATE TABLE copy;

@@ -261,31 +261,67 @@ CHECK TABLE t, h, lc;
 
 # Under READ COMMITTED, a merge of partitions keeps the locks of the rows that it has read ahead.
 CREATE TABLE m (id INT PRIMARY KEY, wanted INT) PARTITION BY HASH (id) PARTITIONS 3;
+= rows 0
 INSERT INTO m VALUES (0, 0), (1, 1), (2, 1), (3, 0), (4, 1), (5, 0);
+= rows 6
 SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+= rows 0
 BEGIN;
+= rows 0
 SELECT id FROM m WHERE wanted ORDER BY id FOR UPDATE;
+= id
+= 1
+= 2
+= 4
 session b
 SELECT id FROM m WHERE wanted FOR UPDATE SKIP LOCKED;
+= id
 session a
 COMMIT;
+= rows 0
 
 # Dates with zero parts.
 CREATE TABLE zy (d DATE) PARTITION BY RANGE COLUMNS (d) SUBPARTITION BY KEY (d) SUBPARTITIONS 2
   (PARTITION p VALUES LESS THAN ('2021-01-01'), PARTITION q VALUES LESS THAN (MAXVALUE));
+= rows 0
 INSERT INTO zy VALUES ('2021-00-00'), ('2021-01-00'), ('2021-02-00'), ('2022-00-05'), ('0000-00-00');
+= rows 5
 SELECT d FROM zy;
+= d
+= 2021-00-00
+= 2021-01-00
+= 0000-00-00
+= 2021-02-00
+= 2022-00-05
 SELECT d FROM zy PARTITION (q) WHERE d < '2022-01-01';
+= d
+= 2021-02-00
+= 2022-00-05
 
 # KEY hashes each type as MySQL does.
 CREATE TABLE k (i INT, de DECIMAL(12, 3), d DATE, dt DATETIME(3), t TIME(1), e ENUM('a', 'b'), f DOUBLE, c CHAR(3), v VARCHAR(3) COLLATE utf8mb4_general_ci,
   u VARCHAR(3) COLLATE utf8mb4_unicode_ci, l CHAR(3) CHARSET latin1, b VARBINARY(3)) PARTITION BY KEY (i, de, d, dt, t, e, f, c, v, u, l, b) PARTITIONS 7;
+= rows 0
 INSERT INTO k SELECT 97 + id, id * -1234.5, '2020-03-01' + INTERVAL id DAY, '2020-01-01' + INTERVAL id * 1.25 SECOND, SEC_TO_TIME(id * -1.5),
   1 + id % 2, id / 4, CONCAT('é', id), CONCAT('ä', id), CONCAT('ß', id), CONCAT('ö', id), NULLIF(id, 3) FROM m;
+= rows 6
 SELECT i FROM k;
+= i
+= 99
+= 102
+= 98
+= 97
+= 101
+= 100
 
 # A condition that excludes nothing for these values also reads the partition of NULL.
 CREATE TABLE nulls (n INT) PARTITION BY LIST (n) (PARTITION p VALUES IN (NULL), PARTITION q VALUES IN (1));
+= rows 0
 INSERT INTO nulls VALUES (NULL), (1);
+= rows 2
 SELECT COUNT(*) FROM nulls WHERE n = 1 OR 2 = 2;
+= COUNT(*)
+= 2
 SELECT COUNT(*) FROM nulls WHERE n IS NULL OR n < 5;
+= COUNT(*)
+= 2

@@ -18,7 +18,19 @@ public record LockReport(List<Waiter> waiters, Deadlock latestDeadlock) {
    * position} of its record as {@code space:page:slot}, and the record's key as {@code data}.
    */
   public record Lock(
-      String schema, String table, String index, String mode, String position, String data) {
+      String schema,
+      String table,
+      String index,
+      String mode,
+      String position,
+      String data,
+      String partition,
+      String subpartition) {
+    public Lock(
+        String schema, String table, String index, String mode, String position, String data) {
+      this(schema, table, index, mode, position, data, null, null);
+    }
+
     public static Lock metadata(String schema, String table, String mode) {
       return new Lock(schema, table, null, mode, null, null);
     }

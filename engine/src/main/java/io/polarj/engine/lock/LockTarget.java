@@ -2,6 +2,7 @@ package io.polarj.engine.lock;
 
 import io.polarj.engine.api.LockReport;
 import io.polarj.engine.page.PageId;
+import io.polarj.engine.schema.PartitionName;
 
 /**
  * A slot of a latched leaf, valid while the latch is held. The slot after the last record is the
@@ -15,12 +16,15 @@ public record LockTarget(LockedIndex index, long pageId, int slot, byte[] key, l
   }
 
   LockReport.Lock describe(RowLockMode mode) {
+    PartitionName leaf = PartitionName.of(index.table());
     return new LockReport.Lock(
         index.table().schema(),
         index.table().name(),
         index.def().name(),
         key == null ? mode.label.replace(",GAP", "") : mode.label,
         index.tree().spaceId() + ":" + PageId.pageNo(pageId) + ":" + slot,
-        key == null ? "supremum pseudo-record" : index.describeKey(key));
+        key == null ? "supremum pseudo-record" : index.describeKey(key),
+        leaf == null ? null : leaf.partition(),
+        leaf == null ? null : leaf.subpartition());
   }
 }

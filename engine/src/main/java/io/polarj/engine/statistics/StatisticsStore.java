@@ -130,10 +130,16 @@ public final class StatisticsStore implements Statistics {
       leaf.changedRows().reset();
       TableSampler sampler = new TableSampler(leaf.data(), table.leafCount());
       TableStatistics summary = sampler.statistics(now);
-      store(
-          leaf.def().id(),
-          withIndexIds(summary, leaf.def(), table.def()),
-          StatisticsCodec.encodeSample(leaf.def().version(), List.of()));
+      TableStatistics reported = withIndexIds(summary, leaf.def(), table.def());
+      TableStatistics stored = of(leaf.def());
+      if (stored == null
+          || stored.rows() != reported.rows()
+          || !stored.indexes().equals(reported.indexes())) {
+        store(
+            leaf.def().id(),
+            reported,
+            StatisticsCodec.encodeSample(leaf.def().version(), List.of()));
+      }
       combined.add(leaf.data(), summary, sampler.sampleRows());
     }
     byte[] sample = StatisticsCodec.encodeSample(table.def().version(), combined.sampleRows());

@@ -30,9 +30,9 @@ public final class PortableText {
 
   private static boolean qualifiesColumn(List<Token> tokens, int position) {
     int dot = tokens.get(position).isOperator(".") ? position : position + 1;
-    return dot + 2 < tokens.size()
+    return dot + 1 < tokens.size()
         && tokens.get(dot).isOperator(".")
-        && !tokens.get(dot + 2).isOperator("(");
+        && (dot + 2 == tokens.size() || !tokens.get(dot + 2).isOperator("("));
   }
 
   private static String portable(Token token, String written, boolean qualified) {

@@ -100,8 +100,9 @@ final class TokenCursor {
   String portableTextFrom(int mark) {
     List<Token> read = tokens.subList(mark, position);
     Token end = new Token(TokenKind.END, "", "", null, peek().start(), peek().start());
-        if (read.size() > 1 || read.getFirst().value() == null) {
-    new GeneratedParser(sql, Stream.concat(read.stream(), Stream.of(end)).toList(), options).expression();
+    if (read.size() > 1 || read.getFirst().value() == null) {
+      new GeneratedParser(sql, Stream.concat(read.stream(), Stream.of(end)).toList(), options)
+          .expression();
     }
     return PortableText.of(sql, read);
   }

@@ -1,7 +1,5 @@
 package io.polarj.sql.partition;
 
-import java.time.temporal.Temporal;
-import java.time.YearMonth;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.PartialValue;
 import io.polarj.engine.schema.ColumnType;
@@ -14,7 +12,9 @@ import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.variable.SqlMode;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;
+import java.time.temporal.Temporal;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -161,13 +161,15 @@ public final class LevelPruning {
         && YearMonth.from(low).equals(YearMonth.from(high));
   }
 
-  private void addBetween(Object low, Object high, boolean withinMonth, BitSet partitions, EvalContext context) {
+  private void addBetween(
+      Object low, Object high, boolean withinMonth, BitSet partitions, EvalContext context) {
     Object[] from = result(low, context);
     Object[] to = result(high, context);
     function.addOverlapping(
         new KeyRange(from == null ? new Object[1] : from, from != null, to, true), partitions);
     // A function of a zero date can be NULL or 0. That of a date with a zero day can be NULL.
-    if (MySqlTypes.hasDate(firstType) && !withinMonth
+    if (MySqlTypes.hasDate(firstType)
+        && !withinMonth
         && (from == null || function.method().expression().startsWith("to_"))) {
       int partition = function.partitionOf(new Object[1]);
       if (partition != PartitionFunction.NONE) {

@@ -19,6 +19,10 @@ import io.polarj.sql.expr.Temporals;
 import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.expr.compile.RexCompiler;
 import io.polarj.sql.expr.convert.StoreConversion;
+import io.polarj.sql.lex.Lexer;
+import io.polarj.sql.lex.LexerOptions;
+import io.polarj.sql.lex.Token;
+import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.partition.PartitionKeys;
 import io.polarj.sql.session.SessionContext;
@@ -126,10 +130,13 @@ final class PartitionValues {
     if (SMALL_INTEGER.matcher(sql).matches()) {
       return new Constant(Long.valueOf(sql), MySqlTypes.BIGINT);
     }
+    if (Lexer.tokens(sql, LexerOptions.DEFAULT).stream()
+        .map(Token::kind)
+        .anyMatch(kind -> kind == TokenKind.USER_VARIABLE || kind == TokenKind.SYSTEM_VARIABLE)) {
+      throw SqlError.PARSE.with(SqlError.WRONG_EXPR_IN_PARTITION_FUNC.pattern());
+    }
     RexNode bound = new PartitionFunctions(table, session).bind(sql);
-    if (RexUtil.containsInputRef(bound)
-        || RexUtil.SubQueryFinder.find(bound) != null
-       ) {
+    if (RexUtil.containsInputRef(bound) || RexUtil.SubQueryFinder.find(bound) != null) {
       throw SqlError.WRONG_EXPR_IN_PARTITION_FUNC.with();
     }
     Object value =
