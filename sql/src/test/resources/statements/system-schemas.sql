@@ -62,10 +62,10 @@ SHOW COLUMNS FROM information_schema.KEYWORDS LIKE 'none';
 CHECK TABLE mysql.db;
 = Table | Op | Msg_type | Msg_text
 = mysql.db | check | status | OK
-CREATE TEMPORARY TABLE edges LIKE mysql.role_edges;
+CREATE TEMPORARY TABLE copied LIKE information_schema.ENGINES;
 = rows 0
-SELECT COUNT(to_user) FROM edges;
-= COUNT(to_user)
+SELECT COUNT(support) FROM copied;
+= COUNT(support)
 = 0
 DESCRIBE system_schemas_absent.t;
 = error 1049 42000: Unknown database 'system_schemas_absent'
