@@ -116,7 +116,7 @@ class ConsoleBrowserTest {
         awaitText("#events", event);
       }
       awaitScript(
-          "[...document.querySelectorAll('canvas')].every(canvas => Chart.getChart(canvas).data.datasets.length > 0)");
+          "[...document.querySelectorAll('[data-tab=overview] canvas')].every(canvas => Chart.getChart(canvas).data.datasets.length > 0)");
       click("#event-kind option[value=DDL]");
       assertThat(browser.findElement(By.id("events")).getText())
           .contains("CREATE TABLE")

@@ -51,14 +51,16 @@ class DifferentialTest {
     assertPlansAgree(true);
   }
 
-  private static void assertPlansAgree(boolean anyTypes) throws SQLException {
+  private void assertPlansAgree(boolean anyTypes)
+      throws SQLException { // These queries test expressions, which are the same on both engines.
+    int rounds = structure == IndexStructure.LSM ? ROUNDS / 4 : ROUNDS;
     try (ScratchDatabase subject = database()) {
       DifferentialTester tester =
           new DifferentialTester(subject, null, new QueryGenerator(SEED, anyTypes));
       tester.createTables();
-      Findings findings = tester.run(ROUNDS);
+      Findings findings = tester.run(rounds);
       assertThat(findings.all()).as("seed %d", SEED).isEmpty();
-      assertThat(findings.comparisons()).isGreaterThan(6 * ROUNDS);
+      assertThat(findings.comparisons()).isGreaterThan(6 * rounds);
     }
   }
 

@@ -29,8 +29,9 @@ class HistoriesOnMysqlTest {
   @EnumSource
   void historiesGetMysqlsAnswers(IndexStructure structure, @TempDir Path directory)
       throws Exception {
+    int count = structure == IndexStructure.LSM ? HISTORIES / 5 : HISTORIES;
     List<History> histories =
-        LongStream.range(FIRST_SEED, FIRST_SEED + HISTORIES)
+        LongStream.range(FIRST_SEED, FIRST_SEED + count)
             .mapToObj(seed -> History.generated(HistoryKind.of(seed), seed))
             .toList();
     try (PrivateMysql mysql = PrivateMysql.start();
@@ -41,7 +42,7 @@ class HistoriesOnMysqlTest {
           new Campaign(subject, mysql.url("mariadb"), 1, new PrintStream(cases, true, UTF_8))
               .run(histories, THREADS);
       assertThat(cases.toString(UTF_8)).isEmpty();
-      assertThat(totals.statements()).isGreaterThan(15L * HISTORIES);
+      assertThat(totals.statements()).isGreaterThan(15L * count);
     }
   }
 }

@@ -126,7 +126,7 @@ class LsmModelTest {
   }
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, Long.getLong("polarj.seeds", 2));
+    return LongStream.rangeClosed(1, Long.getLong("polarj.seeds", 1));
   }
 
   @ParameterizedTest

@@ -31,6 +31,11 @@ class SamplerTest {
             1000 * seconds,
             "Innodb_buffer_pool_reads",
             20 * seconds);
+    return node(seconds, incarnation, lagMillis, status, counts);
+  }
+
+  private static List<DatabaseProbe.Node> node(
+      long seconds, long incarnation, long lagMillis, Map<String, Long> status, List<Long> counts) {
     return List.of(
         new DatabaseProbe.Node(
             new NodeRow(
@@ -43,6 +48,32 @@ class SamplerTest {
                     new LatencyHistogram(counts, 0),
                     List.of(),
                     List.of()))));
+  }
+
+  @Test
+  void lsmChartsShowLevelsAndRatios() {
+    Map<String, Long> status =
+        Map.of(
+            "Xengine_level0_bytes",
+            10L,
+            "Xengine_level1_bytes",
+            20L,
+            "Xengine_level2_bytes",
+            70L,
+            "Xengine_uncompressed_bytes",
+            400L,
+            "Xengine_compaction_debt_bytes",
+            5L,
+            "Xengine_flushed_bytes",
+            100L,
+            "Xengine_compacted_bytes",
+            150L);
+    List<Long> counts = Collections.nCopies(LatencyHistogram.boundsSeconds().size(), 0L);
+    assertThat(new Sampler().take(node(1, 1, 0, status, counts), 0).charts())
+        .containsEntry("levels", Map.of("L0", 10.0, "L1", 20.0, "L2", 70.0))
+        .containsEntry("compression", Map.of("ratio", 4.0))
+        .containsEntry("debt", Map.of("debt", 5.0))
+        .containsEntry("amplification", Map.of("ratio", 2.5));
   }
 
   @Test

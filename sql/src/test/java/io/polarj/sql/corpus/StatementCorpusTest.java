@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,6 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
  * answers against MySQL.
  */
 class StatementCorpusTest {
+  private static final Pattern STORAGE_FILES =
+      Pattern.compile(
+          "alter-in-place|bulk|changes|foreign-keys|full-text|online|prefixes|row-writes|transactions");
+
   @TempDir static Path directory;
   private static ServerFixture server;
 
@@ -55,12 +60,16 @@ class StatementCorpusTest {
                                 prepared ? StatementCorpusTest::shortened : line -> line))));
   }
 
+  /** Outside a campaign, and without a selection of files, only those that are about storage. */
   @Tag("system")
   @TestFactory
   Stream<DynamicTest> lsmTablesGiveTheSameAnswers(@TempDir Path other)
       throws IOException, URISyntaxException {
+    boolean all =
+        Boolean.getBoolean("polarj.campaign") || System.getProperty("polarj.corpus") != null;
     ServerFixture lsm = ServerFixture.start(other).using(IndexStructure.LSM);
     return Corpus.files().stream()
+        .filter(file -> all || STORAGE_FILES.matcher(file.getFileName().toString()).lookingAt())
         .map(file ->
             DynamicTest.dynamicTest(
                 file.getFileName() + " on XENGINE",
