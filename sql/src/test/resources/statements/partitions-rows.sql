@@ -325,3 +325,15 @@ SELECT COUNT(*) FROM nulls WHERE n = 1 OR 2 = 2;
 SELECT COUNT(*) FROM nulls WHERE n IS NULL OR n < 5;
 = COUNT(*)
 = 2
+
+# A collation with a fourth level, which only kana have.
+CREATE TABLE kana (s VARCHAR(3) COLLATE utf8mb4_ja_0900_as_cs_ks) PARTITION BY KEY (s) PARTITIONS 11;
+= rows 0
+INSERT INTO kana VALUES ('a'), ('あ'), ('中'), ('ア');
+= rows 4
+SELECT s FROM kana;
+= s
+= a
+= あ
+= 中
+= ア

@@ -35,6 +35,9 @@ public final class CollationTable {
 
   private static final int LEVEL_SEPARATOR = 1;
 
+  /** MySQL omits this level from the weight string of a text without kana. */
+  private static final int KANA_LEVEL = 3;
+
   private final WeightLevel[] levels;
   private final CodePointMap upper;
   private final CodePointMap lower;
@@ -140,7 +143,11 @@ public final class CollationTable {
       if (i > 0) {
         sink.putBigEndian(0, 2);
       }
+      int start = sink.length();
       levels[i].writeWeights(sink, value);
+      if (i == KANA_LEVEL && sink.length() == start) {
+        return Arrays.copyOf(sink.toArray(), start - 2);
+      }
     }
     return sink.toArray();
   }

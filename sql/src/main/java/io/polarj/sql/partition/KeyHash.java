@@ -101,7 +101,7 @@ final class KeyHash {
       addBytes(TextCodec.of(collation).encode(text));
     } else if (characterSet == CharacterSet.GB18030) {
       text.codePoints().forEach(character -> addWeight(collation, character, 4, false));
-    } else if (characterSet.isUnicode() && collation.sqlName().contains("_general_")) {
+    } else if (characterSet.isUnicode() && hasOneWeightPerCharacter(collation)) {
       boolean wide = characterSet == CharacterSet.UTF32;
       text.codePoints().forEach(character -> addWeight(collation, character, wide ? 4 : 2, wide));
     } else if (characterSet.isUnicode() || characterSet.maxBytes() == 1) {
@@ -109,6 +109,10 @@ final class KeyHash {
     } else {
       addMultiByte(collation, text);
     }
+  }
+
+  private static boolean hasOneWeightPerCharacter(Collation unicode) {
+    return unicode.sqlName().contains("_general_") || unicode == Collation.UTF8MB3_TOLOWER_CI;
   }
 
   /** MySQL hashes all bytes of a CHAR, and these collations do not ignore its padding. */
