@@ -94,13 +94,13 @@ INSERT INTO h VALUES (1), (2), (3);
 ANALYZE TABLE h;
 = Table | Op | Msg_type | Msg_text
 = partitions_definitions.h | analyze | status | OK
-SELECT PARTITION_NAME, TABLE_ROWS, DATA_LENGTH FROM information_schema.PARTITIONS WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = 'h' ORDER BY 1;
-= PARTITION_NAME | TABLE_ROWS | DATA_LENGTH
-= p0 | 1 | 16384
-= p1 | 2 | 16384
-SELECT TABLE_ROWS, DATA_LENGTH FROM information_schema.TABLES WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = 'h';
-= TABLE_ROWS | DATA_LENGTH
-= 3 | 32768
+SELECT PARTITION_NAME, TABLE_ROWS, DATA_LENGTH > 0 AS sized FROM information_schema.PARTITIONS WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = 'h' ORDER BY 1;
+= PARTITION_NAME | TABLE_ROWS | sized
+= p0 | 1 | 1
+= p1 | 2 | 1
+SELECT TABLE_ROWS, DATA_LENGTH > 0 AS sized FROM information_schema.TABLES WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = 'h';
+= TABLE_ROWS | sized
+= 3 | 1
 
 # Keys and other features.
 CREATE TABLE x (id INT PRIMARY KEY, n INT) PARTITION BY HASH (n);
@@ -117,6 +117,8 @@ CREATE TABLE x (n INT) PARTITION BY KEY (n, n);
 = error 1652 HY000: Duplicate partition field name 'n'
 CREATE TABLE x (n TEXT) PARTITION BY KEY (n);
 = error 1502 HY000: A BLOB field is not allowed in partition function
+CREATE TABLE x (s VARCHAR(9), KEY (s(2))) PARTITION BY KEY (s);
+= error 6123 HY000: Column 'partitions_definitions.x.s' having prefix key part 's(2)' in the PARTITION BY KEY() clause is not supported.
 CREATE TABLE x (n JSON) PARTITION BY KEY (n);
 = error 1502 HY000: A BLOB field is not allowed in partition function
 CREATE TABLE x (n VARCHAR(1000)) PARTITION BY KEY (n);

@@ -100,7 +100,9 @@ final class IndexedTable {
     StringJoiner definition = new StringJoiner(", ", head + " (", ")");
     for (Column part : parts) {
       String prefix =
-          part.equals(text) && random.nextBoolean() ? "(" + (1 + random.nextInt(4)) + ")" : "";
+          part.equals(text) && !partitioning.contains(text) && random.nextBoolean()
+              ? "(" + (1 + random.nextInt(4)) + ")"
+              : "";
       definition.add(part.name() + prefix + (random.nextInt(4) == 0 ? " DESC" : ""));
     }
     // Conditions also use the primary key at the end of a secondary index.

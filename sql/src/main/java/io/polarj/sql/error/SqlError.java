@@ -372,6 +372,10 @@ public enum SqlError {
       1657, "HY000", "Cannot have more than one value for this type of %s partitioning"),
   FIELD_TYPE_NOT_ALLOWED_AS_PARTITION_FIELD(
       1659, "HY000", "Field '%s' is of a not allowed type for this type of partitioning"),
+  PARTITION_PREFIX_KEY_NOT_SUPPORTED(
+      6123,
+      "HY000",
+      "Column '%s.%s.%s' having prefix key part '%s(%d)' in the PARTITION BY KEY() clause is not supported."),
   PARTITION_FIELDS_TOO_LONG(
       1660, "HY000", "The total length of the partitioning fields is too large"),
   VALUES_IS_NOT_INT_TYPE(1697, "HY000", "VALUES value for partition '%s' must have type INT"),

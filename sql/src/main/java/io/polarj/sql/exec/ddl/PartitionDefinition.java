@@ -14,6 +14,7 @@ import io.polarj.sql.ast.PartitionClause;
 import io.polarj.sql.ast.PartitionClause.Definition;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.partition.PartitionKeys;
 import io.polarj.sql.partition.Partitioner;
 import io.polarj.sql.session.SessionContext;
 import java.util.ArrayList;
@@ -158,6 +159,7 @@ record PartitionDefinition(TableDef table, SessionContext session) {
         });
     PartitionValues.requireDisjoint(partitioning);
     requireSuitableTable(partitioning);
+    requireNoPrefixOnKey(partitioning.method());
     return partitioning;
   }
 
@@ -180,6 +182,20 @@ record PartitionDefinition(TableDef table, SessionContext session) {
       if (index.unique() && !index.columns().isEmpty() && !whole.containsAll(columns)) {
         throw SqlError.UNIQUE_KEY_NEED_ALL_FIELDS_IN_PF.with(
             actsAsPrimary(index) ? "PRIMARY KEY" : "UNIQUE INDEX");
+      }
+    }
+  }
+
+  private void requireNoPrefixOnKey(Method method) {
+    List<Integer> hashed =
+        method.kind() == Partitioning.Kind.KEY ? PartitionKeys.columnsOf(table, method) : List.of();
+    for (IndexDef index : table.indexes()) {
+      for (IndexColumn part : index.columns()) {
+        if (part.prefixLength() > 0 && hashed.contains(part.column())) {
+          String column = table.columns().get(part.column()).name();
+          throw SqlError.PARTITION_PREFIX_KEY_NOT_SUPPORTED.with(
+              table.schema(), table.name(), column, column, part.prefixLength());
+        }
       }
     }
   }
