@@ -81,3 +81,25 @@ CREATE TABLE bad (j JSON, KEY ((CAST(j AS CHAR ARRAY))));
 = error 1235 42000: This version of PolarJ doesn't yet support 'CAST-ing data to array of char/binary BLOBs'
 CREATE TABLE bad (j JSON, KEY ((CAST(j AS CHAR(5) CHARSET latin1 ARRAY))));
 = error 1235 42000: This version of PolarJ doesn't yet support 'specifying charset for multi-valued index'
+# Indexes on existing rows.
+CREATE TABLE filled (id INT PRIMARY KEY, j JSON);
+= rows 0
+INSERT INTO filled VALUES (1, '[1, 2]'), (2, '[2, 3]'), (3, '[]'), (4, NULL), (5, '[null]');
+= rows 5
+ALTER TABLE filled ADD KEY k ((CAST(j AS UNSIGNED ARRAY)));
+= error 3903 22018: Invalid JSON value for CAST for functional index 'k'.
+DELETE FROM filled WHERE id = 5;
+= rows 1
+ALTER TABLE filled ADD KEY k ((CAST(j AS UNSIGNED ARRAY)));
+= rows 0
+ALTER TABLE filled MODIFY id BIGINT;
+= rows 4
+SELECT id FROM filled FORCE INDEX (k) WHERE 2 MEMBER OF (j) ORDER BY id;
+= id
+= 1
+= 2
+(SELECT COUNT(*) FROM filled WHERE 3 MEMBER OF (j) INTO @n);
+= rows 1
+SELECT @n;
+= @n
+= 1

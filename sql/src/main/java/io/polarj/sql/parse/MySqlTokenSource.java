@@ -373,9 +373,13 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
 
   /** Consumes the INTO clause, which may appear at several positions in a SELECT. */
   private void readTargets() {
-    while (tokens.get(index).is("INTO") && depth == 0 && !intoTable()) {
+    while (tokens.get(index).is("INTO") && depth <= leadingParentheses() && !intoTable()) {
       index = into.read(index, this);
     }
+  }
+
+  private long leadingParentheses() {
+    return tokens.stream().takeWhile(token -> token.isOperator("(")).count();
   }
 
   /** The targets of the INTO clause. The list is complete once parsing has finished. */

@@ -2,6 +2,7 @@ package io.polarj.sql.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.ByteBufUtil;
 import io.polarj.platform.FormatLevel;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -138,6 +139,25 @@ class ExtendedKeysTest {
       }
       client.run("COMMIT");
       assertThat(server.engine.check()).isEmpty();
+    }
+  }
+
+  @Test
+  void binaryRowsCarryPartialDates() throws IOException {
+    try (ServerFixture server = ServerFixture.start(directory);
+        RawClient client = RawClient.connect(server.port)) {
+      client.run("SET sql_mode = ''");
+      int statement =
+          client.prepare(
+              "SELECT CAST('2020-02-00' AS DATE), CAST('2020-00-07 01:02:03' AS DATETIME)");
+      client.send(
+          0, RawClient.command(RawClient.EXECUTE).writeIntLE(statement).writeByte(0).writeIntLE(1));
+      // The column count, two definitions and EOF precede the row.
+      for (int packet = 0; packet < 4; packet++) {
+        client.read();
+      }
+      assertThat(ByteBufUtil.hexDump(client.read()))
+          .isEqualTo("0000" + "04e4070200" + "07e4070007010203");
     }
   }
 

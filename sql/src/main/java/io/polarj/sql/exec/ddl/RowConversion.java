@@ -6,6 +6,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.bind.TableExpressions;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.exec.write.ArrayColumn;
 import io.polarj.sql.exec.write.GeneratedIds;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Expr;
@@ -96,6 +97,11 @@ final class RowConversion implements UnaryOperator<Object[]> {
 
   private Consumer<Object[]> expression(int ordinal) {
     ColumnDef column = target.columns().get(ordinal);
+    if (column.multiValued()) {
+      ArrayColumn array = new ArrayColumn(target, ordinal, session);
+      EvalContext context = new EvalContext(null, session);
+      return row -> row[ordinal] = array.value(row, context, rowNumber);
+    }
     String sql = column.generated() ? column.generation().sql() : column.defaultSql();
     Expr value = new RexCompiler(null).toStore(TableExpressions.bind(sql, target, session));
     boolean adjusts = column.virtual() && !validatesAll && !columns.isIndexed(ordinal);

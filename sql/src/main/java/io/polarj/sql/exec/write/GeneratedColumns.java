@@ -1,19 +1,14 @@
 package io.polarj.sql.exec.write;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.schema.ColumnDef;
-import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.TableExpressions;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.compile.RexCompiler;
-import io.polarj.sql.expr.convert.ArrayElements;
-import io.polarj.sql.expr.convert.JsonArguments;
 import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.session.SessionContext;
-import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -24,8 +19,9 @@ import org.apache.calcite.rex.RexNode;
 
 /** The compiled expressions of a table's generated columns. Immutable. */
 public final class GeneratedColumns {
+  /** {@code array} is null unless the column is multi-valued. */
   private record Column(
-      int ordinal, ColumnDef def, Expr value, List<Integer> inputs, ArrayElements elements) {}
+      int ordinal, ColumnDef def, Expr value, List<Integer> inputs, ArrayColumn array) {}
 
   private final List<Column> columns = new ArrayList<>();
 
@@ -38,34 +34,11 @@ public final class GeneratedColumns {
             new Column(
                 i,
                 column,
-                column.multiValued()
-                    ? document(expression)
-                    : new RexCompiler(null).toStore(expression),
+                new RexCompiler(null).toStore(expression),
                 RelOptUtil.InputFinder.bits(expression).toList(),
-                column.multiValued() ? elements(table, i) : null));
+                column.multiValued() ? new ArrayColumn(table, i, session) : null));
       }
     }
-  }
-
-  private static Expr document(RexNode expression) {
-    Expr value = new RexCompiler(null).compile(expression);
-    List<ColumnType> types = List.of(MySqlTypes.columnType(expression.getType()));
-    return (row, context) -> {
-      JsonArguments arguments =
-          new JsonArguments("cast_as_array", types, new Object[] {value.eval(row, context)});
-      return arguments.anyNull() ? null : arguments.document(0);
-    };
-  }
-
-  private static ArrayElements elements(TableDef table, int column) {
-    String index =
-        table.indexes().stream()
-            .filter(each -> each.columns().stream().anyMatch(part -> part.column() == column))
-            .findFirst()
-            .orElseThrow()
-            .name();
-    return new ArrayElements(
-        TableExpressions.elementType(table.columns().get(column).generation().sql()), index);
   }
 
   boolean isEmpty() {
@@ -130,10 +103,15 @@ public final class GeneratedColumns {
 
   private static void store(
       Column column, Object[] row, EvalContext context, int rowNumber, boolean ignore) {
-    Object value = column.value().eval(row, context);
+
     row[column.ordinal()] =
-        column.elements() != null && value != null
-            ? column.elements().toColumn((JsonNode) value, rowNumber)
-            : StoreConversion.toColumn(value, column.def(), context.session(), rowNumber, ignore);
+        column.array() != null
+            ? column.array().value(row, context, rowNumber)
+            : StoreConversion.toColumn(
+                column.value().eval(row, context),
+                column.def(),
+                context.session(),
+                rowNumber,
+                ignore);
   }
 }
