@@ -92,10 +92,11 @@ public final class BinlogChainCommand implements Callable<Integer> {
           "--from=mysql://root@127.0.0.1:" + source,
           "--databases=" + BinlogLoad.DATABASE,
           "--no-accounts");
-      load.startDdl();
+      awaitMark(replica, load.mark());
       for (int round = 1; round <= rounds; round++) {
         topology.await(FailoverRounds::allServe, Waits.LIMIT, "not all nodes rejoined");
-        Waits.pause(Duration.ofMillis(random.nextInt(300)));
+        load.beginRound();
+Waits.pause(Duration.ofMillis(random.nextInt(300)));
         boolean kill = round % 2 == 1;
         if (kill) {
           Programs.signal("KILL", topology.view().topology().primary().orElseThrow().pid());
