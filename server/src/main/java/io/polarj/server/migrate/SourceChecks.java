@@ -89,16 +89,23 @@ final class SourceChecks {
     }
     try {
       BinlogPosition.status(source).ifPresent(this::checkFilters);
-      if ("OFF".equals(settings.get("log_slave_updates"))
-          && !source.query("SHOW REPLICA STATUS").isEmpty()) {
-        findings.problem(
-            "the source is a replica that does not log what it applies; restart it with log_replica_updates");
-      }
+      if ("OFF".equals(settings.get("log_slave_updates"))) {
+ checkNotReplica();
+ }
     } catch (ServerError e) {
       if (e.temporary()) {
         throw e;
       }
       findings.problem("cannot read the source's replication status: " + e.getMessage());
+    }
+  }
+
+  /** MariaDB has a separate privilege for the question. */
+  private void checkNotReplica() {
+    if (source.isMariadb() && source.refusal("SHOW REPLICA STATUS").isPresent()) {
+      findings.warning("if the source is itself a replica, it needs log_slave_updates; this check needs SLAVE MONITOR");
+    } else if (!source.query("SHOW REPLICA STATUS").isEmpty()) {
+      findings.problem("the source is a replica that does not log what it applies; restart it with log_replica_updates");
     }
   }
 
