@@ -96,7 +96,7 @@ public final class BinlogChainCommand implements Callable<Integer> {
       for (int round = 1; round <= rounds; round++) {
         topology.await(FailoverRounds::allServe, Waits.LIMIT, "not all nodes rejoined");
         load.beginRound();
-Waits.pause(Duration.ofMillis(random.nextInt(300)));
+        Waits.pause(Duration.ofMillis(random.nextInt(300)));
         boolean kill = round % 2 == 1;
         if (kill) {
           Programs.signal("KILL", topology.view().topology().primary().orElseThrow().pid());

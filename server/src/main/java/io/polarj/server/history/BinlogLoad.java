@@ -25,8 +25,8 @@ final class BinlogLoad implements AutoCloseable {
   static final String DATABASE = "chain";
 
   private static final int ACCOUNTS = 16;
-private static final int TRANSACTIONS_DURING_COPY = 1000;
-private static final int TRANSACTIONS_PER_ROUND = 200;
+  private static final int TRANSACTIONS_DURING_COPY = 1000;
+  private static final int TRANSACTIONS_PER_ROUND = 200;
   private static final List<String> APPENDED = List.of("ledger", "red", "blue", "fired");
   private static final Duration THINK_TIME = Duration.ofMillis(5);
 
@@ -34,7 +34,7 @@ private static final int TRANSACTIONS_PER_ROUND = 200;
   private final AtomicLong transactions = new AtomicLong();
   private final CompletableFuture<Void> writer;
   private volatile long limit = TRANSACTIONS_DURING_COPY;
-private volatile boolean withDdl;
+  private volatile boolean withDdl;
   private volatile boolean stopped;
 
   BinlogLoad(int port, long seed) {
@@ -58,10 +58,11 @@ private volatile boolean withDdl;
   }
 
   /**
-   * Lets the writer go on for a while. The limit keeps a slow machine from falling ever further behind. DDL begins only now, because it would make the initial copy start again.
+   * Lets the writer go on for a while. The limit keeps a slow machine from falling ever further
+   * behind. DDL begins only now, because it would make the initial copy start again.
    */
   void beginRound() {
-   limit = transactions.get() + TRANSACTIONS_PER_ROUND;
+    limit = transactions.get() + TRANSACTIONS_PER_ROUND;
     withDdl = true;
   }
 
@@ -70,7 +71,10 @@ private volatile boolean withDdl;
         Statement statement = connection.createStatement()) {
       statement.execute("USE " + DATABASE);
       while (!stopped) {
-        for (String sql : transactions.get() < limit ? next(random, transactions.incrementAndGet()) : List.<String>of()) {
+        for (String sql :
+            transactions.get() < limit
+                ? next(random, transactions.incrementAndGet())
+                : List.<String>of()) {
           statement.execute(sql);
         }
         LockSupport.parkNanos(THINK_TIME.toNanos());

@@ -85,7 +85,9 @@ record SourceAccount(String name, String create, List<String> grants) {
       if (inScope && !line.startsWith("GRANT USAGE ON *.*")) {
         int account = Math.max(0, line.lastIndexOf(name));
         grants.add(
-            line.substring(0, account).replace("BINLOG MONITOR", "REPLICATION CLIENT").replaceFirst("^(SET DEFAULT ROLE .*) FOR $", "$1 TO ")
+            line.substring(0, account)
+                    .replace("BINLOG MONITOR", "REPLICATION CLIENT")
+                    .replaceFirst("^(SET DEFAULT ROLE .*) FOR $", "$1 TO ")
                 + MARIADB_LOGIN
                     .matcher(line.substring(account))
                     .replaceFirst(login -> login.group(1) == null ? "" : " WITH GRANT OPTION"));

@@ -90,8 +90,8 @@ final class SourceChecks {
     try {
       BinlogPosition.status(source).ifPresent(this::checkFilters);
       if ("OFF".equals(settings.get("log_slave_updates"))) {
- checkNotReplica();
- }
+        checkNotReplica();
+      }
     } catch (ServerError e) {
       if (e.temporary()) {
         throw e;
@@ -103,9 +103,11 @@ final class SourceChecks {
   /** MariaDB has a separate privilege for the question. */
   private void checkNotReplica() {
     if (source.isMariadb() && source.refusal("SHOW REPLICA STATUS").isPresent()) {
-      findings.warning("if the source is itself a replica, it needs log_slave_updates; this check needs SLAVE MONITOR");
+      findings.warning(
+          "if the source is itself a replica, it needs log_slave_updates; this check needs SLAVE MONITOR");
     } else if (!source.query("SHOW REPLICA STATUS").isEmpty()) {
-      findings.problem("the source is a replica that does not log what it applies; restart it with log_replica_updates");
+      findings.problem(
+          "the source is a replica that does not log what it applies; restart it with log_replica_updates");
     }
   }
 

@@ -394,7 +394,11 @@ class FollowMysqlTest {
     run(port, "STOP REPLICA");
     List<String> command =
         JavaCommand.of(
-            List.of("-Xmx" + heapMiB + "m", "-XX:MaxDirectMemorySize=512m", "-XX:+UseSerialGC"),
+            List.of(
+                "-Xmx" + heapMiB + "m",
+                "-XX:MaxDirectMemorySize=512m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1"),
             List.of(directory.resolve("small").toString()));
     command =
         command.stream()

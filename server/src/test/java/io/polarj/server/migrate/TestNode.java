@@ -156,7 +156,9 @@ final class TestNode implements AutoCloseable {
 
   static Connection connect(int port, String user, String password) throws SQLException {
     return DriverManager.getConnection(
-        "jdbc:mariadb://127.0.0.1:" + port + "/?allowPublicKeyRetrieval=true", user, password);
+        "jdbc:mariadb://127.0.0.1:" + port + "/?allowPublicKeyRetrieval=true&connectTimeout=0",
+        user,
+        password);
   }
 
   @Override
