@@ -3,6 +3,8 @@ SHOW REPLICAS;
 = Server_Id | Host | Port | Source_Id | Replica_UUID
 FLUSH ERROR LOGS, ENGINE LOGS, OPTIMIZER_COSTS;
 = rows 0
+TRUNCATE TABLE performance_schema.host_cache;
+= rows 0
 ALTER USER IF EXISTS no_such_user WITH MAX_QUERIES_PER_HOUR 0 MAX_USER_CONNECTIONS 0;
 = rows 0
 = note 3162: Authorization ID 'no_such_user'@'%' does not exist.
