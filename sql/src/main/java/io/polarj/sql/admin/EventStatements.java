@@ -44,7 +44,7 @@ final class EventStatements {
             name.name(),
             create.body(),
             schedule,
-            options(Event.Options.DEFAULT, create.options()),
+            Event.Options.DEFAULT.overriddenBy(create.options()),
             programs.context(name.schema(), create.definer()),
             now.toEpochMilli(),
             serverId(),
@@ -109,7 +109,7 @@ final class EventStatements {
         name.name(),
         Objects.requireNonNullElse(alter.body(), old.body()),
         Objects.requireNonNullElse(schedule, old.schedule()),
-        options(old.options(), alter.options()),
+        old.options().overriddenBy(alter.options()),
         new CreationContext(
             current.definer(),
             settings.modes(),
@@ -142,14 +142,6 @@ final class EventStatements {
     }
     new Definers(session).requireChangeable(event.context().definer());
     return event;
-  }
-
-  /** The source runs an event that arrives by replication, and sends its effects. */
-  private Event.Options options(Event.Options before, Event.Options given) {
-    Event.Options options = before.overriddenBy(given);
-    return session.appliesReplication() && options.status() == Event.Status.ENABLED
-        ? options.withStatus(Event.Status.REPLICA_SIDE_DISABLED)
-        : options;
   }
 
   private long serverId() {

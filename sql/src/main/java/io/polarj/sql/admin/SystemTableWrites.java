@@ -78,7 +78,9 @@ public final class SystemTableWrites {
       session.sessions().statistics().digests().reset();
     } else if (table.name().startsWith("table_io_waits_summary_")) {
       engine.tableActivity().reset();
-    } else if (!table.name().matches("host_cache|.*_(summary|history|histogram).*")) { // Those are empty.
+    } else if (!table
+        .name()
+        .matches("host_cache|.*_(summary|history|histogram).*")) { // Those are empty.
       throw session.privileges().denied(Privilege.DROP, Resource.table(table));
     }
   }

@@ -29,6 +29,9 @@ public sealed interface SessionCommand extends Statement.Command {
   /** {@code name} is null for all variables. */
   record ResetPersist(String name, boolean ifExists) implements SessionCommand {}
 
+  /** RESET with several options, each of which is a statement of its own. */
+  record ResetList(List<Statement.Command> resets) implements SessionCommand {}
+
   record Use(String schema) implements SessionCommand {}
 
   record Kill(Expression id, boolean connection) implements SessionCommand {}

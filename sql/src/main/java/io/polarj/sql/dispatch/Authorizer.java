@@ -256,6 +256,7 @@ final class Authorizer {
       case SessionCommand.Use _, SessionCommand.Kill _ -> {}
       case SessionCommand.XaRecover _ -> privileges.requireGlobal(XA_RECOVER_ADMIN);
       case SessionCommand.SetVariables set -> set.assignments().forEach(this::assignment);
+      case SessionCommand.ResetList list -> list.resets().forEach(this::check);
       case SessionCommand.ResetPersist _ -> privileges.requireGlobal(SUPER, SYSTEM_VARIABLES_ADMIN);
       case SessionCommand.LockTables lock -> lock.locks().forEach(each -> lock(each.table()));
       case SessionCommand.Flush flush -> {

@@ -41,6 +41,7 @@ import io.polarj.sql.load.ServerFiles;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.result.RowCollector;
 import io.polarj.sql.session.Redirect;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionState;
@@ -217,6 +218,10 @@ public final class StatementExecutor {
     switch (statement) {
       case AccountCommand command -> new AccountStatements(engine, session).run(command, sink);
       case BinlogCommand command -> new BinlogStatements(engine, session).run(command, sink);
+      case SessionCommand.ResetList list -> {
+        list.resets().forEach(reset -> run(sql, reset, parameters, new RowCollector()));
+        sink.ok(0, 0, "");
+      }
       case SessionCommand command -> sessionStatements.run(command, sink);
       case ReplicaCommand command -> engine.replicaControl().run(command, session, sink);
       case ViewCommand command -> views.run(command, sink);
@@ -254,6 +259,7 @@ public final class StatementExecutor {
           SessionCommand.LockTables _,
           SessionCommand.Flush _,
           SessionCommand.ResetPersist _,
+          SessionCommand.ResetList _,
           SessionCommand.Maintain _,
           SessionCommand.Xa _,
           SessionCommand.XaRecover _,

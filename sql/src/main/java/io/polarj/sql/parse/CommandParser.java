@@ -8,6 +8,7 @@ import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.StatementKind;
 import io.polarj.sql.lex.TokenKind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -34,6 +35,7 @@ final class CommandParser {
     }
     TokenCursor tokens = new TokenCursor(sql, options);
     CommandParser parser = new CommandParser(tokens);
+    boolean resets = tokens.peek().is("RESET") && !tokens.peek(1).is("PERSIST");
     Supplier<Statement.Command> production =
         tokens.peek().kind() == TokenKind.WORD ? parser.production(tokens.next().upper()) : null;
     if (production == null) {
@@ -42,7 +44,7 @@ final class CommandParser {
     if (tokens.hasParameters() && !tokens.peek(-1).is("CALL")) {
       throw SqlError.UNSUPPORTED_PS.with(); // makes drivers substitute the values
     }
-    Statement.Command command = production.get();
+    Statement.Command command = resets ? parser.resetList(production.get()) : production.get();
     tokens.expectEnd();
     return command;
   }
@@ -111,6 +113,14 @@ final class CommandParser {
         && (!tokens.peek().isName()
             || (EXPLAIN_OPTIONS.contains(tokens.peek().upper())
                 && tokens.peek(1).kind() != TokenKind.END));
+  }
+
+  private Statement.Command resetList(Statement.Command first) {
+    List<Statement.Command> resets = new ArrayList<>(List.of(first));
+    while (tokens.acceptSymbol(",")) {
+      resets.add(production("RESET").get());
+    }
+    return resets.size() == 1 ? first : new SessionCommand.ResetList(resets);
   }
 
   private SessionCommand resetPersist() {

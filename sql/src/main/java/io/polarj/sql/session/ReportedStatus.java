@@ -19,7 +19,9 @@ public final class ReportedStatus {
   /** They count the use of what PolarJ lacks: MyISAM's key cache, a thread cache and so on. */
   private static final List<String> ALWAYS_ZERO =
       List.of(
-          "Binlog_cache_disk_use", "Binlog_cache_use", "Innodb_buffer_pool_pages_misc",
+          "Binlog_cache_disk_use",
+          "Binlog_cache_use",
+          "Innodb_buffer_pool_pages_misc",
           "Innodb_dblwr_pages_written",
           "Innodb_dblwr_writes",
           "Key_blocks_not_flushed",

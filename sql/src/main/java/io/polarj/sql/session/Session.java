@@ -68,7 +68,6 @@ public final class Session implements SessionContext, Client {
   private volatile String user = "";
   private StoredPrograms programs;
   private boolean countsFoundRows;
-  private boolean appliesReplication;
 
   public Session(long connectionId, SessionServices services, boolean readOnlyListener) {
     this.connectionId = connectionId;
@@ -279,15 +278,6 @@ public final class Session implements SessionContext, Client {
   /** Sets the CLIENT_FOUND_ROWS flag from the handshake. */
   public void countsFoundRows(boolean matched) {
     countsFoundRows = matched;
-  }
-
-  public boolean appliesReplication() {
-    return appliesReplication;
-  }
-
-  /** While this is on, the events that the session creates or enables are REPLICA_SIDE_DISABLED. */
-  public void appliesReplication(boolean applier) {
-    appliesReplication = applier;
   }
 
   /** Sets the next result of ROW_COUNT(). */

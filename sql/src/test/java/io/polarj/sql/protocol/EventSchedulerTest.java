@@ -3,14 +3,11 @@ package io.polarj.sql.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.platform.clock.Clock;
-import io.polarj.sql.dispatch.StatementExecutor;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.protocol.auth.Accounts;
 import io.polarj.sql.protocol.auth.AuthPlugin;
-import io.polarj.sql.result.RowCollector;
 import io.polarj.sql.scheduler.EventScheduler;
-import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionRegistry;
 import io.polarj.sql.session.SessionServices;
 import io.polarj.sql.variable.GlobalVariables;
@@ -281,16 +278,5 @@ class EventSchedulerTest {
     node.pollAfter(1);
     assertThat(log()).isEmpty();
     assertThat(node.server.context().engine().planCacheMisses()).isEqualTo(misses);
-  }
-
-  @Test
-  void replicatedEventIsDisabledOnThisSide() throws SQLException {
-    Session applier = new Session(1, fixture.services, false);
-    applier.security().logInAsSystem();
-    applier.appliesReplication(true);
-    new StatementExecutor(node.server.context().engine(), applier)
-        .execute("CREATE EVENT test.e ON SCHEDULE EVERY 1 SECOND DO DO 1", new RowCollector());
-    node.pollAfter(1);
-    assertThat(events()).containsExactly("e REPLICA_SIDE_DISABLED null");
   }
 }
