@@ -337,3 +337,17 @@ SELECT s FROM kana;
 = あ
 = 中
 = ア
+
+# For subpartitions, KEY hashes its columns in the table's order.
+CREATE TABLE sk (a INT, b INT) PARTITION BY LIST (a DIV 9) SUBPARTITION BY KEY (b, a) SUBPARTITIONS 5 (PARTITION p VALUES IN (0));
+= rows 0
+INSERT INTO sk VALUES (1, 20), (2, 31), (3, 47), (4, 5), (5, 68), (6, 700);
+= rows 6
+SELECT a FROM sk;
+= a
+= 2
+= 4
+= 1
+= 3
+= 5
+= 6

@@ -9,6 +9,7 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.TrialContext;
 import io.polarj.sql.session.SessionContext;
+import java.util.Comparator;
 import java.util.List;
 
 /** Finds the leaf of a row. It raises no warnings, whatever the sql_mode. Immutable. */
@@ -31,7 +32,17 @@ public final class Partitioner {
         partitioning.submethod() == null
             ? null
             : new PartitionFunction(
-                table, partitioning.submethod(), partitioning.subpartitionsOf(0), session);
+                table,
+                inTableOrder(partitioning.submethod(), table),
+                partitioning.subpartitionsOf(0),
+                session);
+  }
+
+  /** For subpartitions, MySQL ignores the order in which KEY lists its columns. */
+  private static Partitioning.Method inTableOrder(Partitioning.Method method, TableDef table) {
+    return method.withFunction(
+        method.expression(),
+        method.columns().stream().sorted(Comparator.comparingInt(table::column)).toList());
   }
 
   /** For a table of the catalog. Returns null if it is not partitioned. */
