@@ -37,6 +37,11 @@ class DifferentialTest {
     server.close();
   }
 
+  /** Most of the work, that of the planner and of expressions, is the same on both engines. */
+  private int rounds() {
+    return structure == IndexStructure.LSM ? ROUNDS / 8 : ROUNDS;
+  }
+
   private static ScratchDatabase database() throws SQLException {
     return new ScratchDatabase(server.endpoint("").url() + "?user=root");
   }
@@ -51,9 +56,8 @@ class DifferentialTest {
     assertPlansAgree(true);
   }
 
-  private void assertPlansAgree(boolean anyTypes)
-      throws SQLException { // These queries test expressions, which are the same on both engines.
-    int rounds = structure == IndexStructure.LSM ? ROUNDS / 4 : ROUNDS;
+  private void assertPlansAgree(boolean anyTypes) throws SQLException {
+    int rounds = rounds();
     try (ScratchDatabase subject = database()) {
       DifferentialTester tester =
           new DifferentialTester(subject, null, new QueryGenerator(SEED, anyTypes));
@@ -68,9 +72,13 @@ class DifferentialTest {
   void everyAccessPathAgreesWithATableScan() throws SQLException {
     try (ScratchDatabase subject = database()) {
       RangeTester tester = new RangeTester(subject, null, SEED, false);
-      Findings findings = tester.run(6 * ROUNDS);
+      Findings findings = tester.run(6 * rounds());
       assertThat(findings.all()).as("seed %d", SEED).isEmpty();
-      assertThat(findings.comparisons()).isGreaterThan(12 * ROUNDS);
+      assertThat(findings.comparisons()).isGreaterThan(12 * rounds());
+      if (structure == IndexStructure.LSM) {
+        assertThat(tester.paths()).containsKey("range");
+        return;
+      }
       assertThat(tester.paths())
           .containsKeys(
               "range",

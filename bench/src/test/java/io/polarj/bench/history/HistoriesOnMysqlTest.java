@@ -13,10 +13,11 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares histories of every kind with MySQL. {@code -Dpolarj.seed=N} selects other ones. */
 @Tag("system")
@@ -25,13 +26,19 @@ class HistoriesOnMysqlTest {
   private static final int HISTORIES = 200;
   private static final int THREADS = 16;
 
+  static Stream<IndexStructure> structures() {
+    return Boolean.getBoolean("polarj.campaign")
+        ? Stream.of(IndexStructure.values())
+        : Stream.of(IndexStructure.BTREE);
+  }
+
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("structures")
   void historiesGetMysqlsAnswers(IndexStructure structure, @TempDir Path directory)
       throws Exception {
-    int count = structure == IndexStructure.LSM ? HISTORIES / 5 : HISTORIES;
+
     List<History> histories =
-        LongStream.range(FIRST_SEED, FIRST_SEED + count)
+        LongStream.range(FIRST_SEED, FIRST_SEED + HISTORIES)
             .mapToObj(seed -> History.generated(HistoryKind.of(seed), seed))
             .toList();
     try (PrivateMysql mysql = PrivateMysql.start();
@@ -42,7 +49,7 @@ class HistoriesOnMysqlTest {
           new Campaign(subject, mysql.url("mariadb"), 1, new PrintStream(cases, true, UTF_8))
               .run(histories, THREADS);
       assertThat(cases.toString(UTF_8)).isEmpty();
-      assertThat(totals.statements()).isGreaterThan(15L * count);
+      assertThat(totals.statements()).isGreaterThan(15L * HISTORIES);
     }
   }
 }

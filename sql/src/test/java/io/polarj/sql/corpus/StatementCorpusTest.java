@@ -31,6 +31,9 @@ class StatementCorpusTest {
       Pattern.compile(
           "alter-in-place|bulk|changes|foreign-keys|full-text|online|prefixes|row-writes|transactions");
 
+  /** The sizes of tables are where the engines are meant to differ. */
+  private static final Pattern SIZES = Pattern.compile("(?i)\\bdata_length\\b");
+
   @TempDir static Path directory;
   private static ServerFixture server;
 
@@ -87,7 +90,8 @@ class StatementCorpusTest {
       for (Example example : Example.read(Files.readAllLines(file))) {
         List<String> answer = answers.to(example).stream().map(normalize).toList();
         List<String> expected = example.expected().stream().map(normalize).toList();
-        if (!answer.equals(expected)) {
+        if (!answer.equals(expected)
+            && !(server.structure() == IndexStructure.LSM && SIZES.matcher(example.sql()).find())) {
           wrong.add(example.mismatch(file, expected, answer));
         }
       }

@@ -135,8 +135,9 @@ public final class ServerFixture implements AutoCloseable {
     return this;
   }
 
-  public PrimaryEngine engine() {
-    return engine;
+  /** The structure of the tables that name no engine. */
+  public IndexStructure structure() {
+    return reshaper == null ? IndexStructure.BTREE : IndexStructure.LSM;
   }
 
   /** Call it before the first statement. The database "test" is not in the log. */
