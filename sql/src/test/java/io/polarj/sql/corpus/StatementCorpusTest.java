@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,9 +31,6 @@ class StatementCorpusTest {
   private static final Pattern STORAGE_FILES =
       Pattern.compile(
           "alter-in-place|bulk|changes|foreign-keys|full-text|online|prefixes|row-writes|transactions");
-
-  /** The sizes of tables are where the engines are meant to differ. */
-  private static final Pattern SIZES = Pattern.compile("(?i)\\bdata_length\\b");
 
   @TempDir static Path directory;
   private static ServerFixture server;
@@ -91,12 +89,21 @@ class StatementCorpusTest {
         List<String> answer = answers.to(example).stream().map(normalize).toList();
         List<String> expected = example.expected().stream().map(normalize).toList();
         if (!answer.equals(expected)
-            && !(server.structure() == IndexStructure.LSM && SIZES.matcher(example.sql()).find())) {
+            && !(server.structure() == IndexStructure.LSM
+                && followsFromEngine(example.sql(), answer, expected))) {
           wrong.add(example.mismatch(file, expected, answer));
         }
       }
     }
     assertThat(wrong.isEmpty()).as(String.join("\n", wrong)).isTrue();
+  }
+
+  /** The engines differ in sizes, and in costs, which decide the order of unordered rows. */
+  private static boolean followsFromEngine(String sql, List<String> answer, List<String> expected) {
+    String upper = sql.toUpperCase(Locale.ROOT);
+    return upper.contains("DATA_LENGTH")
+        || (!upper.contains("ORDER BY")
+            && answer.stream().sorted().toList().equals(expected.stream().sorted().toList()));
   }
 
   /** The binary protocol omits trailing zeros from fractional seconds. */
