@@ -1,5 +1,7 @@
 package io.polarj.server.migrate;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 import static io.polarj.server.migrate.Servers.await;
 import static io.polarj.server.migrate.Servers.awaitStop;
 import static io.polarj.server.migrate.Servers.column;
@@ -215,15 +217,21 @@ class FollowMysqlTest {
         port,
         "STOP REPLICA",
         "CHANGE REPLICATION SOURCE TO SOURCE_HEARTBEAT_PERIOD = 0.2, SOURCE_CONNECT_RETRY = 1");
-    AtomicBoolean stalled = new AtomicBoolean();
-    relay.filter(
-        event -> stalled.compareAndSet(false, event[4] == XID) && !stalled.get() ? event : null);
+    // Each connection has its own thread in the relay, and stays silent from its first commit on.
+ Set<Thread> stalled = ConcurrentHashMap.newKeySet();
+ AtomicBoolean stalling = new AtomicBoolean(true);
+ relay.filter(event -> {
+   if (event[4] == XID && stalling.get()) {
+     stalled.add(Thread.currentThread());
+   }
+   return stalled.contains(Thread.currentThread()) ? null : event;
+ });
     run(source, "INSERT INTO d.log VALUES (1)");
     run(port, "START REPLICA");
-    await(() -> stalled.get() && problem(port).contains("does not answer"));
+    await(() -> !stalled.isEmpty() && problem(port).contains("does not answer"));
     assertThat(status(port)).containsEntry("Replica_SQL_Running", "Yes");
     assertThat(column(port, "SELECT n FROM d.log")).isEmpty();
-    relay.filter(event -> event);
+    stalling.set(false);
     assertEqual("SELECT n FROM d.log");
     await(() -> problem(port).isEmpty());
   }
