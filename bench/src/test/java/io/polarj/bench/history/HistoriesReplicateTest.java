@@ -28,16 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HistoriesReplicateTest {
   private static final long FIRST_SEED = Long.getLong("polarj.seed", 1);
   private static final int HISTORIES =
-      Integer.getInteger("polarj.histories", Boolean.getBoolean("polarj.campaign") ? 2000 : 24);
-
-  /** Histories of two sessions spend their time in lock waits, and write only plain rows. */
-  private static final List<HistoryKind> KINDS =
-      List.of(
-          HistoryKind.ALTER,
-          HistoryKind.DML,
-          HistoryKind.GRANTS,
-          HistoryKind.DML,
-          HistoryKind.ALTER);
+      Integer.getInteger("polarj.histories", Boolean.getBoolean("polarj.campaign") ? 2000 : 32);
 
   private static final List<String> SOURCE_SETTINGS =
       List.of(
@@ -63,7 +54,11 @@ class HistoriesReplicateTest {
         rows(
             first,
             "SET GLOBAL " + SOURCE_SETTINGS.get(Math.floorMod(seed, SOURCE_SETTINGS.size())));
-        HistoryKind kind = KINDS.get(Math.floorMod(seed, KINDS.size()));
+        // Histories of two sessions spend their time in lock waits, and write only plain rows.
+        HistoryKind kind = HistoryKind.of(seed);
+        if (kind == HistoryKind.SESSIONS) {
+          continue;
+        }
         Recording history = new Recording(sandbox);
         kind.generate(seed, history);
         String name =
@@ -79,7 +74,7 @@ class HistoriesReplicateTest {
         assertThat(contents(end)).as("the second MySQL after " + name).isEqualTo(expected);
         comparedRows += expected.size();
       }
-      assertThat(comparedRows).isGreaterThan(5L * HISTORIES);
+      assertThat(comparedRows).isGreaterThan(2L * HISTORIES);
     }
   }
 

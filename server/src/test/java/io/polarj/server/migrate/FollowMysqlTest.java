@@ -1,7 +1,5 @@
 package io.polarj.server.migrate;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
 import static io.polarj.server.migrate.Servers.await;
 import static io.polarj.server.migrate.Servers.awaitStop;
 import static io.polarj.server.migrate.Servers.column;
@@ -23,7 +21,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
@@ -218,14 +218,14 @@ class FollowMysqlTest {
         "STOP REPLICA",
         "CHANGE REPLICATION SOURCE TO SOURCE_HEARTBEAT_PERIOD = 0.2, SOURCE_CONNECT_RETRY = 1");
     // Each connection has its own thread in the relay, and stays silent from its first commit on.
- Set<Thread> stalled = ConcurrentHashMap.newKeySet();
- AtomicBoolean stalling = new AtomicBoolean(true);
- relay.filter(event -> {
-   if (event[4] == XID && stalling.get()) {
-     stalled.add(Thread.currentThread());
-   }
-   return stalled.contains(Thread.currentThread()) ? null : event;
- });
+    Set<Thread> stalled = ConcurrentHashMap.newKeySet();
+    AtomicBoolean stalling = new AtomicBoolean(true);
+    relay.filter(event -> {
+      if (event[4] == XID && stalling.get()) {
+        stalled.add(Thread.currentThread());
+      }
+      return stalled.contains(Thread.currentThread()) ? null : event;
+    });
     run(source, "INSERT INTO d.log VALUES (1)");
     run(port, "START REPLICA");
     await(() -> !stalled.isEmpty() && problem(port).contains("does not answer"));
