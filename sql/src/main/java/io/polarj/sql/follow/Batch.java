@@ -10,8 +10,13 @@ import io.polarj.sql.session.Session;
  * each source transaction apply exactly once. Used by the applier's thread only.
  */
 final class Batch {
-  /** Bounds the lag that batching adds, and the time for which locks are held. */
-  private static final long MAX_NANOS = 50_000_000;
+  /** These bound the lag that batching adds, and the time for which locks are held. */
+  private static final long MIN_NANOS = 50_000_000;
+
+  private static final long MAX_NANOS = 2_000_000_000;
+
+  /** On slow storage, short batches would spend most of their time waiting for commits. */
+  private static final int WORK_PER_COMMIT_TIME = 4;
 
   private final Session session;
   private final FollowerStore store;
@@ -22,6 +27,7 @@ final class Batch {
   private Transaction transaction;
   private Savepoint incomplete;
   private long sinceNanos;
+  private long limitNanos = MIN_NANOS;
 
   Batch(Session session, FollowerStore store, Progress progress, SourcePosition start) {
     this.session = session;
@@ -78,7 +84,7 @@ final class Batch {
   }
 
   boolean isDue() {
-    return isDirty() && System.nanoTime() - sinceNanos > MAX_NANOS;
+    return isDirty() && System.nanoTime() - sinceNanos > limitNanos;
   }
 
   /** Commits the complete source transactions and discards the incomplete one. */
@@ -89,7 +95,10 @@ final class Batch {
     discardIncomplete();
     if (isDirty() || transaction != null) {
       store.write(begin(), complete);
+      long start = System.nanoTime();
       session.transactions().complete(true, false);
+      limitNanos =
+          Math.clamp(WORK_PER_COMMIT_TIME * (System.nanoTime() - start), MIN_NANOS, MAX_NANOS);
       transaction = null;
       session.warnings().clear();
       committed = complete;
