@@ -288,6 +288,7 @@ class BinlogDumpTest {
             logged(
                 "CREATE TABLE a (engine INT, algorithm INT) ENGINE MyISAM",
                 "ALTER TABLE a CHANGE algorithm copy INT, ALGORITHM = INPLACE, LOCK NONE",
+                "ALTER TABLE a DROP engine, CHANGE copy engine TEXT, ENGINE = 'XENGINE'",
                 "CREATE TABLE IF NOT EXISTS a (x INT)",
                 "PREPARE s FROM 'CREATE VIEW v AS SELECT 1'",
                 "EXECUTE s",
@@ -296,6 +297,7 @@ class BinlogDumpTest {
         .containsExactly(
             "CREATE TABLE a (engine INT, algorithm INT) ENGINE InnoDB",
             "ALTER TABLE a CHANGE algorithm copy INT, ALGORITHM = DEFAULT, LOCK DEFAULT",
+            "ALTER TABLE a DROP engine, CHANGE copy engine TEXT, ENGINE = InnoDB",
             "CREATE DEFINER=`root`@`localhost` VIEW v AS SELECT 1",
             "CREATE DEFINER = `root`@`localhost` PROCEDURE p() TRUNCATE a",
             "TRUNCATE a");
@@ -311,7 +313,7 @@ class BinlogDumpTest {
                 "CREATE TEMPORARY TABLE tmp (n INT)",
                 "INSERT INTO tmp VALUES (1)",
                 "CREATE TABLE a LIKE tmp",
-                "CREATE TABLE b SELECT * FROM tmp",
+                "CREATE TABLE b ENGINE = XENGINE SELECT * FROM tmp",
                 "DROP TABLE IF EXISTS a, tmp, missing, b"))
         .containsExactly(
             "CREATE TABLE `a`" + definition,

@@ -1,12 +1,9 @@
 package io.polarj.sql.binlog.capture;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.CachingSha2Hash;
 import io.polarj.sql.account.Credentials;
 import io.polarj.sql.lex.Token;
-import io.polarj.sql.lex.TokenKind;
 
 /** Removes passwords and references to the current account from statements for the binary log. */
 final class AccountClauses {
@@ -29,7 +26,7 @@ final class AccountClauses {
         int by = text.at(i + 1).is("WITH") ? i + 3 : i + 1;
         if (text.at(by).is("BY")) {
           boolean nativePlugin =
-              by > i + 1 && string(text.at(i + 2)).equalsIgnoreCase(NATIVE_PLUGIN);
+              by > i + 1 && StatementText.string(text.at(i + 2)).equalsIgnoreCase(NATIVE_PLUGIN);
           text.replace(i, by + 1, identified(nativePlugin, text.at(by + 1)));
         }
       }
@@ -56,20 +53,11 @@ final class AccountClauses {
 
   /** MySQL 8.4 does not load the native plugin by default, so it is used only on request. */
   private static String identified(boolean nativePlugin, Token password) {
-    String plain = string(password);
+    String plain = StatementText.string(password);
     return nativePlugin
         ? "IDENTIFIED WITH '" + NATIVE_PLUGIN + "' AS '" + Credentials.of(plain).nativeHash() + "'"
         : "IDENTIFIED WITH 'caching_sha2_password' AS '"
             + (plain.isEmpty() ? "" : CachingSha2Hash.of(plain))
             + "'";
-  }
-
-  private static String string(Token token) {
-    if (token.kind() != TokenKind.STRING) {
-      return token.text();
-    }
-    return token.value() instanceof byte[] bytes
-        ? new String(bytes, UTF_8)
-        : (String) token.value();
   }
 }

@@ -14,6 +14,7 @@ import io.polarj.sql.ast.ViewCommand;
 import io.polarj.sql.binlog.encode.QueryEvent;
 import io.polarj.sql.binlog.encode.RowEvents;
 import io.polarj.sql.catalog.CreateStatements;
+import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.charset.ConnectionCharsets;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.Lexer;
@@ -89,7 +90,7 @@ public final class ChangeCapture {
     AccountName current = session.privileges().account();
     switch (statement) {
       case AccountCommand _ -> AccountClauses.rewrite(edited, current);
-      case Statement.Ddl _ -> TableClauses.rewrite(edited);
+      case Statement.Ddl ddl -> TableClauses.rewrite(edited, TableClauses.engines(ddl));
       default -> AccountClauses.nameDefiner(edited, current);
     }
     String database =
@@ -154,7 +155,7 @@ public final class ChangeCapture {
                       .createTable(permanent(table), first),
                   new LexerOptions(
                       session.sqlMode(SqlMode.ANSI_QUOTES), false, ConnectionCharsets.UTF8));
-          TableClauses.rewrite(text);
+          TableClauses.rewrite(text, List.of(TableOptions.engine(table)));
           return text.toString();
         },
         create);

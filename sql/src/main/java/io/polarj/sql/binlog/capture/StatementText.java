@@ -1,8 +1,11 @@
 package io.polarj.sql.binlog.capture;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.Token;
+import io.polarj.sql.lex.TokenKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,6 +35,16 @@ final class StatementText {
 
   boolean isAny(int position, String... words) {
     return Stream.of(words).anyMatch(at(position)::is);
+  }
+
+  /** The value of a string, or the text of any other token. */
+  static String string(Token token) {
+    if (token.kind() != TokenKind.STRING) {
+      return token.text();
+    }
+    return token.value() instanceof byte[] bytes
+        ? new String(bytes, UTF_8)
+        : (String) token.value();
   }
 
   /** Replaces the tokens from {@code first} to {@code last}. Edits must not overlap. */

@@ -1,13 +1,19 @@
 package io.polarj.sql.binlog.capture;
 
+import io.polarj.sql.ast.Statement;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Neutralizes the clauses of table DDL that choose how PolarJ stores or alters a table. */
 final class TableClauses {
   private TableClauses() {}
 
-  static void rewrite(StatementText text) {
+  /** {@code engines} are the values of the statement's ENGINE options. */
+  static void rewrite(StatementText text, List<String> engines) {
     if (removeConversion(text)) {
       return;
     }
@@ -24,9 +30,11 @@ final class TableClauses {
       int value = text.at(i + 1).isOperator("=") ? i + 2 : i + 1;
       if (depth == 0 && choosesMethod(text, i, value)) {
         text.replace(value, value, "DEFAULT");
-      } else if ((depth == 0 || inPartitions)
-          && text.at(i).is("ENGINE")
-          && namesOtherEngine(text.at(value))) {
+      } else if (text.at(i).is("ENGINE")
+          && namesOtherEngine(text.at(value))
+          && (depth == 0
+              ? engines.stream().anyMatch(StatementText.string(text.at(value))::equalsIgnoreCase)
+              : inPartitions && !text.isAny(i - 1, "PARTITION", "SUBPARTITION"))) {
         text.replace(value, value, "InnoDB");
       } else if ((depth == 0 || inPartitions)
           && text.isAny(i, "COLD_STORAGE", "HOT_PARTITIONS")
@@ -35,6 +43,22 @@ final class TableClauses {
         text.replace(i, value, inPartitions ? "" : "DELAY_KEY_WRITE=0");
       }
     }
+  }
+
+  /** A column or an index can be named ENGINE too, so only the syntax tree can tell. */
+  static List<String> engines(Statement.Ddl ddl) {
+    Stream<Map<String, String>> options =
+        switch (ddl) {
+          case Statement.CreateTable create -> Stream.of(create.options());
+          case Statement.AlterTable alter ->
+              alter.actions().stream()
+                  .flatMap(action ->
+                      action instanceof Statement.AlterAction.Options given
+                          ? Stream.of(given.options())
+                          : Stream.empty());
+          default -> Stream.empty();
+        };
+    return options.map(given -> given.get("ENGINE")).filter(Objects::nonNull).toList();
   }
 
   /** MySQL's REBUILD PARTITION takes no options. Returns whether the statement had any. */
