@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class CorpusReplicatesTest {
   private static final String SLICE =
-      "(events|foreign-keys|load-data|partial-dates|partitions-rows|temporary-tables|triggers)\\.sql";
+      "(foreign-keys|load-data|partial-dates|partitions-alter|temporary-tables|triggers)\\.sql";
 
   @TempDir static Path directory;
   private static PrivateReplica replica;

@@ -3,6 +3,7 @@ package io.polarj.sql.binlog.capture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.sql.lex.LexerOptions;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,7 +21,7 @@ class TableClausesTest {
           """)
   void storageOptionsThatMysqlLacksAreNeutralized(String written, String logged) {
     StatementText text = new StatementText(written, LexerOptions.DEFAULT);
-    TableClauses.rewrite(text);
+    TableClauses.rewrite(text, List.of("XENGINE"));
     assertThat(text.toString().strip()).isEqualTo(logged);
   }
 }
