@@ -292,6 +292,9 @@ public final class AdminServer implements AutoCloseable {
     if (what.equals("volumes") && path.length >= 4 && path[3].equals("snapshots")) {
       return postSnapshots(path, body.path("name").asText(""));
     }
+    if (what.equals("merge-survivors") && path.length == 2) {
+      return json(Operator::mergeSurvivors);
+    }
     if (what.equals("chunks") && path.length == 4 && path[3].equals("accept-loss")) {
       return json(operator -> operator.acceptLoss(path[2]));
     }

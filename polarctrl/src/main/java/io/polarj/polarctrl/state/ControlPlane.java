@@ -41,6 +41,7 @@ import io.polarj.polarctrl.state.repair.OrphanTable;
 import io.polarj.polarctrl.state.repair.PartialChunks;
 import io.polarj.polarctrl.state.repair.PlanTable;
 import io.polarj.polarctrl.state.repair.ReplicaRebuild;
+import io.polarj.polarctrl.state.repair.SurvivorMerge;
 import io.polarj.polarctrl.state.volume.ControlParts;
 import io.polarj.polarctrl.state.volume.ElectionStorage;
 import io.polarj.polarctrl.state.volume.RouteWatchers;
@@ -105,6 +106,7 @@ public final class ControlPlane {
   private final MovePlanner planner;
   private final DivergentReplicas divergent;
   private final ChunkLoss losses;
+  private final SurvivorMerge survivors;
   private final PartialChunks partial;
   private final Operator operator;
   private final Coordinator coordinator;
@@ -153,9 +155,11 @@ public final class ControlPlane {
     Views views = new Views(parts, plans, planner, orphans, orders, io);
     VolumeDeletion deletion = new VolumeDeletion(parts, orders, mover, orphans, snapshots, writers);
     losses = new ChunkLoss(parts, plans, orphans, toNode);
+    survivors = new SurvivorMerge(parts, toNode);
     partial = new PartialChunks(parts, losses);
     operator =
-        new Operator(parts, plans, mover, planner, views, snapshots, orders, deletion, losses);
+        new Operator(
+            parts, plans, mover, planner, views, snapshots, orders, deletion, losses, survivors);
     coordinator = new Coordinator(new ElectionStorage(volumes, store, clock));
   }
 
@@ -258,7 +262,10 @@ public final class ControlPlane {
 
   public void controlReply(ControlReply reply) {
     long now = clock.nanoTime();
-    if (!mover.replied(reply, now) && !orphans.replied(reply) && !losses.replied(reply)) {
+    if (!mover.replied(reply, now)
+        && !orphans.replied(reply)
+        && !losses.replied(reply)
+        && !survivors.replied(reply)) {
       calls.replied(reply, now);
     }
   }

@@ -14,6 +14,7 @@ import io.polarj.polarctrl.state.repair.MovePlanner;
 import io.polarj.polarctrl.state.repair.Mover;
 import io.polarj.polarctrl.state.repair.PlanTable;
 import io.polarj.polarctrl.state.repair.ReplicaRebuild;
+import io.polarj.polarctrl.state.repair.SurvivorMerge;
 import io.polarj.polarctrl.state.volume.ControlParts;
 import io.polarj.polarctrl.state.volume.Recovery;
 import io.polarj.polarctrl.state.volume.SnapshotTable;
@@ -65,6 +66,7 @@ public final class Operator {
   private final VolumeOrders orders;
   private final VolumeDeletion deletion;
   private final ChunkLoss losses;
+  private final SurvivorMerge survivors;
   private final ReplicaRebuild rebuild;
 
   Operator(
@@ -76,7 +78,8 @@ public final class Operator {
       SnapshotTable snapshots,
       VolumeOrders orders,
       VolumeDeletion deletion,
-      ChunkLoss losses) {
+      ChunkLoss losses,
+      SurvivorMerge survivors) {
     this.parts = parts;
     this.plans = plans;
     this.mover = mover;
@@ -86,6 +89,7 @@ public final class Operator {
     this.orders = orders;
     this.deletion = deletion;
     this.losses = losses;
+    this.survivors = survivors;
     this.rebuild = new ReplicaRebuild(parts, plans, planner);
   }
 
@@ -306,6 +310,14 @@ public final class Operator {
               + chunk
               + "; wait for it or cancel it");
     }
+  }
+
+  /**
+   * Lets every chunk that has lost half of its replicas continue with the others, without losing a
+   * write. Returns the chunks without a leader; the caller repeats this until there are none.
+   */
+  public List<String> mergeSurvivors() {
+    return survivors.merge(now()).stream().map(ChunkId::toString).toList();
   }
 
   /**

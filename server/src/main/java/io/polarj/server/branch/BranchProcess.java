@@ -41,7 +41,7 @@ final class BranchProcess {
     Networks networks = Networks.separate(cluster, settings);
     if (branch.port().isEmpty()) {
       try (VolumeAccess access =
-          VolumeAccess.readWrite("branch-setup", cluster, networks, null, 0, 0, () -> {})) {
+          VolumeAccess.readWrite("branch-setup", cluster, networks, null, settings, () -> {})) {
         StandbyRoles.detachClone(access.fileSystem());
         CopyMarker.write(access.fileSystem());
       }

@@ -113,12 +113,7 @@ record Founding(HostPlan plan, Networks networks, TopologyConnection topology, S
         "the volume",
         () ->
             waits.until(() ->
-                VolumeAccess.findOrCreate(
-                                topology.polarCtrl(),
-                                plan.cluster(),
-                                true,
-                                plan.settings().volumeBytes(),
-                                plan.settings().chunkBytes())
+                VolumeAccess.findOrCreate(topology.polarCtrl(), plan.cluster(), plan.settings())
                             .sizeBytes()
                         > 0
                     ? ""
@@ -155,14 +150,7 @@ record Founding(HostPlan plan, Networks networks, TopologyConnection topology, S
   private void load(RestoredDatabase restored) {
     Settings settings = plan.settings();
     try (VolumeAccess access =
-        VolumeAccess.readWrite(
-            "restore",
-            plan.cluster(),
-            networks,
-            null,
-            settings.volumeBytes(),
-            settings.chunkBytes(),
-            () -> {})) {
+        VolumeAccess.readWrite("restore", plan.cluster(), networks, null, settings, () -> {})) {
       restored.importInto(access.fileSystem(), waits.progress());
     } catch (IOException e) {
       throw new StartException(

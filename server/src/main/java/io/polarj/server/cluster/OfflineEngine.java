@@ -51,13 +51,7 @@ public final class OfflineEngine {
     try (OfflineCtrl storage = OfflineCtrl.start(data, cluster, settings)) {
       VolumeAccess access =
           VolumeAccess.readWrite(
-              "check",
-              cluster,
-              storage.networks(),
-              storage.loop(),
-              settings.volumeBytes(),
-              settings.chunkBytes(),
-              () -> {});
+              "check", cluster, storage.networks(), storage.loop(), settings, () -> {});
       return check(access, settings, settings.primaryEngine(data), treesSkipped, inspection);
     }
   }
@@ -69,7 +63,8 @@ public final class OfflineEngine {
       Settings settings,
       Networks networks,
       Consumer<Catalog> inspection) {
-    VolumeAccess access = VolumeAccess.readWrite("check", clone, networks, null, 0, 0, () -> {});
+    VolumeAccess access =
+        VolumeAccess.readWrite("check", clone, networks, null, settings, () -> {});
     access.restoreTimeout();
     try {
       StandbyRoles.detachClone(access.fileSystem());

@@ -4,6 +4,8 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A host of a cluster, usually from the {@link TopologyFile}.
@@ -11,6 +13,7 @@ import java.util.SortedMap;
  * @param id numbers the host's database node and ChunkServers
  * @param address where other hosts and clients reach it
  * @param bind where its roles listen
+ * @param zone empty if the topology names no zones
  * @param rack empty if the host is a failure domain of its own
  * @param disks the directory of each ChunkServer, by node number; relative to the data directory
  */
@@ -19,6 +22,7 @@ public record Host(
     int id,
     String address,
     String bind,
+    String zone,
     String rack,
     Set<Role> roles,
     SortedMap<Integer, Path> disks) {
@@ -48,7 +52,9 @@ public record Host(
   }
 
   public String failureDomain() {
-    return rack.isEmpty() ? name : rack + "/" + name;
+    return Stream.of(zone, rack, name)
+        .filter(level -> !level.isEmpty())
+        .collect(Collectors.joining("/"));
   }
 
   public boolean ownsChunkServer(int node) {

@@ -23,6 +23,9 @@ final class HostSection {
   private static final ValueType<String> RACK =
       new ValueType<String>("a name", text -> text, _ -> false)
           .where(text -> text.matches("[\\w./-]{0,100}"), "of letters, digits and . _ - /");
+  private static final ValueType<String> ZONE =
+      new ValueType<String>("a name", text -> text, _ -> false)
+          .where(text -> text.matches("[\\w.-]{1,40}"), "of up to 40 letters, digits and . _ -");
   private static final ValueType<Path> DIRECTORY =
       new ValueType<>("the path of a directory", Path::of, _ -> false);
   private static final ValueType<Set<Host.Role>> ROLES =
@@ -82,6 +85,7 @@ final class HostSection {
         id,
         address,
         take("bind", ADDRESS).orElse(address),
+        take("zone", ZONE).orElse(""),
         take("rack", RACK).orElse(""),
         roles,
         disks(id, roles.contains(Host.Role.STORAGE)));

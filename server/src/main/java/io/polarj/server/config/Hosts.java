@@ -13,7 +13,8 @@ public record Hosts(List<Host> all, Host self) {
   static Hosts single(String address, int chunkServers) {
     SortedMap<Integer, Path> disks = new TreeMap<>();
     IntStream.rangeClosed(1, chunkServers).forEach(node -> disks.put(node, Path.of("")));
-    Host host = new Host("local", 0, address, address, "", EnumSet.allOf(Host.Role.class), disks);
+    Host host =
+        new Host("local", 0, address, address, "", "", EnumSet.allOf(Host.Role.class), disks);
     return new Hosts(List.of(host), host);
   }
 

@@ -389,12 +389,18 @@ public final class Keys {
           size("1M").where(bytes -> bytes % (1 << 20) == 0, "a multiple of 1M"),
           "1G",
           "Size of a chunk, the unit of replication. Fixed when the cluster is created.");
+  public static final Setting<Integer> STORAGE_COPIES =
+      declare(
+          "storage.copies",
+          integer(3, 7),
+          "3",
+          "Copies of every chunk. A write needs a majority. Fixed when the cluster is created.");
   public static final Setting<Integer> CHUNKSERVERS =
       declare(
           "chunkservers",
           integer(3, 64),
           "3",
-          "Number of ChunkServers, each with one disk. Fixed when the cluster is created.");
+          "Number of ChunkServers, each with one disk; raised to storage.copies. Fixed when the cluster is created.");
   public static final Setting<String> CHUNKSERVER_DOMAIN =
       declare(
           "chunkserver.domain",

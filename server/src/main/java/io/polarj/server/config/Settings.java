@@ -180,7 +180,12 @@ public final class Settings {
   }
 
   public int chunkServers() {
-    return get(Keys.CHUNKSERVERS);
+    return Math.max(get(Keys.CHUNKSERVERS), copies());
+  }
+
+  /** The number of copies of every chunk of a new volume. */
+  public int copies() {
+    return get(Keys.STORAGE_COPIES);
   }
 
   public long diskBytes() {

@@ -12,7 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +26,6 @@ public final class TopologyFile {
   public static final String FILE = "topology.conf";
 
   private static final int DEFAULT_PORT = 3406;
-  private static final int REPLICAS = 3;
   private static final int MAX_DATABASE_HOSTS = 16;
   private static final ValueType<Long> CLUSTER_ID =
       new ValueType<Long>(
@@ -66,8 +67,9 @@ public final class TopologyFile {
     requireDistinct(all, "name", Host::name);
     requireDistinct(all, "id", Host::id);
     requireDistinct(all, "address", Host::address);
-    requireRoles();
     checkSettings();
+    requireStorage(new SettingValues(common).get(Keys.STORAGE_COPIES));
+    requireRoles();
   }
 
   public static TopologyFile read(Path file) {
@@ -100,10 +102,31 @@ public final class TopologyFile {
     }
   }
 
-  private void requireRoles() {
-    if (count(Host.Role.STORAGE) < REPLICAS) {
-      throw error("at least 3 hosts need the role storage, one for each copy of the data");
+  /** With zones, the loss of any one of them must leave a majority of the copies. */
+  private void requireStorage(int copies) {
+    if (count(Host.Role.STORAGE) < copies) {
+      throw error(
+          "at least " + copies + " hosts need the role storage, one for each copy of the data");
     }
+    Map<String, Long> zones =
+        hosts.keySet().stream()
+            .filter(host -> host.runs(Host.Role.STORAGE))
+            .collect(Collectors.groupingBy(Host::zone, Collectors.counting()));
+    if (zones.containsKey("")) {
+      if (zones.size() > 1) {
+        throw error("some storage hosts name no zone; give all of them one, or none");
+      }
+      return;
+    }
+    int minority = (copies - 1) / 2;
+    if (zones.values().stream().mapToLong(count -> Math.min(count, minority)).sum() < copies) {
+      throw error(
+          "%d copies with at most %d per zone need more storage hosts or zones; the zones have %s"
+              .formatted(copies, minority, new TreeMap<>(zones)));
+    }
+  }
+
+  private void requireRoles() {
     if (count(Host.Role.POLARCTRL) == 0) {
       throw error("no host has the role polarctrl");
     }
@@ -126,6 +149,11 @@ public final class TopologyFile {
         }
       }
       var _ = new SettingValues(section);
+    }
+    for (Assignment assignment : hosts.values().stream().flatMap(List::stream).toList()) {
+      if (assignment.key().equalsIgnoreCase(Keys.STORAGE_COPIES.name())) {
+        throw new StartException(assignment.message("applies to all hosts; move it to the top"));
+      }
     }
   }
 

@@ -32,6 +32,7 @@ import picocli.CommandLine.Parameters;
       CtlCommand.Move.class,
       CtlCommand.Cancel.class,
       CtlRecover.class,
+      CtlMergeSurvivors.class,
       CtlAcceptLoss.class,
       CtlRebuild.class,
       CtlScrub.class,

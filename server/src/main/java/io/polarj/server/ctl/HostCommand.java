@@ -34,7 +34,6 @@ import picocli.CommandLine.Parameters;
 public final class HostCommand {
   private static final Duration NODE_LIMIT = Duration.ofMinutes(2);
   private static final long POLL_MILLIS = 250;
-  private static final int REPLICAS = 3;
 
   /** PolarCtrl's own verdict on a silent ChunkServer takes seconds longer. */
   private static final long MAX_SILENT_MILLIS = 1_500;
@@ -115,8 +114,9 @@ public final class HostCommand {
     Host host = cluster.hosts().named(name);
     try (TopologyConnection topology = RemoteCtrl.topology(data.path());
         StorageAdmin storage = new StorageAdmin(data.path())) {
-      requireSpareHosts(host, storage.nodes());
-      removeNode(host.node(), topology, Settings.read(data.path()).get(Keys.DRAIN_TIMEOUT));
+      Settings settings = Settings.read(data.path());
+      requireSpareHosts(host, storage.nodes(), settings.copies());
+      removeNode(host.node(), topology, settings.get(Keys.DRAIN_TIMEOUT));
       disksOf(host, storage).forEach(disk -> storage.decommission(disk.node()));
       waitFor(() -> remainingReplicas(host, storage), 1, seconds);
       leaveStore(name, storage);
@@ -152,7 +152,7 @@ public final class HostCommand {
     return storage.nodes().stream().filter(node -> host.ownsChunkServer(node.node())).toList();
   }
 
-  private static void requireSpareHosts(Host host, List<NodeView> nodes) {
+  private static void requireSpareHosts(Host host, List<NodeView> nodes, int copies) {
     long others =
         nodes.stream()
             .filter(node -> !host.ownsChunkServer(node.node()) && node.state() == NodeState.UP)
@@ -160,10 +160,10 @@ public final class HostCommand {
             .map(NodeView::failureDomain)
             .distinct()
             .count();
-    if (others < REPLICAS) {
+    if (others < copies) {
       throw new StartException(
-          "only %d other storage hosts are in service, and the data needs 3; add a host first"
-              .formatted(others));
+          "only %d other storage hosts are in service, and the data needs %d; add a host first"
+              .formatted(others, copies));
     }
   }
 

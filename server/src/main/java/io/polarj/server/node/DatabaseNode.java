@@ -8,6 +8,7 @@ import io.polarj.platform.net.Network;
 import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.polarctrl.client.WriterLease;
 import io.polarj.polarctrl.protocol.ServiceInfo;
+import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.replication.failover.NodeAgent;
 import io.polarj.replication.failover.NodeHost;
@@ -82,14 +83,11 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
     polarCtrl =
         new PolarCtrlClient(
             node.loop(), network, cluster.polarCtrl(), new SecureRandom().nextLong() >>> 1);
-    volumeId =
-        VolumeAccess.findOrCreate(
-                polarCtrl,
-                cluster,
-                node.spec().number() == 0,
-                settings.volumeBytes(),
-                settings.chunkBytes())
-            .id();
+    VolumeInfo volume =
+        node.spec().number() == 0
+            ? VolumeAccess.findOrCreate(polarCtrl, cluster, settings)
+            : VolumeAccess.find(polarCtrl, cluster);
+    volumeId = volume.id();
     growth =
         new VolumeGrowth(
             polarCtrl, cluster.volume(), settings.get(Keys.VOLUME_SIZE_MAX), node.loop().clock());

@@ -23,17 +23,22 @@ import io.polarj.polarctrl.client.WriterLease;
 import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A node's access to the shared volume: a PolarSwitch (its own or the host's), a loop, the mount
  * and, on the writer, the lease. Closing releases them in order.
  */
 public final class VolumeAccess implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(VolumeAccess.class);
   private static final Duration LIMIT = Duration.ofSeconds(90);
 
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -88,15 +93,14 @@ public final class VolumeAccess implements AutoCloseable {
       ClusterIdentity cluster,
       Networks networks,
       ThreadLoop shared,
-      long volumeBytes,
-      long chunkBytes,
+      Settings settings,
       Runnable onLost) {
     return open(
         name,
         cluster,
         networks,
         shared,
-        client -> findOrCreate(client, cluster, true, volumeBytes, chunkBytes),
+        client -> findOrCreate(client, cluster, settings),
         (loop, client, volume) ->
             Await.done(
                 "becoming the writer of volume " + volume.name(),
@@ -212,29 +216,48 @@ public final class VolumeAccess implements AutoCloseable {
         LIMIT);
   }
 
-  private static VolumeInfo find(PolarCtrlClient client, ClusterIdentity cluster) {
-    return findOrCreate(client, cluster, false, 0, 0);
+  /** Looks up the cluster's volume, which must exist. */
+  public static VolumeInfo find(PolarCtrlClient client, ClusterIdentity cluster) {
+    return lookUp(client, cluster)
+        .orElseThrow(() -> new StartException("volume " + cluster.volume() + " does not exist"));
   }
 
-  /** Looks up the cluster's volume; with {@code create}, creates it if it is missing. */
+  /** Looks up the cluster's volume, and creates it if it is missing. A branch's must exist. */
   public static VolumeInfo findOrCreate(
-      PolarCtrlClient client,
-      ClusterIdentity cluster,
-      boolean create,
-      long volumeBytes,
-      long chunkBytes) {
-    BlockingPolarCtrl blocking = new BlockingPolarCtrl(client);
+      PolarCtrlClient client, ClusterIdentity cluster, Settings settings) {
+    if (cluster.isBranch()) {
+      return find(client, cluster);
+    }
+    VolumeInfo found = lookUp(client, cluster).orElseGet(() -> create(client, cluster, settings));
+    if (found.replicas() != settings.copies()) {
+      LOG.warn(
+          "storage.copies is {}, but the volume keeps the {} copies that it was created with",
+          settings.copies(),
+          found.replicas());
+    }
+    return found;
+  }
+
+  private static Optional<VolumeInfo> lookUp(PolarCtrlClient client, ClusterIdentity cluster) {
     try {
-      return blocking.findVolume(cluster.volume());
+      return Optional.of(new BlockingPolarCtrl(client).findVolume(cluster.volume()));
     } catch (CtrlException e) {
-      if (e.status() != CtrlStatus.NOT_FOUND || !create || cluster.isBranch()) {
-        throw new StartException("volume " + cluster.volume() + ": " + e.getMessage(), e);
+      if (e.status() == CtrlStatus.NOT_FOUND) {
+        return Optional.empty();
       }
+      throw new StartException("volume " + cluster.volume() + ": " + e.getMessage(), e);
     } catch (IOException e) {
       throw new StartException("polarctrl does not answer: " + e.getMessage(), e);
     }
+  }
+
+  private static VolumeInfo create(
+      PolarCtrlClient client, ClusterIdentity cluster, Settings settings) {
     try {
-      return blocking.createVolume(cluster.volume(), volumeBytes, chunkBytes, 3).volume();
+      return new BlockingPolarCtrl(client)
+          .createVolume(
+              cluster.volume(), settings.volumeBytes(), settings.chunkBytes(), settings.copies())
+          .volume();
     } catch (IOException e) {
       throw new StartException("creating the volume: " + e.getMessage(), e);
     }

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -84,7 +85,9 @@ public final class InitCommand implements Runnable {
       description = "The hosts' data directory (default: as last time, at first /var/lib/polarj).")
   private Optional<Path> data = Optional.empty();
 
-  @Parameters(paramLabel = "HOST=ADDRESS", description = "At least three hosts, or hosts to add.")
+  @Parameters(
+      paramLabel = "HOST=ADDRESS[@ZONE]",
+      description = "At least three hosts, or hosts to add.")
   private List<String> hosts = List.of();
 
   @Override
@@ -146,8 +149,12 @@ public final class InitCommand implements Runnable {
       String[] parts = split(setting, "KEY=VALUE");
       text.append(line(parts[0], parts[1]));
     }
+    Set<String> polarCtrlZones = new HashSet<>();
     for (int i = 0; i < hosts.size(); i++) {
-      text.append(section(split(hosts.get(i), "HOST=ADDRESS"), i + 1, i < POLARCTRL_HOSTS));
+      String[] host = split(hosts.get(i), "HOST=ADDRESS");
+      boolean polarCtrl =
+          polarCtrlZones.size() < POLARCTRL_HOSTS && polarCtrlZones.add(zone(host).orElse(host[0]));
+      text.append(section(host, i + 1, polarCtrl));
     }
     return text.toString();
   }
@@ -194,14 +201,20 @@ public final class InitCommand implements Runnable {
   }
 
   private String section(String[] host, int id, boolean polarCtrl) {
-    CertificateAuthority.checkNames(host[0], List.of(host[1]));
+    String address = host[1].split("@", 2)[0];
+    CertificateAuthority.checkNames(host[0], List.of(address));
     StringBuilder text = new StringBuilder("\n[host " + host[0] + "]\n");
-    text.append(line("id", "" + id)).append(line("address", host[1]));
+    text.append(line("id", "" + id)).append(line("address", address));
+    zone(host).ifPresent(zone -> text.append(line("zone", zone)));
     text.append(line("roles", (polarCtrl ? "polarctrl, " : "") + "storage, database, proxy"));
     for (int i = 0; i < disks.size(); i++) {
       text.append(line("disk." + (i + 1), Installation.plain(disks.get(i))));
     }
     return text.toString();
+  }
+
+  private static Optional<String> zone(String[] host) {
+    return Stream.of(host[1].split("@", 2)).skip(1).findFirst();
   }
 
   private static String[] split(String argument, String form) {

@@ -57,14 +57,7 @@ public record StandbySetup(Address source, boolean reseed, Consumer<String> prog
   public void prepare(
       ClusterIdentity cluster, Settings settings, Networks networks, Address sqlAddress) {
     try (VolumeAccess access =
-        VolumeAccess.readWrite(
-            "standby-setup",
-            cluster,
-            networks,
-            null,
-            settings.volumeBytes(),
-            settings.chunkBytes(),
-            () -> {})) {
+        VolumeAccess.readWrite("standby-setup", cluster, networks, null, settings, () -> {})) {
       FileSystem volume = access.fileSystem();
       if (reseed) {
         checkSource(settings);

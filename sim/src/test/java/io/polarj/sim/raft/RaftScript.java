@@ -39,20 +39,21 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
- * Three real replicas whose messages, timers and crashes are all controlled by the test. Time
- * passes for all, but timers fire only on the named replicas, and messages between unconnected
- * replicas are lost.
+ * Real replicas whose messages, timers and crashes are all controlled by the test. Time passes for
+ * all, but timers fire only on the named replicas, and messages between unconnected replicas are
+ * lost.
  */
 final class RaftScript {
   static final int BLOCK = 4096;
   private static final ChunkId CHUNK = new ChunkId(1, 0);
-  private static final int[] MEMBERS = {1, 2, 3};
   private static final int BLOCKS = 16;
   private static final int TURN_LIMIT = 5_000;
   private static final RaftCodec CODEC = new RaftCodec();
 
+  private final int[] members;
   private final RaftSettings settings;
   private final TreeMap<Integer, Node> nodes = new TreeMap<>();
   private final ArrayDeque<Sent> network = new ArrayDeque<>();
@@ -62,6 +63,11 @@ final class RaftScript {
   record Sent(int from, int to, RaftMessage message) {}
 
   RaftScript(int window, Set<InjectedBug> injectedBugs) {
+    this(3, window, injectedBugs);
+  }
+
+  RaftScript(int replicas, int window, Set<InjectedBug> injectedBugs) {
+    this.members = IntStream.rangeClosed(1, replicas).toArray();
     this.settings =
         RaftSettings.DEFAULT.with(builder -> {
           builder.heartbeatMillis = 50;
@@ -75,7 +81,7 @@ final class RaftScript {
           builder.queueLimit = 64;
           builder.injectedBugs = injectedBugs;
         });
-    for (int id : MEMBERS) {
+    for (int id : members) {
       Node node = new Node(id);
       nodes.put(id, node);
       node.start();
@@ -221,7 +227,7 @@ final class RaftScript {
                   CHUNK,
                   id,
                   Membership.first(
-                      Arrays.stream(MEMBERS)
+                      Arrays.stream(members)
                           .mapToObj(node -> new GroupMember(node, SimNode.address(node)))
                           .toList()),
                   this,

@@ -12,6 +12,7 @@ import io.polarj.storage.protocol.DeleteChunk;
 import io.polarj.storage.protocol.DetachChunk;
 import io.polarj.storage.protocol.FenceEpoch;
 import io.polarj.storage.protocol.GroupMember;
+import io.polarj.storage.protocol.MergeSurvivors;
 import io.polarj.storage.protocol.NameSnapshots;
 import io.polarj.storage.protocol.SnapshotName;
 import io.polarj.storage.protocol.Status;
@@ -79,6 +80,8 @@ final class ControlCalls {
           detach(answerer(from, request.requestId(), request.chunk()), request);
       case AcceptLoss request ->
           forceSingleMember(answerer(from, request.requestId(), request.chunk()), request);
+      case MergeSurvivors request ->
+          mergeSurvivors(answerer(from, request.requestId(), request.chunk()), request);
       case ChangeSnapshots request ->
           changeSnapshots(answerer(from, request.requestId(), request.chunk()), request);
       case NameSnapshots request ->
@@ -317,6 +320,24 @@ final class ControlCalls {
                 outcome == Outcome.INVALID
                     ? "the replica on node " + node + " lacks committed entries, or is not a voter"
                     : ""));
+  }
+
+  private void mergeSurvivors(Answer answer, MergeSurvivors request) {
+    Group group = group(answer, request.chunk());
+    if (group == null) {
+      return;
+    }
+    group
+        .replica()
+        .mergeSurvivors(
+            request.survivors(),
+            outcome ->
+                answer.end(
+                    ClientCalls.status(outcome),
+                    0,
+                    outcome == Outcome.INVALID
+                        ? "the survivors may lack acknowledged writes, or a merge with others has begun; start the missing ChunkServers, or see `polarj ctl accept-loss`"
+                        : ""));
   }
 
   private void detach(Answer answer, DetachChunk request) {

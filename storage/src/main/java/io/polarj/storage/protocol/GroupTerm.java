@@ -10,7 +10,7 @@ public final class GroupTerm {
 
   private GroupTerm() {}
 
-  /** The number of times that the group was forced into a single-member configuration. */
+  /** The number of times that the group was forced to continue without a majority. */
   public static long losses(long term) {
     return term >>> LOSS_SHIFT;
   }

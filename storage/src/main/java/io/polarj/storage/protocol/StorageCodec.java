@@ -47,6 +47,7 @@ public final class StorageCodec implements MessageCodec {
   private static final int NAME_SNAPSHOTS = TYPE_BASE + 36;
   private static final int TRANSFER_LEADERSHIP = TYPE_BASE + 37;
   private static final int SCRUB_DISK = TYPE_BASE + 38;
+  private static final int MERGE_SURVIVORS = TYPE_BASE + 39;
 
   @Override
   public boolean handles(Class<? extends Message> type) {
@@ -152,6 +153,12 @@ public final class StorageCodec implements MessageCodec {
         out.putLong(m.requestId());
         putChunk(out, m.chunk());
         yield ACCEPT_LOSS;
+      }
+      case MergeSurvivors m -> {
+        out.putLong(m.requestId());
+        putChunk(out, m.chunk());
+        putMembers(out, m.survivors());
+        yield MERGE_SURVIVORS;
       }
       case ChangeSnapshots m -> {
         out.putLong(m.requestId());
@@ -265,6 +272,8 @@ public final class StorageCodec implements MessageCodec {
       case SCRUB_DISK -> new ScrubDisk(in.getInt());
       case DETACH_CHUNK -> new DetachChunk(in.getLong(), chunk(in));
       case ACCEPT_LOSS -> new AcceptLoss(in.getLong(), chunk(in));
+      case MERGE_SURVIVORS ->
+          new MergeSurvivors(in.getLong(), chunk(in), members(in, StorageLimits.MAX_MEMBERS));
       case CHANGE_SNAPSHOTS ->
           new ChangeSnapshots(
               in.getLong(),

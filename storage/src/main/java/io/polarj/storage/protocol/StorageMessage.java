@@ -19,6 +19,7 @@ public sealed interface StorageMessage extends Message
         NameSnapshots,
         DetachChunk,
         AcceptLoss,
+        MergeSurvivors,
         ScrubDisk,
         ControlReply,
         NodeHeartbeat,

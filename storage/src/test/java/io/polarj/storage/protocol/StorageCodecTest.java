@@ -83,6 +83,7 @@ class StorageCodecTest {
           new DeleteChunk(19, CHUNK, 7),
           new FenceEpoch(16, CHUNK, 6),
           new AcceptLoss(20, CHUNK),
+          new MergeSurvivors(23, CHUNK, List.of(MEMBER)),
           new ChangeMembers(17, CHUNK, List.of(MEMBER), List.of()),
           new ChangeMembers(20, CHUNK, List.of(MEMBER), List.of(), 5),
           new TransferLeadership(22, CHUNK, 3),

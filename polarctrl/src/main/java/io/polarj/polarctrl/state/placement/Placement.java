@@ -9,9 +9,9 @@ import java.util.TreeSet;
 
 /**
  * Chooses the nodes for replicas. Two replicas of a chunk never share a node, share a host only if
- * that is allowed, and share a rack only if there are too few racks. Within these rules it prefers
- * the emptiest nodes, and among similarly full ones the least busy. The first node, which tends to
- * become the leader, rotates from chunk to chunk.
+ * that is allowed, and are spread evenly over the zones, then over the racks. Within these rules it
+ * prefers the emptiest nodes, and among similarly full ones the least busy. The first node, which
+ * tends to become the leader, rotates from chunk to chunk.
  */
 public final class Placement {
   /**

@@ -36,6 +36,24 @@ final class PlacementTest {
   }
 
   @Test
+  void sixReplicasAreTwoPerZoneHoweverManyRacksAZoneHas() {
+    List<Placement.Candidate> nodes =
+        List.of(
+            node(11, "a/r1/h1"),
+            node(12, "a/r2/h2"),
+            node(13, "a/r3/h3"),
+            node(14, "a/r4/h4"),
+            node(21, "b/r1/h5", 500 << 20),
+            node(22, "b/r1/h6", 500 << 20),
+            node(31, "c/h7"),
+            node(32, "c/h8"),
+            node(33, "c/h9"));
+    for (List<Integer> chunk : place(nodes, 50, 6)) {
+      assertThat(chunk).map(node -> node / 10).containsExactlyInAnyOrder(1, 1, 2, 2, 3, 3);
+    }
+  }
+
+  @Test
   void replicasAreOnDistinctNodesAndTheNodesEvenlyLoaded() {
     List<Placement.Candidate> nodes =
         List.of(node(1, "a"), node(2, "b"), node(3, "c"), node(4, "d"), node(5, "e"));

@@ -26,9 +26,17 @@ public record HardState(
     Membership members) {
   public static final HardState INITIAL = new HardState(0, 0, 0, 1, 0, 0, 0, Membership.NONE);
 
-  /** The state after forcing a single-member configuration. */
-  public HardState afterLoss(Membership alone) {
-    return withTerm(GroupTerm.afterLoss(term), 0).withMembers(alone);
+  /** The state after forcing the group to continue with the survivors alone. */
+  public HardState afterLoss(Membership survivors) {
+    return withTerm(GroupTerm.afterLoss(term), 0).withMembers(survivors);
+  }
+
+  /**
+   * Whether the group has lost its majority and this replica has stored no barrier since. Committed
+   * entries may then be on a single survivor.
+   */
+  public boolean recovering() {
+    return GroupTerm.losses(term) > GroupTerm.losses(barrierTerm);
   }
 
   /**

@@ -65,6 +65,11 @@ public record Membership(long number, List<GroupMember> voters, List<GroupMember
     return count > voters.size() / 2;
   }
 
+  /** Whether every majority of the voters includes one that satisfies the predicate. */
+  public boolean everyMajorityIncludes(IntPredicate predicate) {
+    return !majority(predicate.negate());
+  }
+
   /** Voters and learners. */
   public List<GroupMember> all() {
     List<GroupMember> members = new ArrayList<>(voters);

@@ -12,6 +12,8 @@ import java.util.List;
  *
  * <p>The pre-vote is skipped if the election cannot disrupt a leader: when the leader itself starts
  * a term to change the membership, and in a leadership transfer.
+ *
+ * <p>INV-RAFT-14: after the loss of a majority, the first leader needs the votes of all survivors.
  */
 final class Candidate {
   private final Core core;
@@ -81,14 +83,21 @@ final class Candidate {
       }
     }
     granted.add(reply);
-    if (!core.members().majority(this::hasGranted)) {
+    boolean recovering = core.journal.hard().recovering();
+    if (recovering ? !allHaveGranted() : !core.members().majority(this::hasGranted)) {
       return;
     }
     if (request.preVote()) {
       ask(core.term() + 1, false);
     } else {
-      core.roles.lead(new ArrayList<>(granted), request.committed(), next);
+      // The survivors are a new membership, which needs the number of its own barrier.
+      Membership members = recovering && next == null ? core.members() : next;
+      core.roles.lead(new ArrayList<>(granted), request.committed(), members);
     }
+  }
+
+  private boolean allHaveGranted() {
+    return core.members().voters().stream().allMatch(member -> hasGranted(member.node()));
   }
 
   private boolean hasGranted(int node) {

@@ -1,6 +1,7 @@
 package io.polarj.storage.raft.replica;
 
 import io.polarj.platform.Invariant;
+import io.polarj.storage.protocol.GroupTerm;
 import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.RaftProbe;
 import io.polarj.storage.raft.log.EntryCollector;
@@ -97,11 +98,21 @@ final class Inbox {
    * Whether the replica may process the message. A new replica must first be named as a learner. If
    * it is listed as a voter, it was recreated after losing its disk and has forgotten its promises,
    * so it stays out. A replica that was abandoned by an accepted loss stops.
+   *
+   * <p>Survivors get their new membership at different times. Until they have a leader, one that
+   * has it must not make another stop, so it ignores older messages and its vote requests are
+   * ignored.
    */
   private boolean admitted(RaftMessage message) {
-    if (core.journal.hard().abandonedBy(message.term())) {
-      roles.fail(
-          new IOException("a loss was accepted, and the chunk continues without this replica"));
+    HardState hard = core.journal.hard();
+    if (hard.recovering() && GroupTerm.losses(message.term()) < GroupTerm.losses(hard.term())) {
+      return false;
+    }
+    if (hard.abandonedBy(message.term())) {
+      if (!(message instanceof RaftMessage.VoteRequest)) {
+        roles.fail(
+            new IOException("a loss was accepted, and the chunk continues without this replica"));
+      }
       return false;
     }
     if (!core.members().unknown()) {

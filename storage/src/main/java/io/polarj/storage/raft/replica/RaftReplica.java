@@ -243,6 +243,17 @@ public final class RaftReplica {
     roles.forceSingleMember(done);
   }
 
+  /**
+   * Makes the survivors the only voters, when the others were half of the group. Once all survivors
+   * have been told, they elect a leader that merges their logs. No committed entry is lost.
+   *
+   * <p>Replies OK once the membership is stored, BUSY if there is or recently was a leader, and
+   * INVALID if a majority could have committed an entry without any of the survivors.
+   */
+  public void mergeSurvivors(List<GroupMember> survivors, ReplyCallback done) {
+    roles.mergeSurvivors(survivors, done);
+  }
+
   /** The newest membership known to be final, or {@link Membership#NONE}. */
   public Membership finalMembers() {
     return roles.finalMembers();

@@ -1,6 +1,7 @@
 package io.polarj.storage.raft.replica;
 
 import io.polarj.platform.loop.Timer;
+import io.polarj.storage.protocol.GroupMember;
 import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.Outcome;
 import io.polarj.storage.raft.RaftProbe;
@@ -30,8 +31,8 @@ import java.util.function.BooleanSupplier;
  * Follower   Candidate  election timeout (with a pre-vote); TakeOver from its leader;
  *                       forceSingleMember()
  * Candidate  Candidate  election timeout; forceSingleMember()
- * Candidate  Leader     votes from a majority
- * Candidate  Follower   a newer term, or a message from this term's leader
+ * Candidate  Leader     votes from a majority, or from all survivors of a lost one
+ * Candidate  Follower   a newer term, or a message from this term's leader; mergeSurvivors()
  * Leader     Follower   a newer term; no contact with a majority for electionMax;
  *                       a leadership transfer, requested or after a stall
  * Leader     Candidate  a membership change, once all entries are committed
@@ -414,6 +415,29 @@ final class Roles {
       core.journal.save(core.journal.hard().afterLoss(alone), () -> {});
       campaign(alone, false);
       changing = Reconfiguration.of(alone, Reconfiguration.ANY_BASIS, done);
+    }
+  }
+
+  /** See {@link RaftReplica#mergeSurvivors}. */
+  void mergeSurvivors(List<GroupMember> voters, ReplyCallback done) {
+    HardState hard = core.journal.hard();
+    Membership survivors = new Membership(hard.members().number(), voters, List.of());
+    if (!alive()) {
+      done.completed(Outcome.FAILED);
+    } else if (hard.members().sameNodes(survivors)) {
+      done.completed(Outcome.OK);
+    } else if (leader != null || heardRecently()) {
+      done.completed(Outcome.BUSY);
+    } else if (!hard.members().votes(core.self)
+        || !survivors.votes(core.self)
+        || hard.barrierTerm() < hard.members().number()
+        || hard.recovering()
+        || !hard.members().everyMajorityIncludes(survivors::votes)) {
+      done.completed(Outcome.INVALID);
+    } else {
+      listener.met(voters);
+      core.journal.save(hard.afterLoss(survivors), () -> done.completed(Outcome.OK));
+      stepDown();
     }
   }
 

@@ -1,0 +1,31 @@
+package io.polarj.server.ctl;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.polarj.server.admin.CtlClient;
+import java.util.Map;
+import picocli.CommandLine.Command;
+
+/** {@code polarj ctl merge-survivors}: recovers every chunk that has lost half of its replicas. */
+@Command(
+    name = "merge-survivors",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Continue with the survivors of chunks that have lost half of their copies, such as three of six.",
+      "Their logs are merged, and no acknowledged write is lost. The missing copies are abandoned."
+    })
+final class CtlMergeSurvivors extends CtlCommand.Base {
+  @Override
+  int run(CtlClient ctrl, CtlScreen screen) {
+    screen.watch(
+        () -> ctrl.post("/v1/merge-survivors", Map.of()),
+        CtlMergeSurvivors::progress,
+        JsonNode::isEmpty);
+    return 0;
+  }
+
+  private static String progress(JsonNode pending) {
+    return pending.isEmpty()
+        ? "every chunk has a leader\n"
+        : "waiting for " + pending.size() + " chunks to elect a leader\n";
+  }
+}

@@ -1,0 +1,124 @@
+package io.polarj.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.server.cluster.Cluster;
+import io.polarj.server.cluster.ClusterStart;
+import io.polarj.server.cluster.TestPorts;
+import io.polarj.server.cluster.TopologySource;
+import io.polarj.server.config.Settings;
+import io.polarj.server.config.TopologyFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Six copies in three zones, on six hosts that run in this process on loopback addresses. */
+final class ZonesTest {
+  @TempDir Path root;
+  private final SortedMap<Integer, Cluster> running = new ConcurrentSkipListMap<>();
+  private final ExecutorService starts = Executors.newCachedThreadPool();
+  private int port;
+  private TransferLoad load;
+
+  @BeforeEach
+  void choosePorts() throws IOException {
+    port = TestPorts.freeBase();
+  }
+
+  @AfterEach
+  void stopAll() throws InterruptedException {
+    if (load != null) {
+      load.stop();
+    }
+    starts.shutdownNow();
+    starts.close();
+    running.values().forEach(Cluster::close);
+  }
+
+  @Test
+  void topologyIsRefusedIfOneZoneWouldHoldHalfOfTheCopies() {
+    Tool refused = init("a", "a", "a", "b", "b", "c");
+    assertThat(refused.code()).isNotZero();
+    assertThat(refused.err()).contains("6 copies with at most 2 per zone", "{a=3, b=2, c=1}");
+  }
+
+  @Test
+  void writesOutliveAZoneAndNoneIsLostWithOneMoreHost() throws Exception {
+    init("a", "a", "b", "b", "c", "c").done();
+    Path topology = root.resolve(TopologyFile.FILE);
+    Files.writeString(
+        topology,
+        Files.readString(topology).replaceAll("(?s)(\\[host h[2-6]].*?), database, proxy", "$1"));
+    Tool.run(new String[] {"init", "--dir", root.toString()}).done();
+    start(1, 2, 3, 4, 5, 6);
+    String url =
+        "jdbc:mariadb://127.0.0.1:"
+            + port
+            + "/?user=root&password="
+            + Settings.read(data(1)).users().get("root");
+    load = new TransferLoad(List.of(url));
+    load.awaitEveryWriter();
+
+    running.remove(5).close();
+    running.remove(6).close();
+    load.awaitEveryWriter();
+
+    running.remove(4).close();
+    TestSite.await("PolarCtrl sees the loss", () -> ctl("chunks").out().contains("UNAVAILABLE"));
+    assertThat(ctl("merge-survivors").done().out()).contains("every chunk has a leader");
+    load.awaitEveryWriter();
+    load.stop();
+    try (SqlSession sql = SqlSession.open(url)) {
+      assertThat(load.verify(sql)).isPositive();
+    }
+
+    start(4, 5, 6);
+    TestSite.await(
+        "the copies are rebuilt",
+        () -> Tool.run(new String[] {"host", "wait"}, "--data", data(1).toString()).code() == 0);
+  }
+
+  private Tool init(String... zones) {
+    List<String> line =
+        new ArrayList<>(List.of("init", "--dir", root.toString(), "--port", "" + port));
+    for (int host = 1; host <= zones.length; host++) {
+      line.add("h%d=127.0.0.%d@%s".formatted(host, host, zones[host - 1]));
+    }
+    return Tool.run(
+        line.toArray(String[]::new),
+        Tool.asOptions(Tool.SMALL + "storage.copies = 6\nloop.idle = block"));
+  }
+
+  private void start(int... hosts) throws Exception {
+    List<Future<?>> started = new ArrayList<>();
+    for (int host : hosts) {
+      TopologySource bundle = TopologySource.file(data(host), Optional.empty(), Optional.empty());
+      ClusterStart start = new ClusterStart(data(host), bundle, false, Optional.empty());
+      started.add(starts.submit(() -> running.put(host, start.run(_ -> {}))));
+    }
+    for (Future<?> start : started) {
+      start.get(TestSite.LIMIT.toSeconds(), TimeUnit.SECONDS);
+    }
+  }
+
+  private Tool ctl(String command) {
+    return Tool.run(new String[] {"ctl", command}, "--data", data(1).toString());
+  }
+
+  private Path data(int host) {
+    return root.resolve("h" + host);
+  }
+}
