@@ -99,7 +99,9 @@ final class ZonesTest {
     }
     return Tool.run(
         line.toArray(String[]::new),
-        Tool.asOptions(Tool.SMALL + "storage.copies = 6\nloop.idle = block"));
+        Tool.asOptions(
+            Tool.SMALL.replace("chunk.size = 64M", "chunk.size = 128M")
+                + "storage.copies = 6\nloop.idle = block"));
   }
 
   private void start(int... hosts) throws Exception {

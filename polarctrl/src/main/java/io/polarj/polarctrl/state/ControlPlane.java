@@ -155,7 +155,7 @@ public final class ControlPlane {
     Views views = new Views(parts, plans, planner, orphans, orders, io);
     VolumeDeletion deletion = new VolumeDeletion(parts, orders, mover, orphans, snapshots, writers);
     losses = new ChunkLoss(parts, plans, orphans, toNode);
-    survivors = new SurvivorMerge(parts, toNode);
+    survivors = new SurvivorMerge(parts, losses, toNode);
     partial = new PartialChunks(parts, losses);
     operator =
         new Operator(

@@ -89,7 +89,7 @@ public final class ChunkLoss {
   int continueWithBest(List<Integer> survivors, ChunkHealth.Assessment found) {
     ChunkId chunk = found.chunk();
     int best = best(chunk, survivors);
-    recordOrphans(chunk, found.voters(), best);
+    recordOrphans(found, List.of(best));
     long id = parts.calls().newId();
     requests.put(id, chunk);
     send.accept(parts.nodes().address(best), new AcceptLoss(id, chunk));
@@ -108,9 +108,10 @@ public final class ChunkLoss {
   }
 
   /** If the other replicas return, they are deleted before they can do harm. */
-  private void recordOrphans(ChunkId chunk, List<Integer> voters, int best) {
-    for (int node : voters) {
-      if (node != best && !orphans.has(chunk, node)) {
+  void recordOrphans(ChunkHealth.Assessment found, List<Integer> survivors) {
+    ChunkId chunk = found.chunk();
+    for (int node : found.voters()) {
+      if (!survivors.contains(node) && !orphans.has(chunk, node)) {
         OrphanedReplica orphan = new OrphanedReplica(chunk, node, plans.newestGeneration());
         parts.store().save(new StoreChange().orphan(orphan));
         orphans.add(orphan);

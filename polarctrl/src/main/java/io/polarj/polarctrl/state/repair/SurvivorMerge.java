@@ -25,12 +25,15 @@ import java.util.function.BiConsumer;
  */
 public final class SurvivorMerge {
   private final ControlParts parts;
+  private final ChunkLoss losses;
   private final BiConsumer<Address, StorageMessage> send;
   private final TreeMap<Long, ChunkId> requests = new TreeMap<>();
   private final TreeMap<ChunkId, String> refusals = new TreeMap<>();
 
-  public SurvivorMerge(ControlParts parts, BiConsumer<Address, StorageMessage> send) {
+  public SurvivorMerge(
+      ControlParts parts, ChunkLoss losses, BiConsumer<Address, StorageMessage> send) {
     this.parts = parts;
+    this.losses = losses;
     this.send = send;
   }
 
@@ -69,6 +72,7 @@ public final class SurvivorMerge {
   }
 
   private void ask(ChunkHealth.Assessment found) {
+    losses.recordOrphans(found, found.healthy());
     List<GroupMember> survivors =
         found.healthy().stream()
             .map(node -> new GroupMember(node, parts.nodes().address(node)))

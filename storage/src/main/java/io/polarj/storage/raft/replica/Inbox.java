@@ -111,7 +111,7 @@ final class Inbox {
     if (hard.abandonedBy(message.term())) {
       if (!(message instanceof RaftMessage.VoteRequest)) {
         roles.fail(
-            new IOException("a loss was accepted, and the chunk continues without this replica"));
+            new IOException("the chunk has lost its majority and continues without this replica"));
       }
       return false;
     }
