@@ -10,6 +10,7 @@ import io.polarj.sql.ast.Expression;
 import io.polarj.sql.binlog.GtidSet;
 import io.polarj.sql.binlog.dump.EventSummary;
 import io.polarj.sql.error.EngineErrors;
+import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.SqlEngine;
@@ -47,7 +48,7 @@ public final class BinlogStatements {
               () ->
                   binlog.purgeBefore(
                       named(purge.file())
-                          .orElseThrow(SqlError.UNKNOWN_TARGET_BINLOG::with)
+                          .orElseThrow(ReplicationError.UNKNOWN_TARGET_BINLOG::with)
                           .number()),
               sink);
       case BinlogCommand.PurgeBefore purge -> change(() -> purgeBefore(purge.epochSeconds()), sink);
@@ -158,6 +159,6 @@ public final class BinlogStatements {
   }
 
   private static SqlException eventsFailed(String cause) {
-    return SqlError.ERROR_WHEN_EXECUTING_COMMAND.with("SHOW BINLOG EVENTS", cause);
+    return ReplicationError.ERROR_WHEN_EXECUTING_COMMAND.with("SHOW BINLOG EVENTS", cause);
   }
 }

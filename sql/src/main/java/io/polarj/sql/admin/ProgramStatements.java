@@ -15,6 +15,7 @@ import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.AccountReference;
 import io.polarj.sql.ast.ProgramDdl;
 import io.polarj.sql.ast.TableName;
+import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.expr.builtin.FunctionLibrary;
@@ -79,7 +80,7 @@ public final class ProgramStatements {
   }
 
   /** IF EXISTS and IF NOT EXISTS turn an error into a note. */
-  void report(boolean tolerated, SqlError error, Object... arguments) {
+  void report(boolean tolerated, ErrorCode error, Object... arguments) {
     if (!tolerated) {
       throw error.with(arguments);
     }

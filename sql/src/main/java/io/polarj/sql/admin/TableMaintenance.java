@@ -20,6 +20,7 @@ import io.polarj.sql.ast.TableName;
 import io.polarj.sql.catalog.StoredViews;
 import io.polarj.sql.catalog.SystemTables;
 import io.polarj.sql.error.EngineErrors;
+import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.partition.PlacementCheck;
@@ -77,7 +78,10 @@ final class TableMaintenance {
         result.row(full, named, "status", "Operation failed");
       } else if (partitions != null && !hasPartitions(table, partitions.names())) {
         result.row(
-            full, named, "Error", SqlError.DROP_PARTITION_NON_EXISTENT.with(full).getMessage());
+            full,
+            named,
+            "Error",
+            PartitionError.DROP_PARTITION_NON_EXISTENT.with(full).getMessage());
         result.row(full, named, "status", "Operation failed");
       } else {
         run(
@@ -94,7 +98,7 @@ final class TableMaintenance {
 
   private static boolean hasPartitions(TableDef table, List<String> names) {
     if (Partitioning.of(table) == null) {
-      throw SqlError.PARTITION_MGMT_ON_NONPARTITIONED.with();
+      throw PartitionError.PARTITION_MGMT_ON_NONPARTITIONED.with();
     }
     try {
       PartitionNames.leaves(table, names);

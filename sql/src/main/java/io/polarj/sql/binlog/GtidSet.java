@@ -1,6 +1,6 @@
 package io.polarj.sql.binlog;
 
-import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.ReplicationError;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -92,7 +92,7 @@ public final class GtidSet {
     Map<Source, List<Interval>> parsed = new TreeMap<>();
     for (String group : text.split(",", -1)) {
       if (!group.isBlank() && !parseGroup(group.split(":", -1), parsed)) {
-        throw SqlError.MALFORMED_GTID_SET.with(
+        throw ReplicationError.MALFORMED_GTID_SET.with(
             text.substring(0, Math.min(text.length(), MAX_QUOTED_LENGTH)));
       }
     }
@@ -131,7 +131,7 @@ public final class GtidSet {
       long header = in.getLong();
       boolean tagged = header >>> 56 != 0;
       if (tagged && header >>> 56 != 1) {
-        throw SqlError.MALFORMED_GTID_SET_ENCODING.with();
+        throw ReplicationError.MALFORMED_GTID_SET_ENCODING.with();
       }
       for (long sources = tagged ? header << 8 >>> 16 : header; sources > 0; sources--) {
         UUID uuid = new UUID(Long.reverseBytes(in.getLong()), Long.reverseBytes(in.getLong()));
@@ -141,16 +141,16 @@ public final class GtidSet {
           long first = in.getLong();
           long end = in.getLong();
           if (first < 1 || end <= first) {
-            throw SqlError.MALFORMED_GTID_SET_ENCODING.with();
+            throw ReplicationError.MALFORMED_GTID_SET_ENCODING.with();
           }
           list.add(new Interval(first, end - 1));
         }
       }
     } catch (BufferUnderflowException e) {
-      throw SqlError.MALFORMED_GTID_SET_ENCODING.with();
+      throw ReplicationError.MALFORMED_GTID_SET_ENCODING.with();
     }
     if (in.hasRemaining()) {
-      throw SqlError.MALFORMED_GTID_SET_ENCODING.with();
+      throw ReplicationError.MALFORMED_GTID_SET_ENCODING.with();
     }
     return normalize(decoded);
   }
@@ -161,7 +161,7 @@ public final class GtidSet {
     in.get(bytes);
     String tag = new String(bytes, StandardCharsets.US_ASCII);
     if (!tag.isEmpty() && !TAG.matcher(tag).matches()) {
-      throw SqlError.MALFORMED_GTID_SET_ENCODING.with();
+      throw ReplicationError.MALFORMED_GTID_SET_ENCODING.with();
     }
     return tag.toLowerCase(Locale.ROOT);
   }

@@ -118,12 +118,12 @@ public final class EngineErrors {
         cause);
   }
 
-  private static SqlException error(EngineException cause, SqlError error, Object... arguments) {
+  private static SqlException error(EngineException cause, ErrorCode error, Object... arguments) {
     return new SqlException(error, error.with(arguments).getMessage(), cause);
   }
 
   private static SqlException explained(
-      EngineException cause, SqlError error, String summary, String remedy) {
+      EngineException cause, ErrorCode error, String summary, String remedy) {
     return new SqlException(error, summary + ": " + cause.getMessage() + ". " + remedy, cause);
   }
 

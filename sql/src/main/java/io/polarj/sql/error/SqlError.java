@@ -1,10 +1,7 @@
 package io.polarj.sql.error;
 
-/**
- * The MySQL errors that PolarJ raises: number, SQLSTATE and message pattern (as {@link
- * String#format}).
- */
-public enum SqlError {
+/** The MySQL errors that have no {@link ErrorCode} enum of their own subject. */
+public enum SqlError implements ErrorCode {
   CANT_CREATE_TABLE(1005, "HY000", "Can't create table '%s' (%s)"),
   DB_CREATE_EXISTS(1007, "HY000", "Can't create database '%s'; database exists"),
   DB_DROP_EXISTS(1008, "HY000", "Can't drop database '%s'; database doesn't exist"),
@@ -49,33 +46,6 @@ public enum SqlError {
       "HY000",
       "Incorrect prefix key; the used key part isn't a string, the used length is longer than the key part, or the storage engine doesn't support unique prefix keys"),
   CANT_DROP_FIELD_OR_KEY(1091, "42000", "Can't DROP '%s'; check that column/key exists"),
-  KEY_NOT_FOUND(1032, "HY000", "Can't find record in '%s'"),
-  BAD_REPLICA(
-      1200,
-      "HY000",
-      "The server is not configured as replica; fix with CHANGE REPLICATION SOURCE TO"),
-  BAD_REPLICA_UNTIL_COND(
-      1277, "HY000", "Incorrect parameter or combination of parameters for START REPLICA UNTIL"),
-  REPLICA_INCIDENT(
-      1590,
-      "HY000",
-      "The source has changed data without logging it (LOST_EVENTS); copy the data again"),
-  REPLICA_FATAL_ERROR(1593, "HY000", "Fatal error: %s"),
-  CORRUPT_EVENT(1610, "HY000", "Corrupted replication event was detected: %s"),
-  REPLICA_CONVERSION_FAILED(1677, "HY000", "Table '%s' cannot take the source's rows: %s"),
-  BAD_REPLICA_AUTO_POSITION(
-      1776,
-      "HY000",
-      "Parameters SOURCE_LOG_FILE and SOURCE_LOG_POS cannot be set when SOURCE_AUTO_POSITION is active."),
-  REPLICA_MUST_STOP(
-      3081,
-      "HY000",
-      "This operation cannot be performed with running replication threads; run STOP REPLICA FOR CHANNEL '' first"),
-  REPLICA_WAS_RUNNING(3083, "HY000", "Replication thread(s) for channel '' are already running."),
-  REPLICA_WAS_NOT_RUNNING(
-      3084, "HY000", "Replication thread(s) for channel '' are already stopped."),
-  CANT_APPLY_JSON_DIFF(
-      3648, "HY000", "Could not apply a JSON diff: the local document differs at %s"),
   NO_SUCH_THREAD(1094, "HY000", "Unknown thread id: %d"),
   NO_TABLES_USED(1096, "HY000", "No tables used"),
   TABLE_NOT_LOCKED_FOR_WRITE(
@@ -296,111 +266,6 @@ public enum SqlError {
       1470, "HY000", "String '%s' is too long for %s (should be no longer than %d)"),
   CHECK_NOT_IMPLEMENTED(1178, "42000", "The storage engine for the table doesn't support %s"),
   TABLE_CANT_HANDLE_FT(1214, "HY000", "The used table type doesn't support FULLTEXT indexes"),
-  PARTITION_REQUIRES_VALUES(
-      1479,
-      "HY000",
-      "Syntax error: %s PARTITIONING requires definition of VALUES %s for each partition"),
-  PARTITION_WRONG_VALUES(
-      1480, "HY000", "Only %s PARTITIONING can use VALUES %s in partition definition"),
-  PARTITION_MAXVALUE(1481, "HY000", "MAXVALUE can only be used in last partition definition"),
-  WRONG_EXPR_IN_PARTITION_FUNC(
-      1486,
-      "HY000",
-      "Constant, random or timezone-dependent expressions in (sub)partitioning function are not allowed"),
-  FIELD_NOT_FOUND_PART(
-      1488, "HY000", "Field in list of fields for partition function not found in table"),
-  PARTITION_FUNC_NOT_ALLOWED(1491, "HY000", "The %s function returns the wrong type"),
-  PARTITIONS_MUST_BE_DEFINED(1492, "HY000", "For %s partitions each partition must be defined"),
-  RANGE_NOT_INCREASING(
-      1493, "HY000", "VALUES LESS THAN value must be strictly increasing for each partition"),
-  MULTIPLE_DEF_CONST_IN_LIST_PART(
-      1495, "HY000", "Multiple definition of same constant in list partitioning"),
-  TOO_MANY_PARTITIONS(1499, "HY000", "Too many partitions (including subpartitions) were defined"),
-  SUBPARTITION(
-      1500,
-      "HY000",
-      "It is only possible to mix RANGE/LIST partitioning with HASH/KEY partitioning for subpartitioning"),
-  BLOB_FIELD_IN_PART_FUNC(1502, "HY000", "A BLOB field is not allowed in partition function"),
-  UNIQUE_KEY_NEED_ALL_FIELDS_IN_PF(
-      1503,
-      "HY000",
-      "A %s must include all columns in the table's partitioning function (prefixed columns are not considered)."),
-  NO_PARTS(1504, "HY000", "Number of %s = 0 is not an allowed value"),
-  PARTITION_MGMT_ON_NONPARTITIONED(
-      1505, "HY000", "Partition management on a not partitioned table is not possible"),
-  FOREIGN_KEY_ON_PARTITIONED(
-      1506, "HY000", "Foreign keys are not yet supported in conjunction with partitioning"),
-  DROP_PARTITION_NON_EXISTENT(1507, "HY000", "Error in list of partitions to %s"),
-  DROP_LAST_PARTITION(1508, "HY000", "Cannot remove all partitions, use DROP TABLE instead"),
-  COALESCE_ONLY_ON_HASH_PARTITION(
-      1509, "HY000", "COALESCE PARTITION can only be used on HASH/KEY partitions"),
-  REORG_HASH_ONLY_ON_SAME_NO(
-      1510,
-      "HY000",
-      "REORGANIZE PARTITION can only be used to reorganize partitions not to change their numbers"),
-  REORG_NO_PARAM(
-      1511,
-      "HY000",
-      "REORGANIZE PARTITION without parameters can only be used on auto-partitioned tables using HASH PARTITIONs"),
-  ONLY_ON_RANGE_LIST_PARTITION(
-      1512, "HY000", "%s PARTITION can only be used on RANGE/LIST partitions"),
-  ADD_PARTITION_SUBPART(
-      1513, "HY000", "Trying to Add partition(s) with wrong number of subpartitions"),
-  ADD_PARTITION_NO_NEW_PARTITION(1514, "HY000", "At least one partition must be added"),
-  COALESCE_PARTITION_NO_PARTITION(1515, "HY000", "At least one partition must be coalesced"),
-  REORG_PARTITION_NOT_EXIST(
-      1516, "HY000", "More partitions to reorganize than there are partitions"),
-  SAME_NAME_PARTITION(1517, "HY000", "Duplicate partition name %s"),
-  CONSECUTIVE_REORG_PARTITIONS(
-      1519, "HY000", "When reorganizing a set of partitions they must be in consecutive order"),
-  REORG_OUTSIDE_RANGE(
-      1520,
-      "HY000",
-      "Reorganize of range partitions cannot change total ranges except for last partition where it can extend the range"),
-  NO_PARTITION_FOR_GIVEN_VALUE(1526, "HY000", "Table has no partition for value %s"),
-  PARTITION_NO_TEMPORARY(1562, "HY000", "Cannot create temporary table with partitions"),
-  PARTITION_CONST_DOMAIN(1563, "HY000", "Partition constant is out of partition function domain"),
-  PARTITION_FUNCTION_IS_NOT_ALLOWED(1564, "HY000", "This partition function is not allowed"),
-  NULL_IN_VALUES_LESS_THAN(1566, "HY000", "Not allowed to use NULL value in VALUES LESS THAN"),
-  WRONG_PARTITION_NAME(1567, "HY000", "Incorrect partition name"),
-  SAME_NAME_PARTITION_FIELD(1652, "HY000", "Duplicate partition field name '%s'"),
-  PARTITION_COLUMN_LIST(1653, "HY000", "Inconsistency in usage of column lists for partitioning"),
-  WRONG_TYPE_COLUMN_VALUE(1654, "HY000", "Partition column values of incorrect type"),
-  TOO_MANY_PARTITION_FUNC_FIELDS(1655, "HY000", "Too many fields in '%s'"),
-  MAXVALUE_IN_VALUES_IN(1656, "HY000", "Cannot use MAXVALUE as value in VALUES IN"),
-  TOO_MANY_VALUES(
-      1657, "HY000", "Cannot have more than one value for this type of %s partitioning"),
-  FIELD_TYPE_NOT_ALLOWED_AS_PARTITION_FIELD(
-      1659, "HY000", "Field '%s' is of a not allowed type for this type of partitioning"),
-  PARTITION_PREFIX_KEY_NOT_SUPPORTED(
-      6123,
-      "HY000",
-      "Column '%s.%s.%s' having prefix key part '%s(%d)' in the PARTITION BY KEY() clause is not supported."),
-  PARTITION_FIELDS_TOO_LONG(
-      1660, "HY000", "The total length of the partitioning fields is too large"),
-  VALUES_IS_NOT_INT_TYPE(1697, "HY000", "VALUES value for partition '%s' must have type INT"),
-  PARTITION_EXCHANGE_DIFFERENT_OPTION(
-      1731, "HY000", "Non matching attribute '%s' between partition and table"),
-  PARTITION_EXCHANGE_PART_TABLE(
-      1732, "HY000", "Table to exchange with partition is partitioned: '%s'"),
-  PARTITION_EXCHANGE_TEMP_TABLE(
-      1733, "HY000", "Table to exchange with partition is temporary: '%s'"),
-  PARTITION_INSTEAD_OF_SUBPARTITION(
-      1734, "HY000", "Subpartitioned table, use subpartition instead of partition"),
-  UNKNOWN_PARTITION(1735, "HY000", "Unknown partition '%s' in table '%s'"),
-  TABLES_DIFFERENT_METADATA(1736, "HY000", "Tables have different definitions"),
-  ROW_DOES_NOT_MATCH_PARTITION(1737, "HY000", "Found a row that does not match the partition"),
-  PARTITION_EXCHANGE_FOREIGN_KEY(
-      1740, "HY000", "Table to exchange with partition has foreign key references: '%s'"),
-  PARTITION_CLAUSE_ON_NONPARTITIONED(1747, "HY000", "PARTITION () clause on non partitioned table"),
-  ROW_DOES_NOT_MATCH_GIVEN_PARTITION_SET(
-      1748, "HY000", "Found a row not matching the given partition set"),
-  TOO_LONG_TABLE_PARTITION_COMMENT(
-      1793, "HY000", "Comment for table partition '%s' is too long (max = %s)"),
-  DEPENDENT_BY_PARTITION_FUNC(
-      3855,
-      "HY000",
-      "Column '%s' has a partitioning function dependency and cannot be dropped or renamed."),
   PLUGIN_IS_NOT_LOADED(1524, "HY000", "Plugin '%s' is not loaded"),
   PASSWORD_FORMAT(1827, "HY000", "The password hash doesn't have the expected format."),
   ACCOUNT_LOCKED(3118, "HY000", "Access denied for user %s. Account is locked."),
@@ -521,18 +386,6 @@ public enum SqlError {
   TRUNCATED_WRONG_VALUE_FOR_FIELD(
       1366, "HY000", "Incorrect %s value: '%s' for column '%s' at row %d"),
   NO_BINARY_LOGGING(1381, "HY000", "You are not using binary logging"),
-  SOURCE_FATAL_ERROR_READING_BINLOG(1236, "HY000", "%s"),
-  BINLOG_LOGGING_IMPOSSIBLE(1598, "HY000", "Binary logging not possible. Message: %s."),
-  UNKNOWN_TARGET_BINLOG(1373, "HY000", "Target log not found in binlog index"),
-  ERROR_WHEN_EXECUTING_COMMAND(1220, "HY000", "Error when executing command %s: %s"),
-  BINLOG_UNSAFE_SYSTEM_FUNCTION(
-      1674,
-      "HY000",
-      "Statement is unsafe because it uses a system function that may return a different value on the replica. Add the column without the default, fill it with UPDATE, then set the default."),
-  INSIDE_TRANSACTION_PREVENTS_SWITCH_SQL_LOG_BIN(
-      1694, "HY000", "Cannot modify @@session.sql_log_bin inside a transaction"),
-  STORED_FUNCTION_PREVENTS_SWITCH_SQL_LOG_BIN(
-      1695, "HY000", "Cannot change the sql_log_bin inside a stored function or trigger"),
   DATA_TOO_LONG(1406, "22001", "Data too long for column '%s' at row %d"),
   XAER_NOTA(1397, "XAE04", "XAER_NOTA: Unknown XID"),
   XAER_INVAL(1398, "XAE05", "XAER_INVAL: Invalid arguments (or unsupported command)"),
@@ -889,8 +742,6 @@ public enum SqlError {
   COND_ITEM_TRUNCATED(1647, "HY000", "Data truncated for condition item '%s'"),
   COND_ITEM_TOO_LONG(1648, "HY000", "Data too long for condition item '%s'"),
   INVALID_CONDITION_NUMBER(1758, "35000", "Invalid condition number"),
-  MALFORMED_GTID_SET(1772, "HY000", "Malformed GTID set specification '%s'."),
-  MALFORMED_GTID_SET_ENCODING(1773, "HY000", "Malformed GTID set encoding."),
   STACKED_WITHOUT_ACTIVE_HANDLER(3004, "0Z002", "GET STACKED DIAGNOSTICS when handler not active"),
   REFERENCED_TRG_DOES_NOT_EXIST(
       3011,
@@ -908,31 +759,15 @@ public enum SqlError {
   UNKNOWN(1105, "HY000", "%s");
 
   private static final int NEAR_LENGTH = 80;
-  private final int code;
-  private final String sqlState;
-  private final String pattern;
+  private final Definition definition;
 
   SqlError(int code, String sqlState, String pattern) {
-    this.code = code;
-    this.sqlState = sqlState;
-    this.pattern = pattern;
+    this.definition = new Definition(code, sqlState, pattern);
   }
 
-  public int code() {
-    return code;
-  }
-
-  public String sqlState() {
-    return sqlState;
-  }
-
-  public String pattern() {
-    return pattern;
-  }
-
-  /** Creates the exception, formatting the message with the arguments. */
-  public SqlException with(Object... arguments) {
-    return new SqlException(this, String.format(java.util.Locale.ROOT, pattern, arguments));
+  @Override
+  public Definition definition() {
+    return definition;
   }
 
   /** Creates a syntax error at the given offset of the statement. */

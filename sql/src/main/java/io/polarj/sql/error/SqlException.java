@@ -5,21 +5,21 @@ import java.util.Map;
 /** An error that is reported to the client in MySQL's format. */
 public final class SqlException extends RuntimeException {
   private static final long serialVersionUID = 1L;
-  private final SqlError error;
+  private final ErrorCode error;
   private final int code;
   private final String sqlState;
   private final transient Map<ConditionItem, String> items;
 
-  public SqlException(SqlError error, String message) {
+  public SqlException(ErrorCode error, String message) {
     this(error, error.sqlState(), message, null);
   }
 
-  public SqlException(SqlError error, String message, Throwable cause) {
+  public SqlException(ErrorCode error, String message, Throwable cause) {
     this(error, error.sqlState(), message, cause);
   }
 
   /** Overrides the SQLSTATE, for errors whose state drivers act on. */
-  public SqlException(SqlError error, String sqlState, String message, Throwable cause) {
+  public SqlException(ErrorCode error, String sqlState, String message, Throwable cause) {
     super(message, cause);
     this.error = error;
     this.code = error.code();
@@ -40,7 +40,7 @@ public final class SqlException extends RuntimeException {
     return items;
   }
 
-  public SqlError error() {
+  public ErrorCode error() {
     return error;
   }
 

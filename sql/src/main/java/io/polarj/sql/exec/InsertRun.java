@@ -76,7 +76,7 @@ final class InsertRun implements AutoCloseable {
     if (writer.firstGeneratedId() != 0) {
       return writer.firstGeneratedId();
     }
-    if (session.lastInsertIdGiven()) {
+    if (session.lastInsertIdOverridden()) {
       return session.lastInsertId();
     }
     return (storedAny && autoIncrement >= 0 && lastRow[autoIncrement] instanceof Number id)

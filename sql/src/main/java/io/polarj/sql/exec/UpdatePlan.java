@@ -78,7 +78,7 @@ record UpdatePlan(
     writer.finish();
     sink.ok(
         execution.session().countsFoundRows() ? matched : changed,
-        execution.session().lastInsertIdGiven() ? execution.session().lastInsertId() : 0,
+        execution.session().lastInsertIdOverridden() ? execution.session().lastInsertId() : 0,
         "Rows matched: "
             + matched
             + "  Changed: "

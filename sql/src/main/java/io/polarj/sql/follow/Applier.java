@@ -4,7 +4,7 @@ import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.sql.account.Passwords;
 import io.polarj.sql.ast.ReplicaCommand;
-import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.follow.event.Event;
@@ -160,18 +160,19 @@ final class Applier {
           throw DdlApplier.notRowFormat();
         }
       }
-      case INCIDENT -> throw SqlError.REPLICA_INCIDENT.with();
+      case INCIDENT -> throw ReplicationError.REPLICA_INCIDENT.with();
       case UNKNOWN ->
-          throw SqlError.CORRUPT_EVENT.with("event type " + event.type() + " is unknown");
+          throw ReplicationError.CORRUPT_EVENT.with("event type " + event.type() + " is unknown");
     }
   }
 
   private void begin(GtidEvent gtid) {
     if (group != null) {
-      throw SqlError.CORRUPT_EVENT.with("a transaction begins before the previous one has ended");
+      throw ReplicationError.CORRUPT_EVENT.with(
+          "a transaction begins before the previous one has ended");
     }
     if (gtid.source() == null && channel.on(ReplicaCommand.Option.AUTO_POSITION)) {
-      throw SqlError.REPLICA_FATAL_ERROR.with(
+      throw ReplicationError.REPLICA_FATAL_ERROR.with(
           "a transaction has no GTID, which SOURCE_AUTO_POSITION needs");
     }
     group = new Group();
@@ -190,7 +191,7 @@ final class Applier {
   /** Every supported source begins a transaction with a GTID event, also with gtid_mode = OFF. */
   private Group group() {
     if (group == null) {
-      throw SqlError.REPLICA_FATAL_ERROR.with(
+      throw ReplicationError.REPLICA_FATAL_ERROR.with(
           "the position is inside a transaction; choose one at which a transaction begins");
     }
     return group;
@@ -230,7 +231,7 @@ final class Applier {
   private void applyRows(RowsEvent event) {
     TableMap map = tables.get(event.tableId());
     if (map == null && !event.isEmpty()) {
-      throw SqlError.CORRUPT_EVENT.with("a row event has no table map");
+      throw ReplicationError.CORRUPT_EVENT.with("a row event has no table map");
     }
     if (!event.isEmpty() && channel.follows(map.name().schema())) {
       subject = map.name();
@@ -283,7 +284,7 @@ final class Applier {
   /** See {@link DdlIntent}. Rows follow in the same group after CREATE TABLE ... SELECT. */
   private void runDdl(QueryEvent query, LoggedStatement statement) {
     if (batch.hasIncompleteChanges() || group.ranDdl) {
-      throw SqlError.CORRUPT_EVENT.with("DDL follows other changes in one transaction");
+      throw ReplicationError.CORRUPT_EVENT.with("DDL follows other changes in one transaction");
     }
     batch.commit();
     group.ranDdl = true;
@@ -319,7 +320,8 @@ final class Applier {
         }
         end();
       }
-      default -> throw SqlError.CORRUPT_EVENT.with("XA " + verb + " is not expected in a binlog");
+      default ->
+          throw ReplicationError.CORRUPT_EVENT.with("XA " + verb + " is not expected in a binlog");
     }
   }
 
@@ -342,7 +344,7 @@ final class Applier {
     group.xid = null;
     group.explicit = true;
     if (!store.takePrepared(batch.transaction(), xid, commit ? this::handle : _ -> {}) && commit) {
-      throw SqlError.REPLICA_FATAL_ERROR.with(
+      throw ReplicationError.REPLICA_FATAL_ERROR.with(
           "XA transaction " + xid + " was prepared before the position at which replication began");
     }
   }

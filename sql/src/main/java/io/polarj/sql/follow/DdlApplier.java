@@ -3,7 +3,7 @@ package io.polarj.sql.follow;
 import io.polarj.engine.schema.Collation;
 import io.polarj.sql.catalog.TypeText;
 import io.polarj.sql.dispatch.StatementExecutor;
-import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.follow.event.QueryEvent;
@@ -58,14 +58,14 @@ final class DdlApplier {
     List<LoggedStatement.Name> targets = statement.targets();
     long followed = targets.stream().filter(name -> channel.follows(name.schema())).count();
     if (followed > 0 && followed < targets.size() && !statement.verb().equals("DROP")) {
-      throw SqlError.REPLICA_FATAL_ERROR.with(
+      throw ReplicationError.REPLICA_FATAL_ERROR.with(
           "the statement moves a table between a followed database and another one");
     }
     return followed > 0 || channel.databases().isEmpty();
   }
 
   static SqlException notRowFormat() {
-    return SqlError.REPLICA_FATAL_ERROR.with(
+    return ReplicationError.REPLICA_FATAL_ERROR.with(
         "the source has logged a change as a statement; it needs binlog_format = ROW in all sessions");
   }
 
@@ -81,7 +81,7 @@ final class DdlApplier {
 
   void run(QueryEvent event, LoggedStatement statement) {
     if (event.errorCode() != 0) {
-      throw SqlError.REPLICA_FATAL_ERROR.with(
+      throw ReplicationError.REPLICA_FATAL_ERROR.with(
           "the statement has failed halfway on the source, with error " + event.errorCode());
     }
     VariableValues own = session.variables().values();

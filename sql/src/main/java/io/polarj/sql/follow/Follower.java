@@ -4,6 +4,7 @@ import io.polarj.sql.ast.ReplicaCommand;
 import io.polarj.sql.ast.ReplicaCommand.Option;
 import io.polarj.sql.binlog.GtidSet;
 import io.polarj.sql.error.EngineErrors;
+import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.ReplicaControl;
 import io.polarj.sql.exec.SqlEngine;
@@ -130,7 +131,7 @@ public final class Follower implements ReplicaControl {
     SourcePosition position = position();
     boolean explicit = options.containsKey(Option.LOG_FILE) || options.containsKey(Option.LOG_POS);
     if (explicit && changed.on(Option.AUTO_POSITION)) {
-      throw SqlError.BAD_REPLICA_AUTO_POSITION.with();
+      throw ReplicationError.BAD_REPLICA_AUTO_POSITION.with();
     }
     // A dump sets the position, and its user names the host afterwards.
     if (channel.hasSource() && !changed.address().equals(channel.address())) {
@@ -147,14 +148,14 @@ public final class Follower implements ReplicaControl {
 
   private void start(ReplicaCommand.Start start, Session session) {
     if (!channel.hasSource()) {
-      throw SqlError.BAD_REPLICA.with();
+      throw ReplicationError.BAD_REPLICA.with();
     }
     if (channel.phase().equals("copying")) {
-      throw SqlError.REPLICA_FATAL_ERROR.with(
+      throw ReplicationError.REPLICA_FATAL_ERROR.with(
           "the initial copy is incomplete; run `polarj migrate` again");
     }
     if (running()) {
-      session.note(SqlError.REPLICA_WAS_RUNNING);
+      session.note(ReplicationError.REPLICA_WAS_RUNNING);
       return;
     }
     GtidSet gtids = start.gtids() == null ? null : GtidSet.parse(start.gtids());
@@ -170,7 +171,7 @@ public final class Follower implements ReplicaControl {
   /** The applier stops before the write, so that a full volume cannot keep it running. */
   private void stop(Session session) {
     if (!running()) {
-      session.note(SqlError.REPLICA_WAS_NOT_RUNNING);
+      session.note(ReplicationError.REPLICA_WAS_NOT_RUNNING);
     }
     while (thread != null && !thread.stop(STOP_POLL)) {
       session.checkInterrupted();
@@ -202,7 +203,8 @@ public final class Follower implements ReplicaControl {
     try (SourceConnection connection = new SourceConnection(channel)) {
       connection.logIn(services.clock()).requireOtherThan(session);
     } catch (IOException e) {
-      throw SqlError.REPLICA_FATAL_ERROR.with(Failure.ofSource(channel, false, e).getMessage());
+      throw ReplicationError.REPLICA_FATAL_ERROR.with(
+          Failure.ofSource(channel, false, e).getMessage());
     }
   }
 
@@ -220,7 +222,7 @@ public final class Follower implements ReplicaControl {
 
   private void saveStopped(Channel changed, SourcePosition position) {
     if (running()) {
-      throw SqlError.REPLICA_MUST_STOP.with();
+      throw ReplicationError.REPLICA_MUST_STOP.with();
     }
     Channel stopped = changed.withRunning(false, changed.owner());
     store.save(stopped, position);

@@ -1,6 +1,7 @@
 package io.polarj.sql.follow;
 
 import io.polarj.sql.ast.ReplicaCommand.Option;
+import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.lex.StatementLimits;
@@ -197,11 +198,11 @@ final class FollowerThread {
     String known = progress.position().server();
 
     if (channel.on(Option.AUTO_POSITION) && source.mariadb()) {
-      throw SqlError.REPLICA_FATAL_ERROR.with(
+      throw ReplicationError.REPLICA_FATAL_ERROR.with(
           "MariaDB is followed by file and position, not with SOURCE_AUTO_POSITION");
     }
     if (!channel.on(Option.AUTO_POSITION) && !known.isEmpty() && !known.equals(source.identity())) {
-      throw SqlError.REPLICA_FATAL_ERROR.with(
+      throw ReplicationError.REPLICA_FATAL_ERROR.with(
           "the position belongs to "
               + known
               + ", but the source is now "

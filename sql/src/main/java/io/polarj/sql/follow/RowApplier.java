@@ -5,6 +5,7 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.exec.write.GeneratedColumns;
@@ -59,7 +60,7 @@ final class RowApplier {
     for (RowsEvent.Change change : changes) {
       Row current = finder.find(change.before());
       if (current == null) {
-        throw SqlError.KEY_NOT_FOUND.with(table.def().name());
+        throw ReplicationError.KEY_NOT_FOUND.with(table.def().name());
       }
       if (change.after() == null) {
         rows.delete(current);

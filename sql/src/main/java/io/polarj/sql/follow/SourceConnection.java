@@ -13,7 +13,7 @@ import com.github.shyiko.mysql.binlog.network.protocol.command.QueryCommand;
 import com.github.shyiko.mysql.binlog.network.protocol.command.SSLRequestCommand;
 import io.polarj.platform.clock.Clock;
 import io.polarj.sql.ast.ReplicaCommand.Option;
-import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.follow.event.Event;
 import io.polarj.sql.follow.event.EventVerifier;
 import io.polarj.sql.session.Session;
@@ -46,7 +46,7 @@ final class SourceConnection implements AutoCloseable {
   record Server(long id, String uuid, boolean mariadb, long clockAheadMillis, String systemZone) {
     void requireOtherThan(Session session) {
       if (uuid.equals(session.systemVariable("server_uuid"))) {
-        throw SqlError.REPLICA_FATAL_ERROR.with("the source is this database itself");
+        throw ReplicationError.REPLICA_FATAL_ERROR.with("the source is this database itself");
       }
     }
 
@@ -162,7 +162,7 @@ final class SourceConnection implements AutoCloseable {
       ByteArrayOutputStream joined = new ByteArrayOutputStream();
       for (joined.write(packet); packet.length == Packet.MAX_LENGTH; joined.write(packet)) {
         if (joined.size() > Event.MAX_BYTES) {
-          throw SqlError.CORRUPT_EVENT.with("an event is larger than 1 GiB");
+          throw ReplicationError.CORRUPT_EVENT.with("an event is larger than 1 GiB");
         }
         packet = readFrame();
       }

@@ -7,6 +7,7 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.Expression;
 import io.polarj.sql.ast.ProgramCommand;
 import io.polarj.sql.error.ConditionItem;
+import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.ResultValues;
@@ -73,7 +74,7 @@ final class Diagnostics {
 
   /** The class of a SQLSTATE determines the level and the default error code. */
   private Warnings.Entry withState(ProgramCommand.Signal signal) {
-    SqlError kind =
+    ErrorCode kind =
         switch (signal.sqlState().substring(0, 2)) {
           case "01" -> SqlError.SIGNAL_WARN;
           case "02" -> SqlError.SIGNAL_NOT_FOUND;

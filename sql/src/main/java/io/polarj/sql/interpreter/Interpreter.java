@@ -247,7 +247,11 @@ final class Interpreter {
    */
   private boolean isFatal(SqlException error) {
     return switch (error.error()) {
-      case QUERY_INTERRUPTED, QUERY_TIMEOUT, NET_ERROR_ON_WRITE, SERVER_SHUTDOWN -> true;
+      case SqlError.QUERY_INTERRUPTED,
+          SqlError.QUERY_TIMEOUT,
+          SqlError.NET_ERROR_ON_WRITE,
+          SqlError.SERVER_SHUTDOWN ->
+          true;
       default -> session.transactions().aborted();
     };
   }

@@ -1,6 +1,7 @@
 package io.polarj.sql.monitor;
 
 import io.polarj.sql.account.Passwords;
+import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.Keywords;
@@ -119,7 +120,7 @@ public record StatementDigest(String schema, String text, StatusCounter command)
   /**
    * The digest of a failed execution. A mistyped account statement may have its password anywhere.
    */
-  public StatementDigest failedWith(SqlError error) {
+  public StatementDigest failedWith(ErrorCode error) {
     if (error == SqlError.PARSE) {
       return SYNTAX_ERROR;
     }

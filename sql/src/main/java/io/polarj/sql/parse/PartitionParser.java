@@ -5,6 +5,7 @@ import io.polarj.engine.schema.Partitioning.Listing;
 import io.polarj.engine.schema.Partitioning.Method;
 import io.polarj.sql.ast.PartitionClause;
 import io.polarj.sql.ast.PartitionClause.Definition;
+import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.TokenKind;
 import java.util.Arrays;
@@ -46,10 +47,10 @@ final class PartitionParser {
     for (List<String> value :
         definition.kind() == method.kind() ? definition.values() : List.<List<String>>of()) {
       if (method.kind() == Kind.LIST && value.contains(PartitionClause.MAXVALUE)) {
-        throw SqlError.PARSE.with(SqlError.MAXVALUE_IN_VALUES_IN.pattern());
+        throw SqlError.PARSE.with(PartitionError.MAXVALUE_IN_VALUES_IN.pattern());
       }
       if (value.size() < method.columns().size()) {
-        throw SqlError.PARSE.with(SqlError.PARTITION_COLUMN_LIST.pattern());
+        throw SqlError.PARSE.with(PartitionError.PARTITION_COLUMN_LIST.pattern());
       }
     }
   }
@@ -92,7 +93,7 @@ final class PartitionParser {
     }
     int count = number();
     if (count == 0) {
-      throw SqlError.NO_PARTS.with(keyword.toLowerCase(Locale.ROOT));
+      throw PartitionError.NO_PARTS.with(keyword.toLowerCase(Locale.ROOT));
     }
     return count;
   }

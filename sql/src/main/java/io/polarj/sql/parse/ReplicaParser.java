@@ -3,6 +3,7 @@ package io.polarj.sql.parse;
 import io.polarj.sql.ast.ReplicaCommand;
 import io.polarj.sql.ast.ReplicaCommand.Option;
 import io.polarj.sql.ast.Statement;
+import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.TokenKind;
 import java.util.EnumMap;
@@ -145,7 +146,7 @@ final class ReplicaParser {
       option(options);
     } while (tokens.acceptSymbol(","));
     if (!options.keySet().equals(Set.of(Option.LOG_FILE, Option.LOG_POS))) {
-      throw SqlError.BAD_REPLICA_UNTIL_COND.with();
+      throw ReplicationError.BAD_REPLICA_UNTIL_COND.with();
     }
     return onChannel(
         new ReplicaCommand.Start(

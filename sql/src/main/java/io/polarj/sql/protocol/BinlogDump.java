@@ -10,7 +10,7 @@ import io.polarj.sql.binlog.GtidSet;
 import io.polarj.sql.binlog.dump.DumpRequest;
 import io.polarj.sql.binlog.dump.DumpStream;
 import io.polarj.sql.error.EngineErrors;
-import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.expr.Values;
@@ -97,7 +97,7 @@ final class BinlogDump {
     try {
       send(open(), server, leaving);
     } catch (EngineException.BinlogUnavailable | EngineException.Corruption e) {
-      fail(SqlError.SOURCE_FATAL_ERROR_READING_BINLOG.with(e.getMessage()));
+      fail(ReplicationError.SOURCE_FATAL_ERROR_READING_BINLOG.with(e.getMessage()));
     } catch (EngineException e) {
       fail(EngineErrors.translated(e, "", ""));
     } catch (SqlException e) {
@@ -117,7 +117,7 @@ final class BinlogDump {
     String checksum =
         setting(session, "source_binlog_checksum", "master_binlog_checksum")
             .orElseThrow(() ->
-                SqlError.SOURCE_FATAL_ERROR_READING_BINLOG.with(
+                ReplicationError.SOURCE_FATAL_ERROR_READING_BINLOG.with(
                     "Replica can not handle replication events with the checksum that source is configured to log; set @source_binlog_checksum"));
     if (!engine.readOnly() && request.isAheadOf(files)) {
       session.binlog().position();
@@ -136,7 +136,7 @@ final class BinlogDump {
   private List<BinlogFile> files() {
     List<BinlogFile> files = session.services().engine().binlog().files();
     if (files.isEmpty()) {
-      throw SqlError.SOURCE_FATAL_ERROR_READING_BINLOG.with(
+      throw ReplicationError.SOURCE_FATAL_ERROR_READING_BINLOG.with(
           "Binary log is not open; set binlog = on in polarj.conf");
     }
     return files;

@@ -16,7 +16,7 @@ import io.polarj.sql.account.Account;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.account.Resource;
-import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.monitor.Explainable;
 import io.polarj.sql.monitor.RecentStatements;
@@ -252,7 +252,7 @@ public final class Session implements SessionContext, Client {
     placement.statementStarted();
     statement.fixTime(variable(Variables.TIMESTAMP));
     warnings.beginStatement(keepWarnings);
-    counters.lastInsertIdGiven = false;
+    counters.lastInsertIdOverridden = false;
   }
 
   /** Ends a statement. In autocommit mode this commits, so it can throw. */
@@ -517,14 +517,14 @@ public final class Session implements SessionContext, Client {
   }
 
   @Override
-  public void giveLastInsertId(long value) {
+  public void overrideLastInsertId(long value) {
     counters.lastInsertId = value;
-    counters.lastInsertIdGiven = true;
+    counters.lastInsertIdOverridden = true;
   }
 
   @Override
-  public boolean lastInsertIdGiven() {
-    return counters.lastInsertIdGiven;
+  public boolean lastInsertIdOverridden() {
+    return counters.lastInsertIdOverridden;
   }
 
   @Override
@@ -553,12 +553,12 @@ public final class Session implements SessionContext, Client {
   }
 
   @Override
-  public void warn(SqlError error, Object... arguments) {
+  public void warn(ErrorCode error, Object... arguments) {
     warnings.warn(error, arguments);
   }
 
   @Override
-  public void note(SqlError error, Object... arguments) {
+  public void note(ErrorCode error, Object... arguments) {
     warnings.note(error, arguments);
   }
 

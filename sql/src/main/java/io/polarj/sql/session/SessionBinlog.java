@@ -5,6 +5,7 @@ import io.polarj.engine.api.BinlogFile;
 import io.polarj.engine.api.Transaction;
 import io.polarj.sql.account.Privilege;
 import io.polarj.sql.binlog.GtidSet;
+import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.variable.BinlogVariables;
 import io.polarj.sql.variable.SystemVariable;
@@ -75,10 +76,10 @@ public final class SessionBinlog {
     if (log().enabled()) {
       session.privileges().requireGlobal(Privilege.SUPER, Privilege.SYSTEM_VARIABLES_ADMIN);
       if (session.transactions().inSubstatement()) {
-        throw SqlError.STORED_FUNCTION_PREVENTS_SWITCH_SQL_LOG_BIN.with();
+        throw ReplicationError.STORED_FUNCTION_PREVENTS_SWITCH_SQL_LOG_BIN.with();
       }
       if (session.transactions().open()) {
-        throw SqlError.INSIDE_TRANSACTION_PREVENTS_SWITCH_SQL_LOG_BIN.with();
+        throw ReplicationError.INSIDE_TRANSACTION_PREVENTS_SWITCH_SQL_LOG_BIN.with();
       }
     }
   }

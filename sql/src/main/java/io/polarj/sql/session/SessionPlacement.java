@@ -4,12 +4,12 @@ import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.error.EngineException;
 import io.polarj.platform.clock.Clock;
 import io.polarj.sql.error.EngineErrors;
+import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.variable.VariableReference;
 import io.polarj.sql.variable.VariableScope;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.Set;
 
 /**
@@ -19,8 +19,8 @@ import java.util.Set;
  */
 public final class SessionPlacement {
   /** The errors of a replica that the primary would probably not have had. */
-  private static final Set<SqlError> REPLICA_FAULTS =
-      EnumSet.of(
+  private static final Set<ErrorCode> REPLICA_FAULTS =
+      Set.of(
           SqlError.SERVER_SHUTDOWN,
           SqlError.TABLE_DEF_CHANGED,
           SqlError.LOCK_WAIT_TIMEOUT,

@@ -5,7 +5,7 @@ final class StatementCounters {
   long lastInsertId;
 
   /** Whether the running statement called LAST_INSERT_ID with an argument. */
-  boolean lastInsertIdGiven;
+  boolean lastInsertIdOverridden;
 
   long rowCount = -1;
   long foundRows;
@@ -19,14 +19,14 @@ final class StatementCounters {
   /** Runs {@code body}, and then restores the counters. */
   void preservedDuring(Runnable body) {
     long id = lastInsertId;
-    boolean idGiven = lastInsertIdGiven;
+    boolean idGiven = lastInsertIdOverridden;
     long changed = rowCount;
     long found = foundRows;
     try {
       body.run();
     } finally {
       lastInsertId = id;
-      lastInsertIdGiven = idGiven;
+      lastInsertIdOverridden = idGiven;
       rowCount = changed;
       foundRows = found;
     }

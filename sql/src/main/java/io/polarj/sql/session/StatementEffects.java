@@ -2,7 +2,7 @@ package io.polarj.sql.session;
 
 import io.polarj.engine.schema.Collation;
 import io.polarj.platform.FormatLevel;
-import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.monitor.Explainable;
 import io.polarj.sql.monitor.StatusCounter;
 
@@ -12,10 +12,10 @@ import io.polarj.sql.monitor.StatusCounter;
  */
 public interface StatementEffects {
   /** Adds a warning for SHOW WARNINGS. */
-  void warn(SqlError error, Object... arguments);
+  void warn(ErrorCode error, Object... arguments);
 
   /** A note-level warning. */
-  void note(SqlError error, Object... arguments);
+  void note(ErrorCode error, Object... arguments);
 
   int warningCount();
 
@@ -47,10 +47,10 @@ public interface StatementEffects {
   void lastInsertId(long value);
 
   /** LAST_INSERT_ID(value): the statement's OK packet reports this value. */
-  void giveLastInsertId(long value);
+  void overrideLastInsertId(long value);
 
   /** Whether the running statement called LAST_INSERT_ID with a value. */
-  boolean lastInsertIdGiven();
+  boolean lastInsertIdOverridden();
 
   /** ROW_COUNT() of the previous statement. */
   long rowCount();

@@ -1,7 +1,7 @@
 package io.polarj.sql.session;
 
 import io.polarj.sql.error.ConditionItem;
-import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.variable.Variables;
 import java.util.ArrayList;
@@ -50,13 +50,13 @@ public final class Warnings {
     errors = 0;
   }
 
-  void note(SqlError error, Object... arguments) {
+  void note(ErrorCode error, Object... arguments) {
     if (variables.get(Variables.SQL_NOTES)) {
       add("Note", error, arguments);
     }
   }
 
-  void warn(SqlError error, Object... arguments) {
+  void warn(ErrorCode error, Object... arguments) {
     add("Warning", error, arguments);
   }
 
@@ -99,7 +99,7 @@ public final class Warnings {
     }
   }
 
-  private void add(String level, SqlError error, Object[] arguments) {
+  private void add(String level, ErrorCode error, Object[] arguments) {
     count++;
     if (entries.size() < variables.get(Variables.MAX_ERROR_COUNT)) {
       entries.add(

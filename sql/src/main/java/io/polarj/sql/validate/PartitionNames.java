@@ -2,7 +2,7 @@ package io.polarj.sql.validate;
 
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.PartitionError;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
@@ -19,7 +19,7 @@ public final class PartitionNames {
     }
     Partitioning partitioning = Partitioning.of(table);
     if (partitioning == null) {
-      throw SqlError.PARTITION_CLAUSE_ON_NONPARTITIONED.with();
+      throw PartitionError.PARTITION_CLAUSE_ON_NONPARTITIONED.with();
     }
     Set<String> wanted = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     Set<String> known = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
@@ -36,7 +36,7 @@ public final class PartitionNames {
     }
     for (String name : names) {
       if (!known.contains(name)) {
-        throw SqlError.UNKNOWN_PARTITION.with(name, table.name());
+        throw PartitionError.UNKNOWN_PARTITION.with(name, table.name());
       }
     }
     return leaves;

@@ -1,6 +1,7 @@
 package io.polarj.sql.validate;
 
 import io.polarj.sql.ast.TableReference;
+import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.StatementLimits;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ final class Rewriter extends SqlShuttle {
       return views.expand(table, this);
     }
     if (id instanceof TableReference common && !common.partitions().isEmpty()) {
-      throw SqlError.PARTITION_CLAUSE_ON_NONPARTITIONED.with();
+      throw PartitionError.PARTITION_CLAUSE_ON_NONPARTITIONED.with();
     }
     return id.clone(id.getParserPosition());
   }

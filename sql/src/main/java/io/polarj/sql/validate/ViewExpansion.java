@@ -12,6 +12,7 @@ import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.ast.TableReference;
 import io.polarj.sql.ast.Trees;
+import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.StatementLimits;
@@ -151,7 +152,7 @@ public final class ViewExpansion {
       throw SqlError.VIEW_RECURSIVE.with(view.schema(), view.name());
     }
     if (!name.partitions().isEmpty()) {
-      throw SqlError.PARTITION_CLAUSE_ON_NONPARTITIONED.with();
+      throw PartitionError.PARTITION_CLAUSE_ON_NONPARTITIONED.with();
     }
     name.indexHints().stream()
         .flatMap(hint -> hint.indexes().stream())

@@ -1,7 +1,7 @@
 package io.polarj.sql.front;
 
 import io.polarj.engine.api.Transaction;
-import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.session.DetachedSession;
 import io.polarj.sql.session.UserVariable;
 import io.polarj.sql.variable.SqlMode;
@@ -104,13 +104,13 @@ final class FrontSession extends DetachedSession {
   }
 
   @Override
-  public void warn(SqlError error, Object... arguments) {
-    warnings.add(error.name());
+  public void warn(ErrorCode error, Object... arguments) {
+    warnings.add(error.toString());
   }
 
   @Override
-  public void note(SqlError error, Object... arguments) {
-    warnings.add(error.name());
+  public void note(ErrorCode error, Object... arguments) {
+    warnings.add(error.toString());
   }
 
   @Override

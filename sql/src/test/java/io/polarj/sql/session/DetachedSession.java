@@ -71,12 +71,12 @@ public abstract class DetachedSession implements SessionContext {
   }
 
   @Override
-  public void giveLastInsertId(long value) {
+  public void overrideLastInsertId(long value) {
     lastInsertId(value);
   }
 
   @Override
-  public boolean lastInsertIdGiven() {
+  public boolean lastInsertIdOverridden() {
     return false;
   }
 

@@ -16,7 +16,7 @@ import io.polarj.sql.binlog.encode.RowEvents;
 import io.polarj.sql.catalog.CreateStatements;
 import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.charset.ConnectionCharsets;
-import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.Token;
@@ -65,7 +65,7 @@ public final class ChangeCapture {
   /** Refuses a change that has no events, unless the session is not being logged. */
   public void requireUnlogged(String change) {
     if (logs()) {
-      throw SqlError.BINLOG_LOGGING_IMPOSSIBLE.with(
+      throw ReplicationError.BINLOG_LOGGING_IMPOSSIBLE.with(
           change + " have no events. Run them after SET sql_log_bin = 0");
     }
   }
@@ -136,7 +136,7 @@ public final class ChangeCapture {
       for (int i = 0; i + 1 < tokens.size(); i++) {
         if (UNSAFE_FUNCTIONS.stream().anyMatch(tokens.get(i)::is)
             && (tokens.get(i).isReserved() || tokens.get(i + 1).isOperator("("))) {
-          throw SqlError.BINLOG_UNSAFE_SYSTEM_FUNCTION.with();
+          throw ReplicationError.BINLOG_UNSAFE_SYSTEM_FUNCTION.with();
         }
       }
     }

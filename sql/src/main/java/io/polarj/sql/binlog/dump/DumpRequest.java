@@ -2,7 +2,7 @@ package io.polarj.sql.binlog.dump;
 
 import io.polarj.engine.api.BinlogFile;
 import io.polarj.sql.binlog.GtidSet;
-import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.ReplicationError;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ public record DumpRequest(String file, long offset, GtidSet executed) {
   BinlogFile start(List<BinlogFile> files) {
     GtidSet unknown = unknownTransactions(files.getLast());
     if (!unknown.isEmpty()) {
-      throw SqlError.SOURCE_FATAL_ERROR_READING_BINLOG.with(
+      throw ReplicationError.SOURCE_FATAL_ERROR_READING_BINLOG.with(
           "Replica has more GTIDs than the source has, as after a restore or a forced promotion. Take a new snapshot. The source lacks "
               + quoted(unknown));
     }
@@ -39,17 +39,17 @@ public record DumpRequest(String file, long offset, GtidSet executed) {
           .filter(each -> executed.containsAll(GtidSet.ofCounts(each.previous())))
           .findFirst()
           .orElseThrow(() ->
-              SqlError.SOURCE_FATAL_ERROR_READING_BINLOG.with(
+              ReplicationError.SOURCE_FATAL_ERROR_READING_BINLOG.with(
                   "Cannot replicate because the source purged required binary logs. Take a new snapshot. The missing transactions are "
                       + quoted(GtidSet.ofCounts(files.getFirst().previous()).minus(executed))));
     }
     BinlogFile start = file.isEmpty() ? files.getFirst() : named(files);
     if (start == null) {
-      throw SqlError.SOURCE_FATAL_ERROR_READING_BINLOG.with(
+      throw ReplicationError.SOURCE_FATAL_ERROR_READING_BINLOG.with(
           "Could not find first log file name in binary log index file");
     }
     if (offset < BinlogFile.FIRST_EVENT || offset > start.sizeBytes()) {
-      throw SqlError.SOURCE_FATAL_ERROR_READING_BINLOG.with(
+      throw ReplicationError.SOURCE_FATAL_ERROR_READING_BINLOG.with(
           "Client requested source to start replication from position "
               + (offset < BinlogFile.FIRST_EVENT ? "< 4" : "> file size"));
     }

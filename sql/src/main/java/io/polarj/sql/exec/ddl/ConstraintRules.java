@@ -14,6 +14,7 @@ import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.variable.Variables;
@@ -65,10 +66,10 @@ record ConstraintRules(
       return;
     }
     if (temporary) {
-      throw SqlError.PARTITION_NO_TEMPORARY.with();
+      throw PartitionError.PARTITION_NO_TEMPORARY.with();
     }
     if (!table.foreignKeys().isEmpty() || !catalog.referencesTo(ObjectName.of(table)).isEmpty()) {
-      throw SqlError.FOREIGN_KEY_ON_PARTITIONED.with();
+      throw PartitionError.FOREIGN_KEY_ON_PARTITIONED.with();
     }
   }
 
@@ -147,7 +148,7 @@ record ConstraintRules(
     TableDef parent =
         key.references(child) ? child : catalog.table(key.parentSchema(), key.parentTable());
     if (parent != null && Partitioning.of(parent) != null) {
-      throw SqlError.FOREIGN_KEY_ON_PARTITIONED.with();
+      throw PartitionError.FOREIGN_KEY_ON_PARTITIONED.with();
     }
     if (parent != null) {
       validateParent(new Reference(child, key), parent, added);

@@ -12,7 +12,7 @@ import io.polarj.engine.schema.TableExtension;
 import io.polarj.engine.schema.TableStorage;
 import io.polarj.sql.ast.PartitionAction;
 import io.polarj.sql.catalog.TableOptions;
-import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.partition.Partitioner;
 import io.polarj.sql.session.SessionContext;
@@ -31,15 +31,15 @@ record ExchangeRun(Engine engine, SessionContext session, TableDef table, TableD
     requireOrdinaryTable();
     int leaf = PartitionNames.leaves(table, List.of(exchange.name())).nextSetBit(0);
     if (!partitioning.leaves().get(leaf).name().equalsIgnoreCase(exchange.name())) {
-      throw SqlError.PARTITION_INSTEAD_OF_SUBPARTITION.with();
+      throw PartitionError.PARTITION_INSTEAD_OF_SUBPARTITION.with();
     }
     TableDef stored =
         partitioning.leafDefinition(table, leaf).withExtension(PartitionName.class, null);
     if (!shape(stored).equals(shape(other)) || !checks(table).equals(checks(other))) {
-      throw SqlError.TABLES_DIFFERENT_METADATA.with();
+      throw PartitionError.TABLES_DIFFERENT_METADATA.with();
     }
     if (!TableOptions.rowFormat(table).equals(TableOptions.rowFormat(other))) {
-      throw SqlError.PARTITION_EXCHANGE_DIFFERENT_OPTION.with("ROW_FORMAT");
+      throw PartitionError.PARTITION_EXCHANGE_DIFFERENT_OPTION.with("ROW_FORMAT");
     }
     engine.exchangePartition(
         ObjectName.of(table),
@@ -55,13 +55,13 @@ record ExchangeRun(Engine engine, SessionContext session, TableDef table, TableD
 
   private void requireOrdinaryTable() {
     if (Partitioning.of(other) != null) {
-      throw SqlError.PARTITION_EXCHANGE_PART_TABLE.with(other.name());
+      throw PartitionError.PARTITION_EXCHANGE_PART_TABLE.with(other.name());
     }
     if (other.temporary()) {
-      throw SqlError.PARTITION_EXCHANGE_TEMP_TABLE.with(other.name());
+      throw PartitionError.PARTITION_EXCHANGE_TEMP_TABLE.with(other.name());
     }
     if (!engine.catalog().relatedTables(ObjectName.of(other)).isEmpty()) {
-      throw SqlError.PARTITION_EXCHANGE_FOREIGN_KEY.with(other.name());
+      throw PartitionError.PARTITION_EXCHANGE_FOREIGN_KEY.with(other.name());
     }
   }
 
@@ -102,7 +102,7 @@ record ExchangeRun(Engine engine, SessionContext session, TableDef table, TableD
     rows.forEachRow(row -> {
       session.checkInterrupted();
       if (partitioner.leafOf(row, context) != leaf) {
-        throw SqlError.ROW_DOES_NOT_MATCH_PARTITION.with();
+        throw PartitionError.ROW_DOES_NOT_MATCH_PARTITION.with();
       }
     });
   }

@@ -5,7 +5,7 @@ import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.PartitionAction;
 import io.polarj.sql.ast.Statement;
-import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.partition.PartitionFunction;
 import io.polarj.sql.partition.PartitionKeys;
@@ -49,7 +49,7 @@ record PartitionAlteration(TableDef definition, boolean movesRows) {
             default -> null;
           };
       if (lost != null && named.contains(lost)) {
-        throw SqlError.DEPENDENT_BY_PARTITION_FUNC.with(lost);
+        throw PartitionError.DEPENDENT_BY_PARTITION_FUNC.with(lost);
       }
     }
   }
@@ -69,7 +69,7 @@ record PartitionAlteration(TableDef definition, boolean movesRows) {
     PartitionDefinition definition = new PartitionDefinition(table, session);
     if (action != null) {
       if (action.clause() == null && old == null) {
-        throw SqlError.PARTITION_MGMT_ON_NONPARTITIONED.with();
+        throw PartitionError.PARTITION_MGMT_ON_NONPARTITIONED.with();
       }
       return new PartitionAlteration(definition.with(action.clause()), true);
     }
@@ -117,10 +117,10 @@ record PartitionAlteration(TableDef definition, boolean movesRows) {
     return PartitionChange.moving(row -> {
       int leaf = partitioner.leafOf(row, context);
       if (leaf == PartitionFunction.NONE) {
-        throw SqlError.NO_PARTITION_FOR_GIVEN_VALUE.with(partitioner.describe(row, context));
+        throw PartitionError.NO_PARTITION_FOR_GIVEN_VALUE.with(partitioner.describe(row, context));
       }
       if (tableIds.get(leaf) != 0) {
-        throw SqlError.ROW_DOES_NOT_MATCH_PARTITION.with(); // Exchanged WITHOUT VALIDATION.
+        throw PartitionError.ROW_DOES_NOT_MATCH_PARTITION.with(); // Exchanged WITHOUT VALIDATION.
       }
       return leaf;
     });

@@ -15,6 +15,7 @@ import io.polarj.sql.ast.AlterMethod;
 import io.polarj.sql.ast.PartitionAction;
 import io.polarj.sql.ast.PartitionClause.Definition;
 import io.polarj.sql.ast.TableName;
+import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.validate.PartitionNames;
@@ -54,7 +55,7 @@ final class PartitionCommands {
   static Partitioning partitioningOf(TableDef table) {
     Partitioning partitioning = Partitioning.of(table);
     if (partitioning == null) {
-      throw SqlError.PARTITION_MGMT_ON_NONPARTITIONED.with();
+      throw PartitionError.PARTITION_MGMT_ON_NONPARTITIONED.with();
     }
     return partitioning;
   }
@@ -102,10 +103,10 @@ final class PartitionCommands {
   private void add(PartitionAction.Add add) {
     add.definitions().forEach(each -> PartitionValues.requireForm(old.method(), each));
     if (add.definitions().isEmpty() && hasValues() && add.count() > 0) {
-      throw SqlError.PARTITIONS_MUST_BE_DEFINED.with(old.method().kind());
+      throw PartitionError.PARTITIONS_MUST_BE_DEFINED.with(old.method().kind());
     }
     if (add.definitions().isEmpty() && add.count() == 0) {
-      throw SqlError.ADD_PARTITION_NO_NEW_PARTITION.with();
+      throw PartitionError.ADD_PARTITION_NO_NEW_PARTITION.with();
     }
     PartitionDefinition.requireCount((long) count() + add.count(), old.leavesPerPartition());
     Partitioning added =
@@ -122,13 +123,13 @@ final class PartitionCommands {
 
   private void coalesce(int removed) {
     if (hasValues()) {
-      throw SqlError.COALESCE_ONLY_ON_HASH_PARTITION.with();
+      throw PartitionError.COALESCE_ONLY_ON_HASH_PARTITION.with();
     }
     if (removed == 0) {
-      throw SqlError.COALESCE_PARTITION_NO_PARTITION.with();
+      throw PartitionError.COALESCE_PARTITION_NO_PARTITION.with();
     }
     if (removed >= count()) {
-      throw SqlError.DROP_LAST_PARTITION.with();
+      throw PartitionError.DROP_LAST_PARTITION.with();
     }
     rehash(
         new Partitioning(
@@ -159,10 +160,10 @@ final class PartitionCommands {
 
   private void drop(List<String> names) {
     if (!hasValues()) {
-      throw SqlError.ONLY_ON_RANGE_LIST_PARTITION.with("DROP");
+      throw PartitionError.ONLY_ON_RANGE_LIST_PARTITION.with("DROP");
     }
     if (names.size() >= count()) {
-      throw SqlError.DROP_LAST_PARTITION.with();
+      throw PartitionError.DROP_LAST_PARTITION.with();
     }
     Partitioning nothing = new Partitioning(old.method(), List.of(), old.submethod(), List.of());
     apply(with(replaced(partitions(names, "DROP"), 0, nothing)), PartitionChange.NONE);
@@ -179,19 +180,19 @@ final class PartitionCommands {
   private void reorganize(PartitionAction.Reorganize reorganize) {
     List<Definition> definitions = reorganize.definitions();
     if (reorganize.names().isEmpty()) {
-      throw SqlError.REORG_NO_PARAM.with();
+      throw PartitionError.REORG_NO_PARAM.with();
     }
     definitions.forEach(each -> PartitionValues.requireForm(old.method(), each));
     if (!hasValues() && definitions.size() != reorganize.names().size()) {
-      throw SqlError.REORG_HASH_ONLY_ON_SAME_NO.with();
+      throw PartitionError.REORG_HASH_ONLY_ON_SAME_NO.with();
     }
     if (reorganize.names().size() > count()) {
-      throw SqlError.REORG_PARTITION_NOT_EXIST.with();
+      throw PartitionError.REORG_PARTITION_NOT_EXIST.with();
     }
     BitSet removed = partitions(reorganize.names(), "REORGANIZE");
     int first = removed.nextSetBit(0);
     if (removed.length() - first != removed.cardinality()) {
-      throw SqlError.CONSECUTIVE_REORG_PARTITIONS.with();
+      throw PartitionError.CONSECUTIVE_REORG_PARTITIONS.with();
     }
     Partitioning added = created(definitions, true);
     if (old.method().kind() == Kind.RANGE) {
@@ -200,7 +201,7 @@ final class PartitionCommands {
               added.partitions().getLast().values().getFirst(),
               old.partitions().get(removed.length() - 1).values().getFirst());
       if (growth < 0 || (growth > 0 && removed.length() < count())) {
-        throw SqlError.REORG_OUTSIDE_RANGE.with();
+        throw PartitionError.REORG_OUTSIDE_RANGE.with();
       }
     }
     move(replaced(removed, first, added));
@@ -215,7 +216,7 @@ final class PartitionCommands {
         .filter(i -> wanted.contains(old.partitions().get(i).name()))
         .forEach(found::set);
     if (found.cardinality() != names.size()) {
-      throw SqlError.DROP_PARTITION_NON_EXISTENT.with(verb);
+      throw PartitionError.DROP_PARTITION_NON_EXISTENT.with(verb);
     }
     return found;
   }
@@ -233,7 +234,7 @@ final class PartitionCommands {
     for (Definition each : definitions) {
       if (!each.subpartitions().isEmpty()) {
         if (each.subpartitions().size() != subcount) {
-          throw SqlError.ADD_PARTITION_SUBPART.with();
+          throw PartitionError.ADD_PARTITION_SUBPART.with();
         }
         submethod = submethod.withListing(Listing.NAMED);
       }

@@ -13,6 +13,7 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.PartitionClause;
 import io.polarj.sql.ast.PartitionClause.Definition;
 import io.polarj.sql.ast.TableName;
+import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.partition.PartitionKeys;
 import io.polarj.sql.partition.Partitioner;
@@ -42,11 +43,11 @@ record PartitionDefinition(TableDef table, SessionContext session) {
     List<Definition> definitions = clause.definitions();
     definitions.forEach(definition -> PartitionValues.requireForm(clause.method(), definition));
     if (clause.method().kind().hasValues() && definitions.isEmpty()) {
-      throw SqlError.PARTITIONS_MUST_BE_DEFINED.with(clause.method().kind());
+      throw PartitionError.PARTITIONS_MUST_BE_DEFINED.with(clause.method().kind());
     }
     int named = definitions.isEmpty() ? 0 : definitions.getFirst().subpartitions().size();
     if (clause.submethod() == null ? named > 0 : !clause.method().kind().hasValues()) {
-      throw SqlError.SUBPARTITION.with();
+      throw PartitionError.SUBPARTITION.with();
     }
     if (definitions.stream().anyMatch(definition -> definition.subpartitions().size() != named)
         || (named > 0 && clause.subcount() > 0 && named != clause.subcount())) {
@@ -75,7 +76,7 @@ record PartitionDefinition(TableDef table, SessionContext session) {
 
   static void requireCount(long partitions, int subpartitions) {
     if (partitions * Math.max(1, subpartitions) > MAX_LEAVES) {
-      throw SqlError.TOO_MANY_PARTITIONS.with();
+      throw PartitionError.TOO_MANY_PARTITIONS.with();
     }
   }
 
@@ -114,12 +115,12 @@ record PartitionDefinition(TableDef table, SessionContext session) {
       throw SqlError.TOO_LONG_IDENT.with(name);
     }
     if (name.isEmpty() || name.endsWith(" ")) {
-      throw SqlError.WRONG_PARTITION_NAME.with();
+      throw PartitionError.WRONG_PARTITION_NAME.with();
     }
     Map<String, String> options = new HashMap<>(inherited);
     options.putAll(definition.options());
     if (options.getOrDefault("COMMENT", "").length() > MAX_COMMENT_LENGTH) {
-      throw SqlError.TOO_LONG_TABLE_PARTITION_COMMENT.with(name, MAX_COMMENT_LENGTH);
+      throw PartitionError.TOO_LONG_TABLE_PARTITION_COMMENT.with(name, MAX_COMMENT_LENGTH);
     }
     EngineOption.check(new TableName(table.schema(), table.name()), definition.options(), session);
     Partition partition =
@@ -155,7 +156,7 @@ record PartitionDefinition(TableDef table, SessionContext session) {
         .filter(name -> !names.add(name))
         .findFirst()
         .ifPresent(name -> {
-          throw SqlError.SAME_NAME_PARTITION.with(name);
+          throw PartitionError.SAME_NAME_PARTITION.with(name);
         });
     PartitionValues.requireDisjoint(partitioning);
     requireSuitableTable(partitioning);
@@ -180,7 +181,7 @@ record PartitionDefinition(TableDef table, SessionContext session) {
               .map(IndexColumn::column)
               .toList();
       if (index.unique() && !index.columns().isEmpty() && !whole.containsAll(columns)) {
-        throw SqlError.UNIQUE_KEY_NEED_ALL_FIELDS_IN_PF.with(
+        throw PartitionError.UNIQUE_KEY_NEED_ALL_FIELDS_IN_PF.with(
             actsAsPrimary(index) ? "PRIMARY KEY" : "UNIQUE INDEX");
       }
     }
@@ -193,7 +194,7 @@ record PartitionDefinition(TableDef table, SessionContext session) {
       for (IndexColumn part : index.columns()) {
         if (part.prefixLength() > 0 && hashed.contains(part.column())) {
           String column = table.columns().get(part.column()).name();
-          throw SqlError.PARTITION_PREFIX_KEY_NOT_SUPPORTED.with(
+          throw PartitionError.PARTITION_PREFIX_KEY_NOT_SUPPORTED.with(
               table.schema(), table.name(), column, column, part.prefixLength());
         }
       }

@@ -7,6 +7,7 @@ import io.polarj.engine.schema.Partitioning.Method;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.bind.TableExpressions;
+import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.Lexer;
@@ -42,29 +43,29 @@ record PartitionFunctions(TableDef table, SessionContext session) {
   private List<String> checkedColumns(Method method) {
     List<Integer> ordinals = PartitionKeys.columnsOf(table, method);
     if (ordinals.size() > MAX_COLUMNS) {
-      throw SqlError.TOO_MANY_PARTITION_FUNC_FIELDS.with("list of partition fields");
+      throw PartitionError.TOO_MANY_PARTITION_FUNC_FIELDS.with("list of partition fields");
     }
     if (ordinals.isEmpty() || ordinals.contains(-1)) {
-      throw SqlError.FIELD_NOT_FOUND_PART.with();
+      throw PartitionError.FIELD_NOT_FOUND_PART.with();
     }
     List<String> names = new ArrayList<>();
     long bytes = 0;
     for (int ordinal : ordinals) {
       ColumnDef column = table.columns().get(ordinal);
       if (names.contains(column.name())) {
-        throw SqlError.SAME_NAME_PARTITION_FIELD.with(column.name());
+        throw PartitionError.SAME_NAME_PARTITION_FIELD.with(column.name());
       }
       if (StorageSizes.isLarge(column.type())) {
-        throw SqlError.BLOB_FIELD_IN_PART_FUNC.with();
+        throw PartitionError.BLOB_FIELD_IN_PART_FUNC.with();
       }
       if (method.kind() != Kind.KEY && !isComparable(column.type())) {
-        throw SqlError.FIELD_TYPE_NOT_ALLOWED_AS_PARTITION_FIELD.with(column.name());
+        throw PartitionError.FIELD_TYPE_NOT_ALLOWED_AS_PARTITION_FIELD.with(column.name());
       }
       names.add(column.name());
       bytes += StorageSizes.keyBytes(column.type(), 0);
     }
     if (bytes > TableDefinition.MAX_KEY_BYTES) {
-      throw SqlError.PARTITION_FIELDS_TOO_LONG.with();
+      throw PartitionError.PARTITION_FIELDS_TOO_LONG.with();
     }
     return method.columns().isEmpty() ? List.of() : names;
   }
@@ -92,23 +93,23 @@ record PartitionFunctions(TableDef table, SessionContext session) {
     List<Token> written = Lexer.tokens(sql, LexerOptions.DEFAULT);
     for (int i = 0; i + 1 < written.size(); i++) {
       if (!isAllowed(written, i)) {
-        throw SqlError.PARTITION_FUNCTION_IS_NOT_ALLOWED.with();
+        throw PartitionError.PARTITION_FUNCTION_IS_NOT_ALLOWED.with();
       }
     }
     RexNode bound = bind(sql);
     List<Integer> columns = RelOptUtil.InputFinder.bits(bound).toList();
     if (columns.isEmpty() || !argumentsHaveTheirTypes(written)) {
-      throw SqlError.WRONG_EXPR_IN_PARTITION_FUNC.with();
+      throw PartitionError.WRONG_EXPR_IN_PARTITION_FUNC.with();
     }
     if (!MySqlTypes.isInteger(MySqlTypes.columnType(bound.getType()))) {
       throw bound instanceof RexInputRef
-          ? SqlError.FIELD_TYPE_NOT_ALLOWED_AS_PARTITION_FIELD.with(
+          ? PartitionError.FIELD_TYPE_NOT_ALLOWED_AS_PARTITION_FIELD.with(
               table.columns().get(columns.getFirst()).name())
-          : SqlError.PARTITION_FUNC_NOT_ALLOWED.with("PARTITION");
+          : PartitionError.PARTITION_FUNC_NOT_ALLOWED.with("PARTITION");
     }
     if (columns.stream()
         .anyMatch(column -> MySqlTypes.isText(table.columns().get(column).type().kind()))) {
-      throw SqlError.PARTITION_FUNCTION_IS_NOT_ALLOWED.with();
+      throw PartitionError.PARTITION_FUNCTION_IS_NOT_ALLOWED.with();
     }
     String canonical = new ColumnExpressions(table, session).canonical("(" + sql + ")");
     return canonical.substring(1, canonical.length() - 1);

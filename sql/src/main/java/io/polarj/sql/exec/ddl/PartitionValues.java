@@ -12,6 +12,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.PartitionClause;
 import io.polarj.sql.catalog.TypeText;
+import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.expr.EvalContext;
@@ -65,10 +66,10 @@ final class PartitionValues {
   static void requireForm(Method method, PartitionClause.Definition definition) {
     Kind written = definition.kind();
     if (written == null && method.kind().hasValues()) {
-      throw SqlError.PARTITION_REQUIRES_VALUES.with(method.kind(), keyword(method.kind()));
+      throw PartitionError.PARTITION_REQUIRES_VALUES.with(method.kind(), keyword(method.kind()));
     }
     if (written != null && written != method.kind()) {
-      throw SqlError.PARTITION_WRONG_VALUES.with(written, keyword(written));
+      throw PartitionError.PARTITION_WRONG_VALUES.with(written, keyword(written));
     }
   }
 
@@ -88,15 +89,15 @@ final class PartitionValues {
   private Value value(String partition, List<String> written) {
     if (written.size() != keys.parts().size()) {
       throw method.expression() != null && method.kind() == Kind.RANGE
-          ? SqlError.TOO_MANY_VALUES.with(method.kind())
-          : SqlError.PARTITION_COLUMN_LIST.with();
+          ? PartitionError.TOO_MANY_VALUES.with(method.kind())
+          : PartitionError.PARTITION_COLUMN_LIST.with();
     }
     List<String> literals = new ArrayList<>();
     Object[] values = new Object[written.size()];
     for (int i = 0; i < values.length; i++) {
       if (written.get(i).equals(PartitionClause.MAXVALUE)) {
         if (method.kind() == Kind.LIST) {
-          throw SqlError.MAXVALUE_IN_VALUES_IN.with();
+          throw PartitionError.MAXVALUE_IN_VALUES_IN.with();
         }
         literals.add(PartitionClause.MAXVALUE);
         continue;
@@ -104,7 +105,7 @@ final class PartitionValues {
       Constant constant = evaluate(written.get(i));
       ColumnDef part = keys.parts().get(i);
       if (constant.value == null && method.kind() == Kind.RANGE) {
-        throw SqlError.NULL_IN_VALUES_LESS_THAN.with();
+        throw PartitionError.NULL_IN_VALUES_LESS_THAN.with();
       }
       if (constant.value != null) {
         values[i] =
@@ -133,11 +134,11 @@ final class PartitionValues {
     if (Lexer.tokens(sql, LexerOptions.DEFAULT).stream()
         .map(Token::kind)
         .anyMatch(kind -> kind == TokenKind.USER_VARIABLE || kind == TokenKind.SYSTEM_VARIABLE)) {
-      throw SqlError.PARSE.with(SqlError.WRONG_EXPR_IN_PARTITION_FUNC.pattern());
+      throw SqlError.PARSE.with(PartitionError.WRONG_EXPR_IN_PARTITION_FUNC.pattern());
     }
     RexNode bound = new PartitionFunctions(table, session).bind(sql);
     if (RexUtil.containsInputRef(bound) || RexUtil.SubQueryFinder.find(bound) != null) {
-      throw SqlError.WRONG_EXPR_IN_PARTITION_FUNC.with();
+      throw PartitionError.WRONG_EXPR_IN_PARTITION_FUNC.with();
     }
     Object value =
         new RexCompiler(null).compile(bound).eval(Execution.NO_ROW, new EvalContext(null, session));
@@ -146,11 +147,11 @@ final class PartitionValues {
 
   private static Long integer(Constant constant, ColumnDef part, String partition) {
     if (!MySqlTypes.isInteger(constant.type)) {
-      throw SqlError.VALUES_IS_NOT_INT_TYPE.with(partition);
+      throw PartitionError.VALUES_IS_NOT_INT_TYPE.with(partition);
     }
     BigInteger number = new BigInteger(ValueText.of(constant.value, constant.type));
     if (part.type().unsigned() ? number.signum() < 0 : number.bitLength() >= Long.SIZE) {
-      throw SqlError.PARTITION_CONST_DOMAIN.with();
+      throw PartitionError.PARTITION_CONST_DOMAIN.with();
     }
     return number.longValue();
   }
@@ -160,7 +161,7 @@ final class PartitionValues {
     if (MySqlTypes.isInteger(column.type())
         ? !MySqlTypes.isInteger(constant.type)
         : MySqlTypes.isNumeric(constant.type)) {
-      throw SqlError.WRONG_TYPE_COLUMN_VALUE.with();
+      throw PartitionError.WRONG_TYPE_COLUMN_VALUE.with();
     }
     if (MySqlTypes.hasDate(column.type())
         && constant.value instanceof String text
@@ -172,7 +173,9 @@ final class PartitionValues {
           () -> StoreConversion.toColumn(constant.value, column, session, 1, false));
     } catch (SqlException e) {
       throw new SqlException(
-          SqlError.WRONG_TYPE_COLUMN_VALUE, SqlError.WRONG_TYPE_COLUMN_VALUE.pattern(), e);
+          PartitionError.WRONG_TYPE_COLUMN_VALUE,
+          PartitionError.WRONG_TYPE_COLUMN_VALUE.pattern(),
+          e);
     }
   }
 
@@ -200,14 +203,14 @@ final class PartitionValues {
     for (Partition partition : partitioning.partitions()) {
       for (Value value : partition.values()) {
         if (partitioning.method().kind() == Kind.LIST && !listed.add(value.key())) {
-          throw SqlError.MULTIPLE_DEF_CONST_IN_LIST_PART.with();
+          throw PartitionError.MULTIPLE_DEF_CONST_IN_LIST_PART.with();
         }
         if (partitioning.method().kind() == Kind.RANGE
             && previous != null
             && compare(previous, value) >= 0) {
           throw previous.key() == null && partitioning.method().expression() != null
-              ? SqlError.PARTITION_MAXVALUE.with()
-              : SqlError.RANGE_NOT_INCREASING.with();
+              ? PartitionError.PARTITION_MAXVALUE.with()
+              : PartitionError.RANGE_NOT_INCREASING.with();
         }
         previous = value;
       }

@@ -1,6 +1,6 @@
 package io.polarj.sql.exec.write;
 
-import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.session.SessionContext;
 
@@ -8,11 +8,11 @@ import io.polarj.sql.session.SessionContext;
 final class ConstraintViolation extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  private final SqlError error;
+  private final ErrorCode error;
   private final transient Object[] arguments;
 
-  ConstraintViolation(SqlError error, Object... arguments) {
-    super(error.name(), null, false, false);
+  ConstraintViolation(ErrorCode error, Object... arguments) {
+    super(error.toString(), null, false, false);
     this.error = error;
     this.arguments = arguments;
   }

@@ -3,7 +3,7 @@ package io.polarj.sql.exec.write;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.partition.PartitionFunction;
 import io.polarj.sql.partition.Partitioner;
@@ -36,10 +36,10 @@ record Placement(Partitioner partitioner, BitSet named, Execution execution) {
     int leaf = partitioner.leafOf(row, execution);
     if (leaf == PartitionFunction.NONE) {
       throw new ConstraintViolation(
-          SqlError.NO_PARTITION_FOR_GIVEN_VALUE, partitioner.describe(row, execution));
+          PartitionError.NO_PARTITION_FOR_GIVEN_VALUE, partitioner.describe(row, execution));
     }
     if (named != null && !named.get(leaf)) {
-      throw new ConstraintViolation(SqlError.ROW_DOES_NOT_MATCH_GIVEN_PARTITION_SET);
+      throw new ConstraintViolation(PartitionError.ROW_DOES_NOT_MATCH_GIVEN_PARTITION_SET);
     }
     return leaf;
   }

@@ -62,7 +62,7 @@ public final class SessionFunctions {
         always(MySqlTypes.UNSIGNED_BIGINT),
         (a, c) -> {
           if (a.length == 1) {
-            c.session().giveLastInsertId(a[0] == null ? 0 : Values.toBits(a[0]));
+            c.session().overrideLastInsertId(a[0] == null ? 0 : Values.toBits(a[0]));
             return a[0] == null ? null : Values.unsigned(Values.toBits(a[0]));
           }
           return Values.unsigned(c.session().lastInsertId());

@@ -1,6 +1,6 @@
 package io.polarj.sql.follow.event;
 
-import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -27,7 +27,7 @@ final class EventReader {
   }
 
   static SqlException invalid(String problem) {
-    return SqlError.CORRUPT_EVENT.with(problem);
+    return ReplicationError.CORRUPT_EVENT.with(problem);
   }
 
   int remaining() {

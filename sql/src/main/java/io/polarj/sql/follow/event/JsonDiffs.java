@@ -1,7 +1,7 @@
 package io.polarj.sql.follow.event;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.json.JsonPath;
 import io.polarj.sql.json.JsonText;
 
@@ -20,7 +20,7 @@ public final class JsonDiffs {
   /** Applies the changes to a stored value, which must have the paths that they name. */
   public String applyTo(String stored) {
     if (stored == null) {
-      throw SqlError.CANT_APPLY_JSON_DIFF.with("$");
+      throw ReplicationError.CANT_APPLY_JSON_DIFF.with("$");
     }
     JsonNode document = JsonText.parsePrinted(stored);
     for (EventReader in = new EventReader(encoded); in.remaining() > 0; ) {
@@ -28,7 +28,7 @@ public final class JsonDiffs {
       String text = in.text(in.packed());
       JsonPath path = JsonPath.parse(text);
       if (operation != INSERT && path.find(document).isEmpty()) {
-        throw SqlError.CANT_APPLY_JSON_DIFF.with(text);
+        throw ReplicationError.CANT_APPLY_JSON_DIFF.with(text);
       }
       document =
           switch (operation) {
@@ -48,7 +48,7 @@ public final class JsonDiffs {
             ? path.insertBefore(document, value)
             : path.change(document, value, JsonPath.Change.INSERT);
     if (after.equals(before)) {
-      throw SqlError.CANT_APPLY_JSON_DIFF.with(path);
+      throw ReplicationError.CANT_APPLY_JSON_DIFF.with(path);
     }
     return after;
   }

@@ -4,7 +4,7 @@ import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.catalog.TypeText;
-import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.expr.EvalContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +45,7 @@ public final class TableMap {
   List<ColumnDecoder> decoders(TableDef table, EvalContext context) {
     List<ColumnDef> columns = table.declaredColumns();
     if (columns.size() != types.length) {
-      throw SqlError.REPLICA_CONVERSION_FAILED.with(
+      throw ReplicationError.REPLICA_CONVERSION_FAILED.with(
           name,
           "it has " + types.length + " columns on the source and " + columns.size() + " here");
     }
@@ -54,7 +54,7 @@ public final class TableMap {
     for (int i = 0; i < types.length; i++) {
       ColumnDecoder decoder = ColumnDecoders.of(types[i] & 0xff, in, columns.get(i), context);
       if (decoder == null) {
-        throw SqlError.REPLICA_CONVERSION_FAILED.with(
+        throw ReplicationError.REPLICA_CONVERSION_FAILED.with(
             name,
             "column '%s' is %s here, but has another type or size on the source (binlog type %d)"
                 .formatted(

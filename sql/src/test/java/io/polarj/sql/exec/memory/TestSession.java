@@ -3,6 +3,7 @@ package io.polarj.sql.exec.memory;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Transaction;
+import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.DetachedSession;
 import io.polarj.sql.session.UserVariable;
@@ -153,12 +154,12 @@ public final class TestSession extends DetachedSession {
   }
 
   @Override
-  public void warn(SqlError error, Object... arguments) {
+  public void warn(ErrorCode error, Object... arguments) {
     warnings.add("Warning " + error.code() + " " + error.with(arguments).getMessage());
   }
 
   @Override
-  public void note(SqlError error, Object... arguments) {
+  public void note(ErrorCode error, Object... arguments) {
     warnings.add("Note " + error.code() + " " + error.with(arguments).getMessage());
   }
 
