@@ -40,6 +40,10 @@ final class ProxiedCluster implements Cluster {
     return Awaitility.await().atMost(Duration.ofMinutes(2)).pollInSameThread();
   }
 
+  int replicaPort(int number) {
+    return port + number;
+  }
+
   static String url(String driver, int port, String options) {
     return "jdbc:%s://127.0.0.1:%d/shop?user=root&useServerPrepStmts=true&maxAllowedPacket=67108864%s"
         .formatted(driver, port, options);

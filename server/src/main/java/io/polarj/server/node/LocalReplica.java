@@ -15,7 +15,6 @@ import io.polarj.sql.exec.StandbyEndpoint;
 import io.polarj.sql.protocol.MySqlServer;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -74,7 +73,6 @@ public final class LocalReplica {
                 replica.engine(),
                 () -> {},
                 () -> source(replica),
-                List::of,
                 StandbyEndpoint.NONE,
                 node.primarySqlAddress()));
   }

@@ -10,7 +10,6 @@ import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.FormatLevel;
 import io.polarj.polarctrl.protocol.ServiceKind;
-import io.polarj.replication.primary.AttachedReplica;
 import io.polarj.replication.primary.PrimaryReplication;
 import io.polarj.replication.standby.RedoSource;
 import io.polarj.server.backup.BackupTargets;
@@ -19,7 +18,6 @@ import io.polarj.server.config.StartException;
 import io.polarj.sql.scheduler.EventScheduler;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -94,11 +92,6 @@ final class PrimaryService implements WriterService {
   @Override
   public StandbyRequests standbyRequests() {
     return standbyRequests;
-  }
-
-  @Override
-  public List<AttachedReplica> replicas() {
-    return replication.replicas();
   }
 
   @Override

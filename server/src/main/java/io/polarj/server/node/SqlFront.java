@@ -7,13 +7,11 @@ import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.topology.Member;
-import io.polarj.replication.primary.AttachedReplica;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.security.SqlTls;
-import io.polarj.sql.exec.ConnectedReplica;
 import io.polarj.sql.exec.ReplicationSource;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.exec.SqlEngine;
@@ -144,7 +142,6 @@ final class SqlFront {
       Engine engine,
       Runnable requireCurrent,
       Supplier<Optional<ReplicationSource>> source,
-      Supplier<List<AttachedReplica>> replicas,
       StandbyEndpoint standbys,
       Address writesGoTo) {
     if (engine instanceof PrimaryEngine primary) {
@@ -191,14 +188,6 @@ final class SqlFront {
           }
 
           @Override
-          public List<ConnectedReplica> replicas() {
-            return replicas.get().stream()
-                .filter(replica -> !replica.name().equals(node.spec().name()))
-                .map(SqlFront.this::describe)
-                .toList();
-          }
-
-          @Override
           public Optional<ReplicationSource> source() {
             return source.get();
           }
@@ -211,13 +200,6 @@ final class SqlFront {
             node.settings().get(Keys.AUTHENTICATION),
             tls,
             standbyTls));
-  }
-
-  private ConnectedReplica describe(AttachedReplica replica) {
-    int number = NodeSpec.numberOf(replica.name());
-    Address address = Address.parse(replica.sqlAddress());
-    return new ConnectedReplica(
-        node.serverId(number), address.host(), address.port(), node.serverUuid(number));
   }
 
   /** When tls.certificate expires, if it is set. */

@@ -1,9 +1,7 @@
 package io.polarj.server.node;
 
 import io.polarj.engine.api.Engine;
-import io.polarj.replication.primary.AttachedReplica;
 import io.polarj.sql.exec.ReplicationSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -18,11 +16,6 @@ interface WriterService extends AutoCloseable {
   /** The row of SHOW REPLICA STATUS on those ports. */
   default Optional<ReplicationSource> source() {
     return Optional.empty();
-  }
-
-  /** The read replicas that follow this writer. */
-  default List<AttachedReplica> replicas() {
-    return List.of();
   }
 
   /** Names the only nodes that can hold replica leases from earlier writers. Must not block. */

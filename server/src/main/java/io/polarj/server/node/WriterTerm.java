@@ -64,7 +64,6 @@ final class WriterTerm {
             service.engine(),
             () -> context.lease().await(waitNanos),
             service::source,
-            service::replicas,
             service.standbyRequests(),
             service
                 .source()

@@ -1,20 +1,18 @@
 package io.polarj.sql.admin;
 
-import io.polarj.sql.exec.ConnectedReplica;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.SessionBinlog;
 import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
 
-/** SHOW REPLICAS: the read replicas, and the consumers of the binary log that have registered. */
+/**
+ * SHOW REPLICAS: the consumers of the binary log that have registered. Read replicas are omitted,
+ * because tools wait for each listed host to reach a position in the binary log.
+ */
 final class ShowReplicas {
   private ShowReplicas() {}
 
-  /**
-   * {@code legacyNames} selects SHOW SLAVE HOSTS. That form omits the read replicas, because
-   * Percona Toolkit waits for each listed host to reach a position in the binary log.
-   */
-  static ShowTable table(List<ConnectedReplica> replicas, Session session, boolean legacyNames) {
+  /** {@code legacyNames} selects SHOW SLAVE HOSTS. */
+  static ShowTable table(Session session, boolean legacyNames) {
     ShowTable table =
         new ShowTable()
             .number(legacyNames ? "Server_id" : "Server_Id")
@@ -22,19 +20,15 @@ final class ShowReplicas {
             .number("Port", legacyNames ? "Master_id" : "Source_Id")
             .text(legacyNames ? "Slave_UUID" : "Replica_UUID");
     Object sourceId = session.systemVariable("server_id");
-    Stream<ConnectedReplica> consumers =
-        session.services().sessions().replicas().stream()
-            .map(each ->
-                new ConnectedReplica(each.serverId(), each.host(), each.port(), each.uuid()));
-    Stream.concat(legacyNames ? Stream.empty() : replicas.stream(), consumers)
-        .sorted(Comparator.comparingLong(ConnectedReplica::serverId))
+    session.services().sessions().replicas().stream()
+        .sorted(Comparator.comparingLong(SessionBinlog.Replica::serverId))
         .forEach(replica ->
             table.row(
                 replica.serverId(),
                 replica.host(),
                 (long) replica.port(),
                 sourceId,
-                replica.serverUuid()));
+                replica.uuid()));
     return table;
   }
 }

@@ -88,8 +88,8 @@ public final class ShowStatement {
       case REPLICA_STATUS -> ShowReplicaStatus.table(engine, false);
       case SLAVE_STATUS -> ShowReplicaStatus.table(engine, true);
 
-      case REPLICAS -> ShowReplicas.table(engine.server().replicas(), session, false);
-      case SLAVE_HOSTS -> ShowReplicas.table(engine.server().replicas(), session, true);
+      case REPLICAS -> ShowReplicas.table(session, false);
+      case SLAVE_HOSTS -> ShowReplicas.table(session, true);
       case PLUGINS -> plugins();
       case PRIVILEGES -> ShowPrivileges.table();
       case PROFILES -> new ShowTable().number("Query_ID").text("Duration", "Query");

@@ -81,7 +81,7 @@ final class Authorizer {
       case SessionCommand command -> sessionCommand(command);
       case AccountCommand command -> account(command);
       case BinlogCommand command -> binlog(command);
-      case ReplicaCommand _ -> privileges.requireGlobal(SUPER);
+      case ReplicaCommand _ -> privileges.requireGlobal(SUPER, Privilege.REPLICATION_SLAVE_ADMIN);
       case ProgramDdl ddl -> programDdl(ddl);
       case ProgramCommand.Call call ->
           privileges.require(Privilege.EXECUTE, routine(RoutineKind.PROCEDURE, call.name()));
@@ -260,15 +260,7 @@ final class Authorizer {
       case SessionCommand.ResetPersist _ -> privileges.requireGlobal(SUPER, SYSTEM_VARIABLES_ADMIN);
       case SessionCommand.LockTables lock -> lock.locks().forEach(each -> lock(each.table()));
       case SessionCommand.Flush flush -> {
-        privileges.requireGlobal(RELOAD, FLUSH_TABLES);
-        if (flush.options().contains(SessionCommand.FlushOption.LOGS)
-            || flush.options().contains(SessionCommand.FlushOption.BINARY_LOGS)) {
-          privileges.requireGlobal(RELOAD);
-        }
-        if (flush.options().contains(SessionCommand.FlushOption.PRIVILEGES)
-            || flush.options().contains(SessionCommand.FlushOption.USER_RESOURCES)) {
-          privileges.requireGlobal(RELOAD); // These restart the counts of account limits.
-        }
+        flush.options().stream().sorted().forEach(this::flush);
         if (flush.withReadLock()) {
           flush.tables().forEach(this::lock);
         }
@@ -287,13 +279,27 @@ final class Authorizer {
     }
   }
 
+  private void flush(SessionCommand.FlushOption option) {
+    switch (option) {
+      case PRIVILEGES -> privileges.requireGlobal(RELOAD, Privilege.FLUSH_PRIVILEGES);
+      case USER_RESOURCES -> privileges.requireGlobal(RELOAD, Privilege.FLUSH_USER_RESOURCES);
+      case LOGS, BINARY_LOGS -> privileges.requireGlobal(RELOAD);
+      // Release 0.2 accepts FLUSH_TABLES for every option.
+      case STATUS -> privileges.requireGlobal(RELOAD, Privilege.FLUSH_STATUS, FLUSH_TABLES);
+      case OPTIMIZER_COSTS ->
+          privileges.requireGlobal(RELOAD, Privilege.FLUSH_OPTIMIZER_COSTS, FLUSH_TABLES);
+      default -> privileges.requireGlobal(RELOAD, FLUSH_TABLES);
+    }
+  }
+
   private void binlog(BinlogCommand command) {
     switch (command) {
       case BinlogCommand.ShowStatus _, BinlogCommand.ShowFiles _ ->
           privileges.requireGlobal(SUPER, REPLICATION_CLIENT);
       case BinlogCommand.ShowEvents _ -> privileges.requireGlobal(REPLICATION_SLAVE);
       case BinlogCommand.Reset _ -> privileges.requireGlobal(RELOAD);
-      case BinlogCommand.PurgeTo _, BinlogCommand.PurgeBefore _ -> privileges.requireGlobal(SUPER);
+      case BinlogCommand.PurgeTo _, BinlogCommand.PurgeBefore _ ->
+          privileges.requireGlobal(SUPER, Privilege.BINLOG_ADMIN);
     }
   }
 

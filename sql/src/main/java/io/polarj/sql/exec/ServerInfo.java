@@ -43,11 +43,6 @@ public interface ServerInfo {
     return Optional.empty();
   }
 
-  /** The servers that follow this node. */
-  default List<ConnectedReplica> replicas() {
-    return List.of();
-  }
-
   /** Whether the primary has changed after the given wall-clock time. */
   default boolean primaryChangedSince(long millis) {
     return false;

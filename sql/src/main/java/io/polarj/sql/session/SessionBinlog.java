@@ -74,7 +74,10 @@ public final class SessionBinlog {
    */
   void requireSwitchable() {
     if (log().enabled()) {
-      session.privileges().requireGlobal(Privilege.SUPER, Privilege.SYSTEM_VARIABLES_ADMIN);
+      session
+          .privileges()
+          .requireGlobal(
+              Privilege.SUPER, Privilege.SYSTEM_VARIABLES_ADMIN, Privilege.SESSION_VARIABLES_ADMIN);
       if (session.transactions().inSubstatement()) {
         throw ReplicationError.STORED_FUNCTION_PREVENTS_SWITCH_SQL_LOG_BIN.with();
       }
