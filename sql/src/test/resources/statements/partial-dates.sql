@@ -85,7 +85,7 @@ SELECT id FROM t FORCE INDEX (d) WHERE d > 20200031 AND d < 20200200;
 SELECT id FROM t FORCE INDEX (t) WHERE t = 20200200010203;
 = id
 = 9
-SELECT a.id, b.id FROM t a JOIN t b ON a.d = b.t ORDER BY 1, 2;
+SELECT a.id, b.id FROM t a STRAIGHT_JOIN t b FORCE INDEX (t) ON a.d = b.t ORDER BY 1, 2;
 = id | id
 = 3 | 3
 = 5 | 5

@@ -273,7 +273,7 @@ SELECT COUNT(*) FROM information_schema.TRIGGERS WHERE TRIGGER_SCHEMA = 'tables'
 SELECT COUNT(*) FROM information_schema.ROUTINES WHERE ROUTINE_SCHEMA = 'tables';
 = COUNT(*)
 = 0
-SELECT COUNT(*) FROM information_schema.EVENTS;
+SELECT COUNT(*) FROM information_schema.EVENTS WHERE EVENT_SCHEMA = DATABASE();
 = COUNT(*)
 = 0
 SELECT COUNT(*) FROM information_schema.PARAMETERS WHERE SPECIFIC_SCHEMA = 'tables';
