@@ -1,9 +1,11 @@
 package io.polarj.sql.admin;
 
+import io.polarj.engine.api.CatalogObjects;
 import io.polarj.platform.FormatLevel;
 import io.polarj.sql.ast.Expression;
 import io.polarj.sql.ast.ProgramDdl;
 import io.polarj.sql.ast.TableName;
+import io.polarj.sql.binlog.capture.ChangeCapture;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.event.Event;
 import io.polarj.sql.event.Recurrence;
@@ -19,6 +21,7 @@ import io.polarj.sql.variable.Variables;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 
 /** Creates, alters and drops events. Single use. */
 final class EventStatements {
@@ -50,17 +53,20 @@ final class EventStatements {
             serverId(),
             Event.Progress.NONE);
     Programs.of(event); // text that does not parse in its stored form must not reach the catalog
-    programs.changeObjects(objects -> {
-      if (Event.find(objects, name.schema(), name.name()) != null) {
-        programs.report(create.ifNotExists(), SqlError.EVENT_ALREADY_EXISTS, name.name());
-        return objects;
-      }
-      if (isOver(event) && !event.options().preserve()) {
-        session.note(SqlError.EVENT_CANNOT_CREATE_IN_THE_PAST);
-        return objects;
-      }
-      return disabledIfOver(event).storeIn(objects);
-    });
+    change(
+        create,
+        schedule,
+        objects -> {
+          if (Event.find(objects, name.schema(), name.name()) != null) {
+            programs.report(create.ifNotExists(), SqlError.EVENT_ALREADY_EXISTS, name.name());
+            return objects;
+          }
+          if (isOver(event) && !event.options().preserve()) {
+            session.note(SqlError.EVENT_CANNOT_CREATE_IN_THE_PAST);
+            return objects;
+          }
+          return disabledIfOver(event).storeIn(objects);
+        });
   }
 
   void alter(ProgramDdl.AlterEvent alter) {
@@ -74,24 +80,28 @@ final class EventStatements {
     }
     Schedule schedule = alter.schedule() == null ? null : schedule(alter.schedule());
     CreationContext context = programs.context(newName.schema(), alter.definer());
-    programs.changeObjects(objects -> {
-      Event old = changeable(Event.find(objects, name.schema(), name.name()), name);
-      if (moves && Event.find(objects, newName.schema(), newName.name()) != null) {
-        throw SqlError.EVENT_ALREADY_EXISTS.with(newName.name());
-      }
-      Event event =
-          altered(
-              old,
-              alter,
-              moves ? newName : new TableName(old.schema(), old.name()),
-              schedule,
-              context);
-      Programs.of(event);
-      if (schedule != null && isOver(event) && !event.options().preserve()) {
-        throw SqlError.EVENT_CANNOT_ALTER_IN_THE_PAST.with();
-      }
-      return (schedule == null ? event : disabledIfOver(event)).storeIn(old.removeFrom(objects));
-    });
+    change(
+        alter,
+        schedule,
+        objects -> {
+          Event old = changeable(Event.find(objects, name.schema(), name.name()), name);
+          if (moves && Event.find(objects, newName.schema(), newName.name()) != null) {
+            throw SqlError.EVENT_ALREADY_EXISTS.with(newName.name());
+          }
+          Event event =
+              altered(
+                  old,
+                  alter,
+                  moves ? newName : new TableName(old.schema(), old.name()),
+                  schedule,
+                  context);
+          Programs.of(event);
+          if (schedule != null && isOver(event) && !event.options().preserve()) {
+            throw SqlError.EVENT_CANNOT_ALTER_IN_THE_PAST.with();
+          }
+          return (schedule == null ? event : disabledIfOver(event))
+              .storeIn(old.removeFrom(objects));
+        });
   }
 
   /**
@@ -122,6 +132,20 @@ final class EventStatements {
         schedule == null || schedule.equals(old.schedule())
             ? old.progress()
             : old.progress().rescheduled());
+  }
+
+  /** {@code schedule} is null if the statement has none. */
+  private void change(ProgramDdl statement, Schedule schedule, UnaryOperator<CatalogObjects> edit) {
+    if (schedule == null) {
+      programs.changeObjects(edit);
+    } else {
+      new ChangeCapture(engine.engine(), session)
+          .scheduled(
+              session.statementText(),
+              statement,
+              schedule.toSql(),
+              () -> programs.changeObjects(edit));
+    }
   }
 
   void drop(ProgramDdl.DropEvent drop) {

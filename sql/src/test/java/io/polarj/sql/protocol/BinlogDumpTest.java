@@ -324,6 +324,18 @@ class BinlogDumpTest {
   }
 
   @Test
+  void theScheduleOfAnEventIsLoggedAsEvaluated() throws Exception {
+    assertThat(
+            logged(
+                "SET @day = '2090-01-01'",
+                "CREATE EVENT e ON SCHEDULE AT @day + INTERVAL (1) DAY COMMENT 'do' DO DO 1",
+                "ALTER EVENT e ON SCHEDULE EVERY 1 HOUR STARTS @day"))
+        .containsExactly(
+            "CREATE DEFINER=`root`@`localhost` EVENT e ON SCHEDULE AT '2090-01-02 00:00:00' COMMENT 'do' DO DO 1",
+            "ALTER DEFINER=`root`@`localhost` EVENT e ON SCHEDULE EVERY 1 HOUR STARTS '2090-01-01 00:00:00'");
+  }
+
+  @Test
   void passwordsAreLoggedAsHashes() throws Exception {
     assertThat(
             logged(

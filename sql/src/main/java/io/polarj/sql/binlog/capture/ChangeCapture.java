@@ -79,14 +79,40 @@ public final class ChangeCapture {
    * Runs any statement. If it is DDL and changes the catalog, its text is logged with that change.
    */
   public void statement(String text, Statement statement, Runnable run) {
-    if (!loggedAsWritten(statement) || !logs()) {
+    if (loggedAsWritten(statement) && logs()) {
+      log(new StatementText(text, ParserOptions.of(session).lexer()), statement, run);
+    } else {
+      run.run();
+    }
+  }
+
+  /** Runs DDL on an event. Its schedule is logged as evaluated, because it may read variables. */
+  public void scheduled(String text, ProgramDdl statement, String schedule, Runnable run) {
+    if (!logs()) {
       run.run();
       return;
     }
+    StatementText edited = new StatementText(text, ParserOptions.of(session).lexer());
+    int first = 0;
+    while (!(edited.at(first - 2).is("ON") && edited.at(first - 1).is("SCHEDULE"))) {
+      first++;
+    }
+    int end = first;
+    for (int depth = 0;
+        end < edited.size() - 1
+            && (depth > 0
+                || !edited.isAny(end, "ON", "RENAME", "ENABLE", "DISABLE", "COMMENT", "DO"));
+        end++) {
+      depth += edited.at(end).isOperator("(") ? 1 : edited.at(end).isOperator(")") ? -1 : 0;
+    }
+    edited.replace(first, end - 1, schedule);
+    log(edited, statement, run);
+  }
+
+  private void log(StatementText edited, Statement statement, Runnable run) {
     if (statement instanceof Statement.AlterTable alter && !isTemporary(alter.table())) {
       alter.actions().forEach(this::requireRepeatable);
     }
-    StatementText edited = new StatementText(text, ParserOptions.of(session).lexer());
     AccountName current = session.privileges().account();
     switch (statement) {
       case AccountCommand _ -> AccountClauses.rewrite(edited, current);
@@ -112,12 +138,13 @@ public final class ChangeCapture {
     engine.binlog().logDdl(() -> event, run);
   }
 
-  /** The other forms of CREATE and DROP TABLE commit in steps, or involve temporary tables. */
+  /** The others commit in steps, involve temporary tables or have a schedule. */
   private boolean loggedAsWritten(Statement statement) {
     return switch (statement) {
       case Statement.CreateTable create -> create.rows() == null;
       case Statement.CreateTableLike create -> !isTemporary(create.like());
-      case Statement.DropTable _ -> false;
+      case Statement.DropTable _, ProgramDdl.CreateEvent _ -> false;
+      case ProgramDdl.AlterEvent alter -> alter.schedule() == null;
       case Statement.Ddl _, AccountCommand.Change _, ViewCommand _, ProgramDdl _ -> true;
       default -> false;
     };
