@@ -108,14 +108,18 @@ public enum PartitionError implements ErrorCode {
       "HY000",
       "Column '%s' has a partitioning function dependency and cannot be dropped or renamed.");
 
-  private final Definition definition;
+  private final int code;
+  private final String sqlState;
+  private final String pattern;
 
   PartitionError(int code, String sqlState, String pattern) {
-    this.definition = new Definition(code, sqlState, pattern);
+    this.code = code;
+    this.sqlState = sqlState;
+    this.pattern = pattern;
   }
 
   @Override
   public Definition definition() {
-    return definition;
+    return new Definition(code, sqlState, pattern);
   }
 }

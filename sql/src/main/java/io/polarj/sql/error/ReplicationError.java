@@ -44,14 +44,18 @@ public enum ReplicationError implements ErrorCode {
   MALFORMED_GTID_SET(1772, "HY000", "Malformed GTID set specification '%s'."),
   MALFORMED_GTID_SET_ENCODING(1773, "HY000", "Malformed GTID set encoding.");
 
-  private final Definition definition;
+  private final int code;
+  private final String sqlState;
+  private final String pattern;
 
   ReplicationError(int code, String sqlState, String pattern) {
-    this.definition = new Definition(code, sqlState, pattern);
+    this.code = code;
+    this.sqlState = sqlState;
+    this.pattern = pattern;
   }
 
   @Override
   public Definition definition() {
-    return definition;
+    return new Definition(code, sqlState, pattern);
   }
 }

@@ -759,15 +759,19 @@ public enum SqlError implements ErrorCode {
   UNKNOWN(1105, "HY000", "%s");
 
   private static final int NEAR_LENGTH = 80;
-  private final Definition definition;
+  private final int code;
+  private final String sqlState;
+  private final String pattern;
 
   SqlError(int code, String sqlState, String pattern) {
-    this.definition = new Definition(code, sqlState, pattern);
+    this.code = code;
+    this.sqlState = sqlState;
+    this.pattern = pattern;
   }
 
   @Override
   public Definition definition() {
-    return definition;
+    return new Definition(code, sqlState, pattern);
   }
 
   /** Creates a syntax error at the given offset of the statement. */

@@ -50,7 +50,7 @@ final class UnionScan implements RowSource {
         keyColumns.length == 1
             ? row.get(keyColumns[0])
             : new HashKey(Arrays.stream(keyColumns).mapToObj(row::get).toArray());
-    return repeatsRows || branches.hasNext() ? returned.add(key) : returned.find(key) < 0;
+    return (repeatsRows || branches.hasNext()) ? returned.add(key) : returned.find(key) < 0;
   }
 
   @Override

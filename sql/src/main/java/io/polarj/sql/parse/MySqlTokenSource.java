@@ -314,7 +314,6 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
 
   /** Rejects MySQL features that PolarJ does not support. */
   private void refuse(String word) {
-    Token next = ahead(1);
     boolean unknown =
         switch (word) {
           default -> definition && index == 1 && isOtherObject(word);
