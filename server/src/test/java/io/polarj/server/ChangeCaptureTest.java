@@ -126,8 +126,9 @@ class ChangeCaptureTest {
     runScript(cluster.proxyPort(), script("features.sql"));
     assertThat(replica.differences(cluster.port())).isEmpty();
     String login =
-        "jdbc:mariadb://127.0.0.1:%d/features?allowPublicKeyRetrieval=true&user=clerk&password=a password that is longer than one block of the digest";
-    try (SqlSession clerk = SqlSession.open(login.formatted(replica.mysql().port()))) {
+        "jdbc:mariadb://127.0.0.1:%d/features?allowPublicKeyRetrieval=true&user=clerk&password=a password that is longer than one block of the digest"
+            .formatted(replica.mysql().port());
+    try (SqlSession clerk = SqlSession.open(login)) {
       assertThat(clerk.run("SELECT GROUP_CONCAT(id ORDER BY id) FROM parent")).isEqualTo("3,4,6,7");
     }
   }

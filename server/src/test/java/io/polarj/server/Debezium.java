@@ -21,25 +21,6 @@ import org.awaitility.core.ConditionTimeoutException;
  */
 final class Debezium implements AutoCloseable {
   private static final String JARS = System.getenv("DEBEZIUM_JARS");
-  private static final String SETTINGS =
-      """
-      name=test
-      connector.class=io.debezium.connector.mysql.MySqlConnector
-      database.hostname=127.0.0.1
-      database.port=%d
-      database.user=%s
-      database.password=%s
-      database.server.id=77
-      topic.prefix=test
-      include.schema.changes=false
-      tombstones.on.delete=false
-      converter.schemas.enable=false
-      retriable.restart.connector.wait.ms=200
-      offset.storage.file.filename=offsets
-      offset.flush.interval.ms=0
-      schema.history.internal=io.debezium.storage.file.history.FileSchemaHistory
-      schema.history.internal.file.filename=history
-      """;
 
   private final Path directory;
   private final Process process;
@@ -49,7 +30,7 @@ final class Debezium implements AutoCloseable {
       throws IOException, URISyntaxException {
     assumeTrue(JARS != null, "Debezium is not installed");
     this.directory = Files.createDirectories(directory);
-    Files.writeString(directory.resolve("settings"), SETTINGS.formatted(port, user, password));
+    Files.writeString(directory.resolve("settings"), settings(port, user, password));
     process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -89,5 +70,27 @@ final class Debezium implements AutoCloseable {
     process.getOutputStream().close();
     process.onExit().completeOnTimeout(process, 1, TimeUnit.MINUTES).join();
     process.destroyForcibly();
+  }
+
+  private static String settings(int port, String user, String password) {
+    return """
+    name=test
+    connector.class=io.debezium.connector.mysql.MySqlConnector
+    database.hostname=127.0.0.1
+    database.port=%d
+    database.user=%s
+    database.password=%s
+    database.server.id=77
+    topic.prefix=test
+    include.schema.changes=false
+    tombstones.on.delete=false
+    converter.schemas.enable=false
+    retriable.restart.connector.wait.ms=200
+    offset.storage.file.filename=offsets
+    offset.flush.interval.ms=0
+    schema.history.internal=io.debezium.storage.file.history.FileSchemaHistory
+    schema.history.internal.file.filename=history
+    """
+        .formatted(port, user, password);
   }
 }

@@ -314,15 +314,8 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
 
   /** Rejects MySQL features that PolarJ does not support. */
   private void refuse(String word) {
-    boolean unknown =
-        switch (word) {
-          default -> definition && index == 1 && isOtherObject(word);
-        };
-    if (unknown) {
-      throw unsupported(
-          switch (word) {
-            default -> index == 1 && definition ? before(1).upper() + " " + objectKind(word) : word;
-          });
+    if (definition && index == 1 && isOtherObject(word)) {
+      throw unsupported(before(1).upper() + " " + objectKind(word));
     }
   }
 
