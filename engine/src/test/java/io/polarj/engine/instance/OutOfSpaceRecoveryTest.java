@@ -278,6 +278,8 @@ final class OutOfSpaceRecoveryTest {
     branches.prepare(rolledBack, inserting(table, 2));
     Transaction killed = inserting(table, 3);
     killed.client(new KilledClient());
+    // A failed write of earlier redo would make the engine refuse XA PREPARE before it begins.
+    engine.kernel().waitDurable(engine.kernel().newestLsn());
     disks.full(true);
     assertThatThrownBy(() -> branches.prepare(late, killed)).hasMessageContaining("unknown");
     assertThatThrownBy(() -> branches.commit(committed, new KilledClient()))
