@@ -127,7 +127,7 @@ final class OutOfSpaceRecoveryTest {
     engine.xaBranches().prepare(xid, prepared);
     other.putAll(other.begin(), 300, 10, 2);
     fill(table);
-    engine.kernel().waitDurable(engine.kernel().newestLsn());
+    engine.kernel().flushAndCheckpoint();
     engine.abandon();
 
     engine = PrimaryEngine.open(volume.mounted(), CONFIG);
@@ -278,8 +278,8 @@ final class OutOfSpaceRecoveryTest {
     branches.prepare(rolledBack, inserting(table, 2));
     Transaction killed = inserting(table, 3);
     killed.client(new KilledClient());
-    // A failed write of earlier redo would make the engine refuse XA PREPARE before it begins.
-    engine.kernel().waitDurable(engine.kernel().newestLsn());
+    // A failed background write would make the engine refuse XA PREPARE before it begins.
+    engine.kernel().flushAndCheckpoint();
     disks.full(true);
     assertThatThrownBy(() -> branches.prepare(late, killed)).hasMessageContaining("unknown");
     assertThatThrownBy(() -> branches.commit(committed, new KilledClient()))

@@ -46,6 +46,11 @@ public final class InProcessNetwork implements Network {
     }
 
     @Override
+    public boolean inProcess() {
+      return true;
+    }
+
+    @Override
     public Address remote() {
       return peer;
     }

@@ -16,4 +16,9 @@ public interface Link {
    * replies in flight may still arrive. Otherwise the connections last as long as the network.
    */
   default void close() {}
+
+  /** Whether the peer of a link created by {@code connect} runs in this process. */
+  default boolean inProcess() {
+    return false;
+  }
 }

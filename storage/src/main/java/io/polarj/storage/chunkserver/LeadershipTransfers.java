@@ -135,7 +135,7 @@ final class LeadershipTransfers {
       if (!group.leads()) {
         settledAfterStall.add(chunk);
       } else if (group.replica().status().serving() && !settledAfterStall.contains(chunk)) {
-        transfer(group, node -> true, ServerProbe.STALLED_LEADER_HANDED_OVER);
+        transfer(group, node -> !peers.inProcess(node), ServerProbe.STALLED_LEADER_HANDED_OVER);
       }
     }
   }

@@ -124,6 +124,12 @@ final class Peers {
     return peer != null && peer.stalls.repeated();
   }
 
+  /** Whether the node runs in this process, and therefore shares its stalls. */
+  boolean inProcess(int node) {
+    Peer peer = peers.get(node);
+    return peer != null && link(peer).inProcess();
+  }
+
   /** The stalls of this node, during which the silence of a peer means nothing. */
   Stalls ownStalls() {
     return ownStalls;
