@@ -10,6 +10,7 @@
   <modules>
     <module>platform</module>
     <module>storage</module>
+    <module>logstore</module>
     <module>polarctrl</module>
     <module>pfs</module>
     <module>engine</module>
@@ -89,6 +90,7 @@
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-platform</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-storage</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.polarj</groupId><artifactId>polarj-logstore</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-polarctrl</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-pfs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-engine</artifactId><version>${project.version}</version></dependency>

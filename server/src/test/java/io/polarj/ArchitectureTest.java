@@ -101,6 +101,7 @@ class ArchitectureTest {
    */
   private static final String[] SANS_IO_PACKAGES = {
     "io.polarj.storage..",
+    "io.polarj.logstore..",
     "io.polarj.polarctrl.state..",
     "io.polarj.polarctrl.store..",
     "io.polarj.polarctrl.protocol..",

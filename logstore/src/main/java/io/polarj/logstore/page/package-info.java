@@ -1,0 +1,2 @@
+/** The page server, which builds pages from the log, and its client. */
+package io.polarj.logstore.page;

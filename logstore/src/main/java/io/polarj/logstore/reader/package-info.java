@@ -1,0 +1,2 @@
+/** Reading the durable log. */
+package io.polarj.logstore.reader;

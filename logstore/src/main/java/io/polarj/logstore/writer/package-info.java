@@ -1,0 +1,2 @@
+/** The primary's side of the log: recovery and quorum writes. */
+package io.polarj.logstore.writer;

@@ -1,0 +1,169 @@
+package io.polarj.logstore.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.logstore.page.PageClient;
+import io.polarj.logstore.page.PageStore;
+import io.polarj.logstore.protocol.Member;
+import io.polarj.logstore.protocol.PageMessage.GetPage;
+import io.polarj.logstore.protocol.PageMessage.Outcome;
+import io.polarj.logstore.protocol.PageMessage.PageReply;
+import io.polarj.platform.net.Address;
+import io.polarj.platform.sim.SimNetwork;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Scripted faults of page servers, in a world that has no other faults. */
+class PageServerTest {
+  private final World world = new World(1, 1);
+
+  private void runUntil(BooleanSupplier condition) {
+    long deadline = world.scheduler.nowNanos() + 60_000 * World.MILLIS;
+    while (!condition.getAsBoolean()) {
+      assertThat(world.scheduler.nowNanos()).isLessThan(deadline);
+      world.runFor(5 * World.MILLIS);
+    }
+  }
+
+  private PageClient client(List<Member> servers) {
+    SimNetwork network = world.fabric.network(world.outside, new Address("client", 1));
+    return new PageClient(
+        world.outside, network, ModelFormat.INSTANCE, world.settings, world.pageSettings, servers);
+  }
+
+  private Outcome read(PageClient client, long pageId) {
+    long lsn = world.oracle.durableLsn();
+    List<Outcome> outcomes = new ArrayList<>();
+    client.read(
+        pageId,
+        lsn,
+        lsn,
+        (outcome, page) -> {
+          world.oracle.pageRead(pageId, lsn, outcome, page);
+          outcomes.add(outcome);
+        });
+    runUntil(() -> !outcomes.isEmpty());
+    return outcomes.getFirst();
+  }
+
+  @Test
+  void aServerAppliesTheLogWhileItIsSeededSoThatWritesContinue() {
+    runUntil(() -> world.oracle.durableBatches() > 30);
+    SimPageServer lost = world.pageServers().getFirst();
+    lost.lose();
+    runUntil(() -> world.pageServers().getFirst() != lost);
+    SimPageServer spare = world.pageServers().getFirst();
+    spare.slowStorage(20 * World.MILLIS);
+    Set<Long> heldLsns = new HashSet<>();
+    runUntil(() -> {
+      PageStore.Checkpoint checkpoint = spare.store.lastCheckpoint();
+      return checkpoint.seeded() || (heldLsns.add(checkpoint.lsn()) && heldLsns.size() == 3);
+    });
+    assertThat(spare.store.lastCheckpoint().seeded())
+        .as("seeded before it released redo twice")
+        .isFalse();
+    runUntil(() -> spare.store.lastCheckpoint().seeded());
+    world.writing = false;
+    runUntil(world.primary::isIdle);
+    assertThat(read(client(List.of(spare.member)), 1)).isEqualTo(Outcome.FOUND);
+  }
+
+  @Test
+  void aServerTakesNoPagesFromAPeerThatIsBehindIt() {
+    runUntil(() -> world.oracle.durableBatches() > 30);
+    SimPageServer lost = world.pageServers().getFirst();
+    SimPageServer behind = world.pageServers().getLast();
+    lost.lose();
+    runUntil(() -> world.pageServers().getFirst() != lost);
+    world.directory.crash(false);
+    SimPageServer spare = world.pageServers().getFirst();
+    SimPageServer ahead = world.pageServers().get(1);
+    // Without a horizon, a server stores nothing more.
+    world.fabric.block(world.primary.member.address(), behind.member.address());
+    spare.slowStorage(40 * World.MILLIS);
+    runUntil(() -> spare.store.lastCheckpoint().lsn() > behind.status().storedLsn());
+    ahead.crash(false);
+    long seededPages = spare.status().seededPages();
+    world.runFor(2000 * World.MILLIS);
+    assertThat(spare.status().seededPages()).isLessThanOrEqualTo(seededPages + 1);
+    world.fabric.unblockAll();
+    runUntil(() -> spare.store.lastCheckpoint().seeded());
+    ahead.start();
+    world.writing = false;
+    runUntil(
+        () -> world.primary.isIdle() && spare.status().appliedLsn() == world.oracle.durableLsn());
+    PageClient client = client(List.of(spare.member));
+    for (long pageId : world.oracle.pageIds()) {
+      assertThat(read(client, pageId)).isIn(Outcome.FOUND, Outcome.ABSENT);
+    }
+  }
+
+  @Test
+  void aClientPassesOverADamagedReplyAndGivesUpWhenNoServerAnswers() {
+    runUntil(() -> world.oracle.pageIds().contains(1L));
+    world.writing = false;
+    runUntil(world.primary::isIdle);
+    Member faulty = world.newMember("a");
+    world
+        .fabric
+        .network(world.outside, faulty.address())
+        .listen(
+            faulty.address(),
+            (from, message) ->
+                from.send(
+                    new PageReply(((GetPage) message).requestId(), Outcome.FOUND, new byte[32])));
+    PageClient client = client(List.of(faulty, world.pageServers().getFirst().member));
+    assertThat(read(client, 1)).isEqualTo(Outcome.FOUND);
+    world.pageServers().getFirst().lose();
+    assertThat(read(client, 1)).isEqualTo(Outcome.UNAVAILABLE);
+  }
+
+  @Test
+  void aServerThatAnswersButCannotReachTheLogIsReplaced() {
+    runUntil(() -> world.oracle.durableBatches() > 5);
+    SimPageServer stuck = world.pageServers().getFirst();
+    world
+        .logNodes()
+        .forEach(node -> world.fabric.block(node.member.address(), stuck.member.address()));
+    runUntil(() -> !world.pageServers().contains(stuck));
+    int before = world.oracle.durableBatches();
+    runUntil(() -> world.oracle.durableBatches() > before + 60);
+    assertThat(world.pageServers().getFirst().status().storedLsn())
+        .isGreaterThan(stuck.status().appliedLsn());
+  }
+
+  @Test
+  void writesContinueWithoutAZoneAndItsMembersAreRebuiltWhenItReturns() {
+    runUntil(() -> world.oracle.durableBatches() > 5);
+    world.directory.zonesWithoutSpares.add("a");
+    Stream.concat(world.logNodes().stream(), world.pageServers().stream())
+        .filter(process -> process.member.zone().equals("a"))
+        .forEach(SimProcess::lose);
+    long lossLsn = world.oracle.durableLsn();
+    // Redo is released only if the zone's page server has stopped holding it.
+    runUntil(() -> world.logNodes().getLast().status().orElseThrow().startLsn() > lossLsn);
+    int before = world.oracle.durableBatches();
+    runUntil(() -> world.oracle.durableBatches() > before + 20);
+    world.directory.zonesWithoutSpares.clear();
+    runUntil(() -> world.pageServers().stream().filter(SimPageServer::isWholeCopy).count() == 3);
+    assertThat(world.logNodes()).noneMatch(SimLogNode::isBroken);
+  }
+
+  @Test
+  void theSupervisorReplacesNoLogNodeWhileOnlyTwoAnswer() {
+    runUntil(() -> world.oracle.durableBatches() > 5);
+    List<SimLogNode> nodes = world.logNodes();
+    nodes.subList(0, 4).forEach(node -> node.crash(true));
+    world.runFor(5 * world.lossNanos);
+    assertThat(world.logNodes()).isEqualTo(nodes);
+    nodes.getFirst().start();
+    int before = world.oracle.durableBatches();
+    runUntil(() -> world.oracle.durableBatches() > before + 20);
+    assertThat(world.logNodes()).doesNotContainAnyElementsOf(nodes.subList(1, 4));
+  }
+}

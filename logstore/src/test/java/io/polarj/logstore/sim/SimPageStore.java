@@ -1,0 +1,129 @@
+package io.polarj.logstore.sim;
+
+import io.polarj.logstore.page.PageStore;
+import io.polarj.platform.disk.IoCallback;
+import io.polarj.platform.loop.EventLoop;
+import io.polarj.platform.random.RandomStream;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Page storage whose requests take random time, and whose unflushed writes a crash may drop. */
+final class SimPageStore implements PageStore {
+  private final RandomStream random;
+  private final NavigableMap<Long, byte[]> durable = new TreeMap<>();
+  private final NavigableMap<Long, byte[]> current = new TreeMap<>();
+  private Checkpoint last;
+  private EventLoop loop;
+  private long latencyNanos;
+
+  SimPageStore(RandomStream random, Checkpoint last) {
+    this.random = random;
+    this.last = last;
+  }
+
+  void attach(EventLoop newLoop) {
+    loop = newLoop;
+  }
+
+  void latency(long nanos) {
+    latencyNanos = nanos;
+  }
+
+  void crash() {
+    current.forEach((id, page) -> {
+      if (random.chance(0.5)) {
+        durable.put(id, page);
+      }
+    });
+    current.clear();
+    current.putAll(durable);
+  }
+
+  void damageSomePage() {
+    if (!current.isEmpty()) {
+      long pageId = List.copyOf(current.keySet()).get(random.nextInt(current.size()));
+      byte[] page = current.get(pageId).clone();
+      page[random.nextInt(page.length)]++;
+      current.put(pageId, page);
+      durable.put(pageId, page);
+    }
+  }
+
+  /** The pages that are damaged now, or could be after a crash. */
+  List<Long> damagedPageIds() {
+    return Stream.concat(current.entrySet().stream(), durable.entrySet().stream())
+        .filter(page -> !ModelFormat.INSTANCE.isValid(page.getValue(), page.getKey()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  Set<Long> pageIds() {
+    return current.keySet();
+  }
+
+  @Override
+  public Checkpoint lastCheckpoint() {
+    return last;
+  }
+
+  @Override
+  public void read(long pageId, Completion<Optional<byte[]>> done) {
+    later(() -> {
+      Optional<byte[]> page = Optional.ofNullable(current.get(pageId)).map(byte[]::clone);
+      later(() -> done.completed(page, null));
+    });
+  }
+
+  @Override
+  public void write(long pageId, byte[] page, IoCallback done) {
+    change(() -> current.put(pageId, page.clone()), done);
+  }
+
+  @Override
+  public void list(long firstPageId, long lastPageId, int maxCount, Completion<List<Long>> done) {
+    later(() -> {
+      Set<Long> ids = current.subMap(firstPageId, true, lastPageId, true).keySet();
+      done.completed(ids.stream().limit(maxCount).toList(), null);
+    });
+  }
+
+  @Override
+  public void checkpoint(Checkpoint checkpoint, Set<Integer> droppedSpaceIds, IoCallback done) {
+    change(
+        () -> {
+          current
+              .keySet()
+              .removeIf(id -> droppedSpaceIds.contains(ModelFormat.INSTANCE.spaceId(id)));
+          durable.clear();
+          durable.putAll(current);
+          last = checkpoint;
+        },
+        done);
+  }
+
+  @Override
+  public void clear(IoCallback done) {
+    change(
+        () -> {
+          current.clear();
+          durable.clear();
+        },
+        done);
+  }
+
+  private void change(Runnable effect, IoCallback done) {
+    later(() -> {
+      effect.run();
+      later(() -> done.completed(null));
+    });
+  }
+
+  private void later(Runnable task) {
+    loop.schedule(1 + random.nextLong(1 + latencyNanos), task);
+  }
+}
