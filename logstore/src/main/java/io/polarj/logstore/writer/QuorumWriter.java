@@ -190,7 +190,7 @@ public final class QuorumWriter implements AutoCloseable {
    */
   public void append(long startLsn, long batchEndLsn, byte[] redo) {
     if (!hasRoom()) {
-      throw new IllegalStateException("the log has no room for a batch; wait for progress");
+      throw new IllegalStateException("the log is out of space for a batch; wait for progress");
     }
     if (startLsn != endLsn) {
       throw new IllegalArgumentException(

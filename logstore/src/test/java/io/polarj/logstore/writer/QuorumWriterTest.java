@@ -171,7 +171,7 @@ class QuorumWriterTest {
     assertThat(completeLsn(4)).isEqualTo(TestLog.FIRST_LSN + SETTINGS.maxLeadBytes());
     assertThat(primary.writer.durableLsn()).isEqualTo(TestLog.FIRST_LSN);
     assertThat(primary.stalls).containsExactly(Stall.NO_WRITE_QUORUM);
-    assertThatThrownBy(() -> primary.append(1)).hasMessageContaining("no room");
+    assertThatThrownBy(() -> primary.append(1)).hasMessageContaining("out of space");
     isolate(primary, 1, 2);
     runUntil(() -> primary.writer.durableLsn() == primary.writer.endLsn());
   }

@@ -10,7 +10,7 @@ import java.util.Map;
 
 /**
  * Counts what the accounts with limits use on this node. An account's hour begins with its first
- * use, and anew when its limits change. Thread-safe.
+ * use, and again when its limits change. Thread-safe.
  */
 public final class AccountUsage {
   private static final long HOUR_MILLIS = 3_600_000;
