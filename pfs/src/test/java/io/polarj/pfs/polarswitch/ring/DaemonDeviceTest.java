@@ -10,6 +10,7 @@ import io.polarj.pfs.polarswitch.SwitchSettings;
 import io.polarj.pfs.polarswitch.VolumeOpener;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.shm.Doorbell;
+import io.polarj.platform.shm.DoorbellPoller;
 import io.polarj.platform.shm.SharedMemory;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.storage.protocol.Status;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -90,6 +92,13 @@ class DaemonDeviceTest extends FencedDeviceContract {
   @Override
   protected VolumeOpener opener() {
     return DaemonDevice.opener(clientLoop, socket, "the test", SwitchSettings.DEFAULT);
+  }
+
+  /** The doorbell of the client's loop, for tests that speak the control protocol themselves. */
+  SharedMemory.Name clientDoorbell() throws Exception {
+    FutureTask<DoorbellPoller> poller = new FutureTask<>(() -> DoorbellPoller.of(clientLoop));
+    clientLoop.execute(poller);
+    return poller.get().name();
   }
 
   @Test
@@ -391,11 +400,10 @@ class DaemonDeviceTest extends FencedDeviceContract {
       Random random = new Random(5);
       for (int round = 0; round < 60; round++) {
         try (ControlChannel channel = ControlChannel.connect(socket)) {
-          SharedMemory bell = SharedMemory.create("bell", 4096);
           channel.send(
               new ControlMessage.Open(
                   ControlMessage.VERSION,
-                  bell.name(),
+                  clientDoorbell(),
                   volume.name(),
                   volume.id(),
                   0,
@@ -410,7 +418,6 @@ class DaemonDeviceTest extends FencedDeviceContract {
             daemon.ring();
             write(sound, 4096, page);
           }
-          bell.close();
         }
       }
       expect(sound, 0, page);

@@ -126,12 +126,11 @@ final class MultipleRingsTest extends DaemonDeviceTest {
   void daemonRejectsWritesOnAReadOnlyRing() throws Exception {
     VolumeInfo volume = volume();
     long epoch = newEpoch(volume, "rogue");
-    try (SharedMemory bell = SharedMemory.create("bell", 4096);
-        ControlChannel channel = ControlChannel.connect(socket)) {
+    try (ControlChannel channel = ControlChannel.connect(socket)) {
       channel.send(
           new ControlMessage.Open(
               ControlMessage.VERSION,
-              bell.name(),
+              clientDoorbell(),
               volume.name(),
               volume.id(),
               epoch,
