@@ -44,6 +44,8 @@ final class Piece {
 
   long dueNanos;
   int attempts;
+  int timeouts;
+  int busyReplies;
   int hops;
 
   /** Whether a slow-request warning has been logged. */

@@ -8,7 +8,8 @@ import java.util.List;
  *
  * <p>A member that timed out is suspected for a while. During that time hints from PolarCtrl or a
  * follower cannot make it the leader again, because both keep naming a dead leader until they
- * detect the failure.
+ * detect the failure. A leader that timed out for another chunk is only doubted: the next request
+ * asks another member first, and follows its hint.
  */
 final class Route {
   private static final long SUSPICION_NANOS = 1_000_000_000L;
@@ -18,6 +19,7 @@ final class Route {
   private int cursor;
   private int suspect;
   private long suspectUntilNanos;
+  private int doubted;
   private int proven;
   private long confirmations;
 
@@ -32,7 +34,7 @@ final class Route {
     if (leader != 0 && find(leader) == null) {
       leader = 0;
     }
-    if (leader == 0) {
+    if (leader == 0 && newLeader != doubted) {
       hinted(newLeader, nowNanos);
     }
   }
@@ -59,6 +61,7 @@ final class Route {
   /** Records that a member served a request that only the leader can serve. */
   void confirmed(int node) {
     leader = node;
+    doubted = 0;
     if (proven != node) {
       proven = node;
       confirmations++;
@@ -97,6 +100,15 @@ final class Route {
     suspect = node;
     suspectUntilNanos = nowNanos + SUSPICION_NANOS;
     refused(node);
+  }
+
+  /** Records that a ChunkServer did not reply for another chunk. */
+  void doubt(int node) {
+    if (leader == node) {
+      doubted = node;
+      leader = 0;
+      moveOn(node);
+    }
   }
 
   /** Applies a leader hint. Returns false if the node is unknown or suspected. */

@@ -26,6 +26,7 @@ final class RouteTable {
   private final TreeMap<Integer, Route> routes = new TreeMap<>();
   private final TreeSet<Integer> fetching = new TreeSet<>();
   private final TreeMap<Integer, Long> lastFetchNanos = new TreeMap<>();
+  private final TreeMap<Integer, Long> lastDoubtNanos = new TreeMap<>();
   private boolean unreachable;
 
   RouteTable(EventLoop loop, RouteSource source, long volume, LongConsumer newSize) {
@@ -42,6 +43,24 @@ final class RouteTable {
       refresh(chunk);
     }
     return route;
+  }
+
+  /**
+   * Records that a ChunkServer did not reply for a chunk. Its other chunks have probably elected
+   * new leaders too, so their requests need not each wait for a timeout.
+   */
+  void silent(int chunk, int node) {
+    long now = loop.clock().nanoTime();
+    Route route = routes.get(chunk);
+    if (route != null) {
+      route.silent(node, now);
+    }
+    Long before = lastDoubtNanos.get(node);
+    if (before == null || now - before >= MIN_REFRESH_INTERVAL_NANOS) {
+      lastDoubtNanos.put(node, now);
+      routes.values().forEach(other -> other.doubt(node));
+    }
+    refresh(chunk);
   }
 
   /** Fetches the route again, subject to a rate limit. */

@@ -213,7 +213,7 @@ final class SwitchCore {
     piece.confirmations = route.confirmations();
     piece.awaiting = true;
     // Extend the timeout for a known leader, which may be busy, but not for leader discovery.
-    piece.dueNanos = now + settings.attemptTimeoutNanos(route.hasLeader() ? piece.attempts : 0);
+    piece.dueNanos = now + settings.attemptTimeoutNanos(route.hasLeader() ? piece.timeouts : 0);
     piece.unanswered++;
     link(target.address()).send(message(piece));
   }
@@ -333,7 +333,7 @@ final class SwitchCore {
       return;
     }
     switch (status) {
-      case BUSY, IN_DOUBT -> backOff(piece, settings.backoffNanos(piece.attempts));
+      case BUSY, IN_DOUBT -> backOff(piece, settings.backoffNanos(piece.busyReplies++));
       case NOT_LEADER -> notLeader(piece, route, hint);
       default -> {
         LOG.debug("chunk {}: node {}: {} {}", piece.chunk, piece.node, status, message);
@@ -396,11 +396,8 @@ final class SwitchCore {
       timeOut(piece);
     } else if (now - piece.dueNanos >= 0) {
       if (piece.awaiting) {
-        Route route = routes.find(piece.chunk.index());
-        if (route != null) {
-          route.silent(piece.node, now);
-        }
-        routes.refresh(piece.chunk.index());
+        routes.silent(piece.chunk.index(), piece.node);
+        piece.timeouts++;
         piece.attempts++;
       }
       retries++;

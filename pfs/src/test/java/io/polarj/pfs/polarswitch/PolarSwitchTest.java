@@ -166,6 +166,37 @@ final class PolarSwitchTest {
   }
 
   @Test
+  void otherChunksOfADeadLeaderDoNotWaitForATimeout() {
+    servers.down.add(1);
+    servers.leader = 2;
+    succeeds(write(0, filled(4096, 5)), 500);
+    succeeds(write(MIB, filled(4096, 5)), 2);
+    assertThat(servers.receivers).containsExactly(1, 2, 2);
+  }
+
+  @Test
+  void otherChunksReturnToALeaderThatMissedOneReply() {
+    servers.repliesToDrop = 1;
+    write(0, filled(4096, 5));
+    loop.run(410);
+    succeeds(write(MIB, filled(4096, 5)), 2);
+  }
+
+  @Test
+  void longSearchForALeaderDoesNotLengthenLaterWaits() {
+    servers.leader = 0;
+    servers.hint = 0;
+    Outcome outcome = write(0, filled(4096, 5));
+    loop.run(2_000);
+    servers.leader = 2;
+    servers.hint = 2;
+    servers.refuseAll = Status.BUSY;
+    loop.run(110);
+    servers.refuseAll = null;
+    succeeds(outcome, 200);
+  }
+
+  @Test
   void discoveredLeaderIsUsedByPendingRequests() {
     servers.down.add(1);
     servers.leader = 2;
