@@ -23,67 +23,136 @@ import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.sql.protocol.packet.CompressionCodec;
 import io.polarj.sql.protocol.packet.PacketFramer;
 import io.polarj.sql.protocol.packet.PacketFramer.Packet;
+import io.polarj.sql.protocol.proxied.LinkServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects a {@link ProxySession} to its client's socket and to its links, which all share one
- * event loop. A slow client stops the reading from its node, and a fast one is not read ahead.
+ * Connects a {@link ProxySession} to its client's socket and to its links, on one event loop. A
+ * slow client stops the reading from its node, and a fast one is not read ahead.
  */
-final class ClientHandler extends ChannelInboundHandlerAdapter implements SessionIo {
+final class ClientHandler extends ChannelInboundHandlerAdapter
+    implements SessionIo, LocalLink.Receiver {
   private static final Logger LOG = LoggerFactory.getLogger(ClientHandler.class);
 
   /** Drivers send a few commands ahead, and pausing a socket costs a system call. */
   private static final int MAX_BACKLOG = 4;
 
+  /** A session that waits for its client's next command gets only every tenth tick. */
+  private static final int IDLE_TICK_INTERVAL = 10;
+
+  /**
+   * What the clients of a proxy share.
+   *
+   * @param tls null if the proxy offers none
+   */
+  record Shared(
+      LinkSockets sockets,
+      LocalNodes localNodes,
+      SslContext tls,
+      Backends backends,
+      LongSupplier connectionIds) {}
+
   private final Channel client;
-  private final LinkSockets sockets;
-  private final SslContext tls;
+  private final Shared shared;
+  private final Supplier<LinkThread> primaryThread;
+  private final List<Link> links = new ArrayList<>();
+  private final CompletableFuture<Void> clientClosed = new CompletableFuture<>();
+  private final AtomicBoolean tickPending = new AtomicBoolean();
   private final ProxySession session;
   private PacketFramer framer = new PacketFramer(PacketFramer.LOGIN_LIMIT_BYTES);
   private CompressionCodec compression;
   private Channel pausedLink;
   private boolean draining;
+  private volatile boolean idle;
 
-  /** {@code tls} is null if the proxy offers none. */
-  ClientHandler(
-      Channel client, LinkSockets sockets, SslContext tls, Backends backends, LongSupplier ids) {
+  /** {@code primaryThread} supplies the thread for a link to a primary in this process. */
+  ClientHandler(Channel client, Shared shared, Supplier<LinkThread> primaryThread) {
     this.client = client;
-    this.sockets = sockets;
-    this.tls = tls;
+    this.shared = shared;
+    this.primaryThread = primaryThread;
     InetAddress address = ((InetSocketAddress) client.remoteAddress()).getAddress();
     session =
         new ProxySession(
             this,
-            backends,
+            shared.backends(),
             SystemClock.INSTANCE,
-            new ProxySession.Client(address, tls != null, ids));
+            new ProxySession.Client(address, shared.tls() != null, shared.connectionIds()));
   }
 
-  void start() {
+  /** Called on the loop. */
+  void start(EventLoop loop) {
     client.pipeline().addLast(framer, this);
+    var _ = loop.register(client);
+    var _ = client.closeFuture().addListener(_ -> clientClosed.complete(null));
     tick();
   }
 
-  void tick() {
-    session.tick();
-    throttle();
+  /** Schedules a tick, unless one is pending. Thread-safe. */
+  void requestTick() {
+    if (tickPending.compareAndSet(false, true)) {
+      post(this::tick);
+    }
   }
 
-  /** The result completes when the client's connection has closed. */
+  /** As {@link #requestTick()}, for the timer's round with that number. */
+  void requestTick(long round) {
+    if (!idle || round % IDLE_TICK_INTERVAL == 0) {
+      requestTick();
+    }
+  }
+
+  private void tick() {
+    tickPending.set(false);
+    try {
+      session.tick();
+      throttle();
+    } catch (RuntimeException e) {
+      closeAfter(e, client);
+    }
+  }
+
+  /** The result completes when the client's connection has closed. Thread-safe. */
   CompletableFuture<Void> drain() {
-    CompletableFuture<Void> closed = new CompletableFuture<>();
-    var _ = client.closeFuture().addListener(_ -> closed.complete(null));
-    draining = true;
-    session.drain();
-    return closed;
+    post(() -> {
+      draining = true;
+      session.drain();
+      throttle();
+    });
+    return clientClosed;
+  }
+
+  /** Closes the client's connection. Thread-safe. */
+  void disconnect() {
+    post(() -> {
+      var _ = client.close();
+    });
+  }
+
+  private void post(Runnable task) {
+    try {
+      client.eventLoop().execute(task);
+    } catch (RejectedExecutionException e) {
+      LOG.debug("{} has already ended", client, e);
+    }
+  }
+
+  CompletableFuture<Void> clientClosed() {
+    return clientClosed;
+  }
+
+  boolean linksClosed() {
+    return links.isEmpty() && !client.isRegistered();
   }
 
   private void throttle() {
@@ -91,6 +160,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter implements Sessio
       compression.deliver();
     }
     client.config().setAutoRead(wantsPackets());
+    idle = session.idle();
   }
 
   private boolean wantsPackets() {
@@ -105,9 +175,17 @@ final class ClientHandler extends ChannelInboundHandlerAdapter implements Sessio
 
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext context) {
-    if (client.isWritable() && pausedLink != null) {
+    if (!client.isWritable()) {
+      return;
+    }
+    if (pausedLink != null) {
       pausedLink.config().setAutoRead(true);
       pausedLink = null;
+    }
+    for (Link link : links) {
+      if (link instanceof LocalLink local) {
+        local.deliverLater();
+      }
     }
   }
 
@@ -132,7 +210,44 @@ final class ClientHandler extends ChannelInboundHandlerAdapter implements Sessio
 
   @Override
   public Link connect(Backend backend) {
-    return new NodeLink(backend.member().replicationAddress());
+    Address node = backend.member().replicationAddress();
+    links.add(
+        shared
+            .localNodes()
+            .find(node)
+            .map(server -> connectLocally(backend, server))
+            .orElseGet(() -> new SocketLink(node)));
+    return links.getLast();
+  }
+
+  private Link connectLocally(Backend backend, LinkServer server) {
+    LinkThread thread = backend.primary() ? primaryThread.get() : new LinkThread.Dedicated();
+    LocalLink link = new LocalLink(client.eventLoop(), thread, this);
+    thread.start(() -> server.run(link.nodeEnd()));
+    return link;
+  }
+
+  /** Data for a client that has gone is refused, so that its statement waits and finds out. */
+  @Override
+  public boolean acceptsData() {
+    return client.isWritable();
+  }
+
+  @Override
+  public void received(Link link, LinkFrame frame) {
+    try {
+      session.received(link, frame);
+      throttle();
+    } catch (RuntimeException e) {
+      closeAfter(e, client);
+    }
+  }
+
+  @Override
+  public void closed(Link link) {
+    links.remove(link);
+    session.linkClosed(link);
+    throttle();
   }
 
   @Override
@@ -142,7 +257,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter implements Sessio
 
   @Override
   public void startTls() {
-    framer = framer.startTls(client.pipeline(), tls);
+    framer = framer.startTls(client.pipeline(), shared.tls());
   }
 
   @Override
@@ -166,18 +281,18 @@ final class ClientHandler extends ChannelInboundHandlerAdapter implements Sessio
             : client.close();
   }
 
-  private final class NodeLink extends ChannelInboundHandlerAdapter implements Link {
+  private final class SocketLink extends ChannelInboundHandlerAdapter implements Link {
     private final Channel channel;
 
     /** The frames that wait for the connection; null once it is established. */
     private List<LinkFrame> early = new ArrayList<>();
 
-    NodeLink(Address node) {
+    SocketLink(Address node) {
       EventLoop loop = client.eventLoop();
-      ChannelFuture connected = sockets.connect(loop, node, this);
+      ChannelFuture connected = shared.sockets().connect(loop, node, this);
       channel = connected.channel();
       var _ = connected.addListener(_ -> established(connected));
-      var _ = channel.closeFuture().addListener(_ -> loop.execute(() -> session.linkClosed(this)));
+      var _ = channel.closeFuture().addListener(_ -> loop.execute(() -> closed(this)));
     }
 
     private void established(ChannelFuture connected) {
@@ -207,12 +322,11 @@ final class ClientHandler extends ChannelInboundHandlerAdapter implements Sessio
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object frame) {
-      session.received(this, (LinkFrame) frame);
+      received(this, (LinkFrame) frame);
       if (frame instanceof LinkFrame.Data && client.isActive() && !client.isWritable()) {
         pausedLink = channel;
         channel.config().setAutoRead(false);
       }
-      throttle();
     }
 
     @Override

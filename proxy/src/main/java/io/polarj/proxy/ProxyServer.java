@@ -14,21 +14,26 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.proxy.routing.Backends;
+import io.polarj.sql.protocol.proxied.LinkServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Accepts the proxy's clients and spreads them over its event loops. Thread-safe. */
+/**
+ * Accepts the proxy's clients. They share a few event loops, unless this process also has nodes:
+ * then each client gets a {@link ClientThread}. Thread-safe.
+ */
 public final class ProxyServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ProxyServer.class);
   private static final long TICK_MILLIS = 100;
@@ -37,67 +42,36 @@ public final class ProxyServer implements AutoCloseable {
   /** Proxied sessions have IDs from here up to twice this, apart from those of direct clients. */
   private static final int FIRST_CONNECTION_ID = 1 << 30;
 
-  public record Counters(long connections, long primaryCommands, long replicaCommands) {
-    Counters plus(Counters other) {
-      return new Counters(
-          connections + other.connections,
-          primaryCommands + other.primaryCommands,
-          replicaCommands + other.replicaCommands);
-    }
-  }
+  public record Counters(long connections, long primaryCommands, long replicaCommands) {}
 
-  /** An event loop with the sessions and the view of the cluster that are confined to it. */
-  private record Shard(EventLoop loop, Backends backends, Set<ClientHandler> clients) {
-    void tick() {
-      for (ClientHandler client : List.copyOf(clients)) {
-        try {
-          client.tick();
-        } catch (RuntimeException e) {
-          LOG.error("closing a client's connection after an error", e);
-          client.closeClient();
-        }
-      }
-    }
-
-    /** The result completes when every client has left. */
-    CompletableFuture<Void> drain() {
-      return CompletableFuture.allOf(
-          List.copyOf(clients).stream()
-              .map(ClientHandler::drain)
-              .toArray(CompletableFuture<?>[]::new));
-    }
-
-    Counters counters() {
-      return new Counters(clients.size(), backends.primaryCommands(), backends.replicaCommands());
-    }
-  }
-
-  private final LinkSockets sockets;
-  private final SslContext tls;
+  private final ClientHandler.Shared shared;
   private final EventLoopGroup group;
   private final Channel listener;
-  private final List<Shard> shards = new ArrayList<>();
+  private final Set<ClientHandler> clients = ConcurrentHashMap.newKeySet();
+  private final AtomicLong tickRounds = new AtomicLong();
+  private volatile boolean stopping;
 
   /** The random start separates proxies. The primary refuses an ID that is in use. */
   private final AtomicInteger connections = new AtomicInteger(new SecureRandom().nextInt());
 
   /** {@code tls} is null to offer none. Commands wait for a primary up to {@code primaryWait}. */
-  public ProxyServer(LinkSockets sockets, SslContext tls, Duration primaryWait) {
-    this.sockets = sockets;
-    this.tls = tls;
+  public ProxyServer(
+      LinkSockets sockets, LocalNodes localNodes, SslContext tls, Duration primaryWait) {
+    shared =
+        new ClientHandler.Shared(
+            sockets, localNodes, tls, new Backends(primaryWait), this::nextConnectionId);
     int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / PROCESSORS_PER_LOOP);
     group =
         new MultiThreadIoEventLoopGroup(
             loops, new DefaultThreadFactory("proxy", true), EpollIoHandler.newFactory());
     listener = new EpollServerSocketChannel(); // The group has loaded the native library.
-    for (int i = 0; i < loops; i++) {
-      Shard shard = new Shard(group.next(), new Backends(primaryWait), new LinkedHashSet<>());
-      shards.add(shard);
-      var _ =
-          shard
-              .loop()
-              .scheduleWithFixedDelay(shard::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
-    }
+    var _ =
+        group.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private void tick() {
+    long round = tickRounds.incrementAndGet();
+    clients.forEach(client -> client.requestTick(round));
   }
 
   public void listen(String host, int port) throws IOException {
@@ -113,22 +87,13 @@ public final class ProxyServer implements AutoCloseable {
   }
 
   public void update(TopologyView view) {
-    for (Shard shard : shards) {
-      shard
-          .loop()
-          .execute(() -> {
-            shard.backends().update(view);
-            shard.tick();
-          });
-    }
+    shared.backends().update(view);
+    clients.forEach(ClientHandler::requestTick);
   }
 
-  /** Blocks until every loop has answered. */
   public Counters counters() {
-    return shards.stream()
-        .map(shard -> CompletableFuture.supplyAsync(shard::counters, shard.loop()).join())
-        .reduce(Counters::plus)
-        .orElseThrow();
+    return new Counters(
+        clients.size(), shared.backends().primaryCommands(), shared.backends().replicaCommands());
   }
 
   private long nextConnectionId() {
@@ -136,24 +101,36 @@ public final class ProxyServer implements AutoCloseable {
         + (long) Math.floorMod(connections.incrementAndGet(), FIRST_CONNECTION_ID);
   }
 
-  private void serve(Shard shard, Channel client) {
+  /** Called on the loop. */
+  private ClientHandler serve(Channel client, EventLoop loop, Supplier<LinkThread> primaryThread) {
     client.config().setOption(ChannelOption.TCP_NODELAY, true);
     client.config().setOption(ChannelOption.SO_KEEPALIVE, true);
-    var _ = shard.loop().register(client);
-    ClientHandler handler =
-        new ClientHandler(client, sockets, tls, shard.backends(), this::nextConnectionId);
-    shard.clients().add(handler);
-    var _ = client.closeFuture().addListener(_ -> shard.clients().remove(handler));
-    handler.start();
+    ClientHandler handler = new ClientHandler(client, shared, primaryThread);
+    handler.start(loop);
+    clients.add(handler);
+    var _ = handler.clientClosed().thenRun(() -> clients.remove(handler));
+    if (stopping) {
+      handler.disconnect(); // It was accepted just before the port closed.
+    }
+    return handler;
+  }
+
+  private void serveOnThisThread(Channel client) {
+    ClientThread thread = new ClientThread();
+    ClientHandler handler = serve(client, thread.eventLoop(), () -> thread);
+    thread.run(handler.clientClosed()::isDone, handler::linksClosed);
   }
 
   private final class Acceptor extends ChannelInboundHandlerAdapter {
-    private int next;
-
     @Override
     public void channelRead(ChannelHandlerContext context, Object accepted) {
-      Shard shard = shards.get(Math.floorMod(next++, shards.size()));
-      shard.loop().execute(() -> serve(shard, (Channel) accepted));
+      Channel client = (Channel) accepted;
+      if (shared.localNodes().isEmpty()) {
+        EventLoop loop = group.next();
+        loop.execute(() -> serve(client, loop, LinkThread.Dedicated::new));
+      } else {
+        LinkServer.THREADS.newThread(() -> serveOnThisThread(client)).start();
+      }
     }
 
     @Override
@@ -166,26 +143,25 @@ public final class ProxyServer implements AutoCloseable {
    * Closes the port and waits until every session has ended between two transactions. Call after
    * {@link #listen}.
    */
-  @SuppressWarnings("FutureReturnValueIgnored") // The inner future is composed.
   public void drain(Duration limit) {
+    stopping = true;
     listener.close().awaitUninterruptibly();
     CompletableFuture<?>[] drained =
-        shards.stream()
-            .map(shard ->
-                CompletableFuture.supplyAsync(shard::drain, shard.loop()).thenCompose(done -> done))
-            .toArray(CompletableFuture<?>[]::new);
+        clients.stream().map(ClientHandler::drain).toArray(CompletableFuture<?>[]::new);
     CompletableFuture.allOf(drained)
         .completeOnTimeout(null, limit.toNanos(), TimeUnit.NANOSECONDS)
         .join();
-    long left = counters().connections();
+    long left = Stream.of(drained).filter(client -> !client.isDone()).count();
     if (left > 0) {
       LOG.warn("closing {} connections whose work has outlasted drain.timeout", left);
     }
   }
 
-  /** Closes the port and all connections. */
+  /** Closes the port and all connections. A {@link ClientThread} first finishes its statement. */
   @Override
   public void close() {
+    stopping = true;
+    clients.forEach(ClientHandler::disconnect);
     group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.server;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mariadb.jdbc.message.client.ResetPacket;
 
 /** The proxy with real nodes and drivers: a session must behave as it does on one server. */
@@ -305,6 +307,52 @@ final class ProxyTest {
           ProxiedCluster.await().until(() -> node.run(state) == null);
         }
       }
+    }
+  }
+
+  @Test
+  void linksWithinOneProcessUseNoSocket() throws Exception {
+    try (SqlSession session = cluster.open("mariadb", "")) {
+      assertThat(session.run(NODE)).isNotEqualTo(primary);
+      List<String> sockets = Files.readAllLines(Path.of("/proc/net/unix"), ISO_8859_1);
+      // An accepted socket has the name of its listener.
+      assertThat(
+              sockets.stream()
+                  .filter(line -> line.contains("@polarj/link/"))
+                  .map(line -> Integer.parseInt(line.replaceAll(".*:(\\d+)@*$", "$1")))
+                  .filter(port -> port > cluster.port() && port < cluster.port() + 200))
+          .hasSize(3)
+          .doesNotHaveDuplicates();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "/* FORCE_PRIMARY */ "})
+  void clientThatStopsReadingStopsItsStatement(String hint) throws Exception {
+    String endless =
+        "SELECT REPEAT('x', 100000) FROM digits a, digits b, digits c, digits d, digits e, digits f";
+    try (SqlSession admin = cluster.direct();
+        SqlSession session = cluster.open("mariadb", "");
+        Statement statement = session.connection().createStatement()) {
+      String id = session.run("SELECT CONNECTION_ID()");
+      session.run("SET net_write_timeout = 1");
+      statement.setFetchSize(1);
+      ResultSet rows = statement.executeQuery(hint + endless);
+      assertThat(rows.next()).isTrue();
+
+      ProxiedCluster.await()
+          .until(() ->
+              admin.run("SELECT id FROM information_schema.processlist WHERE id = " + id) == null);
+
+      assertThatThrownBy(
+              () -> {
+                while (rows.next()) {
+                  assertThat(rows.getRow())
+                      .as("rows that the proxy has buffered")
+                      .isLessThan(1_000);
+                }
+              })
+          .isInstanceOf(SQLException.class);
     }
   }
 

@@ -1,8 +1,12 @@
 package io.polarj.proxy.routing;
 
 import io.polarj.polarctrl.topology.Member;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/** One run of a node in one role. A node that restarts or changes its role is a new backend. */
+/**
+ * One run of a node in one role. A node that restarts or changes its role is a new backend.
+ * Thread-safe.
+ */
 public final class Backend {
   enum State {
     SERVING,
@@ -16,11 +20,11 @@ public final class Backend {
 
   private final Member member;
   private final boolean primary;
-  private Long failedAtNanos;
-  State state = State.PAUSED;
+  private volatile Long failedAtNanos;
+  volatile State state = State.PAUSED;
 
   /** The number of sessions that have a command running or a transaction open here. */
-  int load;
+  final AtomicInteger load = new AtomicInteger();
 
   Backend(Member member, boolean primary) {
     this.member = member;
@@ -31,7 +35,7 @@ public final class Backend {
     return member;
   }
 
-  boolean primary() {
+  public boolean primary() {
     return primary;
   }
 

@@ -8,15 +8,16 @@ import io.polarj.proxy.routing.Backend.State;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 
-/** The nodes of the cluster as the sessions of one event loop see them, and the load balancer. */
+/** The nodes of the cluster as the proxy sees them, and the load balancer. Thread-safe. */
 public final class Backends {
-  private final List<Backend> replicas = new ArrayList<>();
   private final long primaryWaitNanos;
+  private final LongAdder primaryCommands = new LongAdder();
+  private final LongAdder replicaCommands = new LongAdder();
   private Appointment appointment;
-  private Backend primary;
-  private long primaryCommands;
-  private long replicaCommands;
+  private volatile Backend primary;
+  private volatile List<Backend> replicas = List.of();
 
   public Backends(Duration primaryWait) {
     primaryWaitNanos = primaryWait.toNanos();
@@ -27,7 +28,7 @@ public final class Backends {
     return primaryWaitNanos;
   }
 
-  public void update(TopologyView view) {
+  public synchronized void update(TopologyView view) {
     Appointment next = view.topology().appointment();
     if (appointment != null && next.term() < appointment.term()) {
       return; // PolarCtrl has lost its database and is relearning the topology.
@@ -46,17 +47,19 @@ public final class Backends {
   }
 
   private void updateReplicas(TopologyView view) {
-    for (Backend replica : replicas) {
+    List<Backend> next = new ArrayList<>(replicas);
+    for (Backend replica : next) {
       replica.state = replicaState(view, replica.member());
     }
-    replicas.removeIf(replica -> replica.state == State.GONE);
+    next.removeIf(replica -> replica.state == State.GONE);
     for (Member member : view.topology().members()) {
       if (replicaState(view, member) == State.SERVING
-          && replicas.stream().noneMatch(known -> known.member().name().equals(member.name()))) {
-        replicas.add(new Backend(member, false));
-        replicas.getLast().state = State.SERVING;
+          && next.stream().noneMatch(known -> known.member().name().equals(member.name()))) {
+        next.add(new Backend(member, false));
+        next.getLast().state = State.SERVING;
       }
     }
+    replicas = List.copyOf(next);
   }
 
   private static State replicaState(TopologyView view, Member known) {
@@ -72,15 +75,17 @@ public final class Backends {
 
   /** Null unless the primary takes new links. */
   Backend primary(long nowNanos) {
-    return primary != null && primary.available(nowNanos) ? primary : null;
+    Backend current = primary;
+    return current != null && current.available(nowNanos) ? current : null;
   }
 
   /** The available replica with the least load, or null. {@code turn} decides among equals. */
   Backend replica(long turn, long nowNanos) {
+    List<Backend> current = replicas;
     Backend best = null;
-    for (int i = 0; i < replicas.size(); i++) {
-      Backend replica = replicas.get(Math.floorMod(turn + i, replicas.size()));
-      if (replica.available(nowNanos) && (best == null || replica.load < best.load)) {
+    for (int i = 0; i < current.size(); i++) {
+      Backend replica = current.get(Math.floorMod(turn + i, current.size()));
+      if (replica.available(nowNanos) && (best == null || replica.load.get() < best.load.get())) {
         best = replica;
       }
     }
@@ -88,18 +93,14 @@ public final class Backends {
   }
 
   void completed(Backend backend) {
-    if (backend.primary()) {
-      primaryCommands++;
-    } else {
-      replicaCommands++;
-    }
+    (backend.primary() ? primaryCommands : replicaCommands).increment();
   }
 
   public long primaryCommands() {
-    return primaryCommands;
+    return primaryCommands.sum();
   }
 
   public long replicaCommands() {
-    return replicaCommands;
+    return replicaCommands.sum();
   }
 }

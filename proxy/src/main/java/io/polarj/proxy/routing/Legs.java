@@ -32,8 +32,10 @@ final class Legs {
 
     /** Sets whether this session counts towards the backend's load. */
     void loaded(boolean value) {
-      backend.load += (value ? 1 : 0) - (loaded ? 1 : 0);
-      loaded = value;
+      if (value != loaded) {
+        backend.load.addAndGet(value ? 1 : -1);
+        loaded = value;
+      }
     }
   }
 

@@ -154,6 +154,15 @@ public final class ProxySession {
     return draining && holder == null && !primaryWithholds;
   }
 
+  /** Whether the session only waits for its client, so that one tick per second suffices. */
+  public boolean idle() {
+    return status != null
+        && request == null
+        && !draining
+        && legs.home() != null
+        && legs.home().ready;
+  }
+
   /** Call after each change of the backends, and several times per second. */
   public void tick() {
     long now = clock.nanoTime();

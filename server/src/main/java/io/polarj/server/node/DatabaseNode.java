@@ -144,7 +144,8 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
           new LinkServer(
               () -> accepts(Endpoint.PRIMARY) ? server(Endpoint.PRIMARY) : null, replica::server);
       stopLinks =
-          ProxyRole.acceptLinks(node.cluster(), node.settings(), node.replicationAddress(), links);
+          ProxyRole.acceptLinks(
+              node.cluster(), node.settings(), node.networks(), node.replicationAddress(), links);
     }
     node.loop().execute(agent::start);
     var _ =

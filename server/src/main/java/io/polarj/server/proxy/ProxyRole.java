@@ -61,6 +61,7 @@ public final class ProxyRole implements Role {
     server =
         new ProxyServer(
             sockets(cluster, settings),
+            networks.localNodes(),
             SqlTls.forClients(settings),
             settings.get(Keys.PROXY_PRIMARY_WAIT));
     try {
@@ -100,9 +101,19 @@ public final class ProxyRole implements Role {
 
   /** Accepts the proxies' links for a node. Returns the action that stops listening. */
   public static Runnable acceptLinks(
-      ClusterIdentity cluster, Settings settings, Address replicationAddress, LinkServer links) {
+      ClusterIdentity cluster,
+      Settings settings,
+      Networks networks,
+      Address replicationAddress,
+      LinkServer links) {
     try {
-      return sockets(cluster, settings).listen(replicationAddress, cluster.bindHost(), links);
+      Runnable stopListening =
+          sockets(cluster, settings).listen(replicationAddress, cluster.bindHost(), links);
+      Runnable remove = networks.localNodes().add(replicationAddress, links);
+      return () -> {
+        remove.run();
+        stopListening.run();
+      };
     } catch (IOException e) {
       throw new StartException(e.getMessage(), e);
     }

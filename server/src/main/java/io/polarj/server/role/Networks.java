@@ -23,6 +23,7 @@ import io.polarj.polarctrl.protocol.CtrlCodec;
 import io.polarj.polarctrl.raft.StoreCodec;
 import io.polarj.polarctrl.topology.Topology;
 import io.polarj.polarctrl.topology.TopologyCodec;
+import io.polarj.proxy.LocalNodes;
 import io.polarj.replication.protocol.ReplicationCodec;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
@@ -50,6 +51,7 @@ public final class Networks {
   private final InProcessHub hub;
   private final Set<Address> members = new TreeSet<>();
   private final Path switchSocket;
+  private final LocalNodes localNodes = new LocalNodes();
 
   private Networks(
       ClusterIdentity cluster, Settings settings, InProcessHub hub, Path switchSocket) {
@@ -104,6 +106,11 @@ public final class Networks {
     return cluster.multiHost()
         ? new CtrlGroupNetwork(network, cluster.polarCtrlInstances())
         : network;
+  }
+
+  /** The database nodes that this process's proxy reaches without a socket. */
+  public LocalNodes localNodes() {
+    return localNodes;
   }
 
   /** When this host's certificate expires, if the cluster has certificates. */

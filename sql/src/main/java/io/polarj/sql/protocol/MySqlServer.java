@@ -112,16 +112,18 @@ public final class MySqlServer implements AutoCloseable {
 
   /** Runs the body of a connection that has a thread already, unless new clients are refused. */
   public void runOnThisThread(ServedConnection connection, Runnable body) {
+    CountDownLatch ended = new CountDownLatch(1);
     synchronized (this) {
       if (closing) {
         return;
       }
-      connections.put(connection, Thread.currentThread()::join);
+      connections.put(connection, limit -> ended.await(limit.toNanos(), TimeUnit.NANOSECONDS));
     }
     try {
       body.run();
     } finally {
       connections.remove(connection);
+      ended.countDown();
     }
   }
 

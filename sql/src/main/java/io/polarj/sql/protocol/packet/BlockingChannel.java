@@ -5,7 +5,6 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.IoHandlerFactory;
-import io.netty.channel.ManualIoEventLoop;
 import io.netty.util.ReferenceCountUtil;
 import io.polarj.sql.protocol.packet.PacketChannel.Closed;
 import java.io.UncheckedIOException;
@@ -28,10 +27,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class BlockingChannel<M> {
   private static final Logger LOG = LoggerFactory.getLogger(BlockingChannel.class);
-  private static final long NO_BLOCK = -1;
 
   private final Channel channel;
-  private final ManualIoEventLoop loop;
+  private final OwnedLoop loop;
   private final ArrayDeque<M> inbox = new ArrayDeque<>();
   private final Consumer<M> release;
   private Throwable failure;
@@ -47,9 +45,9 @@ public final class BlockingChannel<M> {
       ChannelHandler... decoders) {
     this.channel = channel;
     this.release = release;
-    this.loop = new ManualIoEventLoop(Thread.currentThread(), ioHandlers);
+    this.loop = new OwnedLoop(ioHandlers);
     // In this order, because a relayed channel still refers to its previous loop.
-    loop.register(channel);
+    loop.eventLoop().register(channel);
     channel.pipeline().addLast(decoders).addLast(new Inbox(type));
   }
 
@@ -131,7 +129,7 @@ public final class BlockingChannel<M> {
   public void flush() {
     channel.flush();
     if (!channel.isWritable()) {
-      loop.run(NO_BLOCK);
+      loop.runNow();
     }
   }
 
@@ -145,7 +143,7 @@ public final class BlockingChannel<M> {
 
   /** Makes {@link #read} evaluate its stop condition. */
   public void wakeUp() {
-    loop.wakeup();
+    loop.wakeUp();
   }
 
   /** Ends the connection. The owner notices at its next read. */
@@ -158,15 +156,7 @@ public final class BlockingChannel<M> {
   @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel.
   public void shutDown() {
     channel.flush().close();
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(5);
-    // Closing a TLS channel schedules further tasks, which a stopped loop would reject.
-    while (channel.isRegistered() && System.nanoTime() < deadline) {
-      loop.run(TimeUnit.MILLISECONDS.toNanos(50));
-    }
-    loop.shutdown();
-    do {
-      loop.run(TimeUnit.MILLISECONDS.toNanos(50));
-    } while (!loop.isTerminated() && System.nanoTime() < deadline);
+    loop.shutDown(() -> !channel.isRegistered());
     inbox.forEach(release);
     inbox.clear();
   }

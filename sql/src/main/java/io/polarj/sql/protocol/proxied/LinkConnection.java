@@ -14,7 +14,6 @@ import io.polarj.sql.protocol.link.LinkFrame.Outcome;
 import io.polarj.sql.protocol.link.LinkFrame.Purpose;
 import io.polarj.sql.protocol.link.LinkFrame.Report;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
-import io.polarj.sql.protocol.packet.BlockingChannel;
 import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.packet.PacketWriter;
 import io.polarj.sql.session.Redirect;
@@ -40,7 +39,7 @@ final class LinkConnection implements ServedConnection, Runnable {
 
   private static final long LEAVE_TIMEOUT_SECONDS = 10;
 
-  private final BlockingChannel<LinkFrame> io;
+  private final LinkEnd io;
   private final ServerContext server;
   private final LinkFrame.Open open;
   private final ClientSession client;
@@ -59,7 +58,7 @@ final class LinkConnection implements ServedConnection, Runnable {
   /** Where the reply to the current statement starts. */
   private PacketWriter.Mark mark;
 
-  LinkConnection(BlockingChannel<LinkFrame> io, ServerContext server, LinkFrame.Open open) {
+  LinkConnection(LinkEnd io, ServerContext server, LinkFrame.Open open) {
     this.io = io;
     this.server = server;
     this.open = open;
@@ -96,7 +95,7 @@ final class LinkConnection implements ServedConnection, Runnable {
 
   private void interrupted() {
     if (!executing && !placement.offloaded()) {
-      packets.signal(Signal.INTERRUPTED);
+      io.signal(Signal.INTERRUPTED);
     }
   }
 

@@ -3,10 +3,8 @@ package io.polarj.sql.protocol.proxied;
 import io.netty.buffer.ByteBuf;
 import io.polarj.sql.monitor.SessionStatistics;
 import io.polarj.sql.monitor.StatusCounter;
-import io.polarj.sql.protocol.link.LinkCodec;
 import io.polarj.sql.protocol.link.LinkFrame;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
-import io.polarj.sql.protocol.packet.BlockingChannel;
 import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.packet.PacketFramer;
@@ -21,21 +19,21 @@ final class LinkPackets implements PacketChannel {
   /** Bounds what the proxy buffers of a large row. */
   private static final int MAX_DATA_BYTES = 256 * 1024;
 
-  private final BlockingChannel<LinkFrame> io;
+  private final LinkEnd io;
   private final boolean tls;
   private final boolean compression;
   private final SessionStatistics statistics;
   private final PacketWriter writer;
   private LongSupplier writeTimeoutSeconds = () -> 60;
 
-  LinkPackets(BlockingChannel<LinkFrame> io, LinkFrame.Open open, SessionStatistics statistics) {
+  LinkPackets(LinkEnd io, LinkFrame.Open open, SessionStatistics statistics) {
     this.io = io;
     this.tls = open.tls();
     this.compression = open.compression();
     this.statistics = statistics;
     writer =
         new PacketWriter(
-            io.channel().alloc(),
+            io.allocator(),
             this::writeData,
             () -> {
               io.flush();
@@ -48,7 +46,7 @@ final class LinkPackets implements PacketChannel {
     try {
       while (bytes.isReadable()) {
         int length = Math.min(bytes.readableBytes(), MAX_DATA_BYTES);
-        LinkCodec.write(io.channel(), new LinkFrame.Data(bytes.readSlice(length)));
+        io.write(new LinkFrame.Data(bytes.readSlice(length)));
       }
     } finally {
       bytes.release();
@@ -58,14 +56,8 @@ final class LinkPackets implements PacketChannel {
   /** Sends the gathered packets and then the frame, in one system call. */
   void send(LinkFrame frame) {
     writer.handOver();
-    LinkCodec.write(io.channel(), frame);
+    io.write(frame);
     io.flush();
-  }
-
-  /** Sends a frame when the owner next waits. Thread-safe. */
-  void signal(Signal signal) {
-    LinkCodec.write(io.channel(), signal);
-    io.channel().flush();
   }
 
   PacketFramer.Packet unwrap(LinkFrame.Command command) {
@@ -130,7 +122,7 @@ final class LinkPackets implements PacketChannel {
 
   @Override
   public void close() {
-    signal(Signal.CLOSE);
+    io.signal(Signal.CLOSE);
     io.close();
   }
 

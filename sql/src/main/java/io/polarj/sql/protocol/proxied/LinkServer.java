@@ -14,23 +14,30 @@ import io.polarj.sql.protocol.link.LinkFrame.Purpose;
 import io.polarj.sql.protocol.packet.BlockingChannel;
 import io.polarj.sql.protocol.packet.PacketChannel;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves a node's links from the proxy, each on a thread of its own. A link asserts its client's
- * account and address, so the caller must accept only trusted peers. Thread-safe.
+ * Serves a node's links from the proxy, each of which occupies a thread. A link asserts its
+ * client's account and address, so the caller must accept only trusted peers. Thread-safe.
  */
 public final class LinkServer {
+  /** Creates threads whose stacks suffice for any statement. */
+  public static final ThreadFactory THREADS =
+      Thread.ofPlatform()
+          .name("mysql-link-", 1)
+          .daemon(true)
+          .stackSize(StatementLimits.STACK_BYTES)
+          .factory();
+
   private static final Logger LOG = LoggerFactory.getLogger(LinkServer.class);
   private static final long OPEN_TIMEOUT_SECONDS = 10;
 
   private final IoHandlerFactory ioHandlers =
       Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-  private final AtomicLong threadNumber = new AtomicLong();
   private final Supplier<MySqlServer> primary;
   private final Supplier<MySqlServer> replica;
 
@@ -44,23 +51,24 @@ public final class LinkServer {
   public void serve(Channel accepted, List<ChannelHandler> security) {
     ChannelHandler[] decoders =
         Stream.concat(security.stream(), Stream.of(new LinkCodec())).toArray(ChannelHandler[]::new);
-    Thread.ofPlatform()
-        .name("mysql-link-" + threadNumber.incrementAndGet())
-        .daemon(true)
-        .stackSize(StatementLimits.STACK_BYTES)
-        .start(() ->
+    THREADS
+        .newThread(() ->
             run(
-                new BlockingChannel<>(
-                    accepted, ioHandlers, LinkFrame.class, LinkServer::release, decoders)));
+                new SocketLinkEnd(
+                    new BlockingChannel<>(
+                        accepted, ioHandlers, LinkFrame.class, LinkServer::release, decoders))))
+        .start();
   }
 
-  static void release(LinkFrame frame) {
+  /** Releases the buffer of a frame from the proxy. */
+  public static void release(LinkFrame frame) {
     if (frame instanceof LinkFrame.Command command) {
       command.payload().release();
     }
   }
 
-  private void run(BlockingChannel<LinkFrame> io) {
+  /** Serves a link until it ends. The calling thread must come from {@link #THREADS}. */
+  public void run(LinkEnd io) {
     try {
       switch (io.read(OPEN_TIMEOUT_SECONDS, () -> false)) {
         case LinkFrame.Open open -> open(io, open);
@@ -80,7 +88,7 @@ public final class LinkServer {
   }
 
   /** A refused link is just closed, and the proxy tries again or elsewhere. */
-  private void open(BlockingChannel<LinkFrame> io, LinkFrame.Open open) {
+  private void open(LinkEnd io, LinkFrame.Open open) {
     MySqlServer server = (open.purpose() == Purpose.OFFLOAD ? replica : primary).get();
     if (server != null) {
       LinkConnection connection = new LinkConnection(io, server.context(), open);

@@ -1,0 +1,243 @@
+package io.polarj.proxy;
+
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.EventLoop;
+import io.polarj.proxy.routing.SessionIo;
+import io.polarj.sql.protocol.link.LinkFrame;
+import io.polarj.sql.protocol.packet.PacketChannel.Closed;
+import io.polarj.sql.protocol.proxied.LinkEnd;
+import io.polarj.sql.protocol.proxied.LinkServer;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * A link to a node in this process: two queues of frames, whose buffers are shared, not copied. As
+ * on a socket, each side receives the frames that were sent before the link closed. The proxy's
+ * side is confined to the client's event loop. The link's monitor guards the queues.
+ */
+final class LocalLink implements SessionIo.Link {
+  /** The node waits while the client has not taken this much. */
+  private static final int MAX_QUEUED_BYTES = 256 * 1024;
+
+  /** The proxy's side. It is never called from within {@link #send} or {@link #close}. */
+  interface Receiver {
+    boolean acceptsData();
+
+    void received(SessionIo.Link link, LinkFrame frame);
+
+    void closed(SessionIo.Link link);
+  }
+
+  private final EventLoop loop;
+  private final LinkThread nodeThread;
+  private final Receiver receiver;
+  private final ArrayDeque<LinkFrame> toNode = new ArrayDeque<>();
+  private final ArrayDeque<LinkFrame> toProxy = new ArrayDeque<>();
+  private final AtomicInteger queuedBytes = new AtomicInteger();
+  private volatile boolean closed;
+  private boolean closeReported;
+
+  LocalLink(EventLoop loop, LinkThread nodeThread, Receiver receiver) {
+    this.loop = loop;
+    this.nodeThread = nodeThread;
+    this.receiver = receiver;
+  }
+
+  LinkEnd nodeEnd() {
+    return new NodeEnd();
+  }
+
+  @Override
+  public void send(LinkFrame frame) {
+    synchronized (this) {
+      if (!closed) {
+        toNode.add(retained(frame));
+      }
+    }
+    nodeThread.wakeUp();
+  }
+
+  @Override
+  public void close() {
+    discardUndelivered();
+    end();
+  }
+
+  /** Continues the delivery after {@link Receiver#acceptsData} has become true. */
+  void deliverLater() {
+    try {
+      loop.execute(this::deliver);
+    } catch (RejectedExecutionException _) {
+      discardUndelivered(); // The proxy has stopped.
+    }
+  }
+
+  private void deliver() {
+    for (LinkFrame frame = nextToProxy(); frame != null; frame = nextToProxy()) {
+      receiver.received(this, frame);
+    }
+    if (!closeReported && ended()) {
+      closeReported = true;
+      receiver.closed(this);
+    }
+  }
+
+  private synchronized LinkFrame nextToProxy() {
+    if (toProxy.peek() instanceof LinkFrame.Data data) {
+      if (!receiver.acceptsData()) {
+        return null;
+      }
+      if (queuedBytes.getAndAdd(-data.bytes().readableBytes()) > MAX_QUEUED_BYTES) {
+        nodeThread.wakeUp();
+      }
+    }
+    return toProxy.poll();
+  }
+
+  private synchronized boolean ended() {
+    return closed && toProxy.isEmpty();
+  }
+
+  private synchronized void discardUndelivered() {
+    closed = true;
+    for (LinkFrame frame = toProxy.poll(); frame != null; frame = toProxy.poll()) {
+      if (frame instanceof LinkFrame.Data data) {
+        data.bytes().release();
+      }
+    }
+  }
+
+  private void end() {
+    synchronized (this) {
+      closed = true;
+    }
+    nodeThread.wakeUp();
+    deliverLater();
+  }
+
+  /** The receiver gets a reference and a reader index of its own. */
+  private static LinkFrame retained(LinkFrame frame) {
+    return switch (frame) {
+      case LinkFrame.Command command ->
+          new LinkFrame.Command(
+              command.payload().retainedSlice(),
+              command.sequence(),
+              command.tooLarge(),
+              command.aside(),
+              command.changes());
+      case LinkFrame.Data data -> new LinkFrame.Data(data.bytes().retainedSlice());
+      default -> frame;
+    };
+  }
+
+  private final class NodeEnd implements LinkEnd {
+    @Override
+    public ByteBufAllocator allocator() {
+      return ByteBufAllocator.DEFAULT;
+    }
+
+    @Override
+    public LinkFrame read(long timeoutSeconds, BooleanSupplier stop) throws Closed {
+      long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
+      while (!stop.getAsBoolean()) {
+        synchronized (LocalLink.this) {
+          if (!toNode.isEmpty()) {
+            return toNode.remove();
+          }
+          if (closed) {
+            throw new Closed("closed", null);
+          }
+        }
+        long left = deadline - System.nanoTime();
+        if (left <= 0) {
+          throw new Closed("timed out waiting for the client", null);
+        }
+        nodeThread.await(left);
+      }
+      return null;
+    }
+
+    @Override
+    public void write(LinkFrame frame) {
+      synchronized (LocalLink.this) {
+        if (closed) {
+          return;
+        }
+        toProxy.add(retained(frame));
+        if (frame instanceof LinkFrame.Data data) {
+          queuedBytes.addAndGet(data.bytes().readableBytes());
+        }
+      }
+    }
+
+    @Override
+    public void flush() {
+      if (loop.inEventLoop()) {
+        deliver();
+      } else {
+        deliverLater();
+      }
+    }
+
+    @Override
+    public void signal(LinkFrame.Signal signal) {
+      write(signal);
+      deliverLater();
+    }
+
+    @Override
+    public void awaitWritable(LongSupplier timeoutSeconds) {
+      long deadline = 0;
+      int seenBytes = Integer.MAX_VALUE;
+      while (!closed && queuedBytes.get() > MAX_QUEUED_BYTES) {
+        if (queuedBytes.get() < seenBytes) {
+          seenBytes = queuedBytes.get();
+          deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds.getAsLong());
+        }
+        long left = deadline - System.nanoTime();
+        if (left <= 0) {
+          LocalLink.this.close();
+          throw new UncheckedIOException(new Closed("timed out writing to the client", null));
+        }
+        nodeThread.await(left);
+      }
+      if (closed) {
+        throw new UncheckedIOException(new Closed("the client disconnected", null));
+      }
+    }
+
+    @Override
+    public void pause(long nanos) throws Closed {
+      nodeThread.await(nanos);
+      synchronized (LocalLink.this) {
+        if (closed || !toNode.isEmpty()) {
+          throw new Closed("closed", null);
+        }
+      }
+    }
+
+    @Override
+    public void wakeUp() {
+      nodeThread.wakeUp();
+    }
+
+    @Override
+    public void close() {
+      end();
+    }
+
+    @Override
+    public void shutDown() {
+      end();
+      synchronized (LocalLink.this) {
+        toNode.forEach(LinkServer::release);
+        toNode.clear();
+      }
+    }
+  }
+}
