@@ -10,6 +10,20 @@ import java.util.function.Consumer;
  * rolls back the statement; a {@code DuplicateKey} affects only its own row. Not thread-safe.
  */
 public interface RowBatch {
+  /** The outcome of {@link #insertOrLock}. */
+  sealed interface Attempt {
+    Attempt INSERTED = new Inserted();
+    Attempt DECLINED = new Declined();
+
+    record Inserted() implements Attempt {}
+
+    /** {@code row} has the new row's primary key, and is locked exclusively. */
+    record Exists(Row row) implements Attempt {}
+
+    /** Nothing has changed. The caller must use {@link Table#insert}. */
+    record Declined() implements Attempt {}
+  }
+
   /** The array must not be changed afterwards. */
   default void insert(Object[] row) {
     insert(row, _ -> {});
@@ -17,6 +31,14 @@ public interface RowBatch {
 
   /** {@code beforeIndex} is called before this method returns, at least once for each index. */
   void insert(Object[] row, Consumer<IndexDef> beforeIndex);
+
+  /**
+   * For an upsert: inserts the row, or locks the one that has its primary key. It declines if that
+   * needs a lock wait or the check of another unique key.
+   */
+  default Attempt insertOrLock(Object[] row, Consumer<IndexDef> beforeIndex) {
+    return Attempt.DECLINED;
+  }
 
   void update(Row current, Object[] row);
 

@@ -36,6 +36,16 @@ final class PartitionedBatch implements RowBatch {
   }
 
   @Override
+  public Attempt insertOrLock(Object[] row, Consumer<IndexDef> beforeIndex) {
+    int leaf = table.place(row);
+    table.def().indexes().forEach(beforeIndex);
+    Attempt attempt = batch(leaf).insertOrLock(row, _ -> {});
+    return attempt instanceof Attempt.Exists(Row stored)
+        ? new Attempt.Exists(PartitionRow.of(leaf, stored))
+        : attempt;
+  }
+
+  @Override
   public void update(Row current, Object[] row) {
     PartitionRow old = (PartitionRow) current;
     int target = table.place(row);

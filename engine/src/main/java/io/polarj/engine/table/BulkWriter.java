@@ -1,7 +1,12 @@
 package io.polarj.engine.table;
 
 import io.polarj.engine.api.LockMode;
+import io.polarj.engine.api.LockWait;
+import io.polarj.engine.api.RowBatch.Attempt;
+import io.polarj.engine.btree.IndexLeaf;
 import io.polarj.engine.error.EngineException.DuplicateKey;
+import io.polarj.engine.lock.LockTarget;
+import io.polarj.engine.lock.RowLockMode;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.trx.DeferredWrites;
 import io.polarj.engine.trx.EngineTransaction;
@@ -36,6 +41,7 @@ final class BulkWriter implements DeferredWrites {
   private final Object group;
   private final List<RowEdit> pending = new ArrayList<>();
   private int pendingBytes;
+  private byte[] highestPendingKey;
   private EntryQueue entries;
   private RuntimeException failure;
   private long replacedRows;
@@ -85,6 +91,59 @@ final class BulkWriter implements DeferredWrites {
     }
   }
 
+  /**
+   * A new row's clustered record is written at once, because a later duplicate could not be
+   * resolved in the statement's order. Only its secondary entries are deferred.
+   */
+  Attempt insertOrLock(Object[] row, Consumer<IndexDef> beforeIndex) {
+    rethrowFailure();
+    if (table.hiddenKey()) {
+      return Attempt.DECLINED;
+    }
+    IndexTree clustered = table.clustered();
+    byte[] key = clustered.codec().encode(row, 0);
+    if (isPending(key)) {
+      whileWriting(this::writeRows);
+    }
+    beforeIndex.accept(clustered.def());
+    transaction.readNewest();
+    try (IndexLeaf leaf = clustered.tree().latchLeaf(key)) {
+      int slot = leaf.find(key);
+      if (slot >= 0) {
+        byte[] version = leaf.value(slot);
+        LockTarget target = clustered.target(leaf.pageId(), slot, key, version);
+        return !clustered.deleted(version)
+                && transaction.locks().lock(target, RowLockMode.EXCLUSIVE_RECORD, LockWait.NOWAIT)
+            ? new Attempt.Exists(new VersionedRow(table, key, version))
+            : Attempt.DECLINED;
+      }
+    }
+    return insertNow(writer.edits().insert(transaction.writeId(), row), beforeIndex);
+  }
+
+  private boolean isPending(byte[] key) {
+    if (pending.isEmpty() || Arrays.compareUnsigned(key, highestPendingKey) > 0) {
+      return false;
+    }
+    return pending.stream().anyMatch(edit -> Arrays.equals(edit.key(), key));
+  }
+
+  private Attempt insertNow(RowEdit edit, Consumer<IndexDef> beforeIndex) {
+    if (!mayDefer(edit)) {
+      return Attempt.DECLINED;
+    }
+    table.secondaries().forEach(index -> beforeIndex.accept(index.def()));
+    transaction.deferral().defer(this);
+    BatchedWrite write =
+        new BatchedWrite(transaction, table.clustered(), edit, transaction.writeUndo(edit.undo()));
+    whileWriting(() -> {
+      if (writeClustered(List.of(write)) == 1) {
+        writeEntries(edit);
+      }
+    });
+    return write.written() ? Attempt.INSERTED : Attempt.DECLINED;
+  }
+
   void update(VersionedRow current, Object[] row) {
     if (++replacedRows <= FIRST_ROWS
         || writer.edits().moves(current, row)
@@ -116,12 +175,19 @@ final class BulkWriter implements DeferredWrites {
     }
     edit.reserveForRollback(transaction);
     transaction.deferral().defer(this);
+    if (pending.isEmpty() || Arrays.compareUnsigned(edit.key(), highestPendingKey) > 0) {
+      highestPendingKey = edit.key();
+    }
     pending.add(edit);
     pendingBytes += edit.version().length;
     if (pending.size() == MAX_ROWS || pendingBytes >= MAX_BYTES) {
-      transaction.deferral().whileWriting(() -> recordingFailure(this::writeRows));
+      whileWriting(this::writeRows);
     }
     return true;
+  }
+
+  private void whileWriting(Runnable work) {
+    transaction.deferral().whileWriting(() -> recordingFailure(work));
   }
 
   void finish() {

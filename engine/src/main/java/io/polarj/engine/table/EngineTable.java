@@ -247,6 +247,17 @@ public final class EngineTable implements Table {
       }
 
       @Override
+      public Attempt insertOrLock(Object[] row, Consumer<IndexDef> beforeIndex) {
+        Attempt attempt = bulk.insertOrLock(row, beforeIndex);
+        if (attempt instanceof Attempt.Inserted) {
+          afterChange(counts.inserted);
+        } else if (attempt instanceof Attempt.Exists) {
+          counts.read.increment();
+        }
+        return attempt;
+      }
+
+      @Override
       public void update(Row current, Object[] row) {
         bulk.update(versioned(current), row);
         afterChange(counts.updated);

@@ -5,6 +5,7 @@ import io.polarj.engine.api.Row;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.Statement.InsertMode;
 import io.polarj.sql.exec.write.TableWriter;
+import io.polarj.sql.exec.write.TableWriter.Resolution;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.program.Trigger;
@@ -50,11 +51,11 @@ final class InsertRun implements AutoCloseable {
             target, writer, execution, target.ignore() || (several && !session.strictMode()));
     this.severalValueRows = rowsExpected > 1;
     if (target.mode() == InsertMode.REPLACE) {
-      onConflict = this::replace;
+      onConflict = replacesInPlace() ? this::overwrite : this::deleteExisting;
     } else {
       onConflict = target.onDuplicate() == null ? null : this::update;
     }
-    if (several && onConflict == null) {
+    if (several) {
       writer.batched();
     }
   }
@@ -145,11 +146,10 @@ final class InsertRun implements AutoCloseable {
     storedAny = true;
   }
 
-  /** Whether MySQL would turn the replacement into an update that changes nothing. */
-  private boolean replacesItself(Row existing, Object[] row) {
+  /** Whether MySQL would turn a replacement into an update. */
+  private boolean replacesInPlace() {
     return !writer.triggers().any(Trigger.Point.BEFORE_DELETE)
         && !writer.triggers().any(Trigger.Point.AFTER_DELETE)
-        && Arrays.deepEquals(existing.toArray(), row)
         && def.indexes().stream().filter(i -> i.unique() && !i.columns().isEmpty()).count() == 1
         && target.rows().engine().catalog().referencesTo(ObjectName.of(def)).isEmpty();
   }
@@ -167,17 +167,28 @@ final class InsertRun implements AutoCloseable {
     }
   }
 
-  private boolean replace(Row existing, Object[] row) {
+  private Resolution overwrite(Row existing, Object[] row) {
     writer.reserveId(row);
     validateGeneratedColumns(row);
-    if (writer.delete(existing) && !replacesItself(existing, row)) {
+    if (!Arrays.deepEquals(existing.toArray(), row)) {
+      writer.overwrite(existing, row);
       duplicates++;
       affected++;
     }
-    return true;
+    return Resolution.STORED;
   }
 
-  private boolean update(Row existing, Object[] row) {
+  private Resolution deleteExisting(Row existing, Object[] row) {
+    writer.reserveId(row);
+    validateGeneratedColumns(row);
+    if (writer.delete(existing)) {
+      duplicates++;
+      affected++;
+    }
+    return Resolution.RETRIED;
+  }
+
+  private Resolution update(Row existing, Object[] row) {
     validateGeneratedColumns(row);
     Object[] changed = existing.toArray();
     lastRow = changed;
@@ -196,6 +207,6 @@ final class InsertRun implements AutoCloseable {
       // MySQL also counts a row whose change a trigger has reverted.
       affected++;
     }
-    return false;
+    return Resolution.DISCARDED;
   }
 }

@@ -135,6 +135,18 @@ final class RowStore {
     }
   }
 
+  /** See {@link RowBatch#insertOrLock}. */
+  RowBatch.Attempt insertOrLock(Object[] row) {
+    RowBatch.Attempt attempt = batch.insertOrLock(row, index -> lockParents(index, row));
+    if (attempt instanceof RowBatch.Attempt.Inserted) {
+      activity.inserted.increment();
+      if (logged != null) {
+        logged.inserted(row);
+      }
+    }
+    return attempt;
+  }
+
   /**
    * As in InnoDB, a foreign key is checked just before its index gets the new entry. A row that is
    * a duplicate in an earlier index therefore locks no parent.

@@ -3,6 +3,7 @@ package io.polarj.sql.exec.write;
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
+import io.polarj.engine.api.RowBatch.Attempt;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
@@ -27,8 +28,15 @@ import java.util.function.IntPredicate;
 public final class TableWriter {
   /** Handles an existing row that has a unique key of the new row. */
   public interface ConflictHandler {
-    /** Returns true to try the insert again, or false to discard the new row. */
-    boolean resolve(Row existing, Object[] row);
+    Resolution resolve(Row existing, Object[] row);
+  }
+
+  /** What becomes of a new row after a conflict. */
+  public enum Resolution {
+    RETRIED,
+    DISCARDED,
+    /** The handler has stored it in place of the existing row. */
+    STORED
   }
 
   private final WriteTarget target;
@@ -100,6 +108,7 @@ public final class TableWriter {
           if (onConflict != null) {
             return insertOrResolve(row, onConflict);
           }
+          execution.session().count(StatusCounter.HANDLER_WRITE);
           insertRow(row, LockMode.SHARED);
           return true;
         });
@@ -135,6 +144,12 @@ public final class TableWriter {
       triggers.fire(Trigger.Point.AFTER_UPDATE, current, row);
       return true;
     });
+  }
+
+  /** For REPLACE: overwrites a row with a checked new one, and fires no trigger. */
+  public void overwrite(Row existing, Object[] row) {
+    execution.session().count(StatusCounter.HANDLER_UPDATE);
+    store.update(existing, row);
   }
 
   public boolean delete(Row row) {
@@ -200,7 +215,6 @@ public final class TableWriter {
 
   private void insertRow(Object[] row, LockMode onDuplicate) {
     try {
-      execution.session().count(StatusCounter.HANDLER_WRITE);
       store.insert(row, onDuplicate);
     } catch (DuplicateKey e) {
       ids.rejectedAsDuplicate(row);
@@ -210,21 +224,43 @@ public final class TableWriter {
 
   private boolean insertOrResolve(Object[] row, ConflictHandler onConflict) {
     while (true) {
-      Savepoint before = transaction.savepoint();
-      try {
-        insertRow(row, LockMode.EXCLUSIVE);
-        return true;
-      } catch (DuplicateKey duplicate) {
-        transaction.rollbackTo(before);
-        Row existing = conflictingRow(duplicate, row);
-        if (existing != null && !onConflict.resolve(existing, row)) {
-          return false;
-        }
-        execution.session().checkInterrupted();
-      } catch (ConstraintViolation e) {
-        ids.discard();
-        throw e;
+      Resolution resolution =
+          switch (insertOrLock(row)) {
+            case Attempt.Inserted _ -> Resolution.STORED;
+            case Attempt.Exists(Row existing) -> onConflict.resolve(existing, row);
+            case Attempt.Declined _ -> Resolution.RETRIED;
+          };
+      if (resolution != Resolution.RETRIED) {
+        return resolution == Resolution.STORED;
       }
+      execution.session().checkInterrupted();
+    }
+  }
+
+  /** Declines only if the conflicting row has disappeared. */
+  private Attempt insertOrLock(Object[] row) {
+    execution.session().count(StatusCounter.HANDLER_WRITE);
+    try {
+      Attempt attempt = store.insertOrLock(row);
+      if (attempt instanceof Attempt.Exists) {
+        ids.rejectedAsDuplicate(row);
+      }
+      return attempt instanceof Attempt.Declined ? insertOrLockWaiting(row) : attempt;
+    } catch (ConstraintViolation e) {
+      ids.discard();
+      throw e;
+    }
+  }
+
+  private Attempt insertOrLockWaiting(Object[] row) {
+    Savepoint before = transaction.savepoint();
+    try {
+      insertRow(row, LockMode.EXCLUSIVE);
+      return Attempt.INSERTED;
+    } catch (DuplicateKey duplicate) {
+      transaction.rollbackTo(before);
+      Row existing = conflictingRow(duplicate, row);
+      return existing == null ? Attempt.DECLINED : new Attempt.Exists(existing);
     }
   }
 
