@@ -332,8 +332,8 @@ final class ProxyTest {
     String endless =
         "SELECT REPEAT('x', 100000) FROM digits a, digits b, digits c, digits d, digits e, digits f";
     try (SqlSession admin = cluster.direct();
-        SqlSession session = cluster.open("mariadb", "");
-        Statement statement = session.connection().createStatement()) {
+        SqlSession session = cluster.open("mariadb", "")) {
+      Statement statement = session.connection().createStatement();
       String id = session.run("SELECT CONNECTION_ID()");
       session.run("SET net_write_timeout = 1");
       statement.setFetchSize(1);
