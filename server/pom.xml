@@ -12,6 +12,7 @@
   <dependencies>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-platform</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-storage</artifactId></dependency>
+    <dependency><groupId>io.polarj</groupId><artifactId>polarj-logstore</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-polarctrl</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-pfs</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-engine</artifactId></dependency>

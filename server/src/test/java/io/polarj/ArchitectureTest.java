@@ -36,9 +36,10 @@ class ArchitectureTest {
   static {
     MODULES.put("platform", List.of());
     MODULES.put("storage", List.of("platform"));
+    MODULES.put("logstore", List.of("platform"));
     MODULES.put("polarctrl", List.of("storage", "platform"));
     MODULES.put("pfs", List.of("polarctrl", "storage", "platform"));
-    MODULES.put("engine", List.of("pfs", "polarctrl", "storage", "platform"));
+    MODULES.put("engine", List.of("pfs", "polarctrl", "logstore", "storage", "platform"));
     MODULES.put("replication", List.of("engine", "pfs", "polarctrl", "storage", "platform"));
     MODULES.put("backup", List.of("engine", "pfs", "platform"));
     MODULES.put("sql", List.of("replication", "engine", "pfs", "polarctrl", "storage", "platform"));
@@ -59,6 +60,7 @@ class ArchitectureTest {
             "engine",
             "pfs",
             "polarctrl",
+            "logstore",
             "storage",
             "platform"));
   }
@@ -77,6 +79,7 @@ class ArchitectureTest {
           "space",
           "recovery",
           "replay",
+          "storage",
           "kernel",
           "codec",
           "temporary",

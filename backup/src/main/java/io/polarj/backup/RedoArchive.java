@@ -2,8 +2,8 @@ package io.polarj.backup;
 
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.redo.RedoCursor;
 import io.polarj.engine.redo.RedoFormat;
-import io.polarj.engine.redo.RedoReader;
 import io.polarj.engine.redo.Timelines;
 import io.polarj.engine.replay.DurableRedo;
 import io.polarj.pfs.file.FileSystem;
@@ -206,7 +206,7 @@ final class RedoArchive {
     if (detached) {
       throw new IOException("the primary has stopped");
     }
-    try (RedoReader reader = new RedoReader(volume, kernel.checkpoint().redoFileBytes(), fromLsn)) {
+    try (RedoCursor reader = kernel.storage().log(kernel.checkpoint()).read(fromLsn)) {
       DurableRedo.read(reader, limitLsn, maxBytes, group -> out.writeBytes(group.bytes()));
       return reader.lsn();
     }

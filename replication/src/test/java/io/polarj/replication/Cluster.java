@@ -9,6 +9,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.kernel.WarmStart;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.ThreadLoop;
@@ -121,7 +122,8 @@ final class Cluster implements AutoCloseable {
     stopPrimary(true);
     files = new LocalFileSystem(directory, false);
     WarmStart warm = replica.node().warmStart();
-    startPrimary(PrimaryEngine.openHeld(files, EngineConfig.small(), warm), true);
+    startPrimary(
+        PrimaryEngine.openHeld(DatabaseStorage.onVolume(files), EngineConfig.small(), warm), true);
     return warm;
   }
 
@@ -149,7 +151,7 @@ final class Cluster implements AutoCloseable {
     InProcessNetwork ownNetwork = new InProcessNetwork(hub, own);
     ReplicaNode node =
         ReplicaNode.start(
-            guard,
+            DatabaseStorage.onVolume(guard),
             ownNetwork,
             own,
             () -> PRIMARY,

@@ -7,6 +7,7 @@ import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.replay.StandbyMarker;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.PfsException;
@@ -80,7 +81,7 @@ final class Site implements AutoCloseable {
         PrimaryEngine.exists(files)
             ? PrimaryEngine.openHeld(files, primaryConfig)
             : PrimaryEngine.create(files, primaryConfig);
-    RedoSource source = RedoSource.start(primary, files, settings);
+    RedoSource source = RedoSource.start(primary, settings);
     primary.bounds().flushBound(FlushBound.NONE);
     primary.bounds().releaseStartupRedoHold();
     primary.bounds().purgeHorizon(() -> Long.MAX_VALUE);
@@ -118,7 +119,7 @@ final class Site implements AutoCloseable {
     startStandby(connection, readers);
     replica =
         ReplicaNode.start(
-            new ReadOnlyGuard(files),
+            DatabaseStorage.onVolume(new ReadOnlyGuard(files)),
             new InProcessNetwork(hub, loop),
             loop,
             () -> ANNOUNCER,

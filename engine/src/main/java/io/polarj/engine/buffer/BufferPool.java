@@ -40,7 +40,7 @@ import java.util.function.LongConsumer;
  * LOADING   DIRTY     likewise, if recovery changed the page or inherited it with pending redo
  * LOADING   FAILED    the load fails; the frame leaves the page table and waiters get the error
  * CLEAN     DIRTY     a mini-transaction commits a change; the page joins the flush list
- * DIRTY     FLUSHING  PageWriter copies the page
+ * DIRTY     FLUSHING  PageWriter copies the page; a source that applies redo needs no copy
  * FLUSHING  CLEAN     the copy is durable and the page has not changed since
  * FLUSHING  DIRTY     the page has changed since the copy, or the copy was not written
  * CLEAN     FREE      the frame is unfixed and evicted; likewise a FAILED frame
@@ -77,11 +77,12 @@ public final class BufferPool implements AutoCloseable {
   private final ConcurrentLinkedQueue<Frame> free = new ConcurrentLinkedQueue<>();
   private final AtomicInteger freeCount = new AtomicInteger();
   private final Tablespaces tablespaces;
+  private final PageVersions versions;
   private final PendingRedo pending;
   private final PageLoader loader;
   private final ReadAhead readAhead;
   private final LongAdder requests = new LongAdder();
-  private volatile PageWriter writer;
+  private volatile PageCleaner cleaner;
   private volatile Consumer<Frame> evictionListener = _ -> {};
 
   /**
@@ -90,10 +91,15 @@ public final class BufferPool implements AutoCloseable {
    * kept after a load.
    */
   public BufferPool(
-      int frameCount, Tablespaces tablespaces, PendingRedo pending, long recoveryLsn) {
-    this.tablespaces = tablespaces;
+      int frameCount,
+      PageSource source,
+      PageVersions versions,
+      PendingRedo pending,
+      long recoveryLsn) {
+    this.tablespaces = source.tablespaces();
+    this.versions = versions;
     this.pending = pending;
-    this.loader = new PageLoader(tablespaces, pending, flushList, recoveryLsn);
+    this.loader = new PageLoader(source, versions, pending, flushList, recoveryLsn);
     this.table = new PageTable(frameCount);
     this.lru = new Lru(frameCount);
     this.frames = new Frame[frameCount];
@@ -103,7 +109,7 @@ public final class BufferPool implements AutoCloseable {
           new Frame(memory.asSlice((long) i * PageLayout.PAGE_BYTES, PageLayout.PAGE_BYTES));
       addFree(frames[i]);
     }
-    this.readAhead = new ReadAhead(this, loader, tablespaces, arena);
+    this.readAhead = new ReadAhead(this, loader, arena);
   }
 
   /** The listener receives the LSN of each page read from storage, before the page can be used. */
@@ -116,9 +122,9 @@ public final class BufferPool implements AutoCloseable {
     evictionListener = listener;
   }
 
-  /** Sets the writer for dirty pages. Without one, they cannot be evicted. */
-  public void writer(PageWriter pageWriter) {
-    writer = pageWriter;
+  /** Sets the cleaner of dirty pages. Without one, they cannot be evicted. */
+  public void cleaner(PageCleaner pageCleaner) {
+    cleaner = pageCleaner;
   }
 
   /** Uses a replica's pages, none older than the checkpoint. Call it before any page is fixed. */
@@ -440,6 +446,7 @@ public final class BufferPool implements AutoCloseable {
         long pageId = frame.pageId;
         if (pageId != PageId.NONE) {
           if (frame.loadError == null) {
+            versions.evicted(pageId, PageBytes.lsn(frame.memory));
             evictionListener.accept(frame);
           }
           table.remove(frame, pageId);
@@ -447,9 +454,9 @@ public final class BufferPool implements AutoCloseable {
         }
         return frame;
       }
-      PageWriter pageWriter = writer;
-      boolean wrote = pageWriter != null && !dirty.isEmpty() && pageWriter.writeNow(dirty) > 0;
-      if (!wrote && steps == frames.length) {
+      PageCleaner pageCleaner = cleaner;
+      boolean cleaned = pageCleaner != null && !dirty.isEmpty() && pageCleaner.cleanNow(dirty) > 0;
+      if (!cleaned && steps == frames.length) {
         return null;
       }
       steps = frames.length;

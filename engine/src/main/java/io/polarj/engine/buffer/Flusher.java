@@ -5,25 +5,29 @@ import io.polarj.engine.redo.LogWriter;
 import io.polarj.engine.redo.OutOfSpaceState.WriteKind;
 import java.util.concurrent.locks.LockSupport;
 
-/** The background thread that writes the dirty pages that {@link FlushPace} selects. */
+/** The background thread that cleans the dirty pages that {@link FlushPace} selects. */
 public final class Flusher implements AutoCloseable {
 
   private static final long TICK_NANOS = 50_000_000L;
 
   private final BufferPool pool;
-  private final PageWriter writer;
+  private final PageCleaner cleaner;
   private final LogWriter log;
   private final FlushPace pace;
   private final BackgroundThread thread;
   private volatile long requestedLsn;
 
   public Flusher(
-      BufferPool pool, PageWriter writer, LogWriter log, long maxCheckpointAge, int dirtyPercent) {
+      BufferPool pool,
+      PageCleaner cleaner,
+      LogWriter log,
+      long maxCheckpointAge,
+      int dirtyPercent) {
     this.pool = pool;
-    this.writer = writer;
+    this.cleaner = cleaner;
     this.log = log;
     int targetDirty = Math.max(1, (int) ((long) pool.frameCount() * dirtyPercent / 100));
-    this.pace = new FlushPace(maxCheckpointAge / 2, targetDirty);
+    this.pace = new FlushPace(cleaner.targetAgeBytes(maxCheckpointAge), targetDirty);
     this.thread = log.threads().essential("page-flusher", this::flushSome);
     thread.start();
   }
@@ -31,7 +35,7 @@ public final class Flusher implements AutoCloseable {
   private long flushSome() {
     long below = Math.max(requestedLsn, pace.writeBelow(log.newestLsn(), pool.dirtyCount()));
     // When out of space, write all pages, so that old redo files can be recycled.
-    if (writer.writeOldest(log.outOfSpaceState().message() == null ? below : Long.MAX_VALUE) > 0) {
+    if (cleaner.cleanOldest(log.outOfSpaceState().message() == null ? below : Long.MAX_VALUE) > 0) {
       return 0;
     }
     if (pool.dirtyCount() == 0) {
@@ -54,7 +58,7 @@ public final class Flusher implements AutoCloseable {
   /** Writes all pages that were dirtied below the LSN. */
   public void flushBelow(long lsn) {
     while (!thread.stopping() && pool.oldestDirtyLsn() < lsn) {
-      if (writer.writeOldest(lsn) == 0) {
+      if (cleaner.cleanOldest(lsn) == 0) {
         LockSupport.parkNanos(
             this, 1_000_000L); // The remaining pages are latched or being written.
       }
@@ -64,7 +68,7 @@ public final class Flusher implements AutoCloseable {
   @Override
   public void close() {
     thread.stop();
-    writer.stop();
+    cleaner.stop();
     thread.join();
   }
 }

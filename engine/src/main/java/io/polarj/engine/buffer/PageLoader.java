@@ -3,7 +3,6 @@ package io.polarj.engine.buffer;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.page.PageBytes;
 import io.polarj.engine.page.PageId;
-import io.polarj.engine.page.PageLayout;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.concurrent.atomic.LongAdder;
@@ -30,7 +29,8 @@ final class PageLoader {
   /** A load in progress. {@code changes} is null if the page has no pending redo. */
   record Load(Frame frame, long pageId, Source source, PendingRedo.Changes changes) {}
 
-  private final Tablespaces tablespaces;
+  private final PageSource pages;
+  private final PageVersions versions;
   private final PendingRedo pending;
   private final FlushList flushList;
   private final long recoveryLsn;
@@ -39,8 +39,14 @@ final class PageLoader {
   volatile LongConsumer readListener = _ -> {};
   volatile InheritedPages inherited = InheritedPages.none();
 
-  PageLoader(Tablespaces tablespaces, PendingRedo pending, FlushList flushList, long recoveryLsn) {
-    this.tablespaces = tablespaces;
+  PageLoader(
+      PageSource pages,
+      PageVersions versions,
+      PendingRedo pending,
+      FlushList flushList,
+      long recoveryLsn) {
+    this.pages = pages;
+    this.versions = versions;
     this.pending = pending;
     this.flushList = flushList;
     this.recoveryLsn = recoveryLsn;
@@ -97,17 +103,20 @@ final class PageLoader {
     }
   }
 
+  /** Reads consecutive pages without verifying them, and returns their number. */
+  int read(long firstPageId, MemorySegment target) throws IOException {
+    return versions.read(pages, firstPageId, target);
+  }
+
   private void readVerified(Frame frame, long pageId) {
-    Tablespace space = tablespaces.of(PageId.space(pageId));
-    long offset = Tablespace.offset(pageId);
+    Tablespace space = pages.tablespaces().of(PageId.space(pageId));
     int attempts = recoveryLsn != 0 ? 1 : REPLICA_READ_ATTEMPTS;
     for (int attempt = 1; ; attempt++) {
       String defect;
       try {
         reads.increment();
-        int count = space.file().read(offset, frame.memory);
         defect =
-            count < PageLayout.PAGE_BYTES
+            read(pageId, frame.memory) == 0
                 ? "it is beyond the end of the file (" + space.file().size() + " bytes)"
                 : PageBytes.defect(frame.memory, pageId);
         if (defect == null) {
@@ -115,7 +124,7 @@ final class PageLoader {
         }
         if (attempt < attempts) {
           // The primary may be writing the page or growing the file at this moment.
-          tablespaces.refresh();
+          pages.tablespaces().refresh();
           LockSupport.parkNanos(1_000_000L);
           continue;
         }

@@ -31,8 +31,8 @@ import java.util.concurrent.locks.LockSupport;
  * <p>Adjacent pages share one request, which may be torn between pages but not within one (S3).
  * Thread-safe. The background flusher may wait for replicas; an evicting thread does not.
  */
-public final class PageWriter implements AutoCloseable {
-  public static final int BATCH = 64;
+final class PageWriter implements PageCleaner {
+  static final int BATCH = 64;
 
   /** The flusher keeps several full write requests in flight. */
   private static final int MAX_BACKGROUND_BATCH = 4 * BATCH;
@@ -56,7 +56,7 @@ public final class PageWriter implements AutoCloseable {
   private final LongAdder writeRequests = new LongAdder();
   private volatile boolean closed;
 
-  public PageWriter(BufferPool pool, Tablespaces tablespaces, LogWriter log, FlushBound bound) {
+  PageWriter(BufferPool pool, Tablespaces tablespaces, LogWriter log, FlushBound bound) {
     this.pool = pool;
     this.flushList = pool.flushList();
     this.tablespaces = tablespaces;
@@ -73,29 +73,31 @@ public final class PageWriter implements AutoCloseable {
     return arena.allocate((long) pages * PageLayout.PAGE_BYTES, 4096);
   }
 
+  /** A page that is flushed early must be flushed again, so it waits for half of the limit. */
+  @Override
+  public long targetAgeBytes(long maxCheckpointAgeBytes) {
+    return maxCheckpointAgeBytes / 2;
+  }
+
+  @Override
   public long pagesWritten() {
     return pagesWritten.sum();
   }
 
-  /** Write requests sent to storage, for one page or several. */
+  @Override
   public long writeRequests() {
     return writeRequests.sum();
   }
 
-  /**
-   * Writes one batch of the oldest pages that were dirtied below the LSN, waiting for replicas if
-   * necessary. Returns the number written.
-   */
-  synchronized int writeOldest(long belowLsn) {
+  @Override
+  public synchronized int cleanOldest(long belowLsn) {
     List<Frame> fixed = new ArrayList<>(backgroundBatch);
     flushList.collect(fixed, backgroundBatch, belowLsn);
     return write(fixed, backgroundStaging, true);
   }
 
-  /**
-   * For eviction: writes those pages that need no wait for replicas. Returns the number written.
-   */
-  int writeNow(List<Frame> frames) {
+  @Override
+  public int cleanNow(List<Frame> frames) {
     List<Frame> fixed = new ArrayList<>(frames.size());
     for (Frame frame : frames) {
       if (frame.tryFix()) {
@@ -320,7 +322,7 @@ public final class PageWriter implements AutoCloseable {
     }
   }
 
-  /** Ends a background write's wait for replicas. */
+  @Override
   public void stop() {
     closed = true;
   }

@@ -37,7 +37,7 @@ final class ReadAhead implements AutoCloseable {
 
   private final BufferPool pool;
   private final PageLoader loader;
-  private final Tablespaces tablespaces;
+
   private final Arena arena;
   private final int runPages;
   private final ThreadPoolExecutor threads;
@@ -45,10 +45,10 @@ final class ReadAhead implements AutoCloseable {
   final LongAdder pages = new LongAdder();
   final LongAdder requests = new LongAdder();
 
-  ReadAhead(BufferPool pool, PageLoader loader, Tablespaces tablespaces, Arena arena) {
+  ReadAhead(BufferPool pool, PageLoader loader, Arena arena) {
     this.pool = pool;
     this.loader = loader;
-    this.tablespaces = tablespaces;
+
     this.arena = arena;
     this.runPages = Math.clamp(pool.frameCount() / (4 * THREADS), 1, Tablespace.MAX_REQUEST_PAGES);
     this.threads =
@@ -154,8 +154,7 @@ final class ReadAhead implements AutoCloseable {
     MemorySegment target = buffer.asSlice(0, (last - first + 1) * PAGE_BYTES);
     try {
       requests.increment();
-      return tablespaces.fileOf(PageId.space(first)).read(Tablespace.offset(first), target)
-          / PAGE_BYTES;
+      return loader.read(first, target);
     } catch (IOException | RuntimeException e) {
       LOG.debug("the batched read from page {} failed", PageId.toString(first), e);
       return 0;

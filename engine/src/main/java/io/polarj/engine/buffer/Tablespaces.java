@@ -6,7 +6,6 @@ import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.OpenMode;
 import io.polarj.pfs.file.PfsException;
-import io.polarj.pfs.file.PolarFile;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -169,9 +168,5 @@ public final class Tablespaces implements AutoCloseable {
       closeFile(space);
     }
     open.clear();
-  }
-
-  PolarFile fileOf(int spaceId) {
-    return of(spaceId).file();
   }
 }

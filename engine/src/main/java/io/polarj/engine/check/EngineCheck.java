@@ -1,6 +1,7 @@
 package io.polarj.engine.check;
 
 import io.polarj.engine.btree.TreeCheck;
+import io.polarj.engine.buffer.PageSource;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.changebuffer.ChangeBuffer;
 import io.polarj.engine.dictionary.CatalogView;
@@ -8,6 +9,7 @@ import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.mtr.MtrSource;
+import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.schema.PartitionName;
 import io.polarj.engine.schema.Partitioning;
@@ -16,9 +18,6 @@ import io.polarj.engine.space.SpaceShrinker;
 import io.polarj.engine.table.TableCheck;
 import io.polarj.engine.table.TableRegistry;
 import io.polarj.engine.trx.Transactions;
-import io.polarj.pfs.file.FileSystem;
-import io.polarj.pfs.file.OpenMode;
-import io.polarj.pfs.file.PolarFile;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -46,7 +45,7 @@ public final class EngineCheck {
       ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
   private static final int ATTEMPTS = 5;
 
-  private final FileSystem fileSystem;
+  private final PageSource source;
   private final Dictionary dictionary;
   private final Transactions transactions;
   private final TableRegistry tables;
@@ -57,14 +56,14 @@ public final class EngineCheck {
   private final List<String> findings = new ArrayList<>();
 
   public EngineCheck(
-      FileSystem fileSystem,
+      PageSource source,
       Dictionary dictionary,
       Transactions transactions,
       TableRegistry tables,
       MtrSource mtrs,
       ChangeBuffer changeBuffer,
       SpaceShrinker undoShrinker) {
-    this.fileSystem = fileSystem;
+    this.source = source;
     this.dictionary = dictionary;
     this.transactions = transactions;
     this.tables = tables;
@@ -179,15 +178,14 @@ public final class EngineCheck {
   /** Verifies the checksums of a file's pages. A page that was never written is all zeros. */
   private void pages(int spaceId) {
     String path = Tablespaces.path(spaceId);
-    try (PolarFile file = fileSystem.open(path, Set.of(OpenMode.READ));
-        Arena arena = Arena.ofConfined()) {
+    try (Arena arena = Arena.ofConfined()) {
       MemorySegment page = arena.allocate(PageLayout.PAGE_BYTES, 4096);
-      long count = file.size() / PageLayout.PAGE_BYTES;
+      long count = source.tablespaces().of(spaceId).file().size() / PageLayout.PAGE_BYTES;
       for (long number = 0; number < count; number++) {
         String finding = null;
         // A read that overlaps a flush of the page can be torn, so retry.
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-          if (file.read(number * PageLayout.PAGE_BYTES, page) == 0) {
+          if (source.read(PageId.of(spaceId, (int) number), 0, Long.MAX_VALUE, page) == 0) {
             return; // The file has been truncated meanwhile.
           }
           finding = finding(page, spaceId, number);
@@ -199,7 +197,7 @@ public final class EngineCheck {
           findings.add(path + " page " + number + ": " + finding);
         }
       }
-    } catch (IOException e) {
+    } catch (IOException | EngineException.StorageFailure e) {
       findings.add(path + " cannot be read: " + e.getMessage());
     }
   }

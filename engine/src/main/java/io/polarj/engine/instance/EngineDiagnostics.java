@@ -78,7 +78,7 @@ public final class EngineDiagnostics {
 
   private EngineCheck newCheck() {
     return new EngineCheck(
-        components.fileSystem,
+        components.kernel.pages(),
         components.dictionary,
         components.transactions,
         components.tables,

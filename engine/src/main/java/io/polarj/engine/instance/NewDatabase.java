@@ -5,8 +5,10 @@ import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.recovery.CheckpointFile;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.engine.trx.UndoLog;
 import io.polarj.engine.trx.UndoSegments;
 import io.polarj.pfs.file.FileStat;
@@ -39,7 +41,8 @@ final class NewDatabase {
   }
 
   /** Durable on return. */
-  static void create(FileSystem fileSystem, EngineConfig config, FormatLevel level) {
+  static void create(DatabaseStorage storage, EngineConfig config, FormatLevel level) {
+    FileSystem fileSystem = storage.volume();
     try {
       if (fileSystem.exists(MARKER)) {
         removeFiles(fileSystem);
@@ -47,7 +50,7 @@ final class NewDatabase {
         requireNoFiles(fileSystem);
         fileSystem.open(MARKER, Set.of(OpenMode.WRITE, OpenMode.CREATE)).close();
       }
-      createFiles(fileSystem, config, level);
+      createFiles(storage, config, level);
       fileSystem.unlink(MARKER);
     } catch (IOException e) {
       throw new EngineException.StorageFailure("the database cannot be created", e);
@@ -79,11 +82,12 @@ final class NewDatabase {
     }
   }
 
-  private static void createFiles(FileSystem fileSystem, EngineConfig config, FormatLevel level) {
+  private static void createFiles(DatabaseStorage storage, EngineConfig config, FormatLevel level) {
     UUID id = UUID.randomUUID();
     Kernel.format(
-        fileSystem, config.kernel(), id.getMostSignificantBits(), id.getLeastSignificantBits());
-    try (Kernel kernel = Kernel.open(fileSystem, config.kernel(), Kernel.Environment.STANDALONE)) {
+        storage, config.kernel(), id.getMostSignificantBits(), id.getLeastSignificantBits());
+    try (Kernel kernel =
+        Kernel.open(storage, config.kernel(), Kernel.Environment.STANDALONE, WarmStart.cold())) {
       kernel.start();
       kernel.createSpace(Tablespaces.UNDO);
       UndoSegments.create(new UndoLog(Tablespaces.UNDO, kernel));

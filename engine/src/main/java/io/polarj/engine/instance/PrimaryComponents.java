@@ -23,6 +23,7 @@ import io.polarj.engine.replay.ForkMarker;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.space.SpaceReserve;
 import io.polarj.engine.statistics.StatisticsStore;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.engine.table.AutoIncrement;
 import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.table.RowHistory;
@@ -90,7 +91,7 @@ final class PrimaryComponents {
 
   /** Recovers the database. If {@code held}, flushing, purge and redo removal start blocked. */
   static PrimaryComponents open(
-      FileSystem fileSystem, EngineConfig config, boolean held, WarmStart warm) {
+      DatabaseStorage storage, EngineConfig config, boolean held, WarmStart warm) {
     Hooks hooks = new Hooks();
     hooks.flushBound = held ? () -> 0 : FlushBound.NONE;
     RecoveredTransactions recovered = new RecoveredTransactions();
@@ -100,11 +101,11 @@ final class PrimaryComponents {
             (_, _, type, payload) -> recovered.logical(type, payload),
             () -> hooks.flushBound.lsn(),
             held ? STARTUP_REDO_HOLD : RedoRetention.NONE);
-    Kernel kernel = Kernel.open(fileSystem, config.kernel(), environment, warm);
+    Kernel kernel = Kernel.open(storage, config.kernel(), environment, warm);
     try {
       recovered.checkpoint(kernel.checkpoint().payload());
       PrimaryComponents components =
-          new PrimaryComponents(fileSystem, config, held, kernel, hooks, recovered);
+          new PrimaryComponents(storage.volume(), config, held, kernel, hooks, recovered);
       components.start();
       return components;
     } catch (RuntimeException e) {

@@ -35,6 +35,7 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.space.SpaceReserve;
 import io.polarj.engine.statistics.StatisticsRefresher;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.engine.table.TableRegistry;
 import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.Transactions;
@@ -79,8 +80,13 @@ public final class PrimaryEngine implements Engine {
   /** Creates a database that releases from {@code level} on can read. */
   public static PrimaryEngine create(
       FileSystem fileSystem, EngineConfig config, FormatLevel level) {
-    NewDatabase.create(fileSystem, config, level);
-    return open(fileSystem, config);
+    return create(DatabaseStorage.onVolume(fileSystem), config, level);
+  }
+
+  public static PrimaryEngine create(
+      DatabaseStorage storage, EngineConfig config, FormatLevel level) {
+    NewDatabase.create(storage, config, level);
+    return open(storage, config);
   }
 
   /** Whether the volume has a database whose creation was completed. */
@@ -90,8 +96,12 @@ public final class PrimaryEngine implements Engine {
 
   /** Opens and recovers the database of a volume without replicas. */
   public static PrimaryEngine open(FileSystem fileSystem, EngineConfig config) {
+    return open(DatabaseStorage.onVolume(fileSystem), config);
+  }
+
+  public static PrimaryEngine open(DatabaseStorage storage, EngineConfig config) {
     return new PrimaryEngine(
-        PrimaryComponents.open(fileSystem, config, /* held= */ false, WarmStart.cold()));
+        PrimaryComponents.open(storage, config, /* held= */ false, WarmStart.cold()));
   }
 
   /**
@@ -99,14 +109,15 @@ public final class PrimaryEngine implements Engine {
    * and no redo is removed until the caller has set the {@link #bounds}.
    */
   public static PrimaryEngine openHeld(FileSystem fileSystem, EngineConfig config) {
-    return openHeld(fileSystem, config, WarmStart.cold());
+    return openHeld(DatabaseStorage.onVolume(fileSystem), config, WarmStart.cold());
   }
 
   /**
    * Opens the database on a promoted node. If this fails, the caller closes {@code warm.pages()}.
    */
-  public static PrimaryEngine openHeld(FileSystem fileSystem, EngineConfig config, WarmStart warm) {
-    return new PrimaryEngine(PrimaryComponents.open(fileSystem, config, /* held= */ true, warm));
+  public static PrimaryEngine openHeld(
+      DatabaseStorage storage, EngineConfig config, WarmStart warm) {
+    return new PrimaryEngine(PrimaryComponents.open(storage, config, /* held= */ true, warm));
   }
 
   private PrimaryEngine(PrimaryComponents components) {

@@ -31,6 +31,7 @@ import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.partition.PartitionedTable;
 import io.polarj.engine.space.DatabaseHeader;
 import io.polarj.engine.statistics.StatisticsStore;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.engine.table.AutoIncrement;
 import io.polarj.engine.table.TableRegistry;
 import io.polarj.engine.trx.EngineTransaction;
@@ -102,14 +103,18 @@ public final class ReplicaEngine implements ReadOnlyEngine {
 
   /** Opens the engine on a read-only mount of the primary's volume. Applies no redo. */
   public static ReplicaEngine open(FileSystem fileSystem, EngineConfig config) {
-    return new ReplicaEngine(fileSystem, config);
+    return open(DatabaseStorage.onVolume(fileSystem), config);
   }
 
-  private ReplicaEngine(FileSystem fileSystem, EngineConfig config) {
+  public static ReplicaEngine open(DatabaseStorage storage, EngineConfig config) {
+    return new ReplicaEngine(storage, config);
+  }
+
+  private ReplicaEngine(DatabaseStorage storage, EngineConfig config) {
     this.config = config;
-    this.fileSystem = fileSystem;
+    this.fileSystem = storage.volume();
     table = new TransactionTable(1, List.of(), 0);
-    kernel = ReplicaKernel.open(fileSystem, config.kernel(), this::logical);
+    kernel = ReplicaKernel.open(storage, config.kernel(), this::logical);
     changeBuffer = new ReplicaChangeBuffer(kernel);
     onStandby = kernel.onStandby();
     // A volume's first checkpoint has no payload, because no transaction has run yet.

@@ -5,7 +5,9 @@ import io.polarj.engine.background.BackgroundThreads;
 import io.polarj.engine.buffer.BufferPool;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.buffer.Flusher;
-import io.polarj.engine.buffer.PageWriter;
+import io.polarj.engine.buffer.PageCleaner;
+import io.polarj.engine.buffer.PageSource;
+import io.polarj.engine.buffer.PageVersions;
 import io.polarj.engine.buffer.PendingRedo;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.error.EngineException;
@@ -24,14 +26,16 @@ import io.polarj.engine.recovery.Checkpointer;
 import io.polarj.engine.recovery.LogicalListener;
 import io.polarj.engine.recovery.RedoRetention;
 import io.polarj.engine.recovery.RedoScan;
+import io.polarj.engine.redo.LogAppender;
+import io.polarj.engine.redo.LogStore;
 import io.polarj.engine.redo.LogWriter;
-import io.polarj.engine.redo.RedoFiles;
 import io.polarj.engine.redo.Timelines;
 import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.engine.space.DatabaseHeader;
 import io.polarj.engine.space.SpaceAllocator;
 import io.polarj.engine.space.SpaceReserve;
 import io.polarj.engine.space.SpaceShrinker;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.FormatLevel;
 import java.io.IOException;
@@ -57,12 +61,14 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Kernel.class);
   private static final long SPACE_CHECK_NANOS = 500_000_000L;
 
+  private final DatabaseStorage storage;
+  private final PageSource pages;
   private final Tablespaces tablespaces;
   private final PendingRedo pending;
-  private final RedoFiles files;
+  private final LogAppender appender;
   private final LogWriter log;
   private final BufferPool pool;
-  private final PageWriter pageWriter;
+  private final PageCleaner cleaner;
   private final Flusher flusher;
   private final Checkpointer checkpointer;
   private final WriteThrottle throttle;
@@ -93,7 +99,12 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   /** Creates the kernel's files on an empty volume. */
   public static void format(
       FileSystem fileSystem, KernelSettings settings, long clusterIdHigh, long clusterIdLow) {
-    KernelFormat.format(fileSystem, settings, clusterIdHigh, clusterIdLow);
+    format(DatabaseStorage.onVolume(fileSystem), settings, clusterIdHigh, clusterIdLow);
+  }
+
+  public static void format(
+      DatabaseStorage storage, KernelSettings settings, long clusterIdHigh, long clusterIdLow) {
+    KernelFormat.format(storage, settings, clusterIdHigh, clusterIdLow);
   }
 
   public static boolean isFormatted(FileSystem fileSystem) {
@@ -103,33 +114,34 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   /** Opens a formatted volume and starts crash recovery. */
   public static Kernel open(
       FileSystem fileSystem, KernelSettings settings, Environment environment) {
-    return open(fileSystem, settings, environment, WarmStart.cold());
+    return open(DatabaseStorage.onVolume(fileSystem), settings, environment, WarmStart.cold());
   }
 
-  /** Starts on a promoted node, reusing what its replica has in memory. */
+  /** Starts crash recovery. A promoted node reuses what its replica has in memory. */
   public static Kernel open(
-      FileSystem fileSystem, KernelSettings settings, Environment environment, WarmStart warm) {
-    Tablespaces tablespaces = new Tablespaces(fileSystem, false);
+      DatabaseStorage storage, KernelSettings settings, Environment environment, WarmStart warm) {
+    FileSystem volume = storage.volume();
+    PageSource pages = storage.pages(false);
     PendingRedo pending = settings.newPendingRedo();
+    LogStore.Tail tail = null;
     Kernel kernel = null;
     try {
-      if (StandbyMarker.read(fileSystem).isPresent()) {
+      if (StandbyMarker.read(volume).isPresent()) {
         throw new EngineException.ReadOnly(
             "the volume belongs to a standby; `polarj standby promote` makes it writable");
       }
-      Checkpoint checkpoint = CheckpointFile.read(fileSystem);
-      RedoScan.End end =
-          new RedoScan(tablespaces, pending, environment.recoveryListener())
-              .run(fileSystem, checkpoint, warm.redo());
+      Checkpoint checkpoint = CheckpointFile.read(volume);
+      RedoScan scan = new RedoScan(pages, pending, warm.pages(), environment.recoveryListener());
+      tail = scan.run(storage.log(checkpoint), checkpoint, warm.redo());
       // Make the new epoch durable before writing redo in it, so that blocks which a torn write
       // left beyond the end cannot be mistaken for the continuation.
-      Timelines forked = end.timelines().fork(new SecureRandom().nextLong() >>> 1 | 1, end.lsn());
-      Checkpoint begun =
-          CheckpointFile.beginEpoch(fileSystem, checkpoint.withTimelines(forked), end.epoch() + 1);
+      Timelines forked = scan.finish().fork(new SecureRandom().nextLong() >>> 1 | 1, tail.lsn());
+      long epoch = Math.max(tail.epoch(), checkpoint.epoch()) + 1;
+      Checkpoint begun = CheckpointFile.beginEpoch(volume, checkpoint.withTimelines(forked), epoch);
       if (warm.appliedLsn() < checkpoint.lsn()) {
         warm.pages().close(); // Recovery lacks the redo that these pages are missing.
       }
-      kernel = new Kernel(fileSystem, settings, environment, tablespaces, pending, begun, end);
+      kernel = new Kernel(storage, settings, environment, pages, pending, begun, tail);
       kernel.pool.inherit(warm.pages());
       return kernel;
     } catch (IOException e) {
@@ -137,44 +149,49 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     } finally {
       if (kernel == null) {
         pending.close();
+        if (tail != null) {
+          tail.close();
+        }
       }
     }
   }
 
   private Kernel(
-      FileSystem fileSystem,
+      DatabaseStorage storage,
       KernelSettings settings,
       Environment environment,
-      Tablespaces tablespaces,
+      PageSource pages,
       PendingRedo pending,
       Checkpoint checkpoint,
-      RedoScan.End end) {
-    this.reserve = new SpaceReserve(fileSystem);
-    this.tablespaces = tablespaces;
+      LogStore.Tail tail) {
+    this.storage = storage;
+    this.reserve = new SpaceReserve(storage.volume());
+    this.pages = pages;
+    this.tablespaces = pages.tablespaces();
     this.pending = pending;
-    this.recoveredLsn = end.lsn();
-    long fileBytes = checkpoint.redoFileBytes();
-    files = new RedoFiles(fileSystem, fileBytes, end.lsn() / fileBytes);
-    log =
-        new LogWriter(files, settings.logBufferBytes(), checkpoint.epoch(), end.lsn(), end.tail());
+    this.recoveredLsn = tail.lsn();
+    appender = tail.append(checkpoint.epoch());
+    log = new LogWriter(appender, settings.logBufferBytes());
     int frames = (int) Math.max(16, settings.bufferPoolBytes() / PageLayout.PAGE_BYTES);
-    pool = new BufferPool(frames, tablespaces, pending, checkpoint.lsn());
-    pageWriter =
-        new PageWriter(
-            pool,
-            tablespaces,
-            log,
-            () -> Math.min(environment.flushBound().lsn(), log.remote().confirmedLsn()));
-    pool.writer(pageWriter);
+    pool =
+        new BufferPool(
+            frames,
+            pages,
+            new PageVersions(recoveredLsn, log::durableLsn),
+            pending,
+            checkpoint.lsn());
+    cleaner =
+        pages.cleaner(
+            pool, log, () -> Math.min(environment.flushBound().lsn(), log.remote().confirmedLsn()));
+    pool.cleaner(cleaner);
     allocator = new SpaceAllocator(tablespaces, reserve, this::innerMtr);
     flusher =
-        new Flusher(
-            pool, pageWriter, log, settings.maxCheckpointAgeBytes(), settings.dirtyPercent());
+        new Flusher(pool, cleaner, log, settings.maxCheckpointAgeBytes(), settings.dirtyPercent());
     checkpointer =
         new Checkpointer(
-            fileSystem,
+            storage.volume(),
             log,
-            files,
+            appender,
             pool,
             pending,
             this::innerMtr,
@@ -184,7 +201,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     logRecord(LogicalType.TIMELINE, checkpoint.timelines().current().id());
     throttle =
         new WriteThrottle(
-            log, files, pool, flusher, checkpointer, settings.maxCheckpointAgeBytes());
+            log, appender, pool, flusher, checkpointer, settings.maxCheckpointAgeBytes());
     recovery = new PageRecovery(pool, pending, log.threads(), this::closing);
     spaceMaintenance = new SpaceMaintenance(tablespaces, allocator, reserve, flusher, checkpointer);
     spaceThread =
@@ -451,6 +468,14 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     allocator.reclaim(pageId);
   }
 
+  public DatabaseStorage storage() {
+    return storage;
+  }
+
+  public PageSource pages() {
+    return pages;
+  }
+
   @Override
   public TreeLatches treeLatches() {
     return treeLatches;
@@ -479,12 +504,12 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
 
   /** Pages written since the start. */
   public long pagesWritten() {
-    return pageWriter.pagesWritten();
+    return cleaner.pagesWritten();
   }
 
   /** Requests that wrote those pages. */
   public long pageWriteRequests() {
-    return pageWriter.writeRequests();
+    return cleaner.writeRequests();
   }
 
   /** The number of redo writes. Commits per write measure the effect of group commit. */
@@ -532,8 +557,8 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     log.close();
     try (pool;
         tablespaces;
-        pageWriter) {
-      files.close();
+        cleaner) {
+      appender.close();
     } catch (EngineException.StorageFailure e) {
       if (healthy()) {
         throw e;

@@ -5,6 +5,7 @@ import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;
 import io.polarj.engine.redo.RedoFormat;
 import io.polarj.engine.redo.Timelines;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 
@@ -12,7 +13,8 @@ import java.io.IOException;
 final class KernelFormat {
   private KernelFormat() {}
 
-  static void format(FileSystem fileSystem, KernelSettings settings, long idHigh, long idLow) {
+  static void format(DatabaseStorage storage, KernelSettings settings, long idHigh, long idLow) {
+    FileSystem fileSystem = storage.volume();
     long fileBytes = settings.redoFileBytes();
     if (fileBytes < 64 * RedoFormat.BLOCK_BYTES || fileBytes % RedoFormat.BLOCK_BYTES != 0) {
       throw new IllegalArgumentException(
@@ -32,7 +34,7 @@ final class KernelFormat {
           fileSystem,
           new Checkpoint(
               0,
-              RedoFormat.FIRST_LSN,
+              storage.createLog(RedoFormat.FIRST_LSN),
               0,
               idHigh,
               idLow,

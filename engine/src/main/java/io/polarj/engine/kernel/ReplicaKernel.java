@@ -2,6 +2,8 @@ package io.polarj.engine.kernel;
 
 import io.polarj.engine.buffer.BufferPool;
 import io.polarj.engine.buffer.InheritedPages;
+import io.polarj.engine.buffer.PageSource;
+import io.polarj.engine.buffer.PageVersions;
 import io.polarj.engine.buffer.PendingRedo;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.error.EngineException;
@@ -17,10 +19,11 @@ import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;
 import io.polarj.engine.recovery.GroupApplier;
 import io.polarj.engine.recovery.LogicalListener;
+import io.polarj.engine.redo.RedoCursor;
 import io.polarj.engine.redo.RedoGroup;
-import io.polarj.engine.redo.RedoReader;
 import io.polarj.engine.redo.Timelines;
 import io.polarj.engine.replay.StandbyMarker;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.Invariant;
 import java.io.IOException;
@@ -43,7 +46,8 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
   private final BufferPool pool;
   private final TreeLatches treeLatches = new TreeLatches();
   private final PageHooks hooks = new PageHooks();
-  private final RedoReader reader;
+  private final PageVersions versions;
+  private final RedoCursor reader;
   private final GroupApplier applier;
   private final Checkpoint start;
   private final AtomicLong futurePageReads = new AtomicLong();
@@ -53,27 +57,34 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
   /** Opens the kernel on a read-only mount. Applies no redo. */
   public static ReplicaKernel open(
       FileSystem fileSystem, KernelSettings settings, LogicalListener listener) {
+    return open(DatabaseStorage.onVolume(fileSystem), settings, listener);
+  }
+
+  public static ReplicaKernel open(
+      DatabaseStorage storage, KernelSettings settings, LogicalListener listener) {
     try {
-      fileSystem.refresh();
-      Checkpoint checkpoint = CheckpointFile.read(fileSystem);
-      return new ReplicaKernel(fileSystem, settings, listener, checkpoint);
+      storage.volume().refresh();
+      return new ReplicaKernel(storage, settings, listener, CheckpointFile.read(storage.volume()));
     } catch (IOException e) {
       throw new EngineException.StorageFailure("the volume cannot be read", e);
     }
   }
 
   private ReplicaKernel(
-      FileSystem fileSystem,
+      DatabaseStorage storage,
       KernelSettings settings,
       LogicalListener listener,
-      Checkpoint checkpoint) {
-    this.fileSystem = fileSystem;
+      Checkpoint checkpoint)
+      throws IOException {
+    this.fileSystem = storage.volume();
     this.start = checkpoint;
-    tablespaces = new Tablespaces(fileSystem, true);
+    reader = storage.log(checkpoint).read(checkpoint.lsn());
+    PageSource pages = storage.pages(true);
+    tablespaces = pages.tablespaces();
     pending = settings.newPendingRedo();
     int frames = (int) Math.max(16, settings.bufferPoolBytes() / PageLayout.PAGE_BYTES);
-    pool = new BufferPool(frames, tablespaces, pending, 0);
-    reader = new RedoReader(fileSystem, checkpoint.redoFileBytes(), checkpoint.lsn());
+    versions = new PageVersions(checkpoint.lsn(), this::appliedLsn);
+    pool = new BufferPool(frames, pages, versions, pending, 0);
     timelines = checkpoint.timelines();
     applier =
         new GroupApplier(
@@ -188,7 +199,9 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
   /** Drops pending redo up to an LSN that the primary's checkpoint has reached. */
   public void release(long checkpointLsn) {
     refresh(); // A file that was truncated and has grown again has these changes in other blocks.
-    pending.dropBelow(Math.min(checkpointLsn, appliedLsn));
+    long lsn = Math.min(checkpointLsn, appliedLsn);
+    versions.raiseFloor(lsn);
+    pending.dropBelow(lsn);
   }
 
   /** Lends pages and redo to a primary. This kernel must stay open until {@code release} runs. */

@@ -4,9 +4,9 @@ import io.polarj.engine.buffer.BufferPool;
 import io.polarj.engine.buffer.Flusher;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.recovery.Checkpointer;
+import io.polarj.engine.redo.LogAppender;
 import io.polarj.engine.redo.LogWriter;
 import io.polarj.engine.redo.OutOfSpaceState.WriteKind;
-import io.polarj.engine.redo.RedoFiles;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -23,7 +23,7 @@ final class WriteThrottle {
   private static final long SPACE_WAIT_NANOS = 5_000_000_000L;
 
   private final LogWriter log;
-  private final RedoFiles files;
+  private final LogAppender appender;
   private final BufferPool pool;
   private final Flusher flusher;
   private final Checkpointer checkpointer;
@@ -34,13 +34,13 @@ final class WriteThrottle {
 
   WriteThrottle(
       LogWriter log,
-      RedoFiles files,
+      LogAppender appender,
       BufferPool pool,
       Flusher flusher,
       Checkpointer checkpointer,
       long maxCheckpointAgeBytes) {
     this.log = log;
-    this.files = files;
+    this.appender = appender;
     this.pool = pool;
     this.flusher = flusher;
     this.checkpointer = checkpointer;
@@ -67,14 +67,14 @@ final class WriteThrottle {
 
   /** Whether new work must wait. Waits until that is known. */
   boolean refusesNewWork() {
-    files.awaitAhead(log.newestLsn());
+    appender.awaitAhead(log.newestLsn());
     return log.outOfSpaceState().message() != null;
   }
 
   /** Whether work in progress must wait too. */
   private boolean refusesAllWork() {
     return refusesNewWork()
-        && (files.nearlyUsedUp(log.newestLsn())
+        && (appender.nearlyUsedUp(log.newestLsn())
             || pool.dirtyCount() > pool.frameCount() - pool.frameCount() / 4
             || (log.outOfSpaceState().isRefused(WriteKind.REDO)
                 && log.newestLsn() - log.durableLsn() > LogWriter.MAX_WRITE_BYTES));
@@ -101,7 +101,7 @@ final class WriteThrottle {
       awaitSpaceToContinue();
       long others = announcedBytes.getAndAdd(redoBytes);
       try {
-        if (others == 0 ? !refusesAllWork() : !files.nearlyUsedUp(log.newestLsn() + others)) {
+        if (others == 0 ? !refusesAllWork() : !appender.nearlyUsedUp(log.newestLsn() + others)) {
           return step.get();
         }
       } finally {

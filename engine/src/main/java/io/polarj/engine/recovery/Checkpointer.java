@@ -5,9 +5,9 @@ import io.polarj.engine.buffer.BufferPool;
 import io.polarj.engine.buffer.PendingRedo;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.mtr.Mtr;
+import io.polarj.engine.redo.LogAppender;
 import io.polarj.engine.redo.LogWriter;
 import io.polarj.engine.redo.OutOfSpaceState.WriteKind;
-import io.polarj.engine.redo.RedoFiles;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class Checkpointer implements AutoCloseable {
 
   private final FileSystem fileSystem;
   private final LogWriter log;
-  private final RedoFiles files;
+  private final LogAppender appender;
   private final BufferPool pool;
   private final PendingRedo pending;
   private final Supplier<Mtr> mtrs;
@@ -57,7 +57,7 @@ public final class Checkpointer implements AutoCloseable {
   public Checkpointer(
       FileSystem fileSystem,
       LogWriter log,
-      RedoFiles files,
+      LogAppender appender,
       BufferPool pool,
       PendingRedo pending,
       Supplier<Mtr> mtrs,
@@ -66,7 +66,7 @@ public final class Checkpointer implements AutoCloseable {
       Checkpoint current) {
     this.fileSystem = fileSystem;
     this.log = log;
-    this.files = files;
+    this.appender = appender;
     this.pool = pool;
     this.pending = pending;
     this.mtrs = mtrs;
@@ -165,7 +165,7 @@ public final class Checkpointer implements AutoCloseable {
   }
 
   private long fileOf(long lsn) {
-    return lsn / files.fileBytes();
+    return lsn / current.redoFileBytes();
   }
 
   /** The oldest LSN from which recovery, a replica, a standby or the archive may read redo. */
@@ -180,7 +180,7 @@ public final class Checkpointer implements AutoCloseable {
   private void removeRedo() {
 
     try {
-      files.removeBelow(retainedLsn());
+      appender.release(retainedLsn(), current.lsn());
     } catch (IOException e) {
       throw new EngineException.StorageFailure("old redo files cannot be removed", e);
     }

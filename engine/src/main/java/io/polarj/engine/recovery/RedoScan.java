@@ -1,25 +1,31 @@
 package io.polarj.engine.recovery;
 
+import io.polarj.engine.buffer.InheritedPages;
+import io.polarj.engine.buffer.PageSource;
 import io.polarj.engine.buffer.PendingRedo;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.page.PageId;
+import io.polarj.engine.redo.LogStore;
 import io.polarj.engine.redo.RedoGroup;
-import io.polarj.engine.redo.RedoReader;
 import io.polarj.engine.redo.Timelines;
-import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Recovery's first step: reads the log from the checkpoint to its end into pending redo. */
+/**
+ * Recovery's first step: reads the log from the checkpoint to its end, for the page source and the
+ * listener.
+ */
 public final class RedoScan {
 
+  private final PageSource pages;
   private final Tablespaces tablespaces;
+  private final InheritedPages inherited;
   private final PendingRedo pending;
   private final LogicalListener listener;
   private final Map<Integer, Boolean> spaces = new HashMap<>();
@@ -30,24 +36,17 @@ public final class RedoScan {
   private Timelines timelines;
   private long scannedLsn;
 
-  /**
-   * The end of the log.
-   *
-   * @param lsn the end of the last complete group
-   * @param epoch the highest epoch seen
-   * @param tail the payload of the last block up to {@code lsn}
-   * @param timelines the history up to {@code lsn}
-   */
-  public record End(long lsn, long epoch, byte[] tail, Timelines timelines) {}
-
-  public RedoScan(Tablespaces tablespaces, PendingRedo pending, LogicalListener listener) {
-    this.tablespaces = tablespaces;
+  public RedoScan(
+      PageSource pages, PendingRedo pending, InheritedPages inherited, LogicalListener listener) {
+    this.pages = pages;
+    this.tablespaces = pages.tablespaces();
     this.pending = pending;
+    this.inherited = inherited;
     this.listener = listener;
   }
 
   /** {@code cached} is a part of this log that a replica has in memory, or null. */
-  public End run(FileSystem fileSystem, Checkpoint checkpoint, PendingRedo cached)
+  public LogStore.Tail run(LogStore log, Checkpoint checkpoint, PendingRedo cached)
       throws IOException {
     timelines = checkpoint.timelines();
     scannedLsn = checkpoint.lsn();
@@ -60,16 +59,14 @@ public final class RedoScan {
             }
           });
     }
-    try (RedoReader reader = new RedoReader(fileSystem, checkpoint.redoFileBytes(), scannedLsn)) {
-      for (RedoGroup group; (group = reader.next(Long.MAX_VALUE)) != null; ) {
-        add(group);
-      }
-      reader.checkEndIsPlausible();
-      restoreMissingFiles();
-      absent.forEach(pending::dropSpace);
-      return new End(
-          reader.lsn(), Math.max(reader.epoch(), checkpoint.epoch()), reader.tail(), timelines);
-    }
+    return log.recover(scannedLsn, this::add);
+  }
+
+  /** Completes the scan, and returns the history up to the end of the log. */
+  public Timelines finish() {
+    restoreMissingFiles();
+    absent.forEach(pending::dropSpace);
+    return timelines;
   }
 
   private void track(LogicalType type, long startLsn, byte[] payload) {
@@ -104,7 +101,7 @@ public final class RedoScan {
   }
 
   private void add(RedoGroup group) {
-    pending.add(group);
+    pages.recover(group, pending, inherited);
     scannedLsn = group.endLsn();
     group.visit(
         new RedoGroup.Visitor() {

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * published groups in order and zeroes the bytes that it has taken, so a zero first word always
  * means "not published".
  */
-final class LogBuffer {
+public final class LogBuffer {
   private static final ValueLayout.OfLong WORD =
       ValueLayout.JAVA_LONG.withOrder(ByteOrder.LITTLE_ENDIAN);
   private static final VarHandle WORDS = WORD.varHandle();
@@ -98,6 +98,25 @@ final class LogBuffer {
     long first = Math.min(length, capacity - at);
     MemorySegment.copy(ring, at, target, offset, first);
     MemorySegment.copy(ring, 0, target, offset + first, length - first);
+  }
+
+  /**
+   * Takes whole published groups, as many as fit into {@code maxBytes}, which any one group does.
+   */
+  public byte[] takeGroups(int maxBytes) {
+    long published = published();
+    long end = taken;
+    while (end < published) {
+      long next = end + (int) ring.get(WORD, end & (capacity - 1));
+      if (next - taken > maxBytes) {
+        break;
+      }
+      end = next;
+    }
+    byte[] groups = new byte[(int) (end - taken)];
+    copyOut(taken, MemorySegment.ofArray(groups), 0, groups.length);
+    take(end);
+    return groups;
   }
 
   /** Frees the range up to the position for producers. */

@@ -26,7 +26,7 @@ import java.util.zip.CRC32C;
  * an unexpected LSN or has a lower epoch than its predecessor. A lower epoch marks the remains of a
  * write before an earlier crash.
  */
-public final class RedoReader implements AutoCloseable {
+public final class RedoReader implements RedoCursor {
   private static final int CHUNK_BLOCKS = 256;
   private static final ValueLayout.OfInt INT =
       ValueLayout.JAVA_INT.withOrder(ByteOrder.LITTLE_ENDIAN);
@@ -52,7 +52,7 @@ public final class RedoReader implements AutoCloseable {
     this.position = RedoFormat.position(startLsn);
   }
 
-  /** The LSN at which the next group begins. */
+  @Override
   public long lsn() {
     return RedoFormat.lsn(position);
   }
@@ -90,6 +90,7 @@ public final class RedoReader implements AutoCloseable {
    * That LSN may lie inside a group. The partial group is read again on the next call, because if
    * the writer crashed there, its successor has replaced it with other groups.
    */
+  @Override
   public RedoGroup nextBelowDurable(long durableLsn) throws IOException {
     RedoGroup group = next(durableLsn);
     if (group != null) {

@@ -1,13 +1,13 @@
 package io.polarj.engine.replay;
 
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.redo.RedoCursor;
 import io.polarj.engine.redo.RedoGroup;
-import io.polarj.engine.redo.RedoReader;
 import java.io.IOException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** Reads durable redo on the mount of a running log writer. */
+/** Reads durable redo while the log writer runs. */
 public final class DurableRedo {
   private static final int READ_ATTEMPTS = 20;
 
@@ -19,7 +19,7 @@ public final class DurableRedo {
    * damaged or has been removed.
    */
   public static boolean read(
-      RedoReader reader, long durableLsn, long maxBytes, Consumer<RedoGroup> consumer)
+      RedoCursor reader, long durableLsn, long maxBytes, Consumer<RedoGroup> consumer)
       throws IOException {
     long start = reader.lsn();
     while (reader.lsn() < durableLsn) {
@@ -35,7 +35,7 @@ public final class DurableRedo {
     return true;
   }
 
-  private static RedoGroup next(RedoReader reader, long durableLsn) throws IOException {
+  private static RedoGroup next(RedoCursor reader, long durableLsn) throws IOException {
     for (int attempt = 1; ; attempt++) {
       try {
         return reader.nextBelowDurable(durableLsn);

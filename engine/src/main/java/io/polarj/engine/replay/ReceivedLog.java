@@ -1,8 +1,9 @@
 package io.polarj.engine.replay;
 
 import io.polarj.engine.recovery.Checkpoint;
+import io.polarj.engine.redo.FileLog;
+import io.polarj.engine.redo.LogAppender;
 import io.polarj.engine.redo.LogWriter;
-import io.polarj.engine.redo.RedoFiles;
 import io.polarj.engine.redo.RedoFormat;
 import io.polarj.engine.redo.RedoGroup;
 import io.polarj.pfs.file.FileSystem;
@@ -15,16 +16,15 @@ import java.util.List;
  * appends; any thread may ask for the summary.
  */
 final class ReceivedLog implements AutoCloseable {
-  private final RedoFiles files;
+  private final LogAppender files;
   private final LogWriter writer;
   private volatile LogSummary summary;
 
   ReceivedLog(FileSystem fileSystem, Checkpoint checkpoint, LogSummary end, byte[] tail) {
-    long fileBytes = checkpoint.redoFileBytes();
-    files = new RedoFiles(fileSystem, fileBytes, end.endLsn() / fileBytes);
-    writer =
-        new LogWriter(
-            files, 2 * RedoFormat.MAX_GROUP_BYTES, checkpoint.epoch(), end.endLsn(), tail);
+    files =
+        new FileLog(fileSystem, checkpoint.redoFileBytes())
+            .append(checkpoint.epoch(), end.endLsn(), tail);
+    writer = new LogWriter(files, 2 * RedoFormat.MAX_GROUP_BYTES);
     summary = end;
   }
 
@@ -58,7 +58,7 @@ final class ReceivedLog implements AutoCloseable {
   }
 
   void removeBelow(long lsn) throws IOException {
-    files.removeBelow(lsn);
+    files.release(lsn, lsn);
   }
 
   @Override

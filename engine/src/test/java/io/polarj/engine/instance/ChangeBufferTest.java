@@ -29,6 +29,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.engine.table.TableData;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -410,7 +411,9 @@ final class ChangeBufferTest {
         engine.kernel().log().fail(new IllegalStateException("fenced"));
       });
       engine.abandon();
-      engine = PrimaryEngine.openHeld(fileSystem, ON, replica.kernel().warmStart(() -> {}));
+      engine =
+          PrimaryEngine.openHeld(
+              DatabaseStorage.onVolume(fileSystem), ON, replica.kernel().warmStart(() -> {}));
       engine.bounds().flushBound(() -> Long.MAX_VALUE);
       engine.bounds().purgeHorizon(() -> Long.MAX_VALUE);
       assertConsistent();

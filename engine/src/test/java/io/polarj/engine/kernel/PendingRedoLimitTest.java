@@ -11,6 +11,7 @@ import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.recovery.CheckpointParticipant;
 import io.polarj.engine.recovery.LogicalListener;
+import io.polarj.engine.storage.DatabaseStorage;
 import java.io.IOException;
 import java.lang.foreign.ValueLayout;
 import java.nio.file.Files;
@@ -102,7 +103,11 @@ final class PendingRedoLimitTest {
       volume.unlink("/redo/redo-000000000005");
       WarmStart warm = replica.warmStart(() -> {});
       try (Kernel kernel =
-          Kernel.open(volume, settings(16, directory), Kernel.Environment.STANDALONE, warm)) {
+          Kernel.open(
+              DatabaseStorage.onVolume(volume),
+              settings(16, directory),
+              Kernel.Environment.STANDALONE,
+              warm)) {
         assertRecovers(kernel);
       }
     }

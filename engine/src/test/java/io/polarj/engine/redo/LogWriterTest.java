@@ -26,8 +26,9 @@ final class LogWriterTest {
         resume.join();
       }
     });
-    try (RedoFiles files = new RedoFiles(volume, 256 << 10, 0)) {
-      LogWriter log = new LogWriter(files, 4 << 20, 1, RedoFormat.FIRST_LSN, new byte[0]);
+    try (LogAppender files =
+        new FileLog(volume, 256 << 10).append(1, RedoFormat.FIRST_LSN, new byte[0])) {
+      LogWriter log = new LogWriter(files, 4 << 20);
       CompletableFuture<Void> commit = CompletableFuture.runAsync(() -> commit(log), NEW_THREAD);
       writing.get(60, SECONDS);
       log.fail(new IllegalStateException("the engine was stopped"));

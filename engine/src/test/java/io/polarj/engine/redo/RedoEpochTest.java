@@ -35,8 +35,8 @@ class RedoEpochTest {
 
   private static void write(
       FaultyFileSystem fileSystem, long epoch, long startLsn, int from, int count) {
-    RedoFiles files = new RedoFiles(fileSystem, FILE_BYTES, startLsn / FILE_BYTES);
-    try (LogWriter log = new LogWriter(files, 4 << 20, epoch, startLsn, new byte[0])) {
+    LogAppender files = new FileLog(fileSystem, FILE_BYTES).append(epoch, startLsn, new byte[0]);
+    try (LogWriter log = new LogWriter(files, 4 << 20)) {
       for (int i = 0; i < count; i++) {
         byte[] bytes = group(from + i);
         log.publish(log.reserve(bytes.length), bytes, bytes.length);
@@ -102,8 +102,8 @@ class RedoEpochTest {
 
   private static void writeLarge(FaultyFileSystem fileSystem, long epoch, long startLsn, int value)
       throws IOException {
-    RedoFiles files = new RedoFiles(fileSystem, FILE_BYTES, 0);
-    try (LogWriter log = new LogWriter(files, 4 << 20, epoch, startLsn, new byte[0])) {
+    LogAppender files = new FileLog(fileSystem, FILE_BYTES).append(epoch, startLsn, new byte[0]);
+    try (LogWriter log = new LogWriter(files, 4 << 20)) {
       byte[] bytes = largeGroup(value, 8);
       log.publish(log.reserve(bytes.length), bytes, bytes.length);
       log.waitDurable(log.newestLsn());

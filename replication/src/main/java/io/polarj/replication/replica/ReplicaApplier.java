@@ -6,7 +6,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.ReplicaEngine;
 import io.polarj.engine.recovery.Checkpoint;
-import io.polarj.pfs.file.FileSystem;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.platform.Invariant;
 import io.polarj.platform.clock.Clock;
 import io.polarj.replication.protocol.ReaderReport;
@@ -67,7 +67,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
     void failed(Throwable error);
   }
 
-  private final FileSystem fileSystem;
+  private final DatabaseStorage storage;
   private final EngineConfig config;
   private final long stepBytes;
   private final ServingGate gate;
@@ -99,13 +99,13 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
   private long redoFile;
 
   ReplicaApplier(
-      FileSystem fileSystem,
+      DatabaseStorage storage,
       EngineConfig config,
       long stepBytes,
       ServingGate gate,
       Clock clock,
       Listener listener) {
-    this.fileSystem = fileSystem;
+    this.storage = storage;
     this.config = config;
     this.stepBytes = stepBytes;
     this.gate = gate;
@@ -289,7 +289,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
             applied.lsn());
         retire();
       }
-      ReplicaEngine engine = ReplicaEngine.open(fileSystem, config);
+      ReplicaEngine engine = ReplicaEngine.open(storage, config);
       startCheckpoint = engine.kernel().startCheckpoint();
       instance = new ReplicaInstance(engine);
       reachedLsn = 0;
@@ -392,7 +392,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
       return;
     }
     try {
-      fileSystem.refresh();
+      storage.volume().refresh();
       redoFile = number;
     } catch (IOException e) {
       throw new EngineException.StorageFailure("the mount cannot be refreshed", e);

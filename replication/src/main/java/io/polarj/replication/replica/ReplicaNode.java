@@ -3,7 +3,7 @@ package io.polarj.replication.replica;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.kernel.WarmStart;
-import io.polarj.pfs.file.FileSystem;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Network;
@@ -36,7 +36,7 @@ public final class ReplicaNode implements AutoCloseable {
   private final AtomicBoolean closed = new AtomicBoolean();
 
   private ReplicaNode(
-      FileSystem fileSystem,
+      DatabaseStorage storage,
       Network network,
       EventLoop loop,
       Supplier<Address> primary,
@@ -48,7 +48,7 @@ public final class ReplicaNode implements AutoCloseable {
     gate = new ServingGate(loop.clock());
     applier =
         new ReplicaApplier(
-            fileSystem,
+            storage,
             config,
             settings.applyStepBytes(),
             gate,
@@ -87,18 +87,17 @@ public final class ReplicaNode implements AutoCloseable {
    * PrimaryReplication}, or null if it is unknown.
    */
   public static ReplicaNode start(
-      FileSystem readOnlyMount,
+      DatabaseStorage storage,
       Network network,
       EventLoop loop,
       Supplier<Address> primary,
       ReplicaLink.Identity identity,
       EngineConfig config,
       ReplicationSettings settings) {
-    if (!readOnlyMount.readOnly()) {
+    if (!storage.volume().readOnly()) {
       throw new IllegalArgumentException("a replica needs a read-only mount (R2)");
     }
-    ReplicaNode node =
-        new ReplicaNode(readOnlyMount, network, loop, primary, identity, config, settings);
+    ReplicaNode node = new ReplicaNode(storage, network, loop, primary, identity, config, settings);
     node.applier.start();
     loop.execute(node.link::start);
     return node;

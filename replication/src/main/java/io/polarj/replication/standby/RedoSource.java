@@ -5,6 +5,7 @@ import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.redo.RemoteDurability;
 import io.polarj.engine.redo.Timelines;
 import io.polarj.engine.replay.StandbyKernel;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.engine.trx.PurgeHold;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.loop.IdleMode;
@@ -113,9 +114,10 @@ public final class RedoSource implements AutoCloseable {
   }
 
   /** Call this while the engine is still held ({@code openHeld}) and before it accepts commits. */
-  public static RedoSource start(
-      PrimaryEngine engine, FileSystem fileSystem, ShippingSettings settings) throws IOException {
-    RedoSource source = new RedoSource(new PrimarySource(engine), fileSystem, settings);
+  public static RedoSource start(PrimaryEngine engine, ShippingSettings settings)
+      throws IOException {
+    RedoSource source =
+        new RedoSource(new PrimarySource(engine), engine.kernel().storage(), settings);
     engine.kernel().holdRedo(source::retainedLsn);
     engine.bounds().purgeHorizon().addRemoteHold(source::purgeHold);
     engine.kernel().log().addListener(_ -> source.wake());
@@ -126,14 +128,16 @@ public final class RedoSource implements AutoCloseable {
       throws IOException {
     RedoSource source =
         new RedoSource(
-            new StandbySource(kernel, new RemoteDurability(() -> 0)), fileSystem, settings);
+            new StandbySource(kernel, new RemoteDurability(() -> 0)),
+            DatabaseStorage.onVolume(fileSystem),
+            settings);
     kernel.onDurable(source::wake);
     return source;
   }
 
-  private RedoSource(SourceLog log, FileSystem fileSystem, ShippingSettings settings)
+  private RedoSource(SourceLog log, DatabaseStorage storage, ShippingSettings settings)
       throws IOException {
-    volume = new SourceVolume(fileSystem, log);
+    volume = new SourceVolume(storage, log);
     loop = ThreadLoop.start("redo-shipper", IdleMode.BLOCK);
     try {
       shipper = new RedoShipper(loop, log, volume, settings);

@@ -1,10 +1,10 @@
 package io.polarj.replication.standby;
 
 import io.polarj.engine.recovery.Checkpoint;
-import io.polarj.engine.redo.RedoFiles;
-import io.polarj.engine.redo.RedoReader;
+import io.polarj.engine.redo.RedoCursor;
 import io.polarj.engine.replay.BaseCopy;
 import io.polarj.engine.replay.DurableRedo;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.replication.shipping.AttachedStandby;
 import io.polarj.replication.shipping.RedoHold;
@@ -14,30 +14,32 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads redo and pages for standbys from the source's mount. */
 final class SourceVolume implements SourceStore, AutoCloseable {
   private static final int REPLY_BYTES = 2 << 20;
 
+  private final DatabaseStorage storage;
   private final FileSystem fileSystem;
   private final SourceLog log;
 
   /** Each is positioned where some standby will continue; least recently used first. */
-  private final List<RedoReader> readers = new ArrayList<>();
+  private final List<RedoCursor> readers = new ArrayList<>();
 
   private volatile long retainedLsn;
   private volatile List<AttachedStandby> standbys = List.of();
 
-  SourceVolume(FileSystem fileSystem, SourceLog log) {
-    this.fileSystem = fileSystem;
+  SourceVolume(DatabaseStorage storage, SourceLog log) {
+    this.storage = storage;
+    this.fileSystem = storage.volume();
     this.log = log;
   }
 
   @Override
   public boolean hasRedo(long lsn) throws IOException {
     Checkpoint checkpoint = log.checkpoint();
-    return lsn >= checkpoint.lsn()
-        || RedoFiles.existing(fileSystem).contains(lsn / checkpoint.redoFileBytes());
+    return lsn >= checkpoint.lsn() || storage.log(checkpoint).retains(lsn);
   }
 
   @Override
@@ -49,12 +51,9 @@ final class SourceVolume implements SourceStore, AutoCloseable {
     return new Groups(bytes.toByteArray(), complete);
   }
 
-  private RedoReader readerAt(long lsn) throws IOException {
-    RedoReader reader =
-        readers.stream()
-            .filter(cached -> cached.lsn() == lsn)
-            .findFirst()
-            .orElseGet(() -> new RedoReader(fileSystem, log.checkpoint().redoFileBytes(), lsn));
+  private RedoCursor readerAt(long lsn) throws IOException {
+    Optional<RedoCursor> cached = readers.stream().filter(other -> other.lsn() == lsn).findFirst();
+    RedoCursor reader = cached.isPresent() ? cached.get() : storage.log(log.checkpoint()).read(lsn);
     readers.remove(reader);
     readers.add(reader);
     // An abandoned reader would keep a removed redo file open.
@@ -71,7 +70,7 @@ final class SourceVolume implements SourceStore, AutoCloseable {
 
   @Override
   public byte[] readPages(long firstPageId, int count) throws IOException {
-    return BaseCopy.read(fileSystem, firstPageId, count);
+    return storage.copyPages(firstPageId, count, log.checkpoint().lsn());
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.replication.Accounts;
@@ -41,7 +42,7 @@ class ReaderContinuityTest {
     primary.kernel().flushAndCheckpoint();
     applier =
         new ReplicaApplier(
-            files,
+            DatabaseStorage.onVolume(files),
             EngineConfig.small(),
             1 << 20,
             gate,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.clock.Clock;
 import io.polarj.platform.clock.SystemClock;
@@ -73,7 +74,13 @@ final class ReplicaApplierTest {
     SteppingListener listener = new SteppingListener();
     try (LocalFileSystem files = new LocalFileSystem(directory, false);
         ReplicaApplier applier =
-            new ReplicaApplier(files, EngineConfig.small(), 1 << 20, gate, clock, listener)) {
+            new ReplicaApplier(
+                DatabaseStorage.onVolume(files),
+                EngineConfig.small(),
+                1 << 20,
+                gate,
+                clock,
+                listener)) {
       applier.start();
       applier.attached(new Attachment(1, 1, generation, false, checkpointLsn, checkpointLsn));
       assertThat(listener.next()).as("the engine is open").isEqualTo("applied");
@@ -100,7 +107,13 @@ final class ReplicaApplierTest {
     SteppingListener listener = new SteppingListener();
     try (LocalFileSystem files = new LocalFileSystem(directory, false);
         ReplicaApplier applier =
-            new ReplicaApplier(files, EngineConfig.small(), 1 << 20, gate, clock, listener)) {
+            new ReplicaApplier(
+                DatabaseStorage.onVolume(files),
+                EngineConfig.small(),
+                1 << 20,
+                gate,
+                clock,
+                listener)) {
       applier.attached(new Attachment(1, 1, generation, false, 0, 0));
       applier.announced(lsn, 0, 0);
       applier.start();

@@ -7,7 +7,7 @@ import io.polarj.engine.api.PurgeStatus;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
-import io.polarj.pfs.file.FileSystem;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.platform.FormatLevel;
 import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.replication.primary.PrimaryReplication;
@@ -41,7 +41,7 @@ final class PrimaryService implements WriterService {
     epoch = context.access().epoch();
     engine = openEngine(context, fresh);
     try {
-      shipper = RedoSource.start(engine, context.access().fileSystem(), context.shipping());
+      shipper = RedoSource.start(engine, context.shipping());
       archiver =
           node.cluster().isBranch()
               ? Optional.empty()
@@ -73,12 +73,12 @@ final class PrimaryService implements WriterService {
   }
 
   private static PrimaryEngine openEngine(WriterContext context, boolean fresh) {
-    FileSystem volume = context.access().fileSystem();
+    DatabaseStorage storage = context.access().storage();
     EngineConfig config = context.node().settings().primaryEngine(context.node().dataDirectory());
     try {
       return fresh
-          ? PrimaryEngine.create(volume, config)
-          : PrimaryEngine.openHeld(volume, config, context.replica().warmStart());
+          ? PrimaryEngine.create(storage, config, FormatLevel.NEWEST)
+          : PrimaryEngine.openHeld(storage, config, context.replica().warmStart());
     } catch (EngineException e) {
       throw new StartException("cannot open the database: " + e.getMessage(), e);
     }

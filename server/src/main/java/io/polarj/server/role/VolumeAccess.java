@@ -1,5 +1,6 @@
 package io.polarj.server.role;
 
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.mount.FileNews;
 import io.polarj.pfs.polarswitch.FencedDevice;
 import io.polarj.pfs.polarswitch.PolarCtrlFence;
@@ -265,6 +266,11 @@ public final class VolumeAccess implements AutoCloseable {
 
   public PfsVolume fileSystem() {
     return mount;
+  }
+
+  /** The database on the volume. */
+  public DatabaseStorage storage() {
+    return DatabaseStorage.onVolume(mount);
   }
 
   public ThreadLoop loop() {

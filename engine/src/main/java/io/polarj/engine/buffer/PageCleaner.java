@@ -1,0 +1,34 @@
+package io.polarj.engine.buffer;
+
+import java.util.List;
+
+/**
+ * Takes changed pages off the flush list once their {@link PageSource} can supply the changes. A
+ * page can then be evicted, and the checkpoint can pass it. Thread-safe.
+ */
+public interface PageCleaner extends AutoCloseable {
+  /** The bytes of redo after which a change should have been cleaned. */
+  long targetAgeBytes(long maxCheckpointAgeBytes);
+
+  /**
+   * Cleans some of the oldest pages that were dirtied below the LSN, and returns their number. It
+   * may wait for replicas. The flusher calls it on every tick.
+   */
+  int cleanOldest(long belowLsn);
+
+  /**
+   * For eviction: cleans those of the pages that need no wait for replicas. Returns their number.
+   */
+  int cleanNow(List<Frame> frames);
+
+  long pagesWritten();
+
+  /** Write requests sent to storage, for one page or several. */
+  long writeRequests();
+
+  /** Ends any wait for replicas. */
+  void stop();
+
+  @Override
+  void close();
+}

@@ -1,0 +1,54 @@
+package io.polarj.engine.redo;
+
+import io.polarj.engine.background.BackgroundThreads;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * The writing end of a {@link LogStore}, which a {@link LogWriter} feeds. A write either completes
+ * within {@link #append}, or stays in flight and completes on another thread. Thread-safe, except
+ * that one thread appends at a time.
+ */
+public interface LogAppender extends AutoCloseable {
+  /** The background threads of the node. The appender fails the node if it loses the log. */
+  BackgroundThreads threads();
+
+  /** The out-of-space state of the whole engine. */
+  OutOfSpaceState outOfSpaceState();
+
+  long epoch();
+
+  /** Never decreases. It may lie inside a group. */
+  long durableLsn();
+
+  /**
+   * Takes published redo from the buffer and writes it. Returns false if there is none, or if no
+   * further write may be in flight. After ENOSPC, the next call repeats the same write.
+   */
+  boolean append(LogBuffer buffer) throws IOException;
+
+  /** Whether a write is in flight, after which the completion listener will run. */
+  boolean inFlight();
+
+  /** Sets the listener for writes that complete after {@link #append} has returned. */
+  void onCompletion(Runnable listener);
+
+  /** Why the writes in flight do not complete, if that is known. */
+  Optional<String> stall();
+
+  /** Waits until the out-of-space state shows whether there is space for redo from this LSN on. */
+  void awaitAhead(long lsn);
+
+  /** Whether the space from this LSN on holds little more than commits and checkpoints need. */
+  boolean nearlyUsedUp(long lsn);
+
+  /**
+   * Releases the redo below {@code retainedLsn} (E4). A store of fixed size may release more, but
+   * never the redo from {@code checkpointLsn} on. One thread at a time.
+   */
+  void release(long retainedLsn, long checkpointLsn) throws IOException;
+
+  /** No append may be in progress. */
+  @Override
+  void close();
+}

@@ -1,0 +1,34 @@
+package io.polarj.engine.storage;
+
+import io.polarj.engine.buffer.FilePages;
+import io.polarj.engine.buffer.PageSource;
+import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.recovery.Checkpoint;
+import io.polarj.engine.redo.FileLog;
+import io.polarj.engine.redo.LogStore;
+import io.polarj.engine.replay.BaseCopy;
+import io.polarj.pfs.file.FileSystem;
+import java.io.IOException;
+
+/** A database whose redo and pages are files of its volume. */
+record VolumeStorage(FileSystem volume) implements DatabaseStorage {
+  @Override
+  public long createLog(long firstLsn) {
+    return firstLsn;
+  }
+
+  @Override
+  public LogStore log(Checkpoint checkpoint) throws IOException {
+    return new FileLog(volume, checkpoint.redoFileBytes());
+  }
+
+  @Override
+  public PageSource pages(boolean readOnly) {
+    return new FilePages(new Tablespaces(volume, readOnly));
+  }
+
+  @Override
+  public byte[] copyPages(long firstPageId, int count, long checkpointLsn) throws IOException {
+    return BaseCopy.read(volume, firstPageId, count);
+  }
+}
