@@ -4,6 +4,7 @@ import io.polarj.engine.codec.KeyBounds;
 import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.function.ObjIntConsumer;
+import java.util.function.UnaryOperator;
 
 /**
  * The ordered map behind an index: a {@link BTree} or an LSM tree. Keys are compared unsigned. A
@@ -67,7 +68,23 @@ public interface IndexStore {
    */
   int modifyAll(List<? extends KeyChange> changes);
 
-  /** Removes those of the keys that are present and pass the test. */
+  /**
+   * Whether rollback and purge can skip the key, because it is absent, or live and seen by every
+   * snapshot. A store may always return false.
+   */
+  default boolean isSettled(byte[] key) {
+    return false;
+  }
+
+  /**
+   * Like {@link #modify}, for rollback and purge, which check no row locks. It may skip a
+   * {@linkplain #isSettled settled} key.
+   */
+  default void revise(byte[] key, UnaryOperator<byte[]> revision) {
+    modify(key, revision::apply);
+  }
+
+  /** Removes those of the keys that are present and pass the test, as {@link #revise} would. */
   void removeAll(List<byte[]> ascendingKeys, RemovalTest test);
 
   /** Inserts a record. Returns false, and changes nothing, if the key exists. */
@@ -108,6 +125,13 @@ public interface IndexStore {
    * is latched, that it is a leaf of this store. Its fence keys are known if it is empty.
    */
   IndexLeaf latchPage(long pageId, LongPredicate stillLeaf);
+
+  /**
+   * At startup: runs a step that restores row locks, at the latest before any others are checked.
+   */
+  default void restoreLocks(Runnable step) {
+    step.run();
+  }
 
   /** Notifies the store that a leaf has no row locks any more. It does not block. */
   default void unlocked(long pageId) {}

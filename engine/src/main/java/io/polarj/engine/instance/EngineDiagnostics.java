@@ -3,12 +3,15 @@ package io.polarj.engine.instance;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.check.EngineCheck;
 import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.lsm.ColdUse;
 import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.trx.Transactions;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Status counters, consistency checks and manual purge of a primary's engine. Thread-safe. */
@@ -110,6 +113,26 @@ public final class EngineDiagnostics {
       action.run();
       return null;
     });
+  }
+
+  /** Reads the open trees before the catalog, because a build moves from the one to the other. */
+  public ColdUse coldUse() {
+    Set<String> objects = new HashSet<>(components.lsm.coldObjects());
+    objects.addAll(
+        new StorageReports(components.catalog.view(), components.dictionary::has)
+            .coldObjects(components.tables.lsmTrees()));
+    // A new record shows that no other primary had taken over, and follows every earlier snapshot.
+    Kernel kernel = components.kernel;
+    kernel.awaitSpace();
+    components.transactions.logState(kernel.begin());
+    long lsn = kernel.newestLsn();
+    kernel.waitDurable(lsn);
+    return new ColdUse(kernel.timelines().positionAt(lsn), objects);
+  }
+
+  /** No snapshot on a replica or a standby that purge still waits for is older than this LSN. */
+  public long remoteHorizon() {
+    return components.purge.remoteHorizon();
   }
 
   /** Row versions that were replaced at or below this LSN may have been purged. */

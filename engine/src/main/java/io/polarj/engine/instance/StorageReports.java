@@ -20,7 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -51,26 +51,42 @@ record StorageReports(CatalogView catalog, Definitions definitions) {
   }
 
   List<LsmIndexStatus> lsmIndexes(LsmTrees trees) {
-    List<LsmIndexStatus> found = new ArrayList<>();
-    for (Part part : parts()) {
-      if (IndexStructure.of(part.table.def()) == IndexStructure.LSM) {
-        part.table.indexes().forEach(index -> lsmIndex(trees, part, index).ifPresent(found::add));
-      }
-    }
-    return found;
+    return parts().stream()
+        .flatMap(part ->
+            ofLsmIndexes(
+                part.table,
+                index ->
+                    trees.status(
+                        part.owner, part.table.def(), index.rootPageNo(), index.indexId())))
+        .toList();
   }
 
-  private Optional<LsmIndexStatus> lsmIndex(
-      LsmTrees trees, Part part, StoredTable.StoredIndex index) {
-    try {
-      return Optional.of(
-          trees.status(part.owner, part.table.def(), index.rootPageNo(), index.indexId()));
-    } catch (EngineException e) {
-      if (definitions.has(part.table.id(), index.indexId())) {
-        throw e;
+  /** Goes by table id, which no rename or exchange changes. */
+  List<String> coldObjects(LsmTrees trees) {
+    return catalog.byId().values().stream()
+        .flatMap(table ->
+            ofLsmIndexes(
+                table,
+                index -> trees.coldObjects(table.def(), index.rootPageNo(), index.indexId())))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private <T> Stream<T> ofLsmIndexes(
+      StoredTable table, Function<StoredTable.StoredIndex, T> report) {
+    List<T> reports = new ArrayList<>();
+    if (IndexStructure.of(table.def()) == IndexStructure.LSM) {
+      for (StoredTable.StoredIndex index : table.indexes()) {
+        try {
+          reports.add(report.apply(index));
+        } catch (EngineException e) {
+          if (definitions.has(table.id(), index.indexId())) {
+            throw e;
+          }
+        }
       }
-      return Optional.empty();
     }
+    return reports.stream();
   }
 
   List<TableFile> files(FileSystem fileSystem) {

@@ -103,9 +103,20 @@ public final class KeyRangeLocks {
   }
 
   /**
-   * Grants an exported lock again. Only during startup, while no other thread changes the index.
+   * Grants an exported lock again, during startup. The index may postpone that until its first use,
+   * by which the transaction may have ended.
    */
   public void restore(LockedIndex index, KeyRangeLock range) {
+    index
+        .tree()
+        .restoreLocks(() -> {
+          if (!holder.ended()) {
+            grant(index, range);
+          }
+        });
+  }
+
+  private void grant(LockedIndex index, KeyRangeLock range) {
     int gapBits = range.bits() & LockBits.GAP;
     if (gapBits == 0) {
       try (IndexLeaf leaf = index.tree().latchLeaf(range.first())) {
@@ -152,10 +163,15 @@ public final class KeyRangeLocks {
   }
 
   private void grant(LockedIndex index, IndexLeaf leaf, int slot, int bits) {
-    PageLocks page = table.page(leaf.pageId(), index);
-    synchronized (page) {
-      page.grant(holder, slot, bits);
-      page.retireIfUnused();
+    while (true) {
+      PageLocks page = table.page(leaf.pageId(), index);
+      synchronized (page) {
+        if (!page.retired()) {
+          page.grant(holder, slot, bits);
+          page.retireIfUnused();
+          return;
+        }
+      }
     }
   }
 }

@@ -2,9 +2,11 @@ package io.polarj.engine.lsm;
 
 import io.polarj.engine.error.EngineException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
@@ -12,13 +14,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 
 /**
  * The blocks of cold extents. Each extent is one object, named by the SHA-256 of its content. An
- * object is never changed or deleted, so replicas, standbys, backups and branches can share it. It
- * is fetched whole, verified, and kept in a {@link DiskCache}. Thread-safe.
+ * object never changes, so replicas, standbys, backups and branches can share it. It is fetched
+ * whole, verified, and kept in a {@link DiskCache}. The engine deletes none: see {@link ColdUse}.
+ * Thread-safe.
  */
 public final class ColdObjects implements AutoCloseable {
+  /** The names of all objects begin with this. */
+  public static final String PREFIX = "extents/";
+
+  private static final int SALT_BYTES = 16;
+
+  private final SecureRandom salts = new SecureRandom();
   private final ColdStore store;
   private final DiskCache cache;
   private final Map<String, CompletableFuture<byte[]>> fetching = new ConcurrentHashMap<>();
@@ -40,9 +50,17 @@ public final class ColdObjects implements AutoCloseable {
     }
   }
 
-  /** Stores an object and returns its digest. */
-  byte[] put(byte[] content) {
+  /**
+   * Stores the blocks as a new object and returns its digest. A random suffix makes the name
+   * unique, so an object that has become unused stays so. {@code naming} gets the name before the
+   * upload.
+   */
+  byte[] put(byte[] blocks, Consumer<String> naming) {
+    byte[] salt = new byte[SALT_BYTES];
+    salts.nextBytes(salt);
+    byte[] content = ByteBuffer.allocate(blocks.length + SALT_BYTES).put(blocks).put(salt).array();
     byte[] digest = digest(content);
+    naming.accept(name(digest));
     try {
       store.put(name(digest), content);
     } catch (IOException e) {
@@ -109,9 +127,9 @@ public final class ColdObjects implements AutoCloseable {
     return new EngineException.ColdStoreFailure(cause);
   }
 
-  private static String name(byte[] digest) {
+  static String name(byte[] digest) {
     String hex = HexFormat.of().formatHex(digest);
-    return "extents/" + hex.substring(0, 2) + "/" + hex;
+    return PREFIX + hex.substring(0, 2) + "/" + hex;
   }
 
   private static byte[] digest(byte[] content) {

@@ -2,6 +2,7 @@ package io.polarj.engine.lsm;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The input of one compaction.
@@ -12,9 +13,12 @@ import java.util.Optional;
 record CompactionPlan(
     List<SortedRun> sources, ManifestEntry.State level, SortedRun target, SortedRun below) {
   /** A compaction that brings the tree closer to having only L2. */
-  static Optional<CompactionPlan> any(Shape shape) {
+  static Optional<CompactionPlan> any(Shape shape, Predicate<Extent> movable) {
     return shape.level0().isEmpty()
-        ? shape.level1().extents().stream().findFirst().map(extent -> ofLevel1(shape, extent))
+        ? shape.level1().extents().stream()
+            .filter(movable)
+            .findFirst()
+            .map(extent -> ofLevel1(shape, extent))
         : Optional.of(ofLevel0(shape));
   }
 

@@ -2,6 +2,7 @@ package io.polarj.engine.lsm;
 
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Decides what a tree flushes and compacts next, and when its writers must wait. Immutable. */
@@ -47,10 +48,13 @@ final class CompactionPolicy {
         || shape.level0().size() >= LEVEL0_RUNS_TO_THROTTLE;
   }
 
-  /** The most urgent compaction, if any is due. */
-  Optional<CompactionPlan> next(Shape shape) {
+  /**
+   * The most urgent compaction, if any is due. Only {@code movable} extents leave L1. In a cold
+   * tree that may take long, so L0 does not wait for it.
+   */
+  Optional<CompactionPlan> next(Shape shape, Predicate<Extent> movable) {
     long level1Bytes = shape.level1().bytes();
-    if (level0IsDue(shape) && level1Bytes <= 2 * level1Limit(shape)) {
+    if (level0IsDue(shape) && (cold || level1Bytes <= 2 * level1Limit(shape))) {
       return Optional.of(CompactionPlan.ofLevel0(shape));
     }
     Stream<Extent> candidates = shape.level1().extents().stream();
@@ -60,7 +64,9 @@ final class CompactionPolicy {
               extent -> manyTombstones(extent.info().tombstones(), extent.info().records()));
     }
     return candidates
-        .min(Comparator.comparingDouble(extent -> rewrittenPerByte(extent, shape.level2())))
+        .sorted(Comparator.comparingDouble(extent -> rewrittenPerByte(extent, shape.level2())))
+        .filter(movable)
+        .findFirst()
         .map(extent -> CompactionPlan.ofLevel1(shape, extent));
   }
 

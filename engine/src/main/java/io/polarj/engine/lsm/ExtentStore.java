@@ -4,6 +4,10 @@ import io.polarj.engine.kernel.Kernel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -26,6 +30,9 @@ final class ExtentStore {
   private final LongSupplier ids;
   private final BooleanSupplier cancelled;
 
+  /** The names of the cold objects that the manifest may list soon, by their writer. */
+  private final Map<ExtentWriter, Queue<String>> uploads = new ConcurrentHashMap<>();
+
   ExtentStore(
       TreeLocation tree, Kernel kernel, LsmHost host, LongSupplier ids, BooleanSupplier cancelled) {
     this.tree = tree;
@@ -42,9 +49,19 @@ final class ExtentStore {
   }
 
   /** Puts an extent's blocks into the cold store, and returns their digest. */
-  byte[] upload(byte[] blocks) {
+  byte[] upload(ExtentWriter writer, byte[] blocks) {
     checkNotCancelled();
-    return tree.cold().put(blocks);
+    return tree.cold()
+        .put(blocks, uploads.computeIfAbsent(writer, _ -> new ConcurrentLinkedQueue<>())::add);
+  }
+
+  /** The writer's extents are in the manifest, or discarded. */
+  void endUploads(ExtentWriter writer) {
+    uploads.remove(writer);
+  }
+
+  List<String> uploads() {
+    return uploads.values().stream().flatMap(Queue::stream).toList();
   }
 
   /**

@@ -119,7 +119,7 @@ final class ExtentWriter {
     byte[] index =
         draft.index.encode(
             filtered ? BloomFilter.of(draft.hashes.build().toArray()) : BloomFilter.NONE);
-    byte[] object = cold ? store.upload(draft.blocks.toByteArray()) : new byte[0];
+    byte[] object = cold ? store.upload(this, draft.blocks.toByteArray()) : new byte[0];
     ExtentInfo info =
         new ExtentInfo(
             run,
@@ -145,6 +145,7 @@ final class ExtentWriter {
   void commit(Consumer<List<Extent>> action) {
     action.accept(List.copyOf(written));
     written.clear();
+    store.endUploads(this);
   }
 
   /** Runs work with this writer. If it fails, the extents that were not committed are freed. */
@@ -154,6 +155,7 @@ final class ExtentWriter {
     } catch (RuntimeException e) {
       store.discard(written, e);
       written.clear();
+      store.endUploads(this);
       throw e;
     }
   }

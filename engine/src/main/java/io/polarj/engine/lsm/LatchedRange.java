@@ -16,18 +16,13 @@ final class LatchedRange implements IndexLeaf {
   private final LockLeaf leaf;
   private final LeafRecords records;
 
-  /** Takes over the latch, and releases it if the records cannot be read. */
+  /** The leaf is latched. Closing this object releases the latch. */
   LatchedRange(Levels levels, LockLeaves leaves, LockLeaf leaf) {
     this.levels = levels;
     this.leaves = leaves;
     this.leaf = leaf;
-    LeafRecords known = leaf.records == null ? null : leaf.records.get();
-    try {
-      records = known != null ? known : load();
-    } catch (RuntimeException | Error e) {
-      leaves.unlatch(leaf);
-      throw e;
-    }
+    LeafRecords known = leaf.knownRecords();
+    records = known != null ? known : load();
   }
 
   private LeafRecords load() {

@@ -36,10 +36,7 @@ final class LeafFinder {
 
   /** With {@code wholeGap}, the leaf of an absent key covers the gap around it. */
   LatchedRange forKey(byte[] key, boolean wholeGap) {
-    LatchedRange leaf =
-        open(
-            leaves.latch(
-                key, false, LockLeaf.Kind.POINT, () -> new KeyBounds(key, Keys.successor(key))));
+    LatchedRange leaf = open(latchKey(key));
     boolean absent = leaf.count() == 0;
     if (!leaf.isPoint() || (absent && !wholeGap)) {
       return leaf;
@@ -52,6 +49,12 @@ final class LeafFinder {
     int reach = crowded ? MAX_WINDOW_RECORDS / 2 : 1;
     return window(
         key, false, () -> new KeyBounds(lowFence(key, reach, null), highFence(key, reach, null)));
+  }
+
+  /** Latches the leaf that covers the key, or else a new one for that key. Reads nothing. */
+  LockLeaf latchKey(byte[] key) {
+    return leaves.latch(
+        key, false, LockLeaf.Kind.POINT, () -> new KeyBounds(key, Keys.successor(key)));
   }
 
   LatchedRange from(byte[] key, ScanAhead ahead) {
@@ -85,7 +88,12 @@ final class LeafFinder {
   }
 
   private LatchedRange open(LockLeaf leaf) {
-    return new LatchedRange(levels, leaves, leaf);
+    try {
+      return new LatchedRange(levels, leaves, leaf);
+    } catch (RuntimeException | Error e) {
+      leaves.unlatch(leaf);
+      throw e;
+    }
   }
 
   /** The windows of a scan double for as long as it uses them up. */

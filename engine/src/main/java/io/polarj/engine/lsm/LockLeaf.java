@@ -43,4 +43,9 @@ final class LockLeaf {
     this.low = low;
     this.high = high;
   }
+
+  /** The records if they are in memory, or null. The leaf is latched. */
+  LeafRecords knownRecords() {
+    return records == null ? null : records.get();
+  }
 }

@@ -49,6 +49,10 @@ final class LockLeaves {
     return points;
   }
 
+  boolean hasLocks(LockLeaf leaf) {
+    return hasLocks.test(leaf.id);
+  }
+
   synchronized int size() {
     return byId.size();
   }

@@ -1,6 +1,9 @@
 package io.polarj.engine.lsm;
 
+import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -136,6 +139,21 @@ public final class LsmMaintenance {
   /** Runs an action while no shape changes, except by an index build. */
   public <T> T paused(Supplier<T> action) {
     return coldCompactor.paused(() -> compactor.paused(() -> flusher.paused(action)));
+  }
+
+  /** The cold objects of the open trees, which include those that are being built. */
+  public List<String> coldObjects() {
+    List<String> names = new ArrayList<>();
+    for (TreeMaintenance tree : trees) {
+      try {
+        names.addAll(tree.coldObjects());
+      } catch (EngineException e) {
+        if (trees.contains(tree)) {
+          throw e;
+        }
+      }
+    }
+    return names;
   }
 
   /** The error of each thread whose work fails for some tree, by thread name. */

@@ -15,6 +15,7 @@ import io.polarj.engine.codec.KeyBounds;
 import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.function.ObjIntConsumer;
+import java.util.function.UnaryOperator;
 
 /**
  * An LSM tree as the store of an index. Writes go to a memtable, which is flushed to compressed
@@ -32,6 +33,7 @@ public final class LsmTree implements IndexStore {
   private final LeafListener locks;
   private final LockLeaves leaves;
   private final LeafFinder finder;
+  private final PostponedLocks postponedLocks = new PostponedLocks();
 
   // Null on a replica.
   private final LsmMaintenance background;
@@ -95,6 +97,7 @@ public final class LsmTree implements IndexStore {
   @Override
   public long modify(byte[] key, Modifier modifier) {
     BTree.checkKey(key);
+    postponedLocks.restore();
     try (LatchedRange leaf = finder.forKey(key, /* wholeGap= */ false)) {
       return leaf.modify(key, modifier, locks);
     }
@@ -103,6 +106,7 @@ public final class LsmTree implements IndexStore {
   /** Stores a value without reading the old one. Returns false if the key may have row locks. */
   public boolean putIfUnlocked(byte[] key, byte[] value) {
     BTree.checkKey(key);
+    postponedLocks.restore();
     LockLeaf reserved = leaves.reserve(key, Keys.successor(key));
     if (reserved == null) {
       return false;
@@ -117,6 +121,7 @@ public final class LsmTree implements IndexStore {
 
   @Override
   public int modifyAll(List<? extends KeyChange> changes) {
+    postponedLocks.restore();
     for (int next = 0; next < changes.size(); ) {
       int done = writeUnlocked(changes.subList(next, Math.min(changes.size(), next + MAX_BATCH)));
       if (done == 0) {
@@ -162,11 +167,50 @@ public final class LsmTree implements IndexStore {
     }
   }
 
+  /** The keys that only the cold store can have: see {@link SettledExtents}. */
+  @Override
+  public boolean isSettled(byte[] key) {
+    return levels.read(shape -> shape.needsColdStore(key));
+  }
+
+  /** Reads the key's neighbours only if it moves slots that are in use. */
+  @Override
+  public void revise(byte[] key, UnaryOperator<byte[]> revision) {
+    if (isSettled(key)) {
+      return;
+    }
+    LockLeaf leaf = finder.latchKey(key);
+    try {
+      byte[] current = levels.get(key);
+      byte[] wanted = revision.apply(current);
+      if (wanted == current) {
+        return;
+      }
+      boolean movesSlots = current == null || wanted == null;
+      if (leaf.knownRecords() != null || (movesSlots && leaves.hasLocks(leaf))) {
+        new LatchedRange(levels, leaves, leaf).modify(key, _ -> wanted, locks);
+      } else {
+        levels.write(key, wanted, _ -> {});
+      }
+    } finally {
+      leaves.unlatch(leaf);
+    }
+  }
+
+  @Override
+  public void restoreLocks(Runnable step) {
+    if (levels.shape().level2().hasColdExtents()) {
+      postponedLocks.add(step);
+    } else {
+      step.run();
+    }
+  }
+
   @Override
   public void removeAll(List<byte[]> ascendingKeys, RemovalTest test) {
     for (int i = 0; i < ascendingKeys.size(); i++) {
       int position = i;
-      modify(
+      revise(
           ascendingKeys.get(i),
           value -> value != null && test.removes(position, value) ? null : value);
     }
@@ -179,16 +223,19 @@ public final class LsmTree implements IndexStore {
 
   @Override
   public IndexLeaf latchLeaf(byte[] key) {
+    postponedLocks.restore();
     return finder.forKey(key, /* wholeGap= */ true);
   }
 
   @Override
   public IndexLeaf latchLeafFrom(byte[] key, ScanAhead ahead) {
+    postponedLocks.restore();
     return finder.from(key, ahead);
   }
 
   @Override
   public IndexLeaf latchLeafBelow(byte[] key, ScanAhead ahead) {
+    postponedLocks.restore();
     return finder.below(key, ahead);
   }
 

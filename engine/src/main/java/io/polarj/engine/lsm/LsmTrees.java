@@ -6,6 +6,7 @@ import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.MtrSource;
 import io.polarj.engine.mtr.TreeLatches;
 import io.polarj.engine.schema.TableDef;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -94,13 +95,20 @@ public final class LsmTrees implements AutoCloseable {
 
   /** Reads the manifest of one of the table's trees, without opening it. */
   public LsmIndexStatus status(ObjectName owner, TableDef table, int rootPageNo, long indexId) {
+    return levels(table, rootPageNo, indexId)
+        .read(shape -> ShapeStatus.of(owner, table, indexId, shape, new CompactionPolicy(sizes)));
+  }
+
+  /** Likewise, for the names of the tree's cold objects. */
+  public List<String> coldObjects(TableDef table, int rootPageNo, long indexId) {
+    return levels(table, rootPageNo, indexId).read(Shape::coldObjects);
+  }
+
+  private Levels levels(TableDef table, int rootPageNo, long indexId) {
     LsmTree tree = open.get(indexId);
-    Levels levels =
-        tree != null
-            ? tree.levels()
-            : new Levels(location(Math.toIntExact(table.id()), rootPageNo, indexId));
-    return levels.read(
-        shape -> ShapeStatus.of(owner, table, indexId, shape, new CompactionPolicy(sizes)));
+    return tree != null
+        ? tree.levels()
+        : new Levels(location(Math.toIntExact(table.id()), rootPageNo, indexId));
   }
 
   /** The values of SHOW STATUS. */

@@ -114,6 +114,15 @@ final class Shape {
     return retired;
   }
 
+  /** The names of the objects that have the blocks of live extents. */
+  List<String> coldObjects() {
+    return level2.extents().stream()
+        .map(Extent::info)
+        .filter(ExtentInfo::isCold)
+        .map(info -> ColdObjects.name(info.object()))
+        .toList();
+  }
+
   /** The highest key of any record or tombstone, or null. Reads no block. */
   byte[] highestKey() {
     Stream<byte[]> ofMemtables = memtables.stream().map(memtable -> memtable.tree().highestKey());
@@ -136,15 +145,28 @@ final class Shape {
 
   /** The key's value, or null if it is absent. */
   byte[] get(byte[] key) {
+    byte[] value = newest(key, runs);
+    return value == null || Tombstone.is(value) ? null : value;
+  }
+
+  /** Whether {@link #get} would read a cold block. */
+  boolean needsColdStore(byte[] key) {
+    return level2.hasColdExtents()
+        && level2.mayContain(key, BloomFilter.hash(key))
+        && newest(key, runs.subList(0, runs.size() - 1)) == null;
+  }
+
+  /** The key's value or tombstone in the memtables and those runs, or null. */
+  private byte[] newest(byte[] key, List<SortedRun> searched) {
     byte[] value = null;
     for (int i = 0; value == null && i < memtables.size(); i++) {
       value = memtables.get(i).tree().get(key);
     }
     int hash = value == null ? BloomFilter.hash(key) : 0;
-    for (int i = 0; value == null && i < runs.size(); i++) {
-      value = runs.get(i).get(key, hash);
+    for (int i = 0; value == null && i < searched.size(); i++) {
+      value = searched.get(i).get(key, hash);
     }
-    return value == null || Tombstone.is(value) ? null : value;
+    return value;
   }
 
   /** Whether a source other than the active memtable may have a record of the key. */

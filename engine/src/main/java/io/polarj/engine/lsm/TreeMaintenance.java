@@ -6,6 +6,7 @@ import io.polarj.engine.btree.IndexLoader;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.mtr.Mtr;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Changes the shape of one tree on the primary: switches and flushes memtables, compacts, loads and
@@ -44,6 +46,7 @@ final class TreeMaintenance {
   private final RecordFormat format;
   private final LsmSizes sizes;
   private final CompactionPolicy policy;
+  private final Predicate<Extent> movable;
   private final ExtentStore extents;
   private final AtomicLong nextId;
   private final ReentrantLock flushing = new ReentrantLock();
@@ -67,6 +70,10 @@ final class TreeMaintenance {
     this.format = format;
     this.sizes = sizes;
     this.policy = new CompactionPolicy(sizes, format.cold());
+    this.movable =
+        format.cold()
+            ? new SettledExtents(levels, value -> format.headers().clear(value, host::isSeenByAll))
+            : _ -> true;
     this.nextId = new AtomicLong(levels.shape().manifest().nextId());
     this.extents = new ExtentStore(tree, kernel, host, nextId::getAndIncrement, this::closing);
     levels.shape().memtables().forEach(Memtable::countFromSample);
@@ -114,6 +121,13 @@ final class TreeMaintenance {
   /** The shape that was read last. */
   Shape shape() {
     return levels.loadedShape();
+  }
+
+  /** Reads the uploads first, because they move into the manifest. */
+  List<String> coldObjects() {
+    List<String> names = new ArrayList<>(extents.uploads());
+    names.addAll(levels.read(Shape::coldObjects));
+    return names;
   }
 
   boolean needsFlush() {
@@ -199,14 +213,14 @@ final class TreeMaintenance {
 
   /** Runs a compaction if one is due. Returns whether it did. */
   boolean compactIfDue() {
-    return compactOnce(policy::next);
+    return compactOnce(shape -> policy.next(shape, movable));
   }
 
-  /** Empties L0 and L1. */
+  /** Empties L0, and L1 as far as it may move. */
   void compactAll() {
     boolean progress = true;
     while (progress) {
-      progress = compactOnce(CompactionPlan::any);
+      progress = compactOnce(shape -> CompactionPlan.any(shape, movable));
     }
   }
 

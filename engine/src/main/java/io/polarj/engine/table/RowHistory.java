@@ -1,6 +1,7 @@
 package io.polarj.engine.table;
 
 import io.polarj.engine.api.Row;
+import io.polarj.engine.btree.IndexStore;
 import io.polarj.engine.trx.RowChanges;
 import io.polarj.engine.trx.TransactionTable;
 import io.polarj.engine.trx.UndoRecord;
@@ -38,11 +39,16 @@ public final class RowHistory implements RowChanges {
       return;
     }
     try {
-      byte[] version = Version.checked(table.clustered().tree().get(record.key()));
+      IndexStore rows = table.clustered().tree();
+      byte[] version =
+          rows.isSettled(record.key()) ? null : Version.checked(rows.get(record.key()));
       if (version != null
           && Version.pointer(version) == rollPointer
           && Version.trx(version) == record.trxId()) {
-        if (record.kind() == UndoRecord.Kind.INSERT && inserts == Inserts.REMOVE) {
+        // A removal moves the slots of a locked range, whose other records may be cold.
+        if (record.kind() == UndoRecord.Kind.INSERT
+            && inserts == Inserts.REMOVE
+            && !table.isCold()) {
           remove(table, record.key(), version);
           return;
         }
@@ -112,12 +118,12 @@ public final class RowHistory implements RowChanges {
    */
   private static void markEntry(IndexTree index, byte[] key, long trxId) {
     byte[] marked = Version.entry(trxId, Version.DELETED);
-    index.tree().modify(key, entry -> isLive(entry) ? marked : entry);
+    index.tree().revise(key, entry -> isLive(entry) ? marked : entry);
   }
 
   private static void unmarkEntry(IndexTree index, byte[] key, long trxId) {
     byte[] live = Version.entry(trxId, 0);
-    index.tree().modify(key, entry -> isLive(entry) ? entry : live);
+    index.tree().revise(key, entry -> isLive(entry) ? entry : live);
   }
 
   private static boolean isLive(byte[] entry) {
@@ -130,7 +136,7 @@ public final class RowHistory implements RowChanges {
             ? previous
             : Version.withHeader(
                 version, record.trxId(), Version.pointer(version), Version.DELETED);
-    table.clustered().tree().put(record.key(), restored);
+    table.clustered().tree().revise(record.key(), _ -> restored);
     int change = (Version.deleted(version) ? 1 : 0) - (Version.deleted(restored) ? 1 : 0);
     table.counters().rows.add(change);
   }

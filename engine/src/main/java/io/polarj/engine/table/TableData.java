@@ -6,6 +6,7 @@ import io.polarj.engine.codec.RowLayout;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TableStorage;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -23,6 +24,7 @@ public final class TableData {
   private final List<IndexTree> secondaries;
   private final RowCodec rows;
   private final boolean hiddenKey;
+  private final boolean cold;
   private final Counters counters;
 
   /** The state that all versions of a table share. */
@@ -32,6 +34,7 @@ public final class TableData {
     final AutoIncrement autoIncrement;
     final ReentrantReadWriteLock pins = new ReentrantReadWriteLock();
     volatile boolean discarded;
+    volatile long lastSnapshot = Long.MAX_VALUE;
 
     public Counters(AutoIncrement autoIncrement) {
       this.autoIncrement = autoIncrement;
@@ -49,6 +52,7 @@ public final class TableData {
     this.secondaries = List.copyOf(secondaries);
     this.rows = new RowCodec(def.columns(), layout);
     this.hiddenKey = def.primary().columns().isEmpty();
+    this.cold = TableStorage.of(def).cold();
     this.counters = counters;
   }
 
@@ -87,6 +91,10 @@ public final class TableData {
 
   boolean hiddenKey() {
     return hiddenKey;
+  }
+
+  boolean isCold() {
+    return cold;
   }
 
   long nextRowId() {
@@ -170,6 +178,15 @@ public final class TableData {
       clustered.throttle();
       secondaries.forEach(IndexTree::throttle);
     }
+  }
+
+  /** On a standby: the table has been dropped or replaced, so later snapshots must not read it. */
+  public void droppedAfter(long lastSnapshot) {
+    counters.lastSnapshot = lastSnapshot;
+  }
+
+  boolean existsAt(long snapshot) {
+    return snapshot <= counters.lastSnapshot;
   }
 
   void requireUsable() {

@@ -129,6 +129,7 @@ final class TablePurge {
 
   /** Finds the rows that can be removed, and collects their entries. */
   private List<MarkedRow> markedRows() {
+    rowKeys.removeIf(table.clustered().tree()::isSettled);
     rowKeys.sort(Arrays::compareUnsigned);
     List<MarkedRow> rows = new ArrayList<>();
     inSteps(

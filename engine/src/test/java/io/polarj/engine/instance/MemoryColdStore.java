@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class MemoryColdStore implements ColdStore {
   final Map<String, byte[]> objects = new ConcurrentHashMap<>();
   volatile boolean down;
+  volatile Runnable afterPut = () -> {};
 
   @Override
   public void prepare() throws IOException {
@@ -21,6 +22,7 @@ final class MemoryColdStore implements ColdStore {
   public void put(String name, byte[] content) throws IOException {
     prepare();
     objects.put(name, content);
+    afterPut.run();
   }
 
   @Override
