@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.IsolationLevel;
+import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.ReadMode;
+import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.Transaction;
@@ -16,8 +19,11 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.recovery.CheckpointFile;
 import io.polarj.engine.replay.StandbyKernel;
+import io.polarj.engine.schema.Archiving;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.Partition;
+import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.pfs.file.FileStat;
@@ -44,6 +50,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -225,6 +233,70 @@ class StandbyTest {
     standby.promote();
     assertAltered(standby.primary);
     assertThat(standby.primary.check()).isEmpty();
+  }
+
+  /** The query is in the archived partition, or has yet to open it. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void runningQueryOutlastsTheArchivingOfAPartition(int firstLeaf) throws Exception {
+    source.primary.createTable(archived("sales"));
+    Accounts.run(
+        source.primary,
+        t -> {
+          Table table =
+              source
+                  .primary
+                  .openTableToWrite(t, Accounts.SCHEMA, "sales")
+                  .placedBy(row -> (int) ((Long) row[0] / 1000));
+          LongStream.range(0, 2000).forEach(id -> table.insert(t, new Object[] {id, id, null}));
+        });
+    standby.follow(source);
+    Engine reader = standby.readerAt(source.primary.durableCommitLsn());
+    long replaced =
+        Partitioning.tableIds(reader.catalog().table(Accounts.SCHEMA, "sales")).getFirst();
+    Transaction query = reader.begin(IsolationLevel.READ_COMMITTED, true);
+    Table table =
+        reader
+            .openTable(query, Accounts.SCHEMA, "sales")
+            .partitions(new int[] {firstLeaf, 1 - firstLeaf}, false);
+    try (RowCursor rows =
+        table.scan(query, table.def().primary(), KeyRange.ALL, false, false, ReadMode.SNAPSHOT)) {
+      assertThat(rows.next().getLong(0)).isEqualTo(1000L * firstLeaf);
+      assertThat(source.primary.archiver().runOnce()).isTrue();
+      source.primary.diagnostics().purgeNow();
+      assertThat(standby.readerAt(source.primary.kernel().durableLsn()).lsmIndexes()).hasSize(2);
+
+      LongStream.range(1, 2000)
+          .forEach(
+              i -> assertThat(rows.next().getLong(0)).isEqualTo((1000L * firstLeaf + i) % 2000));
+    }
+    // A newer snapshot could miss the rows that were written to the copy.
+    Transaction later = Cluster.begin(reader);
+    assertThatThrownBy(
+            () -> table.get(later, table.def().primary(), new Object[] {1L}, ReadMode.SNAPSHOT))
+        .isInstanceOf(EngineException.TableChanged.class);
+    later.commit();
+    query.commit();
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> !source.primary.kernel().spaceExists((int) replaced));
+    assertThat(standby.readerAt(source.primary.kernel().durableLsn()).status().counters())
+        .as("the table and its hot partition")
+        .containsEntry("Open_tables", 2L);
+  }
+
+  /** Three partitions, of which the first is due for archiving. */
+  private static TableDef archived(String name) {
+    Partitioning.Method method =
+        new Partitioning.Method(
+            Partitioning.Kind.RANGE, false, "id", List.of(), false, Partitioning.Listing.NAMED);
+    List<Partition> leaves =
+        Stream.of("a", "b", "c")
+            .map(leaf -> new Partition(leaf, List.of(), Map.of(), List.of(), 0))
+            .toList();
+    return Accounts.definition(name)
+        .withExtension(Partitioning.class, new Partitioning(method, leaves, null, List.of()))
+        .withExtension(Archiving.class, new Archiving(2));
   }
 
   private void alter(TableChange change) {

@@ -176,11 +176,18 @@ public final class Dictionary {
 
   /** Reads only the changed rows into the catalog. Returns the ids of the dropped tables. */
   public List<Long> publishChanges(CatalogCache catalog, long newVersion) {
+    return publishChanges(catalog, newVersion, _ -> {});
+  }
+
+  /** Also passes each dropped table to the consumer, while the catalog still has it. */
+  public List<Long> publishChanges(
+      CatalogCache catalog, long newVersion, Consumer<StoredTable> beforeDrop) {
     CatalogChange change = read(unpublished, catalog.view());
     List<Long> dropped =
         change.tables().keySet().stream()
             .filter(id -> change.tables().get(id) == null && catalog.view().byId().containsKey(id))
             .toList();
+    dropped.forEach(id -> beforeDrop.accept(catalog.view().byId().get(id)));
     catalog.publish(change, newVersion);
     unpublished = new UnpublishedChanges();
     return dropped;

@@ -72,6 +72,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   private final Dictionary dictionary;
   private final CatalogCache catalog;
   private final TableRegistry tables;
+  private final DroppedTables droppedTables;
   private final LsmTrees lsmTrees;
   private final StatisticsStore statistics;
   private final ReplicaBinlog binlog;
@@ -146,6 +147,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
             id -> new AutoIncrement(dictionary.autoIncrement(id), bound -> refuse()),
             dictionary::has,
             false);
+    droppedTables = new DroppedTables(tables, kernel, this::oldestSnapshot);
   }
 
   private static void refuse() {
@@ -180,6 +182,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
       changeBuffer.open((int) LogicalPayload.field(payload, 0));
     } else if (type == LogicalType.FILE_DROP.code()) {
       binlog.spaceDropped(LogicalPayload.spaceId(payload));
+      droppedTables.fileDropped(LogicalPayload.spaceId(payload));
     } else if (type == LogicalType.LSM_SHAPE.code()) {
       lsmTrees.shapeChanged(payload);
     } else if (type == LogicalType.TIMELINE.code()) {
@@ -215,8 +218,9 @@ public final class ReplicaEngine implements ReadOnlyEngine {
       table.prune(transactions.snapshots().oldest());
     }
     if (ready && catalogLsn != Long.MAX_VALUE) {
-      catalogUpdated(dictionary.publishChanges(catalog, kernel.appliedLsn()));
+      catalogUpdated(dictionary.publishChanges(catalog, kernel.appliedLsn(), this::beforeDrop));
     }
+    droppedTables.closeUnused();
     if (ready) {
       analyzedTables.forEach(statistics::reload);
     }
@@ -298,12 +302,15 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     return ready;
   }
 
-  private void catalogUpdated(List<Long> droppedTables) {
-    catalogLsn = Long.MAX_VALUE;
-    for (long id : droppedTables) {
-      tables.discard(id);
-      kernel.dropSpace(Math.toIntExact(id));
+  private void beforeDrop(StoredTable dropped) {
+    if (onStandby) {
+      droppedTables.retain(dropped, catalogLsn);
     }
+  }
+
+  private void catalogUpdated(List<Long> droppedIds) {
+    catalogLsn = Long.MAX_VALUE;
+    droppedIds.forEach(droppedTables::closeUnlessRetained);
   }
 
   public long appliedLsn() {

@@ -71,7 +71,7 @@ public final class PartitionedTable implements Table {
     LongFunction<EngineTable> tablesById =
         id -> {
           StoredTable leaf = catalog.byId().get(id);
-          return leaf == null ? null : tables.of(leaf);
+          return leaf == null ? tables.opened(id) : tables.of(leaf);
         };
     return new PartitionedTable(tables.of(stored), tablesById, null, true, null);
   }
@@ -100,7 +100,10 @@ public final class PartitionedTable implements Table {
     return leaves.size();
   }
 
-  /** DDL does not wait for a standby's readers, so a leaf can be gone or newer than the table. */
+  /**
+   * DDL does not wait for a standby's readers, so a leaf can be newer than the table, or dropped. A
+   * dropped one stays open for the snapshots from before.
+   */
   public EngineTable leaf(int position) {
     EngineTable table = tablesById.apply(leaves.get(position).tableId());
     if (table == null || table.def().version() > def().version()) {

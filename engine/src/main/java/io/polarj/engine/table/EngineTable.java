@@ -81,7 +81,7 @@ public final class EngineTable implements Table {
   private long snapshot(EngineTransaction transaction, IndexTree index) {
     table.requireUsable();
     long snapshot = transaction.snapshot();
-    if (snapshot < index.builtLsn()) {
+    if (snapshot < index.builtLsn() || !table.existsAt(snapshot)) {
       throw new EngineException.TableChanged(def().schema() + "." + def().name());
     }
     return snapshot;
