@@ -94,9 +94,9 @@ class DifferentialTest {
   void partitionedTablesAgreeWithTheirTwins() throws SQLException {
     try (ScratchDatabase subject = database()) {
       RangeTester tester = new RangeTester(subject, null, SEED, true);
-      Findings findings = tester.run(6 * ROUNDS);
+      Findings findings = tester.run(6 * rounds());
       assertThat(findings.all()).as("seed %d", SEED).isEmpty();
-      assertThat(findings.comparisons()).isGreaterThan(12 * ROUNDS);
+      assertThat(findings.comparisons()).isGreaterThan(12 * rounds());
       assertThat(tester.paths()).containsKeys("pruned", "range", "ref");
     }
   }

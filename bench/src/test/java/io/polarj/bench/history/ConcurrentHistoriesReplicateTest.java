@@ -3,6 +3,7 @@ package io.polarj.bench.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.bench.TestServer;
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.sql.reference.PrivateReplica;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -11,14 +12,15 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Generated histories run concurrently on PolarJ, and a MySQL replica must end with the same
- * contents. {@code -Dpolarj.seed=N} selects other ones.
+ * Generated histories run concurrently on both of PolarJ's engines, and a MySQL replica must end
+ * with the same contents. {@code -Dpolarj.seed=N} selects other ones.
  */
 @Tag("system")
 class ConcurrentHistoriesReplicateTest {
@@ -26,15 +28,23 @@ class ConcurrentHistoriesReplicateTest {
   private static final int ROUNDS = Boolean.getBoolean("polarj.campaign") ? 50 : 1;
   private static final int HISTORIES_PER_ROUND = 20;
 
+  /** Three, so that each kind of history meets both engines. */
+  private static final List<String> ENGINES =
+      Stream.of("InnoDB", "XENGINE", "InnoDB")
+          .map(name -> "&sessionVariables=default_storage_engine=" + name)
+          .toList();
+
   @Test
   void aMysqlReplicaHasTheSameContents(@TempDir Path directory) throws Exception {
     try (PrivateReplica replica = PrivateReplica.start();
-        TestServer server = new TestServer(directory).withBinlog();
+        TestServer server = new TestServer(directory).withBinlog().using(IndexStructure.LSM);
         ExecutorService threads = Executors.newCachedThreadPool()) {
       replica.follow(server.port());
       List<Sandbox> sandboxes =
-          Stream.generate(() -> new Sandbox(server.endpoint("").url() + "?user=root"))
-              .limit(HISTORIES_PER_ROUND)
+          IntStream.range(0, HISTORIES_PER_ROUND)
+              .mapToObj(i ->
+                  new Sandbox(
+                      server.endpoint("").url() + "?user=root" + ENGINES.get(i % ENGINES.size())))
               .toList();
       for (int round = 0; round < ROUNDS; round++) {
         long first = FIRST_SEED + (long) round * HISTORIES_PER_ROUND;

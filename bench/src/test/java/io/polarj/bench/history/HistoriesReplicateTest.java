@@ -3,6 +3,7 @@ package io.polarj.bench.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.bench.TestServer;
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.sql.binlog.GtidSet;
 import io.polarj.sql.reference.PrivateMysql;
 import java.nio.file.Path;
@@ -22,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs generated histories on MySQL, which PolarJ follows, which a second MySQL follows. All three
- * must have the same tables, rows and accounts after each. {@code -Dpolarj.seed=N} selects others.
+ * must have the same tables, rows and accounts after each. In the second half, PolarJ's tables are
+ * LSM trees. {@code -Dpolarj.seed=N} selects others.
  */
 @Tag("system")
 class HistoriesReplicateTest {
@@ -50,7 +52,13 @@ class HistoriesReplicateTest {
       follow(middle, first);
       follow(end, middle);
       long comparedRows = 0;
+      long lsmIndexes = 0;
       for (long seed = FIRST_SEED; seed < FIRST_SEED + HISTORIES; seed++) {
+        if (seed == FIRST_SEED + HISTORIES / 2) {
+          server.using(IndexStructure.LSM);
+          rows(middle, "STOP REPLICA");
+          rows(middle, "START REPLICA");
+        }
         rows(
             first,
             "SET GLOBAL " + SOURCE_SETTINGS.get(Math.floorMod(seed, SOURCE_SETTINGS.size())));
@@ -73,8 +81,10 @@ class HistoriesReplicateTest {
         catchUp(end, middle, name);
         assertThat(contents(end)).as("the second MySQL after " + name).isEqualTo(expected);
         comparedRows += expected.size();
+        lsmIndexes += rows(middle, "SELECT 1 FROM information_schema.XENGINE_INDEXES").size();
       }
       assertThat(comparedRows).isGreaterThan(2L * HISTORIES);
+      assertThat(lsmIndexes).isPositive();
     }
   }
 
