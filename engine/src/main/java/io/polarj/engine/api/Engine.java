@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
  * EngineException.ReadOnly} and reads from snapshots at its applied LSN. Errors are {@code
  * EngineException}s. Thread-safe.
  */
-public interface Engine extends TableStore, AutoCloseable {
+public interface Engine extends PageCache, TableStore, AutoCloseable {
   /** The lock wait timeout of the methods that take none. */
   int DEFAULT_LOCK_WAIT_SECONDS = 50;
 

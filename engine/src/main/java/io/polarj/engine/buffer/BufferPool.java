@@ -11,6 +11,7 @@ import io.polarj.platform.Invariant;
 import io.polarj.platform.memory.LazyMemory;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +104,8 @@ public final class BufferPool implements AutoCloseable {
     this.table = new PageTable(frameCount);
     this.lru = new Lru(frameCount);
     this.frames = new Frame[frameCount];
-    MemorySegment memory = LazyMemory.allocate(arena, (long) frameCount * PageLayout.PAGE_BYTES);
+    MemorySegment memory =
+        LazyMemory.allocateHuge(arena, (long) frameCount * PageLayout.PAGE_BYTES);
     for (int i = 0; i < frameCount; i++) {
       frames[i] =
           new Frame(memory.asSlice((long) i * PageLayout.PAGE_BYTES, PageLayout.PAGE_BYTES));
@@ -292,6 +294,36 @@ public final class BufferPool implements AutoCloseable {
   /** Starts loading those of the pages that are not cached. Never blocks. */
   public void prefetch(long[] pageIds) {
     readAhead.request(pageIds);
+  }
+
+  /**
+   * The cached B+tree pages without a change after that LSN, the most recently used first. Storage
+   * or the redo has each of them after a crash, which is not true of new pages and undo pages.
+   */
+  public long[] hotPages(long durableLsn) {
+    return lru.newestFirst().stream()
+        .filter(frame -> isTreePage(frame.memory) && PageBytes.lsn(frame.memory) <= durableLsn)
+        .mapToLong(frame -> frame.pageId)
+        .filter(pageId -> pageId != PageId.NONE)
+        .toArray();
+  }
+
+  private static boolean isTreePage(MemorySegment page) {
+    int type = page.get(ValueLayout.JAVA_SHORT_UNALIGNED, PageLayout.TYPE);
+    return type == PageType.BTREE_LEAF.code() || type == PageType.BTREE_INNER.code();
+  }
+
+  /** Starts loading the pages, in this order, for as long as frames are free. Never blocks. */
+  public void preload(long[] pageIds) {
+    readAhead.preload(pageIds);
+  }
+
+  boolean hasFreeFrames(int count) {
+    return freeCount.get() >= count;
+  }
+
+  boolean hasTablespace(long pageId) {
+    return tablespaces.exists(PageId.space(pageId));
   }
 
   /** How many pages a caller may prefetch ahead of their use without evicting its own. */

@@ -1,5 +1,6 @@
 package io.polarj.engine.buffer;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -67,6 +68,17 @@ final class Lru {
     if (frame.inLru) {
       unlink(frame);
     }
+  }
+
+  /** The frames, from the most to the least recently used. */
+  synchronized List<Frame> newestFirst() {
+    List<Frame> frames = new ArrayList<>(youngCount + oldCount);
+    for (Frame list : List.of(young, aged)) {
+      for (Frame at = list.lruNext; at != list; at = at.lruNext) {
+        frames.add(at);
+      }
+    }
+    return frames;
   }
 
   @SuppressWarnings("NonAtomicVolatileUpdate") // Updated under the lock.

@@ -19,6 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +35,9 @@ final class ReadAhead implements AutoCloseable {
 
   /** Reading this many unwanted pages between two wanted ones is cheaper than another request. */
   private static final int MAX_GAP_PAGES = 3;
+
+  /** A preload sorts this many pages at a time, so that the hottest still come first. */
+  private static final int PRELOAD_SORTED_PAGES = 8192;
 
   private final BufferPool pool;
   private final PageLoader loader;
@@ -72,13 +76,37 @@ final class ReadAhead implements AutoCloseable {
         missing[count++] = pageIds[i];
       }
     }
-    Arrays.sort(missing, 0, count);
-    for (int from = 0, to = 1; from < count; to++) {
-      if (to == count
-          || missing[to] - missing[to - 1] > MAX_GAP_PAGES + 1
-          || missing[to] - missing[from] >= runPages) {
-        long[] run = Arrays.copyOfRange(missing, from, to);
-        threads.execute(() -> load(run));
+    forEachRun(Arrays.copyOf(missing, count), run -> threads.execute(() -> load(run)));
+  }
+
+  /** Loads any number of pages on one thread. It evicts nothing, and ends when the pool is full. */
+  void preload(long[] pageIds) {
+    threads.execute(() -> {
+      for (int from = 0; from < pageIds.length; from += PRELOAD_SORTED_PAGES) {
+        int to = Math.min(pageIds.length, from + PRELOAD_SORTED_PAGES);
+        forEachRun(Arrays.copyOfRange(pageIds, from, to), this::loadIntoFreeFrames);
+      }
+    });
+  }
+
+  private void loadIntoFreeFrames(long[] run) {
+    try {
+      if (!threads.isShutdown() && pool.hasFreeFrames(run.length) && pool.hasTablespace(run[0])) {
+        load(run);
+      }
+    } catch (EngineException e) {
+      LOG.debug("preloading of page {} was skipped", PageId.toString(run[0]), e);
+    }
+  }
+
+  /** Sorts the array, and cuts it into runs that one request can read. */
+  private void forEachRun(long[] pageIds, Consumer<long[]> action) {
+    Arrays.sort(pageIds);
+    for (int from = 0, to = 1; from < pageIds.length; to++) {
+      if (to == pageIds.length
+          || pageIds[to] - pageIds[to - 1] > MAX_GAP_PAGES + 1
+          || pageIds[to] - pageIds[from] >= runPages) {
+        action.accept(Arrays.copyOfRange(pageIds, from, to));
         from = to;
       }
     }

@@ -5,6 +5,7 @@ import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.EngineStatus;
+import io.polarj.engine.api.HotPages;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.LockMonitor;
 import io.polarj.engine.api.LogPosition;
@@ -345,6 +346,19 @@ public final class PrimaryEngine implements Engine {
   @Override
   public List<LsmIndexStatus> lsmIndexes() {
     return storageReports().lsmIndexes(tables.lsmTrees());
+  }
+
+  @Override
+  public HotPages hotPages() {
+    long lsn = kernel.durableLsn();
+    return new HotPages(lsn, kernel.pool().hotPages(lsn));
+  }
+
+  @Override
+  public void preload(HotPages pages) {
+    if (pages.lsn() <= kernel.durableLsn()) {
+      kernel.pool().preload(pages.pageIds());
+    }
   }
 
   @Override

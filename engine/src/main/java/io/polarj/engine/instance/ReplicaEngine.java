@@ -3,6 +3,7 @@ package io.polarj.engine.instance;
 import io.polarj.engine.api.Binlog;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.EngineStatus;
+import io.polarj.engine.api.HotPages;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.LsmIndexStatus;
 import io.polarj.engine.api.MetadataLockInfo;
@@ -354,6 +355,19 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   @Override
   public List<LsmIndexStatus> lsmIndexes() {
     return new StorageReports(catalog.view(), dictionary::has).lsmIndexes(lsmTrees);
+  }
+
+  @Override
+  public HotPages hotPages() {
+    long lsn = kernel.appliedLsn();
+    return new HotPages(lsn, kernel.pool().hotPages(lsn));
+  }
+
+  @Override
+  public void preload(HotPages pages) {
+    if (pages.lsn() <= kernel.appliedLsn()) {
+      kernel.pool().preload(pages.pageIds());
+    }
   }
 
   @Override

@@ -24,6 +24,7 @@ public enum Syscall {
   CLOSE(3, 57),
   MMAP(9, 222),
   MUNMAP(11, 215),
+  MADVISE(28, 233),
   IOCTL(16, 29),
   FCNTL(72, 25),
   FTRUNCATE(77, 46),

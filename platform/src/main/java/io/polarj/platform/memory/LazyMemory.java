@@ -16,6 +16,8 @@ import java.lang.foreign.MemorySegment;
 public final class LazyMemory {
   private static final int PROT_READ_WRITE = 3;
   private static final int MAP_PRIVATE_ANONYMOUS_NORESERVE = 0x4022;
+  private static final int MADV_HUGEPAGE = 14;
+  private static final boolean LINUX = System.getProperty("os.name").equals("Linux");
 
   private LazyMemory() {}
 
@@ -24,10 +26,22 @@ public final class LazyMemory {
     if (bytes <= 0 || bytes % 4096 != 0) {
       throw new IllegalArgumentException(bytes + " bytes: not a positive multiple of 4096");
     }
-    long address = System.getProperty("os.name").equals("Linux") ? map(bytes) : -1;
+    long address = LINUX ? map(bytes) : -1;
     return address < 0
         ? arena.allocate(bytes, 4096)
         : MemorySegment.ofAddress(address).reinterpret(bytes, arena, LazyMemory::unmap);
+  }
+
+  /**
+   * As {@link #allocate}, for a large cache that fills from its start. It asks for transparent huge
+   * pages, which save page faults and TLB misses. The kernel may ignore that.
+   */
+  public static MemorySegment allocateHuge(Arena arena, long bytes) {
+    MemorySegment memory = allocate(arena, bytes);
+    if (LINUX) {
+      var _ = Syscall.MADVISE.call(memory.address(), bytes, MADV_HUGEPAGE);
+    }
+    return memory;
   }
 
   /** The address, or a negative number. */

@@ -4,6 +4,7 @@ import io.polarj.engine.api.Binlog;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.EngineStatus;
+import io.polarj.engine.api.HotPages;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.api.LsmIndexStatus;
@@ -254,6 +255,17 @@ final class LeasedEngine implements ReadOnlyEngine {
   @Override
   public FormatLevel formatLevel() {
     return instance().engine().formatLevel();
+  }
+
+  @Override
+  public HotPages hotPages() {
+    ReplicaInstance now = current.get();
+    return now == null ? HotPages.NONE : now.engine().hotPages();
+  }
+
+  @Override
+  public void preload(HotPages pages) {
+    instance().engine().preload(pages);
   }
 
   @Override

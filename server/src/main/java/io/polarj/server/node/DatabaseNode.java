@@ -63,6 +63,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   private final NodeAgent agent;
   private final VolumeGrowth growth;
   private final Reporter reporter;
+  private final HotPageFile hotPages;
   private final ScheduledExecutorService worker;
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private volatile Runnable stopLinks = () -> {};
@@ -124,6 +125,10 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("node-" + name).factory());
     reporter = new Reporter(node.loop(), polarCtrl, cluster.clusterId(), this::report);
+    hotPages =
+        new HotPageFile(
+            node.dataDirectory().resolve("hot-pages").resolve(name),
+            () -> currentServer().map(server -> server.context().services().engine()));
   }
 
   /** Creates a node, and the volume if this is node 0 of a new cluster. */
@@ -152,6 +157,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
         worker.scheduleWithFixedDelay(
             this::maintain, MAINTENANCE_MILLIS, MAINTENANCE_MILLIS, TimeUnit.MILLISECONDS);
     Await.done("starting " + name, ready, START_LIMIT);
+    hotPages.start();
   }
 
   Address sqlAddress() {
@@ -377,6 +383,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   @Override
   public void close() {
     stopping = true;
+    hotPages.close();
     if (ready.state() == Future.State.SUCCESS) {
       attempt(
           "move its clients away",
