@@ -214,6 +214,11 @@ public final class BTree implements IndexStore {
   }
 
   @Override
+  public void reviseAll(List<Revision> revisions) {
+    modifyAll(revisions);
+  }
+
+  @Override
   public void removeAll(List<byte[]> ascendingKeys, RemovalTest test) {
     new TreeBatch(tree, search, ascendingKeys).remove(test);
   }

@@ -21,6 +21,14 @@ public interface IndexStore {
     boolean removes(int position, byte[] value);
   }
 
+  /** The arguments of one {@link #revise}. */
+  record Revision(byte[] key, UnaryOperator<byte[]> function) implements KeyChange {
+    @Override
+    public byte[] apply(byte[] current) {
+      return function.apply(current);
+    }
+  }
+
   long indexId();
 
   int spaceId();
@@ -82,6 +90,11 @@ public interface IndexStore {
    */
   default void revise(byte[] key, UnaryOperator<byte[]> revision) {
     modify(key, revision::apply);
+  }
+
+  /** As {@link #revise}, for keys in ascending order. A function may be applied more than once. */
+  default void reviseAll(List<Revision> revisions) {
+    revisions.forEach(revision -> revise(revision.key(), revision.function()));
   }
 
   /** Removes those of the keys that are present and pass the test, as {@link #revise} would. */

@@ -19,11 +19,20 @@ public interface RowChanges {
     MARK
   }
 
+  /** A change that is to be undone, and the position of its undo record. */
+  record Change(UndoRecord record, long rollPointer) {
+    public byte[] key() {
+      return record.key();
+    }
+  }
+
   /**
-   * Undoes the change if the row still has the version with that roll pointer. Otherwise the change
-   * never happened or is already undone, and this does nothing.
+   * Undoes one transaction's changes of different rows of one table. It skips a change if the row
+   * has another version: the change then never happened or is already undone.
+   *
+   * @param beforeStep runs before each bounded amount of work, while no page is latched
    */
-  void undo(UndoRecord record, long rollPointer, Inserts inserts);
+  void undo(List<Change> changes, Inserts inserts, Runnable beforeStep);
 
   /**
    * Removes the records that the changes made obsolete, if they are delete-marked by a transaction

@@ -277,29 +277,37 @@ public final class Transactions {
    */
   void undoTo(UndoLease lease, long limit, RowChanges.Inserts inserts, BooleanSupplier mayAbort) {
     SpaceReserve.use(() -> {
-      for (UndoLog.Entry entry = undoLog.backward(lease.rollbackPosition(), limit);
-          entry != null && !entry.isEnd();
-          entry = undoLog.backward(entry.position(), limit)) {
+      UndoLog.Entry entry = undoLog.backward(lease.rollbackPosition(), limit);
+      while (entry != null && !entry.isEnd()) {
+        long resumePosition = entry.next();
+        UndoBatch batch = new UndoBatch();
+        while (entry != null && !entry.isEnd() && batch.add(entry)) {
+          entry = undoLog.backward(entry.position(), limit);
+        }
         try {
-          undo(entry, inserts, mayAbort);
+          batch.tables().forEach(changes -> undo(changes, inserts, mayAbort));
         } catch (RuntimeException e) {
-          lease.suspendRollback(entry.next());
+          lease.suspendRollback(resumePosition);
           throw e;
         }
       }
     });
   }
 
+  private void beforeUndoStep() {
+    if (log.closing()) {
+      throw BackgroundRollbacks.stopped();
+    }
+    undoLog.awaitSpaceToContinue();
+  }
+
   /** Undoing a record twice is harmless. */
-  private void undo(UndoLog.Entry entry, RowChanges.Inserts inserts, BooleanSupplier mayAbort) {
+  private void undo(
+      List<RowChanges.Change> changes, RowChanges.Inserts inserts, BooleanSupplier mayAbort) {
     long begin = System.nanoTime();
-    while (entry.isRowChange()) {
-      if (log.closing()) {
-        throw BackgroundRollbacks.stopped();
-      }
+    while (true) {
       try {
-        undoLog.awaitSpaceToContinue();
-        rowChanges.undo(entry.record(), entry.position(), inserts);
+        rowChanges.undo(changes, inserts, this::beforeUndoStep);
         return;
       } catch (EngineException.NoSpace e) {
         if (System.nanoTime() - begin >= MIN_SPACE_WAIT_NANOS && mayAbort.getAsBoolean()) {

@@ -29,7 +29,6 @@ import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.table.RowHistory;
 import io.polarj.engine.trx.Purge;
 import io.polarj.engine.trx.RowChanges;
-import io.polarj.engine.trx.UndoRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -151,6 +150,14 @@ class BulkWriteTest {
     assertThat(update / ROWS).isLessThan(70);
     assertThat(delete / ROWS).isLessThan(110);
     assertThat(insert / ROWS).isLessThan(450);
+  }
+
+  @Test
+  void aRollbackLogsEachLeafOnce() {
+    Transaction writer = begin(engine);
+    long forward = redoOf(() -> change(writer, ROWS, BulkWriteTest::negateN).finish());
+    assertThat(redoOf(writer::rollback)).isLessThan(forward / 2);
+    run(engine, this::assertOriginalRows);
   }
 
   @Test
@@ -379,7 +386,7 @@ class BulkWriteTest {
     private int batches;
 
     @Override
-    public void undo(UndoRecord record, long rollPointer, Inserts inserts) {
+    public void undo(List<Change> changes, Inserts inserts, Runnable beforeStep) {
       throw new AssertionError("purge undoes nothing");
     }
 

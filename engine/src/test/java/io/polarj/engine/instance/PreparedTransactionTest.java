@@ -20,7 +20,6 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.trx.RowChanges;
-import io.polarj.engine.trx.UndoRecord;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
@@ -113,7 +112,7 @@ class PreparedTransactionTest {
         .rowChanges(
             new RowChanges() {
               @Override
-              public void undo(UndoRecord record, long position, Inserts inserts) {
+              public void undo(List<Change> changes, Inserts inserts, Runnable beforeStep) {
                 engine.kernel().waitDurable(engine.kernel().newestLsn());
                 throw new EngineException.StorageFailure("power loss", null);
               }
