@@ -28,7 +28,8 @@ public final class Backends {
     return primaryWaitNanos;
   }
 
-  public synchronized void update(TopologyView view) {
+  /** Only one thread may call this. */
+  public void update(TopologyView view) {
     Appointment next = view.topology().appointment();
     if (appointment != null && next.term() < appointment.term()) {
       return; // PolarCtrl has lost its database and is relearning the topology.
