@@ -6,6 +6,7 @@ import io.polarj.engine.api.BinlogEvent;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.TableDef;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.IntFunction;
 
@@ -33,9 +34,13 @@ public final class RowEvents {
   private final Layout layout;
   private final EventBody images = new EventBody();
 
+  /** Null if the table has a primary key. */
+  private final KeylessUpdates keyless;
+
   public RowEvents(TableDef table, Transaction transaction) {
     this.transaction = transaction;
     layout = LAYOUTS.get(table);
+    keyless = table.hasPrimaryKey() ? null : new KeylessUpdates(table, layout.update);
   }
 
   private static Layout layout(TableDef table) {
@@ -71,8 +76,11 @@ public final class RowEvents {
   public void updated(Row before, Object[] after) {
     images.clear();
     image(before::get);
+    int oldBytes = images.length();
     image(column -> after[column]);
-    transaction.logRow(layout.tableMap, layout.update, images.view());
+    ByteBuffer both = images.view();
+    transaction.logRow(
+        layout.tableMap, keyless == null ? layout.update : keyless.eventFor(both, oldBytes), both);
   }
 
   public void deleted(Row row) {
