@@ -5,6 +5,7 @@ import io.polarj.sql.ast.LoadData;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
@@ -28,6 +29,10 @@ public final class FieldReader {
   private final String lineEnd;
   private final IntPredicate leadByte;
   private final int maxFieldBytes;
+
+  /** The bytes that can begin a delimiter, an escape or a character that may contain one. */
+  private final boolean[] special = new boolean[256];
+
   private final byte[] buffer;
   private int position;
   private int limit;
@@ -55,6 +60,14 @@ public final class FieldReader {
           case BIG5, GBK, GB18030, EUCKR -> b -> b >= 0x81;
           default -> _ -> false;
         };
+    for (int value = 0x80; value < special.length; value++) {
+      special[value] = leadByte.test(value);
+    }
+    for (String delimiter : List.of(format.fieldEnd(), lineEnd, format.quote(), format.escape())) {
+      if (!delimiter.isEmpty()) {
+        special[delimiter.charAt(0) & 0xff] = true;
+      }
+    }
   }
 
   /**
@@ -103,7 +116,7 @@ public final class FieldReader {
       if (length > maxFieldBytes) {
         return Result.TOO_LARGE;
       }
-      if (readEscape()) {
+      if (copyOrdinaryBytes() || readEscape()) {
         continue;
       }
       if (quoted && accept(format.quote())) {
@@ -116,6 +129,9 @@ public final class FieldReader {
       } else {
         copyCharacter();
       }
+    }
+    if (length > maxFieldBytes) {
+      return Result.TOO_LARGE;
     }
     if (quoted) {
       restoreOpeningQuote();
@@ -169,6 +185,22 @@ public final class FieldReader {
           default -> escaped;
         });
     return true;
+  }
+
+  /** Copies the buffered bytes up to the next special one, and returns whether there were any. */
+  private boolean copyOrdinaryBytes() {
+    int end = position;
+    while (end < limit && !special[buffer[end] & 0xff]) {
+      end++;
+    }
+    int count = end - position;
+    if (length + count > field.length) {
+      field = Arrays.copyOf(field, length + Math.max(count, length / 2));
+    }
+    System.arraycopy(buffer, position, field, length, count);
+    length += count;
+    position = end;
+    return count > 0;
   }
 
   private void copyCharacter() throws IOException {

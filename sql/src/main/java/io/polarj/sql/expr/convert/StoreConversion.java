@@ -1,6 +1,7 @@
 package io.polarj.sql.expr.convert;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.primitives.Longs;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
@@ -205,6 +206,12 @@ public final class StoreConversion {
   private Object integer(Object value, int bits) {
     if (value instanceof Long number && fits(number, bits)) {
       return number;
+    }
+    if (value instanceof String || value instanceof byte[]) {
+      Long parsed = Longs.tryParse(Values.toText(value));
+      if (parsed != null && fits(parsed, bits)) {
+        return parsed;
+      }
     }
     BigInteger whole = whole(TemporalConversion.rounded(value, 0, session));
     BigInteger min =
