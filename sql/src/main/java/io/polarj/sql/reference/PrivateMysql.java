@@ -43,6 +43,9 @@ public final class PrivateMysql implements AutoCloseable {
           "--innodb-flush-method=nosync",
           "--innodb-use-native-aio=OFF");
 
+  /** Initialized and never started. Its files remain until the JVM exits. */
+  private static PrivateMysql emptyServer;
+
   private final int port;
   private final List<String> extraOptions;
   private final Path directory;
@@ -114,9 +117,36 @@ public final class PrivateMysql implements AutoCloseable {
   public void restart() throws IOException {
     kill();
     deleteRecursively(directory.resolve("data"));
+    Path empty = emptyServer().directory;
+    try (Stream<Path> paths = Files.walk(empty.resolve("data"))) {
+      for (Path path : paths.toList()) {
+        Files.copy(path, directory.resolve(empty.relativize(path)));
+      }
+    }
+    serve();
+  }
+
+  /** Initializing takes several times as long as starting, so all servers copy one's files. */
+  private static synchronized PrivateMysql emptyServer() throws IOException {
+    if (emptyServer == null) {
+      PrivateMysql server = new PrivateMysql(0, List.of());
+      server.launch("--initialize-insecure");
+      server.await(() -> !server.process.isAlive() && server.process.exitValue() == 0);
+      Files.delete(server.directory.resolve("data/auto.cnf")); // Each copy needs its own UUID.
+      emptyServer = server;
+    }
+    return emptyServer;
+  }
+
+  /** Shuts the server down, and starts it again with its data. */
+  public void shutDownAndStart() throws IOException {
+    process.destroy();
+    await(() -> !process.isAlive());
+    serve();
+  }
+
+  private void serve() throws IOException {
     Files.writeString(logFile(), "");
-    launch("--initialize-insecure");
-    await(() -> !process.isAlive() && process.exitValue() == 0);
     launch("--port=" + port);
     // The log proves that this process owns the port. A successful connection would not.
     await(() -> log().contains("ready for connections"));
