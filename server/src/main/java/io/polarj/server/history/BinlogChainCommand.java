@@ -13,6 +13,8 @@ import io.polarj.sql.reference.PrivateMysql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -132,11 +134,15 @@ public final class BinlogChainCommand implements Callable<Integer> {
   }
 
   private void awaitMark(int replica, long mark) {
-    Waits.until(
-        () ->
-            "replication has stalled; PolarJ reports '%s', and the second MySQL '%s'"
-                .formatted(BinlogLoad.replicaError(port), BinlogLoad.replicaError(replica)),
-        () -> BinlogLoad.hasMark(replica, mark));
+    try (Connection connection = BinlogLoad.connect(replica)) {
+      Waits.until(
+          () ->
+              "replication has stalled; PolarJ reports '%s', and the second MySQL '%s'"
+                  .formatted(BinlogLoad.replicaError(port), BinlogLoad.replicaError(replica)),
+          () -> BinlogLoad.hasMark(connection, mark));
+    } catch (SQLException e) {
+      throw new StartException("cannot reach the second MySQL: " + e.getMessage(), e);
+    }
   }
 
   private void migrate(String... arguments) {

@@ -1,6 +1,7 @@
 package io.polarj.server.history;
 
 import io.polarj.server.config.StartException;
+import io.polarj.sql.error.SqlError;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -119,13 +120,18 @@ final class BinlogLoad implements AutoCloseable {
     return number;
   }
 
-  static boolean hasMark(int port, long number) {
-    return !query(
-                port,
-                "SELECT 1 n FROM information_schema.tables WHERE table_schema = 'chain' AND table_name = 'marks'",
-                "n")
-            .isEmpty()
-        && !query(port, "SELECT n FROM chain.marks WHERE n = " + number, "n").isEmpty();
+  /** The table is missing until the initial copy has reached the server. */
+  static boolean hasMark(Connection server, long number) {
+    try (Statement statement = server.createStatement();
+        ResultSet rows = statement.executeQuery("SELECT n FROM chain.marks WHERE n = " + number)) {
+      return rows.next();
+    } catch (SQLException e) {
+      if (e.getErrorCode() != SqlError.NO_SUCH_TABLE.code()
+          && e.getErrorCode() != SqlError.BAD_DB.code()) {
+        throw new StartException("the second MySQL reports: " + e.getMessage(), e);
+      }
+      return false;
+    }
   }
 
   /** A count and a checksum for each table. */
@@ -174,7 +180,7 @@ final class BinlogLoad implements AutoCloseable {
     }
   }
 
-  private static Connection connect(int port) throws SQLException {
+  static Connection connect(int port) throws SQLException {
     return DriverManager.getConnection(
         "jdbc:mariadb://127.0.0.1:" + port + "/?user=root&socketTimeout=" + Waits.LIMIT.toMillis());
   }
