@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.polarj.server.PolarJ;
 import io.polarj.server.cluster.JavaCommand;
 import io.polarj.sql.reference.PrivateMysql;
+import io.polarj.sql.reference.PrivateReplica;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -320,6 +321,25 @@ class FollowMysqlTest {
   }
 
   @Test
+  void waitingForGtidsAnswersAsMysqlDoes() {
+    run(port, "STOP REPLICA");
+    run(source, "INSERT INTO d.log VALUES (1)");
+    String gtids = Client.quote(Servers.end(source).gtids().toString());
+    String wait = "SELECT WAIT_FOR_EXECUTED_GTID_SET(%s)";
+    assertThat(value(port, wait.formatted(gtids + ", 0.01"))).isEqualTo("1");
+    run(port, "START REPLICA");
+    assertThat(value(port, wait.formatted(gtids))).isEqualTo("0");
+    assertThat(column(port, "SELECT n FROM d.log")).containsExactly("1");
+    for (String arguments : List.of("''", "@@gtid_executed, 0")) {
+      assertEqual(wait.formatted(arguments));
+    }
+    for (String arguments : List.of("NULL", "'x'", "'', -1", "'', NULL", "")) {
+      String query = wait.formatted(arguments);
+      assertThat(error(port, query)).isPositive().as(query).isEqualTo(error(source, query));
+    }
+  }
+
+  @Test
   void copyOfTheDatabaseFollowsOnlyOnRequest() throws IOException {
     node.restartAs("branch");
     run(source, "INSERT INTO d.log VALUES (1)");
@@ -395,9 +415,8 @@ class FollowMysqlTest {
         "SELECT MD5(b) FROM d.big UNION ALL SELECT CONCAT(COUNT(*), ' ', SUM(n * n)) FROM d.log");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"OFF", "ON"})
-  void transactionLargerThanTheHeapApplies(String compression) throws Exception {
+  @Test
+  void transactionLargerThanTheHeapAppliesAndReachesAConsumer() throws Exception {
     int heapMiB = 48;
     run(port, "STOP REPLICA");
     List<String> command =
@@ -426,18 +445,50 @@ class FollowMysqlTest {
                   .substring(5));
       run(source, "DROP DATABASE d");
       followFromNow(smallPort, source);
-      run(
-          source,
-          "SET binlog_transaction_compression = " + compression,
-          "CREATE DATABASE d",
-          "CREATE TABLE d.t (id INT PRIMARY KEY, b MEDIUMBLOB)",
-          "INSERT INTO d.t WITH RECURSIVE r (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM r WHERE n < 1000) SELECT n, REPEAT('x', 60000) FROM r");
+      run(source, "CREATE DATABASE d", "CREATE TABLE d.t (b MEDIUMBLOB)");
+      for (String compression : List.of("OFF", "ON")) {
+        run(
+            source,
+            "SET binlog_transaction_compression = " + compression,
+            "INSERT INTO d.t WITH RECURSIVE r (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM r WHERE n < 1000) SELECT REPEAT('x', 60000) FROM r");
+      }
       Servers.catchUp(smallPort, source);
-      assertThat(Long.parseLong(value(smallPort, "SELECT SUM(LENGTH(b)) FROM d.t")))
-          .isEqualTo(60_000_000)
-          .isGreaterThan((long) heapMiB << 20);
+      long bytes = Long.parseLong(value(smallPort, "SELECT SUM(LENGTH(b)) FROM d.t"));
+      assertThat(bytes / 2).isEqualTo(60_000_000).isGreaterThan((long) heapMiB << 20);
+      assertThat(downloadedLogBytes(smallPort)).isGreaterThan(bytes);
     } finally {
       small.destroyForcibly().waitFor();
     }
+  }
+
+  /** Copies the log with mysqlbinlog. Each copied file must have the size that the server lists. */
+  private long downloadedLogBytes(int server) throws Exception {
+    run(server, "FLUSH BINARY LOGS");
+    Process download =
+        new ProcessBuilder(
+                PrivateReplica.program("mysqlbinlog").toString(),
+                "--no-defaults",
+                "-h127.0.0.1",
+                "-P" + server,
+                "-uroot",
+                "--read-from-remote-server",
+                "--raw",
+                "--to-last-log",
+                "--verify-binlog-checksum",
+                "binlog.000001")
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .start();
+    assertThat(download.inputReader().lines()).isEmpty();
+    assertThat(download.waitFor()).isZero();
+    long bytes = 0;
+    try (Client client = TestNode.connect(server)) {
+      for (Map<String, String> file : client.query("SHOW BINARY LOGS")) {
+        assertThat(directory.resolve(file.get("Log_name")))
+            .hasSize(Long.parseLong(file.get("File_size")));
+        bytes += Long.parseLong(file.get("File_size"));
+      }
+    }
+    return bytes;
   }
 }

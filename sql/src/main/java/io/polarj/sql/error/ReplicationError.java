@@ -7,6 +7,7 @@ public enum ReplicationError implements ErrorCode {
       1200,
       "HY000",
       "The server is not configured as replica; fix with CHANGE REPLICATION SOURCE TO"),
+  CONNECT_TO_SOURCE(1218, "08S01", "Error connecting to source: %s"),
   BAD_REPLICA_UNTIL_COND(
       1277, "HY000", "Incorrect parameter or combination of parameters for START REPLICA UNTIL"),
   REPLICA_INCIDENT(
@@ -20,6 +21,7 @@ public enum ReplicationError implements ErrorCode {
       1776,
       "HY000",
       "Parameters SOURCE_LOG_FILE and SOURCE_LOG_POS cannot be set when SOURCE_AUTO_POSITION is active."),
+  GTID_MODE_OFF(3062, "HY000", "Cannot %s when GTID_MODE = OFF."),
   REPLICA_MUST_STOP(
       3081,
       "HY000",

@@ -34,6 +34,7 @@ final class References {
           "UUID",
           "UUID_SHORT",
           "SLEEP",
+          "WAIT_FOR_EXECUTED_GTID_SET",
           "LAST_INSERT_ID",
           "ROW_COUNT",
           "@",

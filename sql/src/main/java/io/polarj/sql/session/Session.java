@@ -16,6 +16,7 @@ import io.polarj.sql.account.Account;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.account.Resource;
+import io.polarj.sql.binlog.GtidSet;
 import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.monitor.Explainable;
@@ -195,6 +196,11 @@ public final class Session implements SessionContext, Client {
   @Override
   public void waitedForRowLock(long nanos) {
     statistics.addLockWait(nanos);
+  }
+
+  @Override
+  public Optional<GtidSet> executedGtids() {
+    return binlog.executed();
   }
 
   public SessionBinlog binlog() {

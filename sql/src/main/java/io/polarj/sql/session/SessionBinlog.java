@@ -5,6 +5,7 @@ import io.polarj.engine.api.BinlogFile;
 import io.polarj.engine.api.Transaction;
 import io.polarj.sql.account.Privilege;
 import io.polarj.sql.binlog.GtidSet;
+import io.polarj.sql.binlog.ReplicationTable;
 import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.variable.BinlogVariables;
@@ -14,6 +15,8 @@ import io.polarj.sql.variable.Variables;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A session's view of the binary log. Other threads may call {@link #replica} and {@link #process}.
@@ -46,6 +49,18 @@ public final class SessionBinlog {
     }
     Duration timeout = Duration.ofSeconds(session.variable(Variables.INNODB_LOCK_WAIT_TIMEOUT));
     return log().awaitPosition(snapshot, timeout, session::checkInterrupted);
+  }
+
+  /** See {@link SessionContext#executedGtids}. */
+  Optional<GtidSet> executed() {
+    Stream<GtidSet> own =
+        log().knownFiles().reversed().stream()
+            .limit(1)
+            .map(end -> GtidSet.ofCounts(end.executed()));
+    Stream<GtidSet> applied =
+        new ReplicationTable(session.services().engine())
+            .position().map(at -> GtidSet.parse(at.gtids())).stream();
+    return Stream.concat(own, applied).reduce(GtidSet::plus);
   }
 
   /** Gives a variable of the log its value. Only with {@code exact} does this wait for the log. */

@@ -9,10 +9,12 @@ import io.polarj.engine.temporary.TemporaryTables;
 import io.polarj.sql.account.Account;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Privileges;
+import io.polarj.sql.binlog.GtidSet;
 import io.polarj.sql.variable.VariableScope;
 import io.polarj.sql.variable.Variables;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -104,6 +106,12 @@ public interface SessionContext extends EvalSettings, StatementEffects, DdlSessi
 
   /** Part of the {@link #planKey}. */
   ReadLocking readLocking();
+
+  /**
+   * The transactions of the binary log and those applied from a source. Empty if the database has
+   * neither a log nor a source.
+   */
+  Optional<GtidSet> executedGtids();
 
   /** The sessions of this node. */
   SessionRegistry sessions();
