@@ -66,8 +66,17 @@ final class Client implements AutoCloseable {
 
   /** Runs a statement that is silent for as long as it takes, such as an index build. */
   void executeLong(String sql) {
+    withoutTimeout(() -> execute(sql));
+  }
+
+  /** Like {@link #executeLong}, for a statement that returns rows. */
+  void scanLong(String sql, RowHandler handler) {
+    withoutTimeout(() -> scan(sql, handler));
+  }
+
+  private void withoutTimeout(Runnable work) {
     timeout(Duration.ofDays(7));
-    execute(sql);
+    work.run();
     timeout(TIMEOUT);
   }
 

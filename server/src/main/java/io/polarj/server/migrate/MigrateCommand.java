@@ -126,7 +126,8 @@ public final class MigrateCommand implements Callable<Integer> {
             source,
             databases.stream().distinct().toList(),
             noAccounts ? null : List.of(),
-            List.of());
+            List.of(),
+            null);
     int count = threads.count();
     String password = Objects.requireNonNullElse(servers.password(), "");
     return withTarget(

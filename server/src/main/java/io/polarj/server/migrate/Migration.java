@@ -1,9 +1,12 @@
 package io.polarj.server.migrate;
 
+import com.google.common.collect.RangeSet;
 import io.polarj.server.config.StartException;
 import io.polarj.server.migrate.MigrationState.Phase;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -11,16 +14,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks the source, copies it from one snapshot, and starts replication at that snapshot. Each
- * attempt begins by removing what an unfinished one has left, whether that was in this process or
- * in an earlier one. Single use.
+ * Checks the source, copies it from one snapshot, and starts replication at that snapshot. An
+ * attempt continues an unfinished one, whether that was in this process or in an earlier one. If
+ * that is impossible, it removes the incomplete copy first. Single use.
  */
 final class Migration {
-  /** A definition on the source is no longer the one that was copied. */
-  private static final class SchemaChanged extends RuntimeException {
+  /** The rows that were copied so far cannot be kept. */
+  private static final class CopyOutdated extends RuntimeException {
     private static final long serialVersionUID = 1L;
+
+    CopyOutdated(String reason) {
+      super(reason);
+    }
   }
 
+  private static final String SCHEMA_CHANGED = "a definition has changed on the source";
   private static final int MAX_ATTEMPTS = 5;
 
   /** The errors with which a table, a column or a snapshot disappears under a reader. */
@@ -48,7 +56,7 @@ final class Migration {
       return;
     }
     if (state.phase() == Phase.FOLLOWING
-        || (state.phase() == Phase.COPYING && !isSame(state.plan()))) {
+        || (state.phase() == Phase.COPYING && (checkOnly || !isSame(state.plan())))) {
       throw new StartException(
           "a migration from "
               + state.plan().source()
@@ -63,24 +71,38 @@ final class Migration {
       try {
         attempt(checkOnly);
         return;
-      } catch (ServerError | SchemaChanged e) {
-        boolean ddl =
-            !(e instanceof ServerError error)
-                || (error.ofSource() && CONCURRENT_DDL.contains(error.code()));
-        String reason =
-            ddl ? "a definition has changed on the source" : ((ServerError) e).describe();
-        if (attempt == MAX_ATTEMPTS || !(ddl || ((ServerError) e).temporary())) {
-          throw new StartException(
-              "the copy has failed: "
-                  + reason
-                  + "; run the command again, or `polarj migrate cancel`",
-              e);
+      } catch (ServerError e) {
+        if (e.ofSource() && CONCURRENT_DDL.contains(e.code())) {
+          discardRows(attempt, SCHEMA_CHANGED, e);
+        } else if (e.temporary() && attempt < MAX_ATTEMPTS) {
+          output.accept("the copy was interrupted: " + e.describe());
+        } else {
+          throw failure(e.describe(), e);
         }
-        output.accept("starting the copy again: " + reason);
-        target.close();
-        target.retries().call(ServerError::temporary, this::connectToSource, () -> {}).close();
+      } catch (CopyOutdated e) {
+        discardRows(attempt, e.getMessage(), e);
       }
+      target.close();
+      target.retries().call(ServerError::temporary, this::connectToSource, () -> {}).close();
     }
+  }
+
+  /** Makes the next attempt start from nothing. */
+  private void discardRows(int attempt, String reason, RuntimeException cause) {
+    MigrationState state = MigrationState.of(target);
+    if (state.phase() == Phase.COPYING) {
+      target.execute(state.plan().withCopied(null).store(Phase.COPYING));
+    }
+    if (attempt == MAX_ATTEMPTS) {
+      throw failure(reason, cause);
+    }
+    output.accept("starting the copy again: " + reason);
+  }
+
+  private static StartException failure(String reason, RuntimeException cause) {
+    return new StartException(
+        "the copy has failed: " + reason + "; run the command again, or `polarj migrate cancel`",
+        cause);
   }
 
   private boolean isSame(Plan other) {
@@ -96,7 +118,7 @@ final class Migration {
   static void undo(Target target, Plan plan) {
     target.call(session -> {
       session.execute("STOP REPLICA");
-      session.execute(plan.store(Phase.COPYING));
+      session.execute(plan.withCopied(null).store(Phase.COPYING));
       plan.databases()
           .forEach(name -> session.execute("DROP DATABASE IF EXISTS " + Client.name(name)));
       plan.replaced().forEach(session::execute);
@@ -109,6 +131,11 @@ final class Migration {
   private void attempt(boolean checkOnly) {
     MigrationState state = MigrationState.of(target);
     if (state.phase() == Phase.COPYING) {
+      Plan plan = state.plan().withSource(request.source());
+      if (plan.copied() != null && (plan.accounts() == null) == (request.accounts() == null)) {
+        resume(plan);
+        return;
+      }
       output.accept("removing the incomplete copy");
       undo(target, state.plan());
     }
@@ -132,6 +159,18 @@ final class Migration {
         return;
       }
       copyRows(source, plan, definitions, tables);
+    }
+  }
+
+  private void resume(Plan plan) {
+    output.accept("resuming the copy");
+    target.execute(plan.source().changeStatement(password));
+    try (Client source = connectToSource()) {
+      copyRows(
+          source,
+          plan,
+          Definition.readAll(source, plan.databases()),
+          SourceTable.readAll(source, plan.databases()));
     }
   }
 
@@ -175,7 +214,8 @@ final class Migration {
                         .query("SHOW CREATE DATABASE " + Client.name(name))
                         .getFirst()
                         .get("Create Database"))
-                .toList());
+                .toList(),
+            null);
     session.execute(
         plan.databases().stream()
             .map(Client::name)
@@ -220,21 +260,33 @@ final class Migration {
     try (Snapshot snapshot = new Snapshot(this::connectToSource, tables, threads)) {
       List<Definition> expected = definitions.stream().map(Definition::withoutCounter).toList();
       if (!currentDefinitions(source).equals(expected)) {
-        throw new SchemaChanged();
+        throw new CopyOutdated(SCHEMA_CHANGED);
       }
       position = snapshot.position();
-      output.accept("copying " + tables.size() + " tables from the snapshot at " + position);
-      rows = new RowCopy(target, output).run(snapshot, tables, definitions);
+      RowCopy copy = new RowCopy(target, plan, snapshot, definitions, output);
+      rows =
+          plan.copied() == null ? copy.start(tables) : copy.resume(tables, changesUpTo(position));
       // A snapshot does not cover definitions: after a RENAME it shows another table's rows.
       if (!Set.copyOf(currentDefinitions(source))
           .containsAll(
               expected.stream().filter(each -> each.kind() == Definition.Kind.TABLE).toList())) {
-        throw new SchemaChanged();
+        throw new CopyOutdated(SCHEMA_CHANGED);
       }
     }
     output.accept("copied %,d rows in %.1f s".formatted(rows, (System.nanoTime() - start) / 1e9));
     target.execute(position.startStatements().toArray(String[]::new));
-    follow(plan.store(Phase.FOLLOWING));
+    follow(plan.withCopied(null).store(Phase.FOLLOWING));
+  }
+
+  private Map<String, RangeSet<BigInteger>> changesUpTo(BinlogPosition position) {
+    if (!position.includes(MigrationState.of(target).applied())) {
+      throw new CopyOutdated("the source has lost transactions that were copied");
+    }
+    try {
+      return CopyProgress.changes(target.client(), position);
+    } catch (ServerError e) {
+      throw e.temporary() ? e : new CopyOutdated(e.getMessage());
+    }
   }
 
   private List<Definition> currentDefinitions(Client source) {

@@ -1,5 +1,9 @@
 package io.polarj.server.migrate;
 
+import com.google.common.collect.ImmutableRangeSet;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
@@ -10,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
@@ -66,22 +71,54 @@ record SourceTable(
     }
   }
 
-  /** The rows that satisfy a condition on the key. An empty condition stands for all. */
-  record Chunk(SourceTable table, String condition) {
+  /** The rows with these keys. A table without a {@link #key} has only the chunk of all keys. */
+  record Chunk(SourceTable table, RangeSet<BigInteger> keys) {
+    boolean isWholeTable() {
+      return keys.encloses(ALL_KEYS);
+    }
+
     String from() {
-      return " FROM " + table.qualifiedName() + (condition.isEmpty() ? "" : " WHERE " + condition);
+      return " FROM "
+          + table.qualifiedName()
+          + (isWholeTable() ? "" : " WHERE " + condition(MAX_CHUNK_RANGES));
+    }
+
+    private String condition(int maxRanges) {
+      return keys.asRanges().stream()
+          .limit(maxRanges)
+          .map(this::condition)
+          .collect(Collectors.joining(" OR "));
+    }
+
+    private String condition(Range<BigInteger> range) {
+      String column = Client.name(table.key());
+      BigInteger first = range.lowerEndpoint();
+      BigInteger last = range.upperEndpoint().subtract(BigInteger.ONE);
+      if (first.equals(ALL_KEYS.lowerEndpoint())) {
+        return column + " <= " + last;
+      }
+      return range.upperEndpoint().equals(ALL_KEYS.upperEndpoint())
+          ? column + " >= " + first
+          : column + " BETWEEN " + first + " AND " + last;
     }
 
     @Override
     public String toString() {
-      return table + (condition.isEmpty() ? "" : " where " + condition);
+      return table
+          + (isWholeTable() ? "" : " where " + condition(1))
+          + (keys.asRanges().size() > 1 ? " OR ..." : "");
     }
   }
+
+  /** Covers signed and unsigned keys. Every range of keys excludes its upper end. */
+  static final Range<BigInteger> ALL_KEYS =
+      Range.closedOpen(BigInteger.valueOf(Long.MIN_VALUE), BigInteger.ONE.shiftLeft(Long.SIZE));
 
   /** Makes a session return text as it is stored. */
   static final String UNCONVERTED_RESULTS = "SET character_set_results = NULL";
 
   private static final long CHUNK_ROWS = 50_000;
+  private static final int MAX_CHUNK_RANGES = 200;
 
   /** The largest tables come first, so that none is left to one thread at the end. */
   static List<SourceTable> readAll(Client server, List<String> databases) {
@@ -123,11 +160,29 @@ record SourceTable(
     return tables;
   }
 
-  /** Ranges that together cover every possible key. */
+  /** Chunks that together cover every possible key. */
   List<Chunk> chunks(Client source) {
+    return chunks(source, ImmutableRangeSet.of(ALL_KEYS));
+  }
+
+  /** Chunks that together cover the given keys. */
+  List<Chunk> chunks(Client source, RangeSet<BigInteger> keys) {
+    List<Chunk> chunks = new ArrayList<>();
+    BigInteger first = ALL_KEYS.lowerEndpoint();
+    for (BigInteger end : Iterables.concat(bounds(source), List.of(ALL_KEYS.upperEndpoint()))) {
+      Iterables.partition(
+              keys.subRangeSet(Range.closedOpen(first, end)).asRanges(), MAX_CHUNK_RANGES)
+          .forEach(ranges -> chunks.add(new Chunk(this, ImmutableRangeSet.copyOf(ranges))));
+      first = end;
+    }
+    return chunks;
+  }
+
+  /** The keys that divide the table into parts of about equal width. */
+  private List<BigInteger> bounds(Client source) {
     long count = estimatedRows / CHUNK_ROWS;
     if (key == null || count < 2) {
-      return List.of(new Chunk(this, ""));
+      return List.of();
     }
     String column = Client.name(key);
     Map<String, String> ends =
@@ -138,20 +193,11 @@ record SourceTable(
             .getFirst();
     BigInteger low = new BigInteger(ends.get("low"));
     BigInteger span = new BigInteger(ends.get("high")).subtract(low);
-    List<Chunk> chunks = new ArrayList<>();
-    String above = "";
-    for (BigInteger bound :
-        LongStream.range(1, count)
-            .mapToObj(i ->
-                low.add(span.multiply(BigInteger.valueOf(i)).divide(BigInteger.valueOf(count))))
-            .distinct()
-            .toList()) {
-      chunks.add(
-          new Chunk(this, (above.isEmpty() ? "" : above + " AND ") + column + " <= " + bound));
-      above = column + " > " + bound;
-    }
-    chunks.add(new Chunk(this, above));
-    return chunks;
+    return LongStream.range(1, count)
+        .mapToObj(
+            i -> low.add(span.multiply(BigInteger.valueOf(i)).divide(BigInteger.valueOf(count))))
+        .distinct()
+        .toList();
   }
 
   String qualifiedName() {

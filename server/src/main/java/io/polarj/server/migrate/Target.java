@@ -78,11 +78,16 @@ final class Target implements AutoCloseable {
         error -> !error.ofSource() && error.temporary(), () -> work.apply(client()), this::close);
   }
 
-  void execute(String... statements) {
+  /** Like {@link #call}, for work without a result. */
+  void run(Consumer<Client> work) {
     call(session -> {
-      Arrays.stream(statements).forEach(session::execute);
+      work.accept(session);
       return null;
     });
+  }
+
+  void execute(String... statements) {
+    run(session -> Arrays.stream(statements).forEach(session::execute));
   }
 
   @Override

@@ -44,14 +44,22 @@ class MigrateTest {
     mysql = PrivateMysql.startWithBinlog(1);
     source = mysql.port();
     script(source, "schema");
+    // The statistics overstate the rows, so that a small table is copied in several parts.
     run(
         source,
         "CREATE DATABASE large",
-        "CREATE TABLE large.keyed (id INT PRIMARY KEY, n INT, KEY (n))",
+        "CREATE TABLE large.keyed (id INT PRIMARY KEY, n INT, KEY (n)) STATS_AUTO_RECALC = 0",
         "SET cte_max_recursion_depth = 200000",
-        "INSERT INTO large.keyed WITH RECURSIVE r (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM r WHERE n < 120000) SELECT n, n % 7 FROM r",
+        "INSERT INTO large.keyed WITH RECURSIVE r (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM r WHERE n < 12000) SELECT n, n % 7 FROM r",
         "CREATE TABLE large.plain AS SELECT n FROM large.keyed LIMIT 1000",
-        "ANALYZE TABLE large.keyed");
+        "ANALYZE TABLE large.plain",
+        "UPDATE mysql.innodb_table_stats SET n_rows = 200000 WHERE table_name = 'keyed'",
+        "FLUSH TABLE large.keyed");
+    assertThat(
+            value(
+                source,
+                "SELECT table_rows FROM information_schema.tables WHERE table_name = 'keyed'"))
+        .isEqualTo("200000");
   }
 
   @AfterAll
@@ -97,6 +105,7 @@ class MigrateTest {
   void movesFromMariadb() throws Exception {
     try (PrivateMariadb mariadb = new PrivateMariadb(directory.resolve("mariadb"))) {
       script(mariadb.port(), "schema");
+      resumeAfterKills(mariadb.port());
       assertThat(migrate(port, from(mariadb.port(), "shop", "--source-tls=REQUIRED")).failed())
           .containsIgnoringCase("ssl");
       moveShop(
@@ -273,6 +282,77 @@ class MigrateTest {
     };
   }
 
+  private static StringWriter killedAt(String text) {
+    return when(
+        text,
+        () -> {
+          throw new StartException("killed");
+        });
+  }
+
+  @Test
+  void copyResumesAfterTheCommandIsKilled() {
+    resumeAfterKills(source);
+  }
+
+  /** Each run but the last is killed when its rows are complete, and the source then changes. */
+  private void resumeAfterKills(int from) {
+    MovingTables tables = new MovingTables(from);
+    String[] arguments = from(from, MovingTables.DATABASE, "--no-accounts");
+    for (int run = 0; run < MovingTables.ROUNDS; run++) {
+      assertThat(migrate(port, killedAt(" rows in "), arguments).failed())
+          .contains("killed")
+          .doesNotContain("starting the copy again");
+      tables.change();
+    }
+    assertThat(migrate(port, arguments).done())
+        .contains("resuming")
+        .doesNotContain("starting the copy again");
+    assertThat(migrate(port, "verify").done()).contains("equal");
+    migrate(port, "cancel").done();
+  }
+
+  @Test
+  void copyResumesAfterARestartOfTheSource() throws Exception {
+    MovingTables tables = new MovingTables(source);
+    CompletableFuture<Client> locked = new CompletableFuture<>();
+    StringWriter out =
+        when(
+            "from the snapshot",
+            () -> {
+              Client holder = TestNode.connect(port);
+              holder.execute("LOCK TABLES moving.second_last READ");
+              locked.complete(holder);
+            });
+    CompletableFuture<Servers.Result> copy =
+        CompletableFuture.supplyAsync(
+            () -> migrate(port, out, from(source, "large,moving", "--threads=1")));
+    try (Client _ = locked.join()) {
+      Servers.await(() ->
+          !column(
+                  port,
+                  "SELECT 1 FROM performance_schema.processlist WHERE info LIKE 'LOAD%second_last%'")
+              .isEmpty());
+      run(
+          source,
+          "UPDATE large.keyed SET n = -1 WHERE id % 100 = 0",
+          "INSERT INTO moving.last VALUES (1)");
+      tables.change();
+      mysql.shutDownAndStart();
+    }
+    String printed = copy.join().done();
+    assertThat(printed).contains("resuming the copy").doesNotContain("starting the copy again");
+    assertThat(printed)
+        .as("the 120 changed rows of 12,000, and the small tables")
+        .containsPattern("copied \\d{3} rows in");
+    assertThat(migrate(port, "verify").done()).contains("equal");
+    assertThat(
+            column(
+                port,
+                "SELECT index_name FROM information_schema.statistics WHERE table_name = 'keyed'"))
+        .contains("n");
+  }
+
   @Test
   void copyContinuesAfterACrashOfPolarj() throws Exception {
     // The lock keeps the second table from being copied before the crash.
@@ -303,24 +383,29 @@ class MigrateTest {
   }
 
   @Test
-  void copyStartsAgainWhenItsSnapshotIsLost() throws IOException {
+  void incompleteCopyIsResumedOrStartedAgain() throws IOException {
     try (Relay relay = new Relay(source)) {
-      StringWriter killed =
-          when(
-              "from the snapshot",
-              () -> {
-                throw new StartException("killed");
-              });
-      assertThat(migrate(port, killed, from(relay.port(), "odd `name")).failed())
+      assertThat(
+              migrate(port, killedAt("from the snapshot"), from(relay.port(), "odd `name"))
+                  .failed())
           .contains("killed");
       assertThat(migrate(port, "status").done()).contains("copying");
       assertThat(migrate(port, "finish").failed()).contains("incomplete");
       assertThat(error(port, "START REPLICA")).isEqualTo(1593);
+      assertThat(migrate(port, from(relay.port(), "odd `name", "--check")).failed())
+          .contains("in progress");
+      run(
+          source,
+          "RENAME TABLE `odd ``name`.`a b` TO `odd ``name`.c, `odd ``name`.c TO `odd ``name`.`a b`");
 
       assertThat(
               migrate(port, when("from the snapshot", relay::cut), from(relay.port(), "odd `name"))
                   .done())
-          .contains("removing the incomplete copy", "starting the copy again: the source");
+          .contains(
+              "a definition has changed",
+              "removing the incomplete copy",
+              "the copy was interrupted: the source",
+              "resuming the copy");
       relay.cut();
       run(source, "UPDATE `odd ``name`.`a b` SET `c d` = 'cut'");
       assertThat(migrate(port, "verify").done()).contains("equal");

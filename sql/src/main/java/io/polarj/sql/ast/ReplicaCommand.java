@@ -63,6 +63,9 @@ public sealed interface ReplicaCommand extends Statement.Command {
   /** MIGRATION CHECK: logs in to the source, as replication will. */
   record CheckSource() implements ReplicaCommand {}
 
+  /** MIGRATION CHANGES UNTIL: the rows that the source has changed since the stored position. */
+  record ShowChanges(Start end) implements ReplicaCommand {}
+
   /** MIGRATION STATUS. */
   record ShowMigration() implements ReplicaCommand {}
 }

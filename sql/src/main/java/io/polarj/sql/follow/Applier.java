@@ -49,8 +49,7 @@ final class Applier {
   private final RowApplier rows;
   private final DdlApplier ddl;
   private final Map<Long, TableMap> tables = new HashMap<>();
-  private String file;
-  private long offset;
+  private final StreamPosition stream;
   private Group group;
 
   /** For error messages: the table or the statement that is being applied. */
@@ -66,8 +65,7 @@ final class Applier {
     batch.advance(start.withServer(progress.server().identity()), 0);
     rows = new RowApplier(engine, session);
     ddl = new DdlApplier(engine, session, channel, progress.server());
-    file = start.file();
-    offset = start.offset();
+    stream = new StreamPosition(start);
   }
 
   /** Returns when {@code until} holds. Throws a {@link Failure} after committing what it can. */
@@ -119,30 +117,20 @@ final class Applier {
         + "after "
         + batch.position()
         + " (the event ends at "
-        + offset
+        + stream.offset()
         + ")";
   }
 
   private void receive(Event event) {
+    stream.advance(event);
     if (event.kind() == Event.Kind.ROTATE) {
       // A source that has crashed can leave a transaction unfinished at the end of a file.
       abandonGroup();
-      file = event.nextFile();
-      offset = event.nextOffset();
     } else {
-      advanceOffset(event);
       handle(event);
     }
     if (group == null) {
-      batch.advance(batch.position().advancedTo(file, offset), 0);
-    }
-  }
-
-  /** A header holds 32 bits of the offset, and one transaction can make a file larger. */
-  private void advanceOffset(Event event) {
-    long end = (offset & ~0xffff_ffffL) | event.endOffset();
-    if (event.endOffset() != 0) {
-      offset = Math.max(offset, end < offset - Integer.MAX_VALUE ? end + (1L << 32) : end);
+      batch.advance(batch.position().advancedTo(stream), 0);
     }
   }
 
@@ -199,7 +187,7 @@ final class Applier {
 
   private void end() {
     GtidEvent gtid = group().gtid;
-    SourcePosition position = batch.position().advancedTo(file, offset);
+    SourcePosition position = batch.position().advancedTo(stream);
     if (gtid.source() != null) {
       position = position.withGtids(position.gtids().plus(gtid.source(), gtid.number()));
     }

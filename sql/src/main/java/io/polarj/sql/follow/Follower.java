@@ -104,6 +104,10 @@ public final class Follower implements ReplicaControl {
       throw EngineErrors.readOnly(null, engine.server().primaryAddress());
     }
     session.requireNoReadLock();
+    if (command instanceof ReplicaCommand.ShowChanges show) {
+      FollowerStatus.sendChanges(scanChanges(show.end(), session), sink);
+      return;
+    }
     synchronized (statements) {
       switch (command) {
         case ReplicaCommand.ChangeSource change -> changeSource(change.options());
@@ -116,7 +120,8 @@ public final class Follower implements ReplicaControl {
         case ReplicaCommand.AttachToMigration _ -> session.replicating(true);
         case ReplicaCommand.CheckSource _ -> checkSource(session);
         case ReplicaCommand.SetMigration set -> setMigration(set);
-        case ReplicaCommand.ShowMigration _ -> throw new IllegalArgumentException("returns rows");
+        case ReplicaCommand.ShowMigration _, ReplicaCommand.ShowChanges _ ->
+            throw new IllegalArgumentException("returns rows");
       }
     }
     sink.ok(0, 0, "");
@@ -158,14 +163,42 @@ public final class Follower implements ReplicaControl {
       session.note(ReplicationError.REPLICA_WAS_RUNNING);
       return;
     }
-    GtidSet gtids = start.gtids() == null ? null : GtidSet.parse(start.gtids());
+    Predicate<SourcePosition> done = condition(start);
     // As in MySQL, a condition does not survive a restart, so replication must not either.
     save(channel.withRunning(start.equals(ReplicaCommand.Start.UNLIMITED), identity));
     until = start;
-    launch(at ->
+    launch(done);
+  }
+
+  private static Predicate<SourcePosition> condition(ReplicaCommand.Start until) {
+    GtidSet gtids = until.gtids() == null ? null : GtidSet.parse(until.gtids());
+    return at ->
         gtids != null
             ? at.gtids().containsAll(gtids)
-            : start.file() != null && at.reaches(start.file(), start.offset()));
+            : until.file() != null && at.reaches(until.file(), until.offset());
+  }
+
+  /** Error 1218 means that another attempt can succeed. */
+  private ChangedKeys scanChanges(ReplicaCommand.Start end, Session session) {
+    if (running()) {
+      throw ReplicationError.REPLICA_MUST_STOP.with();
+    }
+    if (!channel.hasSource()) {
+      throw ReplicationError.BAD_REPLICA.with();
+    }
+    Predicate<SourcePosition> reached = condition(end);
+    SourcePosition from = position();
+    try (SourceConnection connection = new SourceConnection(channel)) {
+      SourceConnection.Server source = connection.logIn(services.clock());
+      source.requireUsable(channel, from);
+      return new ChangeScan(engine, session, channel, source).run(connection, from, reached);
+    } catch (IOException e) {
+      Failure failure = Failure.ofSource(channel, true, e);
+      throw (failure.temporary()
+              ? ReplicationError.CONNECT_TO_SOURCE
+              : ReplicationError.SOURCE_FATAL_ERROR_READING_BINLOG)
+          .with(failure.getMessage());
+    }
   }
 
   /** The applier stops before the write, so that a full volume cannot keep it running. */

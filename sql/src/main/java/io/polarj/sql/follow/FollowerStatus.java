@@ -10,13 +10,14 @@ import io.polarj.sql.result.ResultSink;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The rows of SHOW REPLICA STATUS and MIGRATION STATUS. */
+/** The rows of SHOW REPLICA STATUS, MIGRATION STATUS and MIGRATION CHANGES. */
 final class FollowerStatus {
   private static final DateTimeFormatter ERROR_TIME =
       DateTimeFormatter.ofPattern("yyMMdd HH:mm:ss").withZone(ZoneOffset.UTC);
@@ -93,9 +94,26 @@ final class FollowerStatus {
     row.put("Source_Password", channel.text(Option.PASSWORD));
     row.put("Changes", String.valueOf(progress.changes()));
     row.put("Lag_Millis", Objects.toString(progress.lagMillis(), null));
-    ColumnType text = new ColumnType(TypeKind.LONGTEXT, false, 0, 0, Collation.DEFAULT, List.of());
-    sink.columns(row.keySet().stream().map(name -> ResultColumn.of(name, text)).toList());
+    sendColumns(row.keySet(), sink);
     sink.row(row.values().toArray());
     sink.end();
+  }
+
+  static void sendChanges(ChangedKeys changed, ResultSink sink) {
+    sendColumns(List.of("Database", "Table", "First_key", "Last_key"), sink);
+    changed.forEach((table, first, last) ->
+        sink.row(
+            new Object[] {
+              table.schema(),
+              table.table(),
+              Objects.toString(first, null),
+              Objects.toString(last, null)
+            }));
+    sink.end();
+  }
+
+  private static void sendColumns(Collection<String> names, ResultSink sink) {
+    ColumnType text = new ColumnType(TypeKind.LONGTEXT, false, 0, 0, Collation.DEFAULT, List.of());
+    sink.columns(names.stream().map(name -> ResultColumn.of(name, text)).toList());
   }
 }

@@ -1,7 +1,6 @@
 package io.polarj.sql.follow;
 
 import io.polarj.sql.ast.ReplicaCommand.Option;
-import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.lex.StatementLimits;
@@ -179,35 +178,16 @@ final class FollowerThread {
   }
 
   private void connect(SourceConnection connection, Session session, EventQueue events) {
-    long ownId = (Long) session.systemVariable("server_id");
-    String ownUuid = (String) session.systemVariable("server_uuid");
     try {
       SourceConnection.Server source = connection.logIn(services.clock());
       progress.loggedIn(source);
       source.requireOtherThan(session);
-      requireUsable(source);
-      connection.requestDump(progress.position(), ownId, ownUuid);
+      source.requireUsable(channel, progress.position());
+      connection.requestDump(progress.position(), session, false);
       events.put(connection.next());
       progress.receiving();
     } catch (IOException | RuntimeException e) {
       throw Failure.ofSource(channel, false, e);
-    }
-  }
-
-  private void requireUsable(SourceConnection.Server source) {
-    String known = progress.position().server();
-
-    if (channel.on(Option.AUTO_POSITION) && source.mariadb()) {
-      throw ReplicationError.REPLICA_FATAL_ERROR.with(
-          "MariaDB is followed by file and position, not with SOURCE_AUTO_POSITION");
-    }
-    if (!channel.on(Option.AUTO_POSITION) && !known.isEmpty() && !known.equals(source.identity())) {
-      throw ReplicationError.REPLICA_FATAL_ERROR.with(
-          "the position belongs to "
-              + known
-              + ", but the source is now "
-              + source.identity()
-              + "; set SOURCE_LOG_FILE and SOURCE_LOG_POS");
     }
   }
 

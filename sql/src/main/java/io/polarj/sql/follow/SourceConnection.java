@@ -8,7 +8,6 @@ import com.github.shyiko.mysql.binlog.network.protocol.GreetingPacket;
 import com.github.shyiko.mysql.binlog.network.protocol.Packet;
 import com.github.shyiko.mysql.binlog.network.protocol.PacketChannel;
 import com.github.shyiko.mysql.binlog.network.protocol.ResultSetRowPacket;
-import com.github.shyiko.mysql.binlog.network.protocol.command.DumpBinaryLogCommand;
 import com.github.shyiko.mysql.binlog.network.protocol.command.QueryCommand;
 import com.github.shyiko.mysql.binlog.network.protocol.command.SSLRequestCommand;
 import io.polarj.platform.clock.Clock;
@@ -27,6 +26,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 
@@ -50,6 +50,23 @@ final class SourceConnection implements AutoCloseable {
       }
     }
 
+    void requireUsable(Channel channel, SourcePosition from) {
+      String known = from.server();
+
+      if (channel.on(Option.AUTO_POSITION) && mariadb) {
+        throw ReplicationError.REPLICA_FATAL_ERROR.with(
+            "MariaDB is followed by file and position, not with SOURCE_AUTO_POSITION");
+      }
+      if (!channel.on(Option.AUTO_POSITION) && !known.isEmpty() && !known.equals(identity())) {
+        throw ReplicationError.REPLICA_FATAL_ERROR.with(
+            "the position belongs to "
+                + known
+                + ", but the source is now "
+                + identity()
+                + "; set SOURCE_LOG_FILE and SOURCE_LOG_POS");
+      }
+    }
+
     String identity() {
       return mariadb ? "server_id " + id : uuid;
     }
@@ -59,8 +76,10 @@ final class SourceConnection implements AutoCloseable {
   private static final int BUFFER_BYTES = 64 << 10;
   private static final byte ERROR = (byte) 0xff;
   private static final byte END = (byte) 0xfe;
+  private static final byte COM_BINLOG_DUMP = 0x12;
   private static final byte COM_REGISTER_SLAVE = 0x15;
   private static final byte COM_BINLOG_DUMP_GTID = 0x1e;
+  private static final short NON_BLOCKING = 1;
   private static final short THROUGH_GTID = 4;
 
   private final Channel channel;
@@ -123,8 +142,11 @@ final class SourceConnection implements AutoCloseable {
         zone.equals(ZoneOffset.UTC) ? "+00:00" : zone.getId());
   }
 
-  /** Asks for the transactions after the position. */
-  void requestDump(SourcePosition from, long replicaId, String replicaUuid) throws IOException {
+  /** Asks for the transactions after the position. A {@code finite} dump ends with the log. */
+  void requestDump(SourcePosition from, Session replica, boolean finite) throws IOException {
+    long replicaId = (Long) replica.systemVariable("server_id");
+    Object replicaUuid = replica.systemVariable("server_uuid");
+    short flags = finite ? NON_BLOCKING : 0;
     // The applier can be busy with one ALTER TABLE for hours, and there is no relay log.
     execute(
         ("SET @master_binlog_checksum = @@global.binlog_checksum, @master_heartbeat_period = %s,"
@@ -138,7 +160,7 @@ final class SourceConnection implements AutoCloseable {
       byte[] gtids = from.gtids().encode();
       packets.write(() ->
           command(COM_BINLOG_DUMP_GTID, 22 + gtids.length)
-              .putShort(THROUGH_GTID)
+              .putShort((short) (flags | THROUGH_GTID))
               .putInt((int) replicaId)
               .putInt(0)
               .putLong(SourcePosition.FIRST_OFFSET)
@@ -146,7 +168,14 @@ final class SourceConnection implements AutoCloseable {
               .put(gtids)
               .array());
     } else {
-      packets.write(new DumpBinaryLogCommand(replicaId, from.file(), from.offset()));
+      byte[] file = from.file().getBytes(StandardCharsets.UTF_8);
+      packets.write(() ->
+          command(COM_BINLOG_DUMP, 10 + file.length)
+              .putInt((int) from.offset())
+              .putShort(flags)
+              .putInt((int) replicaId)
+              .put(file)
+              .array());
     }
     socket.setSoTimeout(Math.toIntExact(channel.timeout().toMillis()));
     stream = new BufferedInputStream(packets.getInputStream(), BUFFER_BYTES);
@@ -157,6 +186,15 @@ final class SourceConnection implements AutoCloseable {
   }
 
   Event next() throws IOException {
+    Event event = nextOrEnd();
+    if (event == null) {
+      throw new EOFException("the source has ended the stream");
+    }
+    return event;
+  }
+
+  /** Returns null at the end of a finite dump. */
+  Event nextOrEnd() throws IOException {
     byte[] packet = readFrame();
     if (packet.length == Packet.MAX_LENGTH) {
       ByteArrayOutputStream joined = new ByteArrayOutputStream();
@@ -168,10 +206,7 @@ final class SourceConnection implements AutoCloseable {
       }
       packet = joined.toByteArray();
     }
-    if (checked(packet)[0] == END) {
-      throw new EOFException("the source has ended the stream");
-    }
-    return verifier.verify(packet, 1);
+    return checked(packet)[0] == END ? null : verifier.verify(packet, 1);
   }
 
   private byte[] readFrame() throws IOException {

@@ -21,8 +21,8 @@ record SourcePosition(String file, long offset, GtidSet gtids, String server, St
     return new SourcePosition(newFile, Math.max(FIRST_OFFSET, newOffset), gtids, "", "");
   }
 
-  SourcePosition advancedTo(String newFile, long newOffset) {
-    return new SourcePosition(newFile, newOffset, gtids, server, ddl);
+  SourcePosition advancedTo(StreamPosition stream) {
+    return new SourcePosition(stream.file(), stream.offset(), gtids, server, ddl);
   }
 
   SourcePosition withGtids(GtidSet value) {

@@ -131,12 +131,13 @@ final class ReplicaParser {
 
   private ReplicaCommand start() {
     skipThreads();
-    if (!tokens.accept("UNTIL")) {
-      return onChannel(ReplicaCommand.Start.UNLIMITED);
-    }
+    return onChannel(tokens.accept("UNTIL") ? until() : ReplicaCommand.Start.UNLIMITED);
+  }
+
+  private ReplicaCommand.Start until() {
     if (tokens.accept("SQL_AFTER_GTIDS")) {
       tokens.expectSymbol("=");
-      return onChannel(new ReplicaCommand.Start(null, 0, string()));
+      return new ReplicaCommand.Start(null, 0, string());
     }
     if (!PREFIX.matcher(tokens.peek().text().toUpperCase(Locale.ROOT)).find()) {
       throw SqlError.NOT_SUPPORTED_YET.with("UNTIL " + tokens.peek().text());
@@ -148,9 +149,8 @@ final class ReplicaParser {
     if (!options.keySet().equals(Set.of(Option.LOG_FILE, Option.LOG_POS))) {
       throw ReplicationError.BAD_REPLICA_UNTIL_COND.with();
     }
-    return onChannel(
-        new ReplicaCommand.Start(
-            options.get(Option.LOG_FILE), Long.parseLong(options.get(Option.LOG_POS)), null));
+    return new ReplicaCommand.Start(
+        options.get(Option.LOG_FILE), Long.parseLong(options.get(Option.LOG_POS)), null);
   }
 
   private ReplicaCommand stop() {
@@ -178,6 +178,9 @@ final class ReplicaParser {
     }
     if (tokens.accept("CHECK")) {
       return new ReplicaCommand.CheckSource();
+    }
+    if (tokens.acceptAll("CHANGES", "UNTIL")) {
+      return new ReplicaCommand.ShowChanges(until());
     }
     if (tokens.accept("STATUS")) {
       return new ReplicaCommand.ShowMigration();
