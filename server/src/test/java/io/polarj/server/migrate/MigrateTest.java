@@ -103,14 +103,16 @@ class MigrateTest {
 
   @Test
   void movesFromMariadb() throws Exception {
-    try (PrivateMariadb mariadb = new PrivateMariadb(directory.resolve("mariadb"))) {
+    Path certificates = Path.of(value(source, "SELECT @@datadir"));
+    try (PrivateMariadb mariadb = new PrivateMariadb(directory.resolve("mariadb"), certificates);
+        Relay plain = new Relay(mariadb.port())) {
       script(mariadb.port(), "schema");
       resumeAfterKills(mariadb.port());
-      assertThat(migrate(port, from(mariadb.port(), "shop", "--source-tls=REQUIRED")).failed())
+      assertThat(migrate(port, from(plain.port(), "shop", "--source-tls=REQUIRED")).failed())
           .containsIgnoringCase("ssl");
       moveShop(
           mariadb.port(),
-          "--source-tls=PREFERRED",
+          "--source-ca=" + certificates.resolve("ca.pem"),
           "DO 0",
           "SET binlog_row_image = MINIMAL, binlog_alter_two_phase = ON",
           "SET binlog_row_image = NOBLOB, GLOBAL log_bin_compress = ON, GLOBAL log_bin_compress_min_len = 10");

@@ -19,7 +19,8 @@ final class PrivateMariadb implements AutoCloseable {
   private final Process process;
   private final int port;
 
-  PrivateMariadb(Path directory) throws IOException, InterruptedException {
+  /** {@code certificates} has the files that MySQL generates for TLS. */
+  PrivateMariadb(Path directory, Path certificates) throws IOException, InterruptedException {
     assumeTrue(Files.isExecutable(SERVER), "mariadbd is not installed");
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = free.getLocalPort();
@@ -57,6 +58,8 @@ final class PrivateMariadb implements AutoCloseable {
             "--log-bin=binlog",
             "--binlog-format=ROW",
             "--server-id=1",
+            "--ssl-cert=" + certificates.resolve("server-cert.pem"),
+            "--ssl-key=" + certificates.resolve("server-key.pem"),
             "--character-set-server=utf8mb4");
     Servers.await(() -> read(log).contains("ready for connections") || !process.isAlive());
     assertThat(process.isAlive()).as(() -> read(log)).isTrue();
