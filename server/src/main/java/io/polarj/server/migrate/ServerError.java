@@ -12,6 +12,9 @@ final class ServerError extends RuntimeException {
   /** Shutdown, lock timeout, deadlock, not the primary, interrupted, and killed connections. */
   private static final Set<Integer> PASSING = Set.of(1053, 1205, 1213, 1290, 1317, 1927, 3169);
 
+  /** PolarJ's engine has stopped, and a restart or failover follows. It has no code of its own. */
+  private static final String STORAGE_FAILURE = "Storage failure: ";
+
   private final boolean ofSource;
   private final int code;
   private final boolean temporary;
@@ -23,7 +26,9 @@ final class ServerError extends RuntimeException {
     this.ofSource = ofSource;
     code = cause.getErrorCode();
     temporary =
-        PASSING.contains(code) || Objects.toString(cause.getSQLState(), "").startsWith("08");
+        PASSING.contains(code)
+            || getMessage().startsWith(STORAGE_FAILURE)
+            || Objects.toString(cause.getSQLState(), "").startsWith("08");
   }
 
   boolean ofSource() {
