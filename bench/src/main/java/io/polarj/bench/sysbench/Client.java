@@ -11,6 +11,7 @@ import java.sql.Statement;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -139,6 +140,16 @@ final class Client implements TimedRun.Client {
             + "', '"
             + DigitText.pad(random)
             + "')");
+    counts.statement(OltpStatement.Kind.WRITE);
+  }
+
+  void insertRandom(int table, int rows) throws SQLException {
+    StringJoiner sql =
+        new StringJoiner("),(", "INSERT INTO " + tables.name(table + 1) + " VALUES (", ")");
+    for (int row = 0; row < rows; row++) {
+      sql.add(Tables.spreadRow(random.nextLong(Long.MAX_VALUE), random));
+    }
+    text.executeUpdate(sql.toString());
     counts.statement(OltpStatement.Kind.WRITE);
   }
 

@@ -58,8 +58,16 @@ enum OltpTest {
     void transaction(Client client) throws SQLException {
       client.delete(client.anyTable(), client.anyId());
     }
+  },
+  /** Not one of sysbench's. Both indexes of a spread table get keys at random places. */
+  RANDOM_INSERT {
+    @Override
+    void transaction(Client client) throws SQLException {
+      client.insertRandom(client.anyTable(), RANDOM_ROWS);
+    }
   };
 
+  private static final int RANDOM_ROWS = 10;
   private static final int POINT_SELECTS = 10;
 
   abstract void transaction(Client client) throws SQLException;

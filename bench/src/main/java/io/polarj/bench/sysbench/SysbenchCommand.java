@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "sysbench's OLTP tests over JDBC: the tables, statements and counts of sysbench 1.0.",
       "Tests: oltp_point_select oltp_read_only oltp_read_write oltp_write_only",
-      "oltp_update_index oltp_update_non_index oltp_insert oltp_delete"
+      "oltp_update_index oltp_update_non_index oltp_insert oltp_delete random_insert"
     })
 public final class SysbenchCommand implements Callable<Integer> {
   private enum Action {

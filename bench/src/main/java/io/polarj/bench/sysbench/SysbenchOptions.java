@@ -50,7 +50,8 @@ public final class SysbenchOptions {
         new Tables(
             arguments.atLeast(1, tables, "--tables"),
             arguments.between(1, 1_000_000_000, tableSize, "--table-size"),
-            arguments.choice(Distribution.class, distribution, "--rand-type"));
+            arguments.choice(Distribution.class, distribution, "--rand-type"),
+            test == OltpTest.RANDOM_INSERT);
     return new SysbenchWorkload(test, dataset, arguments.atLeast(1, rangeSize, "--range-size"));
   }
 }

@@ -20,6 +20,9 @@ record SysbenchWorkload(OltpTest test, Tables dataset, int rangeSize) implements
 
   @Override
   public String description() {
+    if (dataset.spread()) {
+      return "%d table(s) of %d rows, random keys".formatted(dataset.count(), dataset.rows());
+    }
     String distribution = dataset.distribution().name().toLowerCase(Locale.ROOT);
     return "%d table(s) of %d rows, %s distribution, ranges of %d rows"
         .formatted(dataset.count(), dataset.rows(), distribution, rangeSize);

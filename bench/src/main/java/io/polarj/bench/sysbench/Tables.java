@@ -13,11 +13,20 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
-/** The tables {@code sbtest1} ... {@code sbtestN}. */
-record Tables(int count, int rows, Distribution distribution) implements Dataset {
+/**
+ * The tables {@code sbtest1} ... {@code sbtestN}.
+ *
+ * @param spread whether they are {@code sbspread1} and so on instead, whose keys are spread evenly
+ *     over all positive values, so that a random key belongs between two rows
+ */
+record Tables(int count, int rows, Distribution distribution, boolean spread) implements Dataset {
   @Override
   public List<String> tables() {
-    return IntStream.rangeClosed(1, count).mapToObj(table -> "sbtest" + table).toList();
+    return IntStream.rangeClosed(1, count).mapToObj(this::name).toList();
+  }
+
+  String name(int table) {
+    return (spread ? "sbspread" : "sbtest") + table;
   }
 
   @Override
@@ -38,30 +47,49 @@ record Tables(int count, int rows, Distribution distribution) implements Dataset
       throws SQLException {
     try (Connection connection = endpoint.connect();
         Statement statement = connection.createStatement()) {
-      out.println("Creating table 'sbtest" + table + "'...");
-      statement.execute(createStatement("sbtest" + table));
-      out.println("Inserting " + rows + " records into 'sbtest" + table + "'");
-      insertRows(statement, table, random);
-      out.println("Creating a secondary index on 'sbtest" + table + "'...");
-      statement.execute("CREATE INDEX k_" + table + " ON sbtest" + table + "(k)");
+      String name = name(table);
+      out.println("Creating table '" + name + "'...");
+      statement.execute(spread ? createStatement(name, "BIGINT NOT NULL") : createStatement(name));
+      out.println("Inserting " + rows + " records into '" + name + "'");
+      insertRows(statement, name, random);
+      out.println("Creating a secondary index on '" + name + "'...");
+      statement.execute("CREATE INDEX k_" + table + " ON " + name + "(k)");
     }
   }
 
   static String createStatement(String table) {
+    return createStatement(table, "INTEGER NOT NULL AUTO_INCREMENT");
+  }
+
+  private static String createStatement(String table, String idType) {
     return "CREATE TABLE "
         + table
-        + " (id INTEGER NOT NULL AUTO_INCREMENT, k INTEGER DEFAULT '0' NOT NULL, "
+        + " (id "
+        + idType
+        + ", k INTEGER DEFAULT '0' NOT NULL, "
         + "c CHAR(120) DEFAULT '' NOT NULL, pad CHAR(60) DEFAULT '' NOT NULL, "
         + "PRIMARY KEY (id))";
   }
 
-  private void insertRows(Statement statement, int table, SplittableRandom random)
+  private void insertRows(Statement statement, String table, SplittableRandom random)
       throws SQLException {
-    MultiRowInsert insert = new MultiRowInsert(statement, "sbtest" + table + "(k, c, pad)");
+    MultiRowInsert insert =
+        new MultiRowInsert(statement, table + (spread ? "(id, k, c, pad)" : "(k, c, pad)"));
     for (int row = 0; row < rows; row++) {
-      int k = distribution.draw(random, rows);
-      insert.add(k + ",'" + DigitText.c(random) + "','" + DigitText.pad(random) + "'");
+      insert.add(
+          spread
+              ? spreadRow(Long.MAX_VALUE / rows * row, random)
+              : values(distribution.draw(random, rows), random));
     }
     insert.flush();
+  }
+
+  /** The values of a row of a spread table. */
+  static String spreadRow(long id, SplittableRandom random) {
+    return id + "," + values(random.nextInt(Integer.MAX_VALUE), random);
+  }
+
+  private static String values(int k, SplittableRandom random) {
+    return k + ",'" + DigitText.c(random) + "','" + DigitText.pad(random) + "'";
   }
 }

@@ -17,7 +17,10 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -138,6 +141,35 @@ class CompareTest {
       assertThat(space.findValuesAsText("engine")).containsExactly("InnoDB", "XENGINE");
       assertThat(space.get(1).get("bytes").asLong())
           .isBetween(1L, space.get(0).get("bytes").asLong() * 2 / 3);
+    }
+  }
+
+  @Test
+  void randomInsertsFallBetweenTheLoadedRows(@TempDir Path data) throws Exception {
+    try (TestServer server = new TestServer(data)) {
+      Endpoint endpoint = server.endpoint("a");
+      for (String action : List.of("prepare", "run")) {
+        assertThat(
+                bench(
+                    "sysbench",
+                    "random_insert",
+                    action,
+                    "--table-size=2",
+                    "--time=1",
+                    "--seed=1",
+                    "--url=" + endpoint.url()))
+            .as("%s", errors)
+            .isZero();
+      }
+      try (Connection connection = endpoint.connect();
+          Statement statement = connection.createStatement();
+          ResultSet halves =
+              statement.executeQuery(
+                  "SELECT SUM(id < 1 << 62), SUM(id >= 1 << 62), COUNT(*) % 10 FROM sbspread1")) {
+        assertThat(halves.next()).isTrue();
+        assertThat(Math.min(halves.getLong(1), halves.getLong(2))).isPositive();
+        assertThat(halves.getLong(3)).isEqualTo(2);
+      }
     }
   }
 
