@@ -1,7 +1,6 @@
 package io.polarj.engine.instance;
 
 import io.polarj.engine.api.Catalog;
-import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.PartitionChange;
 import io.polarj.engine.api.TableChange;
@@ -14,11 +13,9 @@ import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TableStorage;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,17 +30,12 @@ public final class PartitionArchiver implements AutoCloseable {
   private static final Duration POLL_PERIOD = Duration.ofSeconds(1);
   private static final Duration BUSY_PAUSE = Duration.ofSeconds(30);
 
-  /** Statements that queue behind the archiver's lock request wait about this long at most. */
-  private static final int LOCK_WAIT_SECONDS = 1;
-
   private static final String ARCHIVED = "archived";
   private static final TableIndex ARCHIVED_TABLES =
       table -> Stream.ofNullable(Archiving.of(table)).map(_ -> ARCHIVED);
 
   private final Catalog catalog;
-  private final DdlRunner statements;
-  private final DataDefinition ddl;
-  private final LongSupplier oldestSnapshot;
+  private final QuietRebuilds rebuilds;
   private final BackgroundThread thread;
   private final AtomicBoolean started = new AtomicBoolean();
 
@@ -52,12 +44,7 @@ public final class PartitionArchiver implements AutoCloseable {
 
   PartitionArchiver(PrimaryComponents components) {
     catalog = components.catalog;
-    statements = components.ddlStatements;
-    ddl = components.ddl;
-    oldestSnapshot =
-        () ->
-            Math.min(
-                components.transactions.snapshots().oldest(), components.purge.remoteHorizon());
+    rebuilds = new QuietRebuilds(components);
     thread = components.kernel.threads().retrying("archiver", this::step);
   }
 
@@ -106,28 +93,11 @@ public final class PartitionArchiver implements AutoCloseable {
 
   /** Other DDL can run between two leaves. */
   private void convertAll(ObjectName name) {
-    DdlRequest request =
-        new DdlRequest(
-            List.of(name),
-            false,
-            null,
-            null,
-            LOCK_WAIT_SECONDS,
-            new DdlRequest.ReplicaWait(LOCK_WAIT_SECONDS, false));
-    boolean more = true;
-    while (more && !thread.stopping() && nextChange(name).isPresent()) {
-      more = statements.call(request, statement -> convertNext(statement, name));
-    }
-  }
-
-  private boolean convertNext(DdlStatement statement, ObjectName name) {
-    Optional<TableChange> change = nextChange(name);
-    if (change.isPresent()) {
-      statement.owner().yieldInDeadlocks();
-      ddl.alterQuietly(statement, change.get(), new QuietChange(oldestSnapshot, thread::stopping));
+    while (!thread.stopping()
+        && nextChange(name).isPresent()
+        && rebuilds.run(name, () -> nextChange(name), _ -> thread.stopping())) {
       LOG.info("converted a partition of {} for HOT_PARTITIONS", name);
     }
-    return change.isPresent();
   }
 
   /** The rebuild of the first leaf that has the wrong structure. */

@@ -61,6 +61,7 @@ final class PrimaryComponents {
   final TableRegistry tables;
   final Purge purge;
   final PrimaryBinlog binlog;
+  final LsmSizes lsmSizes;
   final LsmMaintenance lsm;
   final PreparedTransactions prepared;
   final BackgroundRollbacks rollbacks;
@@ -141,12 +142,13 @@ final class PrimaryComponents {
     RowHistory history = new RowHistory(this::tableById, table);
     transactions.rowChanges(history);
     purge = new Purge(transactions, history);
-    LsmSizes sizes = LsmSizes.forBufferPool(config.bufferPoolBytes());
+    lsmSizes = LsmSizes.forBufferPool(config.bufferPoolBytes());
     lsm =
-        new LsmMaintenance(kernel, new PrimaryLsmHost(table, purge, maintenance.treePages), sizes);
+        new LsmMaintenance(
+            kernel, new PrimaryLsmHost(table, purge, maintenance.treePages), lsmSizes);
     LeafLocks leafLocks = new LeafLocks(transactions.rowLocks(), transactions.rowLocks()::hasLocks);
     ColdObjects cold = new ColdObjects(config.cold(), config.spillDirectory());
-    LsmTrees lsmTrees = new LsmTrees(kernel, kernel.treeLatches(), leafLocks, sizes, cold, lsm);
+    LsmTrees lsmTrees = new LsmTrees(kernel, kernel.treeLatches(), leafLocks, lsmSizes, cold, lsm);
     tables =
         new TableRegistry(
             transactions,

@@ -71,6 +71,7 @@ public final class PrimaryEngine implements Engine {
   private final EngineDiagnostics diagnostics;
   private final StatisticsRefresher refresher;
   private final PartitionArchiver archiver;
+  private final LsmShrinker shrinker;
   private volatile boolean closed;
 
   /** Creates a database on an empty volume and opens it. */
@@ -133,6 +134,7 @@ public final class PrimaryEngine implements Engine {
     diagnostics = new EngineDiagnostics(components);
     archiver = new PartitionArchiver(components);
     refresher = new StatisticsRefresher(this, tables, components.statistics, kernel.threads());
+    shrinker = new LsmShrinker(components, components.lsmSizes, refresher::refreshes);
   }
 
   @Override
@@ -231,6 +233,11 @@ public final class PrimaryEngine implements Engine {
   /** The server starts it. */
   public PartitionArchiver archiver() {
     return archiver;
+  }
+
+  /** The server starts it. */
+  public LsmShrinker lsmShrinker() {
+    return shrinker;
   }
 
   @Override
@@ -471,10 +478,12 @@ public final class PrimaryEngine implements Engine {
     }
     refresher.stop();
     archiver.stop();
+    shrinker.stop();
     closed = true;
     kernel.abortSpaceWaits();
     refresher.close();
     archiver.close();
+    shrinker.close();
     components.close();
   }
 
@@ -487,6 +496,7 @@ public final class PrimaryEngine implements Engine {
   public void halt(boolean idle) {
     refresher.stop();
     archiver.stop();
+    shrinker.stop();
     components.halt(idle);
   }
 
@@ -498,8 +508,10 @@ public final class PrimaryEngine implements Engine {
     closed = true;
     refresher.stop();
     archiver.stop();
+    shrinker.stop();
     components.abandon();
     refresher.close();
     archiver.close();
+    shrinker.close();
   }
 }

@@ -63,6 +63,11 @@ public final class StatisticsRefresher implements AutoCloseable {
     }
   }
 
+  /** Whether the table gets new statistics without ANALYZE TABLE. */
+  public boolean refreshes(TableDef table) {
+    return isEnabled(table, enabled == null || enabled.getAsBoolean());
+  }
+
   private long step() {
     if (due) {
       refresh(enabled.getAsBoolean(), SystemClock.INSTANCE.wallMillis());

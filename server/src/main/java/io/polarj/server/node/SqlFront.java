@@ -148,6 +148,7 @@ final class SqlFront {
       globals.follow(engine.catalog());
       primary.spillSpace(node.spillSpace());
       primary.archiver().start();
+      primary.lsmShrinker().start();
       binlog.applyTo(primary);
       primary
           .bounds()

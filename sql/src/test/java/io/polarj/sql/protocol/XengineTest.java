@@ -22,6 +22,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** ENGINE=XENGINE, HOT_PARTITIONS and COLD_STORAGE, as a client sees them. */
 class XengineTest {
@@ -109,6 +111,57 @@ class XengineTest {
     run("ALTER TABLE t ENGINE = InnoDB");
     assertThat(run(sum)).isEqualTo(rows);
     assertThat(run("SELECT 1 FROM information_schema.XENGINE_INDEXES")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " PARTITION BY HASH (id) PARTITIONS 1"})
+  void idleFileThatIsMostlyFreeShrinksWithoutAnErrorForSnapshots(String partitioning)
+      throws SQLException {
+    String size =
+        "SELECT FILE_SIZE FROM information_schema.INNODB_TABLESPACES WHERE NAME LIKE 'test/t%'";
+    fillAndCompact(partitioning);
+    long before = Long.parseLong(run(size).getFirst());
+    run("START TRANSACTION WITH CONSISTENT SNAPSHOT");
+
+    assertThat(server.engine.lsmShrinker().runOnce()).as("it may still be written").isZero();
+    assertThat(server.engine.lsmShrinker().runOnce()).isOne();
+    assertThat(server.engine.lsmShrinker().runOnce() + server.engine.lsmShrinker().runOnce())
+        .isZero();
+    assertThat(Long.parseLong(run(size).getFirst())).isLessThan(before / 4);
+    assertThat(run("SELECT SUM(LENGTH(v)) FROM t")).containsExactly("1600000");
+    run("INSERT INTO t (v) VALUES ('')");
+    assertThat(run("SELECT MAX(id) > 500 FROM t")).containsExactly("1");
+    run("COMMIT");
+  }
+
+  private void fillAndCompact(String partitioning) throws SQLException {
+    run(
+        "CREATE TABLE t (id INT AUTO_INCREMENT PRIMARY KEY, v TEXT) ENGINE = XENGINE"
+            + partitioning);
+    run(
+        "INSERT INTO t WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 500) SELECT i, REPEAT(MD5(i), 100) FROM n");
+    server.engine.diagnostics().purgeNow();
+    server.engine.diagnostics().compactLsmTrees();
+  }
+
+  @Test
+  void shrinkingGivesWayToDdl() throws Exception {
+    try (Connection snapshot = DriverManager.getConnection(server.mariadbUrl(""))) {
+      run(snapshot, "START TRANSACTION WITH CONSISTENT SNAPSHOT");
+      fillAndCompact("");
+      server.engine.lsmShrinker().runOnce();
+      CompletableFuture<Integer> shrunk =
+          CompletableFuture.supplyAsync(server.engine.lsmShrinker()::runOnce);
+      Awaitility.await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() ->
+              server.engine.metadataLocks().stream()
+                  .anyMatch(lock -> lock.mode().equals("SHARED_UPGRADABLE")));
+
+      run("SET lock_wait_timeout = 10");
+      run("ALTER TABLE t COMMENT 'not delayed'");
+      assertThat(shrunk.get()).isZero();
+    }
   }
 
   @Test
