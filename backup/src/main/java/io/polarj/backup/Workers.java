@@ -43,7 +43,10 @@ final class Workers {
     try (ExecutorService threads =
         Executors.newThreadPerTaskExecutor(
             Thread.ofPlatform().daemon().name("backup-", 1).factory())) {
-      results = IntStream.range(0, count).mapToObj(_ -> threads.submit(worker)).toList();
+      results =
+          IntStream.range(0, Math.min(count, items.size()))
+              .mapToObj(_ -> threads.submit(worker))
+              .toList();
     }
     for (Future<Void> result : results) {
       if (result.state() == Future.State.FAILED) {

@@ -3,6 +3,7 @@ package io.polarj.server;
 import io.polarj.bench.BenchCommand;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.backup.command.BackupCommand;
+import io.polarj.server.backup.command.ColdCommand;
 import io.polarj.server.backup.command.RestoreCommand;
 import io.polarj.server.branch.BranchCommand;
 import io.polarj.server.check.CheckCommand;
@@ -60,6 +61,7 @@ import picocli.CommandLine.Command;
       HostCommand.class,
       BackupCommand.class,
       RestoreCommand.class,
+      ColdCommand.class,
       BranchCommand.class,
       MigrateCommand.class,
       UpgradeCommand.class,

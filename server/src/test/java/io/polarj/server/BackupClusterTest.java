@@ -73,6 +73,7 @@ class BackupClusterTest {
               () -> tool(data, "backup", "list", "--ddl").out(),
               out -> out.matches("(?s).*app.orders +DROP TABLE.*"));
       assertThat(tool(data, "ctl", "snapshot", "list", "db").out()).doesNotContain("backup");
+      assertThat(tool(data, "cold", "prune").out()).contains("deleted 0", "kept 2 for backup");
     }
     assertThat(tool(data, "restore").err()).contains("is not empty");
     tool(data, "backup", "prune", "--keep", "1").done();
@@ -99,8 +100,21 @@ class BackupClusterTest {
       }
       sql.run("INSERT INTO orders (note) VALUES ('after the restore')");
       assertForked(gtids, sql.run(GTIDS));
+      sql.run("DROP TABLE newer");
+      pruneAfterTheLossOfTheOriginal(restored, target);
     }
     tool(restored, "check", "--volume", "db").done();
+  }
+
+  private static void pruneAfterTheLossOfTheOriginal(Path restored, String target) {
+    String report = tool(restored, "cold", "prune").out();
+    assertThat(report).contains("deleted 0", "kept 2 for cluster");
+    String original = report.replaceFirst("(?s).*for cluster (\\w+).*", "$1");
+    assertThat(tool(restored, "cold", "forget", "--cluster", "../x").err()).contains("no cluster");
+    tool(restored, "cold", "forget", "--cluster", original).done();
+    assertThat(tool(restored, "cold", "prune").out()).contains("deleted 0", "kept 2 for backup");
+    tool(restored, "cold", "forget", "--target", target).done();
+    assertThat(tool(restored, "cold", "prune").out()).contains("deleted 2").doesNotContain("kept");
   }
 
   /** A copy has the original's GTIDs, and its one new transaction has a UUID of its own. */
@@ -152,6 +166,8 @@ class BackupClusterTest {
       onPort(port, "UPDATE app.orders SET note = 'branch'");
       assertForked(gtids, onPort(port, GTIDS));
       assertThat(parent.run("SELECT note FROM orders")).isEqualTo("first");
+      parent.run("OPTIMIZE TABLE orders");
+      assertThat(tool(data, "cold", "prune").out()).contains("deleted 0", "kept 2 for snapshot");
 
       assertThat(tool(data, "branch", "create", "trial", "--port", port).err()).contains("exists");
       assertThat(tool(data, "branch", "create", "other", "--port", port).err()).contains("taken");
@@ -173,6 +189,7 @@ class BackupClusterTest {
                   + tool(data, "ctl", "snapshot", "list", "db").out()
                   + tool(data, "branch", "list").out())
           .doesNotContain("trial");
+      assertThat(tool(data, "cold", "prune").out()).contains("deleted 2");
       tool(data, "branch", "create", "trial", "--port", port).done();
       assertThat(onPort(port, "SELECT MAX(note) FROM app.orders")).isEqualTo("first");
 

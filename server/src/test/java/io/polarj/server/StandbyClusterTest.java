@@ -90,11 +90,12 @@ class StandbyClusterTest {
   }
 
   @Test
-  void aStandbyFollowsSwapsRolesAndIsPromoted(@TempDir Path first, @TempDir Path second)
-      throws Exception {
+  void aStandbyFollowsSwapsRolesAndIsPromoted(
+      @TempDir Path first, @TempDir Path second, @TempDir Path store) throws Exception {
+    String cold = "cold.target = " + store + "\n";
     try (Site east = new Site(first);
         Site west = new Site(second)) {
-      east.configure("standby.sync = on");
+      east.configure(cold + "standby.sync = on");
       east.up(1, null);
       execute(
           east.port,
@@ -105,7 +106,7 @@ class StandbyClusterTest {
       west.configure("standby.password = wrong");
       assertThatThrownBy(() -> west.up(1, east))
           .hasMessageContainingAll("Access denied", "standby.password");
-      west.configure("");
+      west.configure(cold);
       west.up(1, east);
       assertThat(progress).anyMatch(step -> step.contains("100%"));
       east.awaitStatus("streaming, synchronous");
@@ -125,7 +126,8 @@ class StandbyClusterTest {
           .atMost(LIMIT)
           .until(() -> west.tool("upgrade", "status").out().contains("the format level is 0.3"));
 
-      execute(east.port, "ALTER TABLE app.t ENGINE = XENGINE");
+      execute(east.port, "ALTER TABLE app.t ENGINE = XENGINE COLD_STORAGE = 1");
+      assertBothReleaseColdObjects(east, west);
       east.tool("switchover").done();
       assertFollows(west, east, 3);
       west.tool("standby", "reseed").done();
@@ -154,6 +156,17 @@ class StandbyClusterTest {
 
       assertRemovalUnblocksCommits(east, west);
     }
+  }
+
+  private static void assertBothReleaseColdObjects(Site source, Site standby) throws SQLException {
+    assertThat(standby.tool("cold", "prune").out()).contains("deleted 0");
+    execute(source.port, "OPTIMIZE TABLE app.t");
+    assertThat(source.tool("cold", "prune").out()).contains("deleted 0", "kept 1");
+    await()
+        .atMost(LIMIT)
+        .until(
+            () -> standby.tool("cold", "prune").out() + source.tool("cold", "prune").out(),
+            out -> out.contains("deleted 1"));
   }
 
   private static String binlogStatus(Site site) throws SQLException {

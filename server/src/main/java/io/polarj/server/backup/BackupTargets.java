@@ -8,7 +8,9 @@ import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Opens backup targets with the settings {@code backup.*}. */
 public final class BackupTargets {
@@ -20,6 +22,22 @@ public final class BackupTargets {
   public static String defaultTarget(Settings settings) {
     String target = settings.get(Keys.BACKUP_TARGET);
     return target.isEmpty() ? settings.get(Keys.BACKUP_ARCHIVE) : target;
+  }
+
+  /** The locations of {@code backup.target} and {@code backup.archive}, where set. */
+  public static List<String> configuredLocations(Settings settings) {
+    return Stream.of(Keys.BACKUP_TARGET, Keys.BACKUP_ARCHIVE)
+        .map(settings::get)
+        .filter(target -> !target.isEmpty())
+        .map(target -> location(target, settings))
+        .toList();
+  }
+
+  /** The normalized form of a target. */
+  public static String location(String target, Settings settings) {
+    try (ObjectStore store = open(target, settings)) {
+      return store.location();
+    }
   }
 
   public static ObjectStore open(String target, Settings settings) {

@@ -1,5 +1,6 @@
 package io.polarj.server.config;
 
+import io.polarj.backup.ColdUsers;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
@@ -54,6 +55,11 @@ public record ClusterIdentity(long clusterId, int basePort, String volume, Hosts
   /** The cluster as a branch sees it: the same storage, with the database on another volume. */
   public ClusterIdentity onVolume(String name) {
     return new ClusterIdentity(clusterId, basePort, name, hosts);
+  }
+
+  /** How the cold store knows this cluster. */
+  public ColdUsers.Cluster asColdUser(Path dataDirectory) {
+    return ColdUsers.Cluster.of(clusterId, dataDirectory.toAbsolutePath() + " on " + host());
   }
 
   public boolean isBranch() {

@@ -318,12 +318,21 @@ public final class Settings {
         get(Keys.REDO_PENDING_MEMORY),
         spillDirectory(dataDirectory),
         get(Keys.CHANGE_BUFFER_SIZE),
-        new ColdSettings(this::openColdStore, get(Keys.COLD_CACHE_SIZE)));
+        new ColdSettings(
+            () -> coldTarget(dataDirectory).map(ColdStore.class::cast).orElse(ColdStore.NONE),
+            get(Keys.COLD_CACHE_SIZE)));
   }
 
-  private ColdStore openColdStore() {
-    String target = get(Keys.COLD_TARGET);
-    return target.isEmpty() ? ColdStore.NONE : ColdTarget.open(target, s3());
+  /** Opens {@code cold.target} for the cluster in a directory, without accessing it. */
+  public Optional<ColdTarget> coldTarget(Path dataDirectory) {
+    return Optional.of(get(Keys.COLD_TARGET))
+        .filter(target -> !target.isEmpty())
+        .map(target ->
+            ColdTarget.open(
+                target,
+                s3(),
+                Optional.ofNullable(ClusterIdentity.read(dataDirectory))
+                    .map(cluster -> cluster.asColdUser(dataDirectory))));
   }
 
   /** The access to {@code s3://} targets. */

@@ -19,6 +19,7 @@ import io.polarj.replication.standby.StandbyNode;
 import io.polarj.replication.standby.StandbyRoles;
 import io.polarj.server.config.StartException;
 import io.polarj.server.role.Reporter;
+import io.polarj.server.standby.ColdReport;
 import io.polarj.server.standby.RoleSwap;
 import io.polarj.server.standby.SiteClient;
 import io.polarj.server.standby.SiteState;
@@ -54,7 +55,12 @@ final class StandbyRequests implements StandbyEndpoint {
     void write(FileSystem volume) throws IOException, InterruptedException;
   }
 
+  private interface ColdReporter {
+    ColdReport report() throws IOException, InterruptedException;
+  }
+
   private final WriterContext context;
+  private final ColdReporter cold;
   private final Supplier<Optional<RedoSource>> source;
   private final Optional<StandbyNode> standby;
   private final Function<Boolean, SiteState> state;
@@ -67,7 +73,9 @@ final class StandbyRequests implements StandbyEndpoint {
       Supplier<Optional<RedoSource>> source,
       Optional<StandbyNode> standby,
       Function<Boolean, SiteState> state,
-      Consumer<FormatLevel> raiseLevel) {
+      Consumer<FormatLevel> raiseLevel,
+      ColdReporter cold) {
+    this.cold = cold;
     this.raiseLevel = raiseLevel;
     this.context = context;
     this.source = source;
@@ -81,7 +89,8 @@ final class StandbyRequests implements StandbyEndpoint {
         () -> Optional.of(source),
         Optional.empty(),
         changing -> SiteState.ofPrimary(engine.kernel().durableLsn(), changing),
-        engine::raiseFormatLevel);
+        engine::raiseFormatLevel,
+        () -> ColdReport.ofPrimary(engine));
   }
 
   static StandbyRequests ofStandby(WriterContext context, StandbyNode node) {
@@ -92,7 +101,8 @@ final class StandbyRequests implements StandbyEndpoint {
         changing -> SiteState.ofStandby(node, changing),
         _ -> {
           throw new StartException("a standby has the format level of its source; finalize there");
-        });
+        },
+        () -> ColdReport.ofStandby(node));
   }
 
   @Override
@@ -120,6 +130,7 @@ final class StandbyRequests implements StandbyEndpoint {
           finalizeOneHost();
           yield DONE;
         }
+        case COLD -> cold.report().toBytes();
         case FINALIZE -> finalizeUpgrade(Integer.parseInt(arguments.getFirst()));
       };
     } catch (MalformedMessageException e) {

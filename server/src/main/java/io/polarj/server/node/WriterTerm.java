@@ -50,6 +50,7 @@ final class WriterTerm {
   private final MySqlServer server;
   private final EventScheduler events;
   private final Optional<Follower> follower;
+  private final ColdRegistration coldRegistration;
   private final MemorySegment probeBlock =
       Arena.ofAuto().allocate(VolumeDevice.ALIGNMENT, VolumeDevice.ALIGNMENT);
   private volatile boolean serving;
@@ -79,6 +80,7 @@ final class WriterTerm {
                     server.context().services(),
                     server.context().engine(),
                     Long.toHexString(cluster.clusterId()) + "/" + cluster.volume()));
+    coldRegistration = new ColdRegistration(context.node());
   }
 
   private static WriterService openService(WriterContext context) {
@@ -201,6 +203,7 @@ final class WriterTerm {
   private void end(Runnable stopService) {
     try (VolumeAccess _ = context.access();
         Network _ = context.network();
+        coldRegistration;
         server) {
       closeClients();
       userLocks().forgetMoved();

@@ -24,7 +24,9 @@ public enum StandbyVerb {
   /** Tells the source a standby's name, and the code of the highest format level that it reads. */
   SUPPORTS(2),
   /** Raises the database's format level to the given code. */
-  FINALIZE(1);
+  FINALIZE(1),
+  /** Returns a {@link ColdReport}. */
+  COLD(0);
 
   private final int arguments;
 

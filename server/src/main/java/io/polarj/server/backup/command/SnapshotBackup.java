@@ -1,12 +1,15 @@
 package io.polarj.server.backup.command;
 
 import io.polarj.backup.BackupWriter;
+import io.polarj.backup.ColdTarget;
+import io.polarj.backup.ColdUsers;
 import io.polarj.backup.Manifest;
 import io.polarj.backup.Repository;
 import io.polarj.pfs.mount.ClusterAddress;
 import io.polarj.pfs.mount.RemoteVolume;
 import io.polarj.polarctrl.view.SnapshotView;
 import io.polarj.server.admin.VolumeAdmin;
+import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.backup.SourceSettings;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
@@ -16,6 +19,7 @@ import io.polarj.server.role.Networks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,13 +46,9 @@ public final class SnapshotBackup {
       try {
         SnapshotView snapshot = admin.takeSnapshot(label);
         long millis = System.currentTimeMillis();
+        protectColdObjects(data, cluster, settings, repository.location());
         output.accept("backing up snapshot " + snapshot.number() + " to " + repository.location());
-        try (RemoteVolume volume =
-            RemoteVolume.snapshot(
-                ClusterIdentity.VOLUME,
-                new ClusterAddress(cluster.clusterId(), cluster.polarCtrl()),
-                Networks.separate(cluster, settings)::forNode,
-                snapshot.number())) {
+        try (RemoteVolume volume = mount(cluster, settings, snapshot)) {
           return new BackupWriter(repository, volume.fileSystem(), options, output)
               .write(millis, SourceSettings.of(settings, snapshot.sizeBytes()));
         }
@@ -58,6 +58,38 @@ public final class SnapshotBackup {
           deleteSnapshot(data, label);
         }
       }
+    }
+  }
+
+  static RemoteVolume mount(ClusterIdentity cluster, Settings settings, SnapshotView snapshot)
+      throws IOException {
+    return RemoteVolume.snapshot(
+        ClusterIdentity.VOLUME,
+        new ClusterAddress(cluster.clusterId(), cluster.polarCtrl()),
+        Networks.separate(cluster, settings)::forNode,
+        snapshot.number());
+  }
+
+  /**
+   * Makes {@code polarj cold prune} keep what the target's backups refer to. That command also
+   * reads the configured targets, so a backup to those does not depend on the cold store.
+   */
+  private static void protectColdObjects(
+      Path data, ClusterIdentity cluster, Settings settings, String location) throws IOException {
+    Optional<ColdTarget> configured = settings.coldTarget(data);
+    if (configured.isEmpty()) {
+      return;
+    }
+    try (ColdTarget cold = configured.get()) {
+      if (cold.exists()) {
+        new ColdUsers(cold.objects()).addTarget(cluster.asColdUser(data).id(), location);
+      }
+    } catch (IOException e) {
+      String problem = "the cold store cannot record the backup target: " + e.getMessage();
+      if (!BackupTargets.configuredLocations(settings).contains(location)) {
+        throw new IOException(problem + "; retry, or back up to backup.target", e);
+      }
+      System.out.println("warning: " + problem);
     }
   }
 
