@@ -56,6 +56,9 @@ class BackupClusterTest {
           SqlSession open = SqlSession.open(cluster.jdbcUrl("app"))) {
         fill(sql, "newer");
         sql.run(EVENT);
+        sql.run(
+            "ALTER TABLE newer REORGANIZE PARTITION btree INTO (PARTITION a VALUES LESS THAN (700), PARTITION b VALUES LESS THAN (900), PARTITION c VALUES LESS THAN MAXVALUE)",
+            "ALTER TABLE newer DROP PARTITION a");
         sql.run("UPDATE orders SET note = 'last' WHERE id < 50");
         open.run("BEGIN", "DELETE FROM newer WHERE id < 9");
         sql.run("INSERT INTO orders (note) VALUES ('very last')");
@@ -64,7 +67,7 @@ class BackupClusterTest {
         gtids = sql.run(GTIDS);
         beforeDrop = Instant.now();
         await().until(() -> System.currentTimeMillis() > beforeDrop.toEpochMilli());
-        sql.run("DROP TABLE orders");
+        sql.run("ALTER TABLE orders TRUNCATE PARTITION warm", "DROP TABLE orders");
         open.run("COMMIT");
       }
       await()
@@ -97,9 +100,12 @@ class BackupClusterTest {
         assertThat(node.run(CHECKSUM + "orders")).isEqualTo(orders);
         assertThat(node.run(SCHEDULER)).isEqualTo("OFF");
         assertThat(node.run(CHECKSUM + "newer")).isEqualTo(newer);
+        assertThat(node.run("SELECT CONCAT(MIN(id), ' ', COUNT(*)) FROM newer PARTITION (b)"))
+            .isEqualTo("700 200");
       }
       sql.run("INSERT INTO orders (note) VALUES ('after the restore')");
       assertForked(gtids, sql.run(GTIDS));
+      assertCheckFindsAMisplacedRow(sql, restored);
       sql.run("DROP TABLE newer");
       pruneAfterTheLossOfTheOriginal(restored, target);
     }
@@ -115,6 +121,18 @@ class BackupClusterTest {
     assertThat(tool(restored, "cold", "prune").out()).contains("deleted 0", "kept 2 for backup");
     tool(restored, "cold", "forget", "--target", target).done();
     assertThat(tool(restored, "cold", "prune").out()).contains("deleted 2").doesNotContain("kept");
+  }
+
+  private static void assertCheckFindsAMisplacedRow(SqlSession sql, Path data) {
+    String exchange = "ALTER TABLE newer EXCHANGE PARTITION b WITH TABLE stray WITHOUT VALIDATION";
+    sql.run(
+        "CREATE TABLE stray (id INT AUTO_INCREMENT PRIMARY KEY, note VARCHAR(40), KEY (note))",
+        "INSERT INTO stray VALUES (950, 'belongs to c')",
+        exchange);
+    Tool check = tool(data, "check");
+    assertThat(check.out()).contains("app.newer: partition b has 1 rows that belong elsewhere");
+    assertThat(check.code()).isOne();
+    sql.run(exchange);
   }
 
   /** A copy has the original's GTIDs, and its one new transaction has a UUID of its own. */

@@ -118,6 +118,7 @@ final class ProxyFailoverTest {
       idle.run("SET @v = 7", "CREATE TEMPORARY TABLE small SELECT 8 AS n", "DO GET_LOCK('l', 0)");
       inTransaction.run("BEGIN", "INSERT INTO t (v) VALUES ('lost')");
       bulky.run(BIG_TEMPORARY_TABLE);
+      startEvents(cluster);
       Optional<ProcessHandle> victim =
           processes ? signalPrimary(cluster, fault) : fencePrimary(cluster);
       try {
@@ -126,9 +127,34 @@ final class ProxyFailoverTest {
         assertThat(idle.connection().isValid(60)).isTrue();
         idle.run("INSERT INTO t (v) SELECT CONCAT(@v, n, RELEASE_LOCK('l')) FROM small");
         assertThat(idle.run("SELECT GROUP_CONCAT(v) FROM t")).isEqualTo("781");
+        assertEventsContinueWithoutRepeats(cluster);
       } finally {
         victim.ifPresent(ProcessHandle::destroyForcibly);
       }
+    }
+  }
+
+  /** Returns when a recurring event has run, and a one-time event is in the middle of its body. */
+  private static void startEvents(ProxiedCluster cluster) throws Exception {
+    try (SqlSession session = cluster.direct()) {
+      session.run(
+          "CREATE TABLE runs (name CHAR(4), claimed DATETIME)",
+          "CREATE PROCEDURE log (event CHAR(4)) INSERT INTO runs SELECT event, last_executed FROM information_schema.events WHERE event_name = event",
+          "CREATE EVENT tick ON SCHEDULE EVERY 1 SECOND DO CALL log('tick')",
+          "CREATE EVENT once ON SCHEDULE AT NOW() + INTERVAL 1 SECOND ON COMPLETION PRESERVE DO BEGIN CALL log('once'); DO SLEEP(600); END");
+      ProxiedCluster.await()
+          .until(() -> session.run("SELECT COUNT(DISTINCT name) FROM runs").equals("2"));
+    }
+  }
+
+  private static void assertEventsContinueWithoutRepeats(ProxiedCluster cluster) throws Exception {
+    try (SqlSession session = cluster.direct()) {
+      String recovered = session.run("SELECT NOW()");
+      String later = "SELECT COUNT(*) > 1 FROM runs WHERE claimed > '" + recovered + "'";
+      ProxiedCluster.await().until(() -> session.run(later).equals("1"));
+      assertThat(session.run("SELECT COUNT(*) FROM runs WHERE name = 'once'")).isEqualTo("1");
+      assertThat(session.run("SELECT COUNT(*) - COUNT(DISTINCT name, claimed) FROM runs"))
+          .isEqualTo("0");
     }
   }
 

@@ -23,6 +23,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
@@ -130,8 +131,10 @@ class StandbyClusterTest {
       assertBothReleaseColdObjects(east, west);
       east.tool("switchover").done();
       assertFollows(west, east, 3);
+      assertPartitionsFollow(west, east);
       west.tool("standby", "reseed").done();
       assertFollows(west, east, 4);
+      assertPartitions(west);
 
       assertThat(east.tool("standby", "promote").err()).contains("not a standby");
       assertThat(west.tool("standby", "switchover", "--address", "127.0.0.1:" + east.port).err())
@@ -154,6 +157,8 @@ class StandbyClusterTest {
           .startsWith("binlog.100001")
           .contains(",");
 
+      assertPartitions(east);
+
       assertRemovalUnblocksCommits(east, west);
     }
   }
@@ -167,6 +172,37 @@ class StandbyClusterTest {
         .until(
             () -> standby.tool("cold", "prune").out() + source.tool("cold", "prune").out(),
             out -> out.contains("deleted 1"));
+  }
+
+  private static void assertPartitionsFollow(Site standby, Site source) throws SQLException {
+    execute(
+        source.port,
+        "USE app",
+        "CREATE TABLE plain (id INT PRIMARY KEY)",
+        "INSERT INTO plain VALUES (35)",
+        "CREATE TABLE p (id INT PRIMARY KEY) PARTITION BY RANGE (id) (PARTITION a VALUES LESS THAN (10), PARTITION b VALUES LESS THAN (30))",
+        "INSERT INTO p VALUES (1), (2), (11), (21)");
+    assertThat(query(standby.port + 1, "SELECT SUM(id) n FROM app.p", "n")).isEqualTo(35);
+    execute(
+        source.port,
+        "USE app",
+        "ALTER TABLE p REORGANIZE PARTITION b INTO (PARTITION b VALUES LESS THAN (20), PARTITION c VALUES LESS THAN (30))",
+        "ALTER TABLE p ADD PARTITION (PARTITION d VALUES LESS THAN (40))",
+        "ALTER TABLE p EXCHANGE PARTITION d WITH TABLE plain",
+        "ALTER TABLE p TRUNCATE PARTITION b",
+        "UPDATE p SET id = 12 WHERE id = 2",
+        "ALTER TABLE p DROP PARTITION a");
+    assertPartitions(standby);
+  }
+
+  private static void assertPartitions(Site site) throws SQLException {
+    for (int port : List.of(site.port, site.port + 1)) {
+      for (var sum : Map.of("b", 12, "c", 21, "d", 35).entrySet()) {
+        String sql = "SELECT SUM(id) n FROM app.p PARTITION (" + sum.getKey() + ")";
+        assertThat(query(port, sql, "n")).as(sql).isEqualTo(sum.getValue());
+      }
+      assertThat(query(port, "SELECT COUNT(*) n FROM app.p", "n")).isEqualTo(3);
+    }
   }
 
   private static String binlogStatus(Site site) throws SQLException {
