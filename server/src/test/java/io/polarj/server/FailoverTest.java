@@ -113,6 +113,9 @@ final class FailoverTest {
     assertThat(query(port + 2, identity)).isEqualTo(newId + " 1");
     assertThat(query(port, "SHOW REPLICA STATUS")).isEmpty();
     assertThat(query(port + 1, "SHOW REPLICA STATUS")).contains("" + port, "Yes Yes", newId);
+    String states =
+        "SELECT c.service_state, a.service_state FROM performance_schema.replication_connection_status c, performance_schema.replication_applier_status a";
+    assertThat(List.of(query(port, states), query(port + 1, states))).containsExactly("", "ON ON");
     assertThat(nodes().findValuesAsText("name")).containsExactly("replica-1", "primary");
     assertThat(nodes().findValuesAsText("address")).containsExactly(host(0), host(1));
   }

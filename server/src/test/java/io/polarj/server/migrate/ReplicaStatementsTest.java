@@ -56,6 +56,12 @@ class ReplicaStatementsTest {
   }
 
   @Test
+  void refreshOfMysqladminSucceedsWithoutASource() {
+    run(port, "FLUSH TABLES WITH READ LOCK", "RESET REPLICA, MASTER", "UNLOCK TABLES");
+    assertThat(column(port, "SHOW REPLICA STATUS")).isEmpty();
+  }
+
+  @Test
   void settingsSurviveARestartAndStayOutOfTheCatalog() throws IOException {
     String gtids = "3e11fa47-71ca-11e1-9e33-c80aa9429562:1-5";
     run(
@@ -111,7 +117,41 @@ class ReplicaStatementsTest {
         }
       }
       assertThat(Servers.awaitStop(port)).startsWith("2003 Cannot connect to source 127.0.0.1:");
+      String error = "last_error_number, last_error_timestamp > NOW() - INTERVAL 1 DAY";
+      assertThat(table("connection_status", "service_state, " + error))
+          .containsExactly("OFF 2003 1");
+      assertThat(table("applier_status_by_worker", "service_state, " + error))
+          .containsExactly("OFF 0 0");
     }
+  }
+
+  @Test
+  void performanceSchemaDescribesTheChannel() throws IOException {
+    String connection = "host, port, user, auto_position, ssl_allowed, heartbeat_interval";
+    assertThat(table("connection_configuration", connection)).isEmpty();
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      run(
+          port,
+          "CHANGE REPLICATION SOURCE TO SOURCE_HOST = '127.0.0.1', SOURCE_USER = 'u', SOURCE_AUTO_POSITION = 1, SOURCE_HEARTBEAT_PERIOD = 0.25, SOURCE_PORT = "
+              + silent.getLocalPort());
+      assertThat(table("connection_configuration", connection))
+          .containsExactly("127.0.0.1 " + silent.getLocalPort() + " u 1 NO 0.250");
+      assertThat(table("applier_configuration", "require_row_format")).containsExactly("YES");
+      assertThat(table("applier_filters", "filter_rule")).isEmpty();
+      run(port, "CHANGE REPLICATION FILTER REPLICATE_DO_DB = (a, b)", "START REPLICA");
+      assertThat(table("applier_filters", "filter_rule")).containsExactly("a,b");
+      assertThat(table("connection_status", "service_state")).containsExactly("CONNECTING");
+      assertThat(table("applier_status", "service_state")).containsExactly("ON");
+    }
+    run(port, "STOP REPLICA", "RESET REPLICA ALL");
+    assertThat(table("applier_status", "service_state")).isEmpty();
+  }
+
+  private List<String> table(String name, String columns) {
+    return column(
+        port,
+        "SELECT CONCAT_WS(' ', %s) FROM performance_schema.replication_%s"
+            .formatted(columns, name));
   }
 
   @Test

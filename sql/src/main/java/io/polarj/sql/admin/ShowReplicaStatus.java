@@ -1,11 +1,9 @@
 package io.polarj.sql.admin;
 
-import io.polarj.sql.exec.ReplicationSource;
 import io.polarj.sql.exec.SqlEngine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * SHOW REPLICA STATUS with MySQL 8.4's columns. A primary reports its MySQL source. Other nodes
@@ -34,8 +32,7 @@ final class ShowReplicaStatus {
 
   /** {@code legacyNames} selects the column names of SHOW SLAVE STATUS. */
   static ShowTable table(SqlEngine engine, boolean legacyNames) {
-    Optional<ReplicationSource> source = engine.server().source();
-    Map<String, Object> external = engine.replicaControl().status();
+    Map<String, Object> status = engine.replicaStatus();
     ShowTable table = new ShowTable();
     List<Object> row = new ArrayList<>();
     for (String column : COLUMNS.strip().split("\\s+", -1)) {
@@ -48,37 +45,12 @@ final class ShowReplicaStatus {
       } else {
         table.text(label);
       }
-      row.add(
-          source.isPresent()
-              ? value(source.get(), name, numeric)
-              : external.getOrDefault(name, unset(name, numeric)));
+      row.add(status.getOrDefault(name, unset(name, numeric)));
     }
-    return source.isPresent() || !external.isEmpty() ? table.row(row.toArray()) : table;
+    return status.isEmpty() ? table : table.row(row.toArray());
   }
 
   private static Object unset(String column, boolean numeric) {
     return column.equals("SQL_Remaining_Delay") ? null : numeric ? (Object) 0L : "";
-  }
-
-  private static Object value(ReplicationSource source, String column, boolean numeric) {
-    return switch (column) {
-      case "Replica_IO_State" ->
-          source.connected() ? "Waiting for source to send event" : "Connecting to source";
-      case "Source_Host" -> source.address().host();
-      case "Source_Port" -> (long) source.address().port();
-      case "Source_Log_File", "Relay_Source_Log_File" -> "redo";
-      case "Read_Source_Log_Pos" -> source.receivedLsn();
-      case "Exec_Source_Log_Pos" -> source.appliedLsn();
-      case "Replica_IO_Running" -> source.connected() ? "Yes" : "Connecting";
-      case "Replica_SQL_Running" -> source.applying() ? "Yes" : "No";
-      case "Seconds_Behind_Source" ->
-          source.connected() && source.applying() ? source.lagMillis() / 1000 : null;
-      case "Last_Error", "Last_SQL_Error" -> source.error();
-      case "Source_Server_Id" -> source.serverId();
-      case "Source_UUID" -> source.serverUuid();
-      case "Until_Condition" -> "None";
-      case "Source_SSL_Allowed", "Source_SSL_Verify_Server_Cert" -> "No";
-      default -> unset(column, numeric);
-    };
   }
 }

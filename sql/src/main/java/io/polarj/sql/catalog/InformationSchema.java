@@ -26,7 +26,8 @@ public final class InformationSchema {
       Engine engine,
       TableActivity activity,
       Supplier<List<Object[]>> processes,
-      Supplier<Map<String, Long>> sqlStatus) {
+      Supplier<Map<String, Long>> sqlStatus,
+      Supplier<Map<String, Object>> replicaStatus) {
     catalog = engine.catalog();
     views = new StoredViews(engine.catalog(), new CatalogTables(engine.catalog()));
     add(views.table());
@@ -44,6 +45,7 @@ public final class InformationSchema {
     new InnodbViews(engine).tables().forEach(this::add);
     new AdviceViews(engine).tables().forEach(this::add);
     new ActivityViews(activity).tables().forEach(this::add);
+    new ReplicationViews(replicaStatus).tables().forEach(this::add);
     SessionViews.tables().forEach(this::add);
     DigestViews.tables().forEach(this::add);
     TimeZoneViews.tables().forEach(this::add);

@@ -24,6 +24,9 @@ public interface ReplicaControl {
 
   void run(ReplicaCommand command, Session session, ResultSink sink);
 
-  /** Values of SHOW REPLICA STATUS by column. Empty if no source is configured. */
+  /**
+   * Values of SHOW REPLICA STATUS by column, and for performance_schema also Heartbeat_Seconds and
+   * Last_IO_Error_Time or Last_SQL_Error_Time. Empty if no source is configured.
+   */
   Map<String, Object> status();
 }

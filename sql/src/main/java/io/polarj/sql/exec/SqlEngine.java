@@ -67,7 +67,8 @@ public final class SqlEngine {
             engine,
             tableActivity,
             () -> server.processes().stream().map(ProcessInfo::toRow).toList(),
-            this::status);
+            this::status,
+            this::replicaStatus);
     CatalogTables catalogTables = new CatalogTables(engine.catalog());
     this.binder = new Binder(catalogTables);
     this.plans = new PlanProvider(engine, informationSchema, catalogTables, binder);
@@ -264,6 +265,11 @@ public final class SqlEngine {
 
   public void replicaControl(ReplicaControl control) {
     replicaControl = control;
+  }
+
+  /** Values of SHOW REPLICA STATUS by column. Empty if this node has no source. */
+  public Map<String, Object> replicaStatus() {
+    return server.source().map(ReplicationSource::status).orElseGet(replicaControl::status);
   }
 
   public StoredViews views() {

@@ -103,7 +103,10 @@ public final class Follower implements ReplicaControl {
     if (session.refusesWrites()) {
       throw EngineErrors.readOnly(null, engine.server().primaryAddress());
     }
-    session.requireNoReadLock();
+    // mysqladmin refresh resets under its own read lock. Without a channel, that writes nothing.
+    if (!(command instanceof ReplicaCommand.Reset && channel.equals(Channel.NONE))) {
+      session.requireNoReadLock();
+    }
     if (command instanceof ReplicaCommand.ShowChanges show) {
       FollowerStatus.sendChanges(scanChanges(show.end(), session), sink);
       return;

@@ -58,12 +58,13 @@ final class FollowerStatus {
     row.put("Source_UUID", server == null ? "" : server.uuid());
     Progress.Problem problem = progress.problem();
     if (problem != null) {
+      Instant time = Instant.ofEpochMilli(problem.millis());
       for (String prefix :
           problem.receiving() ? List.of("Last_IO_") : List.of("Last_SQL_", "Last_")) {
         row.put(prefix + "Errno", (long) problem.code());
         row.put(prefix + "Error", problem.message());
-        row.put(
-            prefix + "Error_Timestamp", ERROR_TIME.format(Instant.ofEpochMilli(problem.millis())));
+        row.put(prefix + "Error_Time", time);
+        row.put(prefix + "Error_Timestamp", ERROR_TIME.format(time));
       }
     }
     return row;
@@ -76,6 +77,7 @@ final class FollowerStatus {
     row.put("Source_Port", channel.number(Option.PORT));
     row.put("Connect_Retry", channel.number(Option.CONNECT_RETRY));
     row.put("Source_Retry_Count", channel.number(Option.RETRY_COUNT));
+    row.put("Heartbeat_Seconds", channel.heartbeat().toMillis() / 1000.0);
     row.put("Auto_Position", channel.number(Option.AUTO_POSITION));
     row.put("Replicate_Do_DB", String.join(",", channel.databases()));
     row.put("Source_SSL_Allowed", channel.on(Option.SSL) ? "Yes" : "No");
