@@ -35,6 +35,10 @@ public enum ReplicationError implements ErrorCode {
   BINLOG_LOGGING_IMPOSSIBLE(1598, "HY000", "Binary logging not possible. Message: %s."),
   UNKNOWN_TARGET_BINLOG(1373, "HY000", "Target log not found in binlog index"),
   ERROR_WHEN_EXECUTING_COMMAND(1220, "HY000", "Error when executing command %s: %s"),
+  BINLOG_STMT_MODE_AND_ROW_ENGINE(
+      1665,
+      "HY000",
+      "Cannot execute statement: binlog_format is STATEMENT, but PolarJ logs only rows. Set binlog_format = ROW, or keep the session out of the log with sql_log_bin = 0."),
   BINLOG_UNSAFE_SYSTEM_FUNCTION(
       1674,
       "HY000",

@@ -7,7 +7,6 @@ import io.polarj.sql.account.Privilege;
 import io.polarj.sql.binlog.GtidSet;
 import io.polarj.sql.binlog.ReplicationTable;
 import io.polarj.sql.error.ReplicationError;
-import io.polarj.sql.error.SqlError;
 import io.polarj.sql.variable.BinlogVariables;
 import io.polarj.sql.variable.SystemVariable;
 import io.polarj.sql.variable.VariableValues;
@@ -99,13 +98,6 @@ public final class SessionBinlog {
       if (session.transactions().open()) {
         throw ReplicationError.INSIDE_TRANSACTION_PREVENTS_SWITCH_SQL_LOG_BIN.with();
       }
-    }
-  }
-
-  /** Checks SET binlog_format. Only a session may choose another format, while the log is off. */
-  void requireFormat(Object format, boolean global) {
-    if (!format.equals("ROW") && (global || log().enabled())) {
-      throw SqlError.NOT_SUPPORTED_YET.with("binlog_format other than ROW");
     }
   }
 

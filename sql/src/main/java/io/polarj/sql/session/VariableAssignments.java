@@ -81,8 +81,8 @@ public final class VariableAssignments {
     }
     session.requirePrimary();
     T value = DEFAULT.equals(given) ? variable.initial() : parse(variable, given);
-    if (variable == BinlogVariables.FORMAT) {
-      session.binlog().requireFormat(value, true);
+    if (variable == BinlogVariables.FORMAT && !value.equals("ROW")) {
+      throw SqlError.NOT_SUPPORTED_YET.with("a global binlog_format other than ROW");
     }
     if (variable == Variables.REQUIRE_SECURE_TRANSPORT
         && (Boolean) value
@@ -112,8 +112,6 @@ public final class VariableAssignments {
       commits |= (Boolean) value && !session.variable(Variables.AUTOCOMMIT);
     } else if (variable == BinlogVariables.SQL_LOG_BIN) {
       session.binlog().requireSwitchable();
-    } else if (variable == BinlogVariables.FORMAT) {
-      session.binlog().requireFormat(value, false);
     } else if (variable == Variables.LAST_INSERT_ID) {
       changes.add(() -> session.lastInsertId((Long) value));
     } else if (variable == ReplicationVariables.COMMIT_POSITION) {

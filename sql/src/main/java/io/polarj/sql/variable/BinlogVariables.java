@@ -23,7 +23,7 @@ public final class BinlogVariables {
   public static final SystemVariable<Boolean> SQL_LOG_BIN =
       declare(implemented("sql_log_bin", SESSION, BOOLEAN, true));
 
-  /** pt-table-checksum sets STATEMENT even on a server without a binary log. */
+  /** pt-table-checksum sets STATEMENT, under which only unlogged sessions can change rows. */
   public static final SystemVariable<String> FORMAT =
       declare(
           implemented("binlog_format", BOTH, oneOf(List.of("MIXED", "STATEMENT", "ROW")), "ROW"));

@@ -208,6 +208,16 @@ class BinlogDumpTest {
   }
 
   @Test
+  void sessionThatAsksForStatementsCanChangeOnlyUnloggedRows() throws Exception {
+    sql.run("SET binlog_format = STATEMENT", "CREATE TEMPORARY TABLE scratch SELECT 1");
+    assertThat(sql.error("INSERT INTO t VALUES (1, '')")).isEqualTo(1665);
+    assertThat(sql.error("SET GLOBAL binlog_format = MIXED")).isEqualTo(1235);
+    sql.run("SET sql_log_bin = 0", "INSERT INTO t VALUES (1, '')");
+    sql.run("SET sql_log_bin = 1, binlog_format = MIXED", "INSERT INTO t VALUES (2, '')");
+    assertThat(sql.row("SELECT @@gtid_executed")).endsWith(":1");
+  }
+
+  @Test
   void anIdleConsumerGetsHeartbeatsUntilItsFileIsReset() throws Exception {
     try (RawClient consumer =
         request(byGtid("", 0), CHECKSUMS + ", @source_heartbeat_period = 1000000")) {

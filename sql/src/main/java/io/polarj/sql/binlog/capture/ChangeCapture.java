@@ -70,9 +70,18 @@ public final class ChangeCapture {
     }
   }
 
-  /** Null if the table's changes are not logged. */
+  /**
+   * Null if the table's changes are not logged. Rows must not stand in for a statement: a replica
+   * would store the source's results of pt-table-checksum, and so always appear to be equal.
+   */
   public RowEvents rows(TableDef table, Transaction transaction) {
-    return logs() && !table.temporary() ? new RowEvents(table, transaction) : null;
+    if (!logs() || table.temporary()) {
+      return null;
+    }
+    if (session.variable(BinlogVariables.FORMAT).equals("STATEMENT")) {
+      throw ReplicationError.BINLOG_STMT_MODE_AND_ROW_ENGINE.with();
+    }
+    return new RowEvents(table, transaction);
   }
 
   /**
