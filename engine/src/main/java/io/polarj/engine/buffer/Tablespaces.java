@@ -58,16 +58,18 @@ public final class Tablespaces implements AutoCloseable {
     return known != null ? known : open.computeIfAbsent(spaceId, id -> openFile(id, false));
   }
 
-  /** Creates the file. Throws {@code AlreadyExists}. */
+  /**
+   * Creates the file. Throws {@code AlreadyExists}. It waits for the file system outside the map,
+   * whose locks would otherwise serialize concurrent creations.
+   */
   public Tablespace create(int spaceId) {
-    return open.compute(
-        spaceId,
-        (id, present) -> {
-          if (present != null) {
-            throw new EngineException.AlreadyExists(path(id));
-          }
-          return openFile(id, true);
-        });
+    Tablespace created = openFile(spaceId, true);
+    Tablespace openedMeanwhile = open.putIfAbsent(spaceId, created);
+    if (openedMeanwhile == null) {
+      return created;
+    }
+    closeFile(created);
+    return openedMeanwhile;
   }
 
   private Tablespace openFile(int spaceId, boolean create) {

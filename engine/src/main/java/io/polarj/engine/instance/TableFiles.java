@@ -12,6 +12,7 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TableStorage;
+import io.polarj.engine.space.SpaceReserve;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,7 +26,10 @@ import java.util.stream.IntStream;
 /** Creates the files and the empty trees of tables, and frees trees. Thread-safe. */
 final class TableFiles {
   /** Files that are created together share the writes of the file system's journal. */
-  private static final int CONCURRENT_FILES = 32;
+  private static final int CONCURRENT_FILES = 128;
+
+  /** A table with few partitions is not worth a thread. */
+  private static final int MIN_FILES_PER_THREAD = 16;
 
   private final Kernel kernel;
   private final LsmMaintenance lsm;
@@ -64,8 +68,8 @@ final class TableFiles {
         };
     try (ExecutorService helpers =
         Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("create-table").factory())) {
-      int count = defs.size() > CONCURRENT_FILES ? CONCURRENT_FILES - 1 : 0;
-      IntStream.range(0, count).forEach(_ -> helpers.execute(work));
+      int count = Math.min(defs.size() / MIN_FILES_PER_THREAD, CONCURRENT_FILES - 1);
+      IntStream.range(0, count).forEach(_ -> helpers.execute(SpaceReserve.inherited(work)));
       work.run();
     }
     if (failure.get() != null) {

@@ -65,6 +65,11 @@ public final class SpaceReserve {
     ScopedValue.where(USABLE, true).run(work);
   }
 
+  /** Gives work for another thread the calling thread's right to use the reserve. */
+  public static Runnable inherited(Runnable work) {
+    return USABLE.isBound() ? () -> use(work) : work;
+  }
+
   /** Allocates space for this many pages if necessary. Throws {@code NoSpace}. */
   void grow(Tablespace space, int pages) {
     if (space.hasPages(pages)) {
@@ -82,7 +87,16 @@ public final class SpaceReserve {
     }
   }
 
-  private synchronized void growFromReserve(Tablespace space, int pages) {
+  private void growFromReserve(Tablespace space, int pages) {
+    try {
+      space.ensurePages(pages); // without the monitor, so that several files can grow at once
+    } catch (EngineException.NoSpace _) {
+      releaseAndGrow(space, pages);
+    }
+  }
+
+  /** Tries again first, because another thread may have released the reserve. */
+  private synchronized void releaseAndGrow(Tablespace space, int pages) {
     try {
       space.ensurePages(pages);
     } catch (EngineException.NoSpace e) {

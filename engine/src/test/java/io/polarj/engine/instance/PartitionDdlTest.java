@@ -16,6 +16,7 @@ import io.polarj.engine.api.TableChange.Verifier;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
+import io.polarj.engine.fault.SmallVolume;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
@@ -33,6 +34,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -102,6 +104,24 @@ class PartitionDdlTest {
     }
     writer.commit();
     return engine;
+  }
+
+  @Test
+  void tableWithManyLeavesIsTruncatedOnAFullVolume() throws IOException {
+    try (SmallVolume volume = new SmallVolume(40 << 20)) {
+      PrimaryEngine engine = PrimaryEngine.create(volume.mounted(), CONFIG);
+      try {
+        engine.createSchema(SCHEMA);
+        TableDef before = engine.createTable(partitioned(table(T.table()), new long[16]));
+        volume.fill();
+        engine.truncateTable(SCHEMA, T.table(), 2);
+        assertThat(Partitioning.tableIds(engine.catalog().table(SCHEMA, T.table())))
+            .hasSize(16)
+            .doesNotContainAnyElementsOf(Partitioning.tableIds(before));
+      } finally {
+        engine.abandon();
+      }
+    }
   }
 
   private static int idOf(Object[] row) {
