@@ -159,3 +159,26 @@ SELECT CONCAT(d) FROM parent ORDER BY d;
 = 2001-07-00
 INSERT INTO scratch SELECT e FROM child;
 = error 1292 22007: Incorrect date value: '2002-00-00 01:00:00' for column 'd' at row 1
+
+# A column that is assigned to itself is not validated again.
+SET sql_mode = '';
+= rows 0
+CREATE TABLE kept (id INT PRIMARY KEY, n INT, d DATE, copy DATE, ts TIMESTAMP NULL ON UPDATE CURRENT_TIMESTAMP);
+= rows 0
+INSERT INTO kept VALUES (1, 0, '2020-00-00', NULL, 0);
+= rows 1
+SET sql_mode = DEFAULT;
+= rows 0
+UPDATE kept SET n = 1, d = d, ts = ts;
+= rows 1
+INSERT INTO kept (id) VALUES (1) ON DUPLICATE KEY UPDATE n = 2, d = d, ts = ts;
+= rows 2
+UPDATE kept STRAIGHT_JOIN (SELECT 1 AS id) one ON one.id = kept.id SET n = 3, d = d, ts = ts;
+= rows 1
+UPDATE kept SET copy = d;
+= error 1292 22007: Incorrect date value: '2020-00-00' for column 'copy' at row 1
+UPDATE kept SET n = n + 1, n = n, ts = ts;
+= rows 1
+SELECT n, CONCAT(d), CONCAT(ts) FROM kept;
+= n | CONCAT(d) | CONCAT(ts)
+= 4 | 2020-00-00 | 0000-00-00 00:00:00

@@ -234,3 +234,10 @@ CREATE TABLE x (n INT) PARTITION BY LIST (n) SUBPARTITION BY KEY (n) (PARTITION 
 = error 1064 42000: You have an error in your SQL syntax; Wrong number of subpartitions defined, mismatch with previous setting
 CREATE TABLE x (n INT) PARTITION BY HASH (n) (PARTITION `p `);
 = error 1567 HY000: Incorrect partition name
+
+# TO_SECONDS came with MySQL 5.5.
+CREATE TABLE by_second (d DATETIME) PARTITION BY HASH (TO_SECONDS(d));
+= rows 0
+SHOW CREATE TABLE by_second;
+= Table | Create Table
+= by_second | CREATE TABLE `by_second` (\n  `d` datetime DEFAULT NULL\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci\n/*!50500 PARTITION BY HASH (to_seconds(`d`)) */

@@ -234,8 +234,15 @@ public sealed class EngineException extends RuntimeException {
   public static final class NotSupported extends EngineException {
     private static final long serialVersionUID = 1L;
 
-    public NotSupported(String what) {
-      super(what + " is not supported yet");
+    private final String feature;
+
+    public NotSupported(String feature) {
+      super(feature + " is not supported yet");
+      this.feature = feature;
+    }
+
+    public String feature() {
+      return feature;
     }
   }
 

@@ -100,7 +100,6 @@ record SourceAccount(String name, String create, List<String> grants) {
         source
             .value("SHOW CREATE USER " + name)
             .replace(" IDENTIFIED BY PASSWORD ", " IDENTIFIED WITH mysql_native_password AS ");
-    create = create.replaceFirst(" PASSWORD EXPIRE( ACCOUNT LOCK)", "$1"); // MySQL's roles
     Matcher roles = DEFAULT_ROLES.matcher(create);
     if (roles.find()) {
       grants.add("SET DEFAULT ROLE " + roles.group(1) + " TO " + name);

@@ -15,6 +15,7 @@ import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.AccountReference;
 import io.polarj.sql.ast.ProgramDdl;
 import io.polarj.sql.ast.TableName;
+import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
@@ -88,6 +89,10 @@ public final class ProgramStatements {
   }
 
   CreationContext context(String schema, AccountReference written) {
+    if (SystemSchemas.is(schema)) {
+      AccountName account = session.privileges().account();
+      throw SqlError.DBACCESS_DENIED.with(account.user(), account.host(), schema);
+    }
     if (!catalog.schemaExists(schema)) {
       throw SqlError.BAD_DB.with(schema);
     }

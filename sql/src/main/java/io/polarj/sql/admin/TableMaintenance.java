@@ -19,6 +19,7 @@ import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.catalog.StoredViews;
 import io.polarj.sql.catalog.SystemTables;
+import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
@@ -34,8 +35,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * ANALYZE, CHECK and OPTIMIZE TABLE. ANALYZE stores new statistics; CHECK reads every index to its
- * end and compares their row counts; OPTIMIZE rebuilds the table. Single-use.
+ * ANALYZE, CHECK, OPTIMIZE and REPAIR TABLE. ANALYZE stores new statistics; CHECK reads every index
+ * to its end and compares their row counts; OPTIMIZE rebuilds the table; REPAIR only checks.
+ * Single-use.
  */
 final class TableMaintenance {
   private static final int WAIT_SECONDS = 60;
@@ -54,7 +56,7 @@ final class TableMaintenance {
   void run(SessionCommand.Maintain command, ResultSink sink) {
     String operation = command.operation().name();
     SessionCommand.Partitions partitions = command.partitions();
-    String named = (partitions == null ? operation : partitions.verb()).toLowerCase(Locale.ROOT);
+    String named = operation.toLowerCase(Locale.ROOT);
     ShowTable result = new ShowTable().text("Table", "Op", "Msg_type", "Msg_text");
     for (TableName written : command.tables()) {
       TableName name = written.qualified(session.currentSchema());
@@ -83,6 +85,8 @@ final class TableMaintenance {
             "Error",
             PartitionError.DROP_PARTITION_NON_EXISTENT.with(full).getMessage());
         result.row(full, named, "status", "Operation failed");
+      } else if (operation.equals("REPAIR") && !mysqlRepairs(table)) {
+        result.row(full, named, "note", "The storage engine for the table doesn't support repair");
       } else {
         run(
             operation,
@@ -94,6 +98,10 @@ final class TableMaintenance {
       }
     }
     result.send(sink);
+  }
+
+  private static boolean mysqlRepairs(TableDef table) {
+    return Partitioning.of(table) != null || TableOptions.engine(table).equals("MyISAM");
   }
 
   private static boolean hasPartitions(TableDef table, List<String> names) {
@@ -116,7 +124,7 @@ final class TableMaintenance {
       String named,
       ShowTable result) {
     String problem = null;
-    if (operation.equals("CHECK")) {
+    if (operation.equals("CHECK") || operation.equals("REPAIR")) {
       problem = check(table);
       for (IndexDef index : KeyVersions.outdatedIndexes(table)) {
         result.row(

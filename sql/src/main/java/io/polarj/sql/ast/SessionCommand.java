@@ -53,8 +53,8 @@ public sealed interface SessionCommand extends Statement.Command {
     }
   }
 
-  /** ANALYZE, CHECK, OPTIMIZE or REPAIR PARTITION. No names mean ALL. */
-  record Partitions(String verb, List<String> names) {}
+  /** The partitions of ANALYZE, CHECK, OPTIMIZE or REPAIR PARTITION. No names mean ALL. */
+  record Partitions(List<String> names) {}
 
   record Checksum(List<TableName> tables, boolean quick) implements SessionCommand {}
 
@@ -97,6 +97,7 @@ public sealed interface SessionCommand extends Statement.Command {
   enum Maintenance {
     ANALYZE,
     CHECK,
-    OPTIMIZE
+    OPTIMIZE,
+    REPAIR
   }
 }

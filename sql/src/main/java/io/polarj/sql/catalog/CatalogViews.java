@@ -50,8 +50,7 @@ final class CatalogViews {
     List<Object[]> rows = new ArrayList<>();
     for (String name : names) {
       // Connector/J applies the collation of information_schema to the columns of its tables.
-      Collation collation =
-          SystemSchemas.is(name) ? SystemSchemas.collation(name) : catalog.collation(name);
+      Collation collation = SystemSchemas.collation(name, catalog);
       rows.add(
           new Object[] {
             CATALOG, name, collation.characterSet().sqlName(), collation.sqlName(), null, "NO"

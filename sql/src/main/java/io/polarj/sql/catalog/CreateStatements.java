@@ -46,7 +46,7 @@ public final class CreateStatements {
   }
 
   public String createDatabase(String schema, boolean ifNotExists) {
-    Collation collation = catalog.collation(schema);
+    Collation collation = SystemSchemas.collation(schema, catalog);
     return "CREATE DATABASE "
         + (ifNotExists ? "/*!32312 IF NOT EXISTS*/ " : "")
         + name(schema)

@@ -7,6 +7,8 @@ import io.polarj.engine.api.TableStatistics;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
+import io.polarj.engine.schema.Partition;
+import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.session.SessionContext;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +28,17 @@ record InnodbViews(Engine engine) {
 
   /** A row of INNODB_METRICS and the status variable with its value. */
   private record Metric(String name, String subsystem, String type, String variable) {}
+
+  /** What InnoDB lists as a table: an unpartitioned table, or one leaf of a partitioned one. */
+  private record Part(TableDef table, long id, String name, TableStatistics statistics) {
+    Row named() {
+      return Row.of("TABLE_ID", id).and("NAME", table.schema() + "/" + name);
+    }
+
+    ReportedStatistics sizes() {
+      return new ReportedStatistics(table, statistics);
+    }
+  }
 
   private static final List<Metric> METRICS =
       List.of(
@@ -68,30 +81,45 @@ record InnodbViews(Engine engine) {
 
   List<VirtualTable> tables() {
     return List.of(
-        VirtualTable.named("INNODB_TABLES").perTable(InnodbViews::definition),
-        VirtualTable.named("INNODB_INDEXES").perTable(InnodbViews::indexes),
+        VirtualTable.named("INNODB_TABLES").perTable(perPart(InnodbViews::definition)),
+        VirtualTable.named("INNODB_INDEXES").perTable(perPart(InnodbViews::indexes)),
         VirtualTable.named("INNODB_FIELDS").perTable(InnodbViews::fields),
         VirtualTable.named("INNODB_FOREIGN").perTable(InnodbViews::foreignKeys),
         VirtualTable.named("INNODB_FOREIGN_COLS").perTable(InnodbViews::foreignColumns),
-        VirtualTable.named("INNODB_TABLESTATS").perTable(this::sizes),
+        VirtualTable.named("INNODB_TABLESTATS").perTable(perPart(this::sizes)),
         VirtualTable.named("INNODB_METRICS").namedRows(InnodbViews::metrics),
         VirtualTable.named("INNODB_BUFFER_POOL_STATS").namedRows(InnodbViews::bufferPool),
         VirtualTable.in(MYSQL, "innodb_table_stats")
             .name("database_name", NameKind.SCHEMA)
-            .perTable(this::tableStatistics),
+            .perTable(perPart(InnodbViews::tableStatistics)),
         VirtualTable.in(MYSQL, "innodb_index_stats")
             .name("database_name", NameKind.SCHEMA)
-            .perTable(this::indexStatistics));
+            .perTable(perPart(InnodbViews::indexStatistics)));
   }
 
-  private static Row named(TableDef table) {
-    return Row.of("TABLE_ID", table.id()).and("NAME", table.schema() + "/" + table.name());
+  private Function<TableDef, Stream<Row>> perPart(Function<Part, Stream<Row>> rows) {
+    return table -> parts(table).flatMap(rows);
   }
 
-  private static Stream<Row> definition(TableDef table) {
+  private Stream<Part> parts(TableDef table) {
+    Partitioning partitioning = Partitioning.of(table);
+    if (partitioning == null) {
+      return Stream.of(new Part(table, table.id(), table.name(), engine.statistics().of(table)));
+    }
+    return IntStream.range(0, partitioning.leaves().size())
+        .mapToObj(position -> {
+          Partition leaf = partitioning.leaves().get(position);
+          String name = table.name() + TablespaceRows.suffix(partitioning.nameOf(position));
+          return new Part(table, leaf.tableId(), name, engine.statistics().of(leaf));
+        });
+  }
+
+  private static Stream<Row> definition(Part part) {
+    TableDef table = part.table();
     long stored = table.columns().stream().filter(column -> !column.virtual()).count();
     return Stream.of(
-        named(table)
+        part.named()
+            .and("SPACE", part.id())
             .and("N_COLS", stored + SYSTEM_COLUMNS)
             .and("ROW_FORMAT", TableOptions.rowFormat(table)));
   }
@@ -100,12 +128,13 @@ record InnodbViews(Engine engine) {
     return index.columns().isEmpty() ? "GEN_CLUST_INDEX" : index.name();
   }
 
-  private static Stream<Row> indexes(TableDef table) {
-    return table.indexes().stream()
+  private static Stream<Row> indexes(Part part) {
+    return part.table().indexes().stream()
         .map(index ->
             Row.of("INDEX_ID", index.id())
                 .and("NAME", name(index))
-                .and("TABLE_ID", table.id())
+                .and("TABLE_ID", part.id())
+                .and("SPACE", part.id())
                 .and("TYPE", type(index))
                 .and("N_FIELDS", index.columns().size()));
   }
@@ -158,34 +187,32 @@ record InnodbViews(Engine engine) {
                         .and("POS", i + 1)));
   }
 
-  private Stream<Row> sizes(TableDef table) {
-    ReportedStatistics sizes = new ReportedStatistics(engine.statistics(), table);
+  private Stream<Row> sizes(Part part) {
+    ReportedStatistics sizes = part.sizes();
     return Stream.of(
-        named(table)
-            .and(
-                "STATS_INITIALIZED",
-                engine.statistics().of(table) == null ? "Uninitialized" : "Initialized")
+        part.named()
+            .and("STATS_INITIALIZED", part.statistics() == null ? "Uninitialized" : "Initialized")
             .and("NUM_ROWS", sizes.rows())
             .and("CLUST_INDEX_SIZE", sizes.dataBytes() / PAGE_BYTES)
             .and("OTHER_INDEX_SIZE", sizes.indexBytes() / PAGE_BYTES)
-            .and("AUTOINC", engine.nextAutoIncrement(table).orElse(0L)));
+            .and("AUTOINC", engine.nextAutoIncrement(part.table()).orElse(0L)));
   }
 
   /** No rows for a table that has not been sampled. */
-  private Stream<Row> sampled(TableDef table, Function<TableStatistics, Stream<Row>> rows) {
-    return Stream.ofNullable(engine.statistics().of(table))
+  private static Stream<Row> sampled(Part part, Function<TableStatistics, Stream<Row>> rows) {
+    return Stream.ofNullable(part.statistics())
         .flatMap(stored ->
             rows.apply(stored)
                 .map(row ->
-                    row.and("database_name", table.schema())
-                        .and("table_name", table.name())
+                    row.and("database_name", part.table().schema())
+                        .and("table_name", part.name())
                         .and("last_update", Instant.ofEpochMilli(stored.sampledMillis()))));
   }
 
-  private Stream<Row> tableStatistics(TableDef table) {
-    ReportedStatistics sizes = new ReportedStatistics(engine.statistics(), table);
+  private static Stream<Row> tableStatistics(Part part) {
+    ReportedStatistics sizes = part.sizes();
     return sampled(
-        table,
+        part,
         _ ->
             Stream.of(
                 Row.of("n_rows", sizes.rows())
@@ -193,9 +220,10 @@ record InnodbViews(Engine engine) {
                     .and("sum_of_other_index_sizes", sizes.indexBytes() / PAGE_BYTES)));
   }
 
-  private Stream<Row> indexStatistics(TableDef table) {
+  private static Stream<Row> indexStatistics(Part part) {
+    TableDef table = part.table();
     return sampled(
-        table,
+        part,
         stored ->
             table.indexes().stream()
                 .filter(index -> stored.indexes().containsKey(index.id()))

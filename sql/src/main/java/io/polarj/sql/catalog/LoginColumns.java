@@ -39,10 +39,13 @@ final class LoginColumns {
 
   static Row row(Account.Login login) {
     Credentials credentials = login.credentials();
+    // Tools such as pt-show-grants recognize a role by its lock and its empty, expired password.
+    boolean role = login.locked() && credentials.authenticationString().isEmpty();
     Row row =
         Row.of("ssl_type", login.requireSsl() ? "ANY" : "")
             .and("plugin", credentials.plugin())
             .and("authentication_string", credentials.authenticationString())
+            .and("password_expired", role)
             .and("account_locked", login.locked());
     login.limits().forEach((limit, value) -> row.and(LIMITS.get(limit), value));
     return credentials.sha256().isEmpty() || !credentials.importedHash().isEmpty()

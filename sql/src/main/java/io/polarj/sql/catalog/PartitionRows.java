@@ -45,7 +45,7 @@ record PartitionRows(Statistics statistics) {
     Partition partition = partitioning.partitions().get(ordinal);
     Method method = partitioning.method();
     Row row =
-        sized(table, new ReportedStatistics(statistics, table, leaf))
+        sized(table, new ReportedStatistics(table, statistics.of(leaf)))
             .and(
                 "PARTITION_DESCRIPTION",
                 method.kind().hasValues() ? PartitionText.values(partition, method) : null)

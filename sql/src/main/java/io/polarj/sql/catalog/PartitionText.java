@@ -28,7 +28,17 @@ final class PartitionText {
     this.table = table;
     this.partitioning = Partitioning.of(table);
     this.quote = quote;
-    comment = hasColumns(partitioning.method()) ? "/*!50500 " : "/*!50100 ";
+    boolean needsMysql55 =
+        hasColumns(partitioning.method())
+            || usesToSeconds(partitioning.method())
+            || usesToSeconds(partitioning.submethod());
+    comment = needsMysql55 ? "/*!50500 " : "/*!50100 ";
+  }
+
+  private static boolean usesToSeconds(Method method) {
+    return method != null
+        && method.expression() != null
+        && method.expression().contains("to_seconds(");
   }
 
   private static boolean hasColumns(Method method) {

@@ -4,7 +4,6 @@ import io.polarj.engine.api.Statistics;
 import io.polarj.engine.api.TableStatistics;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
-import io.polarj.engine.schema.Partition;
 import io.polarj.engine.schema.TableDef;
 
 /**
@@ -18,14 +17,13 @@ public final class ReportedStatistics {
   private final TableStatistics stored;
 
   public ReportedStatistics(Statistics statistics, TableDef table) {
-    this.table = table;
-    this.stored = statistics.of(table);
+    this(table, statistics.of(table));
   }
 
-  /** Those of one leaf of a partitioned table. */
-  ReportedStatistics(Statistics statistics, TableDef table, Partition leaf) {
+  /** {@code stored} are those of the table or of one of its leaves, or null. */
+  ReportedStatistics(TableDef table, TableStatistics stored) {
     this.table = table;
-    this.stored = statistics.of(leaf);
+    this.stored = stored;
   }
 
   public long rows() {

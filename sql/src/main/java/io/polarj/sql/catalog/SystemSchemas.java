@@ -1,5 +1,6 @@
 package io.polarj.sql.catalog;
 
+import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.type.Collations;
@@ -24,6 +25,11 @@ public final class SystemSchemas {
   /** Whether the name is a system schema. Only information_schema is matched case-insensitively. */
   public static boolean is(String schema) {
     return NAMES.contains(schema) || NAMES.contains(schema.toLowerCase(Locale.ROOT));
+  }
+
+  /** The collation of any schema. */
+  static Collation collation(String schema, Catalog catalog) {
+    return is(schema) ? collation(schema.toLowerCase(Locale.ROOT)) : catalog.collation(schema);
   }
 
   static Collation collation(String schema) {

@@ -3,6 +3,7 @@ package io.polarj.sql.catalog;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.TableFile;
 import io.polarj.engine.schema.PartitionName;
+import java.util.Locale;
 
 /** The rows of information_schema.INNODB_TABLESPACES: the files of tables of both engines. */
 record TablespaceRows(Engine engine) {
@@ -24,12 +25,12 @@ record TablespaceRows(Engine engine) {
         .and("STATE", "normal");
   }
 
-  private static String suffix(PartitionName name) {
+  /** What InnoDB appends to the name of a table for one of its leaves, which may be null. */
+  static String suffix(PartitionName name) {
     if (name == null) {
       return "";
     }
-    return "#p#"
-        + name.partition()
-        + (name.subpartition() == null ? "" : "#sp#" + name.subpartition());
+    String subpartition = name.subpartition() == null ? "" : "#sp#" + name.subpartition();
+    return ("#p#" + name.partition() + subpartition).toLowerCase(Locale.ROOT);
   }
 }

@@ -104,7 +104,7 @@ public final class EngineErrors {
       case EngineException.UpgradeRequired _, EngineException.RebuildRequired _ ->
           new SqlException(SqlError.NOT_SUPPORTED_YET, e.getMessage(), e);
       case EngineException.NotSupported unsupported ->
-          error(e, SqlError.NOT_SUPPORTED_YET, unsupported.getMessage());
+          error(e, SqlError.NOT_SUPPORTED_YET, unsupported.feature());
       default -> error(e, SqlError.INTERNAL, e.getMessage());
     };
   }

@@ -24,11 +24,17 @@ import java.util.Objects;
  * table's columns start at {@code offset} in the row that the expressions read. Immutable.
  */
 record RowChange(TableDef table, int offset, List<Assignment> assignments) {
-  /** {@code column = value}. */
-  record Assignment(int column, Expr value) {
+  /**
+   * {@code column = value}.
+   *
+   * @param toItself whether the value is the column, which is then not validated again
+   */
+  record Assignment(int column, Expr value, boolean toItself) {
     private Assignment zeroIfNull() {
       return new Assignment(
-          column, (row, context) -> Objects.requireNonNullElse(value.eval(row, context), 0L));
+          column,
+          (row, context) -> Objects.requireNonNullElse(value.eval(row, context), 0L),
+          toItself);
     }
   }
 
@@ -73,6 +79,10 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
     Object[] values = new Object[assignments.size()];
     for (int i = 0; i < values.length; i++) {
       Assignment assignment = assignments.get(i);
+      if (assignment.toItself()) {
+        values[i] = row[offset + assignment.column()];
+        continue;
+      }
       values[i] =
           StoreConversion.toColumn(
               assignment.value().eval(row, execution),

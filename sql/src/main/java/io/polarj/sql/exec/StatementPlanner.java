@@ -57,6 +57,7 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.SetOp;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.logical.LogicalSort;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 
@@ -353,7 +354,10 @@ final class StatementPlanner {
           assignment.value() != null
               ? toStore(assignment.value(), context)
               : defaultOf(def, offset, assignment.column(), defaults);
-      compiled.add(new RowChange.Assignment(assignment.column(), value));
+      boolean toItself =
+          assignment.value() instanceof RexInputRef source
+              && source.getIndex() == offset + assignment.column();
+      compiled.add(new RowChange.Assignment(assignment.column(), value, toItself));
     }
     return new RowChange(def, offset, compiled);
   }

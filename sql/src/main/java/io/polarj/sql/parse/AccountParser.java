@@ -19,6 +19,7 @@ import io.polarj.sql.ast.AccountCommand.UserSpec;
 import io.polarj.sql.ast.AccountReference;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
@@ -39,7 +40,11 @@ final class AccountParser {
           "PASSWORD EXPIRE DEFAULT",
           "PASSWORD EXPIRE NEVER",
           "PASSWORD HISTORY DEFAULT",
+          "PASSWORD HISTORY 0",
           "PASSWORD REUSE INTERVAL DEFAULT",
+          "PASSWORD REUSE INTERVAL 0 DAY",
+          "FAILED_LOGIN_ATTEMPTS 0",
+          "PASSWORD_LOCK_TIME 0",
           "PASSWORD REQUIRE CURRENT DEFAULT",
           "PASSWORD REQUIRE CURRENT OPTIONAL");
 
@@ -235,18 +240,32 @@ final class AccountParser {
         ssl = false;
       } else if (tokens.accept("WITH")) {
         readLimits(limits);
-      } else if (tokens.acceptAll("ACCOUNT", "LOCK")) {
+      } else if (tokens.acceptAll("ACCOUNT", "LOCK")
+          // MySQL prints this for every role.
+          || tokens.acceptAll("PASSWORD", "EXPIRE", "ACCOUNT", "LOCK")) {
         locked = true;
       } else if (tokens.acceptAll("ACCOUNT", "UNLOCK")) {
         locked = false;
-      } else if (DEFAULT_OPTIONS.stream()
-          .noneMatch(option -> tokens.acceptAll(option.split(" ")))) {
+      } else if (DEFAULT_OPTIONS.stream().noneMatch(this::acceptOption)) {
         String second = tokens.peek(1).kind() == TokenKind.WORD ? " " + tokens.peek(1).upper() : "";
         throw SqlError.NOT_SUPPORTED_YET.with(
             "the account option " + tokens.peek().upper() + second);
       }
     }
     return new LoginOptions(ssl, locked, limits);
+  }
+
+  private boolean acceptOption(String option) {
+    String[] words = option.split(" ");
+    for (int i = 0; i < words.length; i++) {
+      Token token = tokens.peek(i);
+      if (!token.is(words[i])
+          && !(token.kind() == TokenKind.INTEGER && token.text().equals(words[i]))) {
+        return false;
+      }
+    }
+    Stream.of(words).forEach(_ -> tokens.next());
+    return true;
   }
 
   private void readLimits(Map<ResourceLimit, Long> limits) {

@@ -92,7 +92,7 @@ final class CommandParser {
       case "DO" -> () -> new SessionCommand.Do(tokens.list(tokens::expression));
       case "LOCK", "UNLOCK" -> () -> lock(first);
       case "FLUSH" -> this::flush;
-      case "ANALYZE", "CHECK", "OPTIMIZE" ->
+      case "ANALYZE", "CHECK", "OPTIMIZE", "REPAIR" ->
           () -> maintain(SessionCommand.Maintenance.valueOf(first));
       case "PREPARE" -> this::prepare;
       case "EXECUTE" -> this::execute;
@@ -101,7 +101,7 @@ final class CommandParser {
       case "LOAD" -> new LoadDataParser(tokens)::parse;
       case "STANDBY" -> this::standby;
       case "CHECKSUM" -> this::checksum;
-      case "REPAIR", "HANDLER", "RESET", "SHUTDOWN", "INSTALL", "UNINSTALL", "HELP" ->
+      case "HANDLER", "RESET", "SHUTDOWN", "INSTALL", "UNINSTALL", "HELP" ->
           throw SqlError.NOT_SUPPORTED_YET.with(first);
       default -> null;
     };
@@ -188,7 +188,10 @@ final class CommandParser {
     skipBinlogOption();
     expectTables();
     List<TableName> tables = tokens.list(tokens::tableName);
-    while (operation == SessionCommand.Maintenance.CHECK && !tokens.atEnd()) {
+    boolean checks =
+        operation == SessionCommand.Maintenance.CHECK
+            || operation == SessionCommand.Maintenance.REPAIR;
+    while (checks && !tokens.atEnd()) {
       tokens.name(); // QUICK, MEDIUM and so on: every check is complete
     }
     return new SessionCommand.Maintain(operation, tables);

@@ -114,8 +114,7 @@ record PartitionSyntax(List<Token> rest, UnaryOperator<Statement> completion) {
       tokens.accept("LOCAL");
     }
     if (Set.of("ANALYZE", "CHECK", "OPTIMIZE", "REPAIR").contains(verb)) {
-      SessionCommand.Maintenance operation =
-          SessionCommand.Maintenance.valueOf(verb.equals("REPAIR") ? "CHECK" : verb);
+      SessionCommand.Maintenance operation = SessionCommand.Maintenance.valueOf(verb);
       List<String> names = namesOrAll(tokens, parser);
       while (Stream.of("QUICK", "FAST", "MEDIUM", "EXTENDED", "CHANGED")
           .anyMatch(tokens.peek()::is)) {
@@ -123,7 +122,7 @@ record PartitionSyntax(List<Token> rest, UnaryOperator<Statement> completion) {
       }
       return alter ->
           new SessionCommand.Maintain(
-              operation, List.of(alter.table()), new SessionCommand.Partitions(verb, names));
+              operation, List.of(alter.table()), new SessionCommand.Partitions(names));
     }
     PartitionAction action =
         switch (verb) {

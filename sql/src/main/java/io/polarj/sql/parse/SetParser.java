@@ -6,6 +6,7 @@ import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.variable.VariableReference;
 import io.polarj.sql.variable.VariableScope;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -28,10 +29,16 @@ final class SetParser {
 
   SessionCommand parse() {
     boolean scoped = acceptScope();
-    return new SessionCommand.SetVariables(
-        tokens.accept("TRANSACTION")
-            ? tokens.list(() -> characteristic(scoped ? scope : VariableScope.BOTH))
-            : tokens.list(this::assignment));
+    if (tokens.accept("TRANSACTION")) {
+      return new SessionCommand.SetVariables(
+          tokens.list(() -> characteristic(scoped ? scope : VariableScope.BOTH)));
+    }
+    List<Assignment> assignments = new ArrayList<>();
+    assignments.add(scoped ? assign(tokens.name(), scope, value()) : assignment());
+    while (tokens.acceptSymbol(",")) {
+      assignments.add(assignment());
+    }
+    return new SessionCommand.SetVariables(assignments);
   }
 
   Assignment assignment() {

@@ -72,6 +72,8 @@ final class CompatibilityVariables {
               GLOBAL,
               TEXT,
               System.getProperty("os.arch").replace("amd64", "x86_64")),
+          readOnly("ft_min_word_len", GLOBAL, UNSIGNED, (long) Tokenizer.MIN_WORD_LENGTH),
+          readOnly("ft_max_word_len", GLOBAL, UNSIGNED, (long) Tokenizer.MAX_WORD_LENGTH),
           readOnly("innodb_ft_min_token_size", GLOBAL, UNSIGNED, (long) Tokenizer.MIN_WORD_LENGTH),
           readOnly("innodb_ft_max_token_size", GLOBAL, UNSIGNED, (long) Tokenizer.MAX_WORD_LENGTH),
           readOnly("protocol_version", GLOBAL, UNSIGNED, 10L),

@@ -57,13 +57,15 @@ final class ServerFacts {
                 false,
                 "default_table_encryption low_priority_updates old_alter_table session_track_state_change sql_log_off"),
             names(
-                    "default_password_lifetime innodb_max_purge_lag innodb_thread_concurrency password_history password_reuse_interval")
+                    "default_password_lifetime innodb_max_purge_lag innodb_thread_concurrency password_history password_reuse_interval replica_parallel_workers")
                 .<SystemVariable<?>>map(
                     name -> SystemVariable.defaultOnly(name, GLOBAL, VariableTypes.UNSIGNED, 0L)),
             Stream.<SystemVariable<?>>of(
                 choice("innodb_default_row_format", GLOBAL, "dynamic"),
                 choice("mandatory_roles", GLOBAL, ""),
                 choice("explain_format", BOTH, "TRADITIONAL"),
+                choice("gtid_next", VariableScope.SESSION, "AUTOMATIC"),
+                choice("optimizer_trace", BOTH, "enabled=off,one_line=off"),
                 choice("resultset_metadata", VariableScope.SESSION, "FULL"),
                 choice("session_track_transaction_info", BOTH, "OFF"),
                 choice("terminology_use_previous", BOTH, "NONE"),

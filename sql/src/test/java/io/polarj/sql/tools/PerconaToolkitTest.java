@@ -86,13 +86,14 @@ class PerconaToolkitTest {
   }
 
   @Test
-  void showGrantsPrintsStatementsThatRecreateAnAccount() throws Exception {
+  void showGrantsPrintsStatementsThatRecreateAnAccountAndItsRole() throws Exception {
     sql(
         "CREATE USER app IDENTIFIED BY 'secret'; GRANT SELECT, UPDATE ON test.* TO app; GRANT PROCESS ON *.* TO app");
-    String describe = "SHOW CREATE USER app; SHOW GRANTS FOR app";
+    sql("CREATE ROLE reader; GRANT SELECT ON one.* TO reader; GRANT reader TO app");
+    String describe = "SHOW GRANTS FOR reader; SHOW CREATE USER app; SHOW GRANTS FOR app";
     String before = sql(describe);
     String script = tool("pt-show-grants").run("--ignore=root@%,ann@%");
-    sql("DROP USER app;\n" + script);
+    sql("DROP USER app, reader;\n" + script);
     assertThat(sql(describe)).isEqualTo(before);
   }
 }
