@@ -80,6 +80,7 @@ class ArchitectureTest {
           "recovery",
           "replay",
           "storage",
+          "logservice",
           "kernel",
           "codec",
           "temporary",

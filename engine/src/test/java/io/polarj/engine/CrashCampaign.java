@@ -30,10 +30,13 @@ import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TableStorage;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.engine.storage.TestStorage;
+import io.polarj.platform.FormatLevel;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -45,10 +48,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The command {@code CrashCampaign --seeds a..b [--minutes m]}. For each seed, an engine loses
- * power three times under concurrent writers, DDL and, for odd seeds, a replica with readers. After
- * each failure, the data is checked and compared with the acknowledged commits, and no page may
- * stay leaked.
+ * The command {@code CrashCampaign --seeds a..b [--minutes m] [--mode log]}. For each seed, an
+ * engine loses power three times under concurrent writers, DDL and, for odd seeds, a replica with
+ * readers. After each failure, the data is checked and compared with the acknowledged commits, and
+ * no page may stay leaked.
  *
  * <p>Most starts use the change buffer, and the writers evict pages to feed it. Every third seed
  * also shrinks a large undo file. Two seeds in five use LSM tables, which a thread flushes and
@@ -97,16 +100,20 @@ public final class CrashCampaign {
     long from = 1;
     long to = Long.MAX_VALUE;
     long minutes = 5;
+    TestStorage.Mode mode = TestStorage.Mode.VOLUME;
     for (int i = 0; i + 1 < arguments.length; i += 2) {
       if (arguments[i].equals("--seeds")) {
         String[] range = arguments[i + 1].split("\\.\\.", 2);
         from = Long.parseLong(range[0]);
         to = Long.parseLong(range[range.length - 1]);
         minutes = Long.MAX_VALUE / 60_000_000_000L;
+      } else if (arguments[i].equals("--mode")) {
+        mode = TestStorage.Mode.valueOf(arguments[i + 1].toUpperCase(Locale.ROOT));
       } else if (arguments[i].equals("--minutes")) {
         minutes = Long.parseLong(arguments[i + 1]);
       } else {
-        throw new IllegalArgumentException("usage: CrashCampaign --seeds a..b [--minutes m]");
+        throw new IllegalArgumentException(
+            "usage: CrashCampaign --seeds a..b [--minutes m] [--mode log]");
       }
     }
     AtomicLong commits = new AtomicLong();
@@ -115,8 +122,8 @@ public final class CrashCampaign {
     long begin = System.nanoTime();
     long seed = from;
     for (; seed <= to && System.nanoTime() - begin < minutes * 60_000_000_000L; seed++) {
-      try {
-        new CrashCampaign(seed, commits, scans, totals).run();
+      try (TestStorage storage = mode.create()) {
+        new CrashCampaign(seed, commits, scans, totals).run(storage);
       } catch (Throwable e) {
         System.out.println("seed " + seed + " FAILED");
         e.printStackTrace(System.out);
@@ -134,10 +141,15 @@ public final class CrashCampaign {
         (System.nanoTime() - begin) / 1_000_000_000L);
   }
 
-  private void run() throws Exception {
+  /** Runs one seed, and throws at its first finding. */
+  public static void run(long seed, TestStorage storage) throws Exception {
+    new CrashCampaign(seed, new AtomicLong(), new AtomicLong(), new TreeMap<>()).run(storage);
+  }
+
+  private void run(TestStorage storage) throws Exception {
     Random random = new Random(seed * 1_000_003);
-    FaultyFileSystem fileSystem = new FaultyFileSystem();
-    PrimaryEngine first = PrimaryEngine.create(fileSystem, CONFIG);
+
+    PrimaryEngine first = PrimaryEngine.create(storage.writer(), CONFIG, FormatLevel.NEWEST);
     first.createSchema(SCHEMA);
     TableDef table = definition("t");
     List<IndexDef> indexes = new ArrayList<>(table.indexes());
@@ -150,13 +162,13 @@ public final class CrashCampaign {
     first.close();
     for (int run = 0; run < RUNS; run++) {
       if (shrinksUndo()) {
-        try (PrimaryEngine engine = PrimaryEngine.open(fileSystem, CONFIG)) {
+        try (PrimaryEngine engine = PrimaryEngine.open(storage.writer(), CONFIG)) {
           new Blobs(engine, "long").fillUndo();
         }
       }
-      runUntilPowerFails(fileSystem, random);
-      fileSystem = fileSystem.afterPowerLoss(random);
-      verify(fileSystem, config(random), "run " + run);
+      runUntilPowerFails(storage, random);
+      storage.restart(random);
+      verify(storage, config(random), "run " + run);
     }
   }
 
@@ -229,15 +241,16 @@ public final class CrashCampaign {
     return new Object[] {id, n, unique, filler};
   }
 
-  private void runUntilPowerFails(FaultyFileSystem fileSystem, Random random) throws Exception {
+  private void runUntilPowerFails(TestStorage storage, Random random) throws Exception {
+    FaultyFileSystem fileSystem = storage.volume();
     int maxWrites = shrinksUndo() ? 2500 : random.nextBoolean() ? 150 : 900;
-    fileSystem.failAt(fileSystem.changes() + 1 + random.nextInt(maxWrites));
+    storage.failAfter(1 + random.nextInt(maxWrites));
     long undoBytes = undoBytes(fileSystem);
     Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
     AtomicBoolean over = new AtomicBoolean();
     PrimaryEngine engine;
     try {
-      engine = PrimaryEngine.open(fileSystem, config(random));
+      engine = PrimaryEngine.open(storage.writer(), config(random));
     } catch (EngineException.StorageFailure e) {
       return; // The power failed during recovery.
     }
@@ -248,7 +261,7 @@ public final class CrashCampaign {
       RedoRetention untilJoined = () -> 0;
       engine.kernel().holdRedo(untilJoined);
       engine.bounds().flushBound(() -> 0);
-      ReplicaEngine joined = ReplicaEngine.open(fileSystem.readOnlyMount(), CONFIG);
+      ReplicaEngine joined = ReplicaEngine.open(storage.reader(), CONFIG);
       replica = joined;
       PrimaryEngine primary = engine;
       engine.bounds().flushBound(joined::appliedLsn);
@@ -530,8 +543,8 @@ public final class CrashCampaign {
     return contents;
   }
 
-  private void verify(FaultyFileSystem fileSystem, EngineConfig config, String where) {
-    PrimaryEngine engine = PrimaryEngine.open(fileSystem, config);
+  private void verify(TestStorage storage, EngineConfig config, String where) {
+    PrimaryEngine engine = PrimaryEngine.open(storage.writer(), config);
     try {
       Transaction transaction = begin(engine);
       Table table = engine.openTable(transaction, SCHEMA, "t");

@@ -89,6 +89,22 @@ final class FlushList {
     notifyAll();
   }
 
+  /**
+   * Records that a fixed page needs no redo below the LSN. {@code changedSince} is whether it may
+   * have later changes, and must be true unless the page is latched. Returns whether it has become
+   * clean.
+   */
+  synchronized boolean advance(Frame frame, long lsn, boolean changedSince) {
+    if (frame.oldestLsn == 0 || frame.oldestLsn >= lsn) {
+      return false;
+    }
+    unlink(frame);
+    if (changedSince) {
+      insert(frame, lsn);
+    }
+    return !changedSince;
+  }
+
   /** Forgets a page of a dropped tablespace. */
   synchronized void discard(Frame frame) {
     if (frame.oldestLsn != 0 && !frame.flushing) {

@@ -11,12 +11,14 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class InheritedPages implements AutoCloseable {
   private final BufferPool source;
+  private final long appliedLsn;
   private final Runnable release;
   private final Set<Long> untouched = ConcurrentHashMap.newKeySet();
   private boolean closed;
 
   /** {@code source} must stay open until {@code release} is called. */
-  public InheritedPages(BufferPool source, Runnable release) {
+  public InheritedPages(BufferPool source, long appliedLsn, Runnable release) {
+    this.appliedLsn = appliedLsn;
     this.source = source;
     this.release = release;
     if (source != null) {
@@ -25,7 +27,12 @@ public final class InheritedPages implements AutoCloseable {
   }
 
   public static InheritedPages none() {
-    return new InheritedPages(null, () -> {});
+    return new InheritedPages(null, 0, () -> {});
+  }
+
+  /** Every page has all changes up to this LSN. */
+  public long appliedLsn() {
+    return appliedLsn;
   }
 
   /** A live view of the pages that the primary has not loaded yet. */
@@ -36,6 +43,11 @@ public final class InheritedPages implements AutoCloseable {
   /** Marks the page as loaded. Returns whether {@link #copy} may be used for this load. */
   boolean take(long pageId) {
     return untouched.remove(pageId);
+  }
+
+  /** Excludes a page that has changed since the replica cached it. */
+  public void discard(long pageId) {
+    untouched.remove(pageId);
   }
 
   /** Returns false if the replica no longer has the page. */

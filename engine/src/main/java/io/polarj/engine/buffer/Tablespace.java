@@ -19,9 +19,12 @@ public final class Tablespace {
 
   private final int id;
   private final PolarFile file;
+  private final boolean claimsDisks;
   private volatile long allocatedBytes;
 
-  Tablespace(int id, PolarFile file) throws IOException {
+  /** With {@code claimsDisks}, growth takes space on the disks and not only in the volume. */
+  Tablespace(int id, PolarFile file, boolean claimsDisks) throws IOException {
+    this.claimsDisks = claimsDisks;
     this.id = id;
     this.file = file;
     this.allocatedBytes = file.size();
@@ -89,8 +92,7 @@ public final class Tablespace {
 
   private void growTo(long target) {
     try {
-      if (id == Tablespaces.UNDO) {
-        // Full disks must refuse the growth and not the flush: only a checkpoint lets undo shrink.
+      if (claimsDisks) {
         Zeros.write(file, allocatedBytes, target);
       } else {
         file.allocate(allocatedBytes, target - allocatedBytes);

@@ -20,11 +20,22 @@ public final class Tablespaces implements AutoCloseable {
 
   private final FileSystem fileSystem;
   private final boolean readOnly;
+  private final boolean holdPages;
   private final ConcurrentHashMap<Integer, Tablespace> open = new ConcurrentHashMap<>();
   private final Set<Integer> dropped = ConcurrentHashMap.newKeySet();
   private final Set<Integer> toRemove = ConcurrentHashMap.newKeySet();
 
   public Tablespaces(FileSystem fileSystem, boolean readOnly) {
+    this(fileSystem, readOnly, true);
+  }
+
+  /** Tablespaces whose files only record a name and a size, because their pages are elsewhere. */
+  public static Tablespaces withoutPages(FileSystem fileSystem, boolean readOnly) {
+    return new Tablespaces(fileSystem, readOnly, false);
+  }
+
+  private Tablespaces(FileSystem fileSystem, boolean readOnly, boolean holdPages) {
+    this.holdPages = holdPages;
     this.fileSystem = fileSystem;
     this.readOnly = readOnly;
   }
@@ -85,7 +96,9 @@ public final class Tablespaces implements AutoCloseable {
       if (readOnly) {
         fileSystem.refresh();
       }
-      return new Tablespace(spaceId, fileSystem.open(path, modes));
+      // Full disks must refuse the growth of undo and not its flush: only a checkpoint lets it
+      // shrink.
+      return new Tablespace(spaceId, fileSystem.open(path, modes), holdPages && spaceId == UNDO);
     } catch (PfsException e) {
       if (e.errno() == Errno.EEXIST) {
         throw new EngineException.AlreadyExists(path);
@@ -120,7 +133,7 @@ public final class Tablespaces implements AutoCloseable {
   /**
    * Removes a dropped tablespace's file. Full disks postpone that to {@link #removeDroppedFiles}.
    */
-  void remove(int spaceId) {
+  public void remove(int spaceId) {
     toRemove.add(spaceId);
     try {
       unlink(spaceId);

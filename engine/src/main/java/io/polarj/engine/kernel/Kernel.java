@@ -17,8 +17,12 @@ import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.MtrSource;
 import io.polarj.engine.mtr.PageHooks;
 import io.polarj.engine.mtr.PageMtr;
+import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.mtr.TreeLatches;
+import io.polarj.engine.page.PageBytes;
+import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
+import io.polarj.engine.page.PageType;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;
 import io.polarj.engine.recovery.CheckpointParticipant;
@@ -39,6 +43,7 @@ import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.FormatLevel;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -138,7 +143,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
       Timelines forked = scan.finish().fork(new SecureRandom().nextLong() >>> 1 | 1, tail.lsn());
       long epoch = Math.max(tail.epoch(), checkpoint.epoch()) + 1;
       Checkpoint begun = CheckpointFile.beginEpoch(volume, checkpoint.withTimelines(forked), epoch);
-      if (warm.appliedLsn() < checkpoint.lsn()) {
+      if (warm.pages().appliedLsn() < checkpoint.lsn()) {
         warm.pages().close(); // Recovery lacks the redo that these pages are missing.
       }
       kernel = new Kernel(storage, settings, environment, pages, pending, begun, tail);
@@ -291,10 +296,11 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     return new SpaceShrinker(Tablespaces.UNDO, this, allocator);
   }
 
-  /** Why writes currently fail: the engine has stopped, or storage is out of space. */
+  /** Why writes currently fail: the engine has stopped, or storage is stalled or out of space. */
   public Optional<String> writeFailure() {
     return Optional.ofNullable(log.failure())
         .map(cause -> "the engine has stopped: " + cause)
+        .or(appender::stall)
         .or(throttle::persistentOutOfSpace)
         .or(reserve::refusal);
   }
@@ -460,6 +466,23 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     } finally {
       dropping.readLock().unlock();
     }
+  }
+
+  /** Sets the content of a page, apart from its LSN, for a database that is being imported. */
+  public void importPage(long pageId, byte[] image) {
+    tablespaces.of(PageId.space(pageId)).ensurePages(PageId.pageNo(pageId) + 1);
+    throttle.awaitCheckpoint();
+    int end = image.length;
+    while (end > PageLayout.BODY && image[end - 1] == 0) {
+      end--;
+    }
+    PageMtr mtr = innerMtr();
+    PageRef page =
+        mtr.initialize(
+            pageId,
+            PageType.of(MemorySegment.ofArray(image).get(PageBytes.SHORT, PageLayout.TYPE)));
+    mtr.putBytes(page, PageLayout.PREVIOUS, image, PageLayout.PREVIOUS, end - PageLayout.PREVIOUS);
+    mtr.commit();
   }
 
   /** Frees a page that is neither in use nor on the free list. */

@@ -206,7 +206,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
 
   /** Lends pages and redo to a primary. This kernel must stay open until {@code release} runs. */
   public WarmStart warmStart(Runnable release) {
-    return new WarmStart(appliedLsn, pending, new InheritedPages(pool, release));
+    return new WarmStart(pending, new InheritedPages(pool, appliedLsn, release));
   }
 
   /** An upper bound on the number of pages that have pending redo. */

@@ -7,11 +7,10 @@ import io.polarj.engine.buffer.PendingRedo;
  * What a replica has in memory when its node is promoted. Recovery runs as after a crash, but takes
  * redo and pages from here instead of reading them again.
  *
- * @param appliedLsn every page in {@code pages} has all changes up to this LSN
  * @param redo the redo that the replica has applied, or null; valid until {@code pages} is closed
  */
-public record WarmStart(long appliedLsn, PendingRedo redo, InheritedPages pages) {
+public record WarmStart(PendingRedo redo, InheritedPages pages) {
   public static WarmStart cold() {
-    return new WarmStart(0, null, InheritedPages.none());
+    return new WarmStart(null, InheritedPages.none());
   }
 }

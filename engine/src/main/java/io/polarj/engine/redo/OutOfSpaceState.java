@@ -28,7 +28,8 @@ public final class OutOfSpaceState {
     NEXT_REDO_FILE("the next redo file"),
     REDO("redo"),
     PAGES("changed pages"),
-    CHECKPOINT("the checkpoint");
+    CHECKPOINT("the checkpoint"),
+    LOG_NODES("redo on the log nodes");
 
     private final String description;
 
@@ -68,6 +69,19 @@ public final class OutOfSpaceState {
           cause);
     }
     return true;
+  }
+
+  /**
+   * Records that new work must wait, although no write has failed. {@code cause} names the remedy.
+   */
+  public synchronized void refuse(WriteKind kind, String cause) {
+    if (refusals.isEmpty()) {
+      sinceNanos = System.nanoTime();
+    }
+    if (refusals.put(kind, cause) == null) {
+      update();
+      LOG.warn("no space for {}: {}", kind.description, cause);
+    }
   }
 
   /**

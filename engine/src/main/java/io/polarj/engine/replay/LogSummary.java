@@ -26,6 +26,7 @@ public record LogSummary(
 
   /** Reads the log from the checkpoint to its end. Writes nothing. */
   public static LogSummary scan(FileSystem fileSystem, Checkpoint checkpoint) throws IOException {
+    LogModeMarker.requireAbsent(fileSystem);
     LogSummary summary = at(checkpoint);
     try (RedoReader reader =
         new RedoReader(fileSystem, checkpoint.redoFileBytes(), checkpoint.lsn())) {

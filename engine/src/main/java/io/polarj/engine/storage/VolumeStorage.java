@@ -7,6 +7,7 @@ import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.redo.FileLog;
 import io.polarj.engine.redo.LogStore;
 import io.polarj.engine.replay.BaseCopy;
+import io.polarj.engine.replay.LogModeMarker;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 
@@ -19,6 +20,7 @@ record VolumeStorage(FileSystem volume) implements DatabaseStorage {
 
   @Override
   public LogStore log(Checkpoint checkpoint) throws IOException {
+    LogModeMarker.requireAbsent(volume);
     return new FileLog(volume, checkpoint.redoFileBytes());
   }
 

@@ -291,7 +291,13 @@ public final class FaultyFileSystem implements FileSystem {
       }
       synchronized (node) {
         int count = (int) Math.clamp(node.bytes.length - offset, 0, target.byteSize());
-        MemorySegment.copy(node.bytes, (int) offset, target, ValueLayout.JAVA_BYTE, 0, count);
+        MemorySegment.copy(
+            node.bytes,
+            (int) Math.min(offset, node.bytes.length),
+            target,
+            ValueLayout.JAVA_BYTE,
+            0,
+            count);
         return count;
       }
     }

@@ -176,6 +176,10 @@ final class LocalLog {
     write();
   }
 
+  int usedPercent() {
+    return (int) (100 * (tailOffset - index.headOffset(tailOffset)) / stored.ringBytes());
+  }
+
   /** Releases the redo that all holders have stored, as far as it is known to be durable. */
   void release(long lsn) {
     index.release(Math.min(lsn, readableLsn()));

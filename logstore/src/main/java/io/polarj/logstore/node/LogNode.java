@@ -225,7 +225,8 @@ public final class LogNode implements MessageHandler, AutoCloseable {
         log.index().startLsn(),
         completeLsn,
         log.durableLsn(),
-        reads.appliedLsn());
+        reads.appliedLsn(),
+        log.usedPercent());
   }
 
   @Override

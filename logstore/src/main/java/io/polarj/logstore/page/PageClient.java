@@ -27,7 +27,7 @@ public final class PageClient implements AutoCloseable {
   /** After this many ticks, the client tries the nearest server again. */
   private static final int PREFERENCE_TICKS = 100;
 
-  /** {@code page} is verified, and empty unless the outcome is FOUND. */
+  /** {@code page} is verified, and empty unless the outcome is FOUND or TOO_OLD. */
   @FunctionalInterface
   public interface Callback {
     void completed(Outcome outcome, byte[] page);
@@ -71,7 +71,9 @@ public final class PageClient implements AutoCloseable {
   private List<Member> servers;
   private int preferred;
   private long requestId;
+  private long writerEpoch;
   private long horizonLsn;
+  private boolean urgent;
   private long ticks;
   private boolean closed;
 
@@ -126,8 +128,14 @@ public final class PageClient implements AutoCloseable {
    * primary calls it, with the lowest LSN at which it or a replica may read. It must do so during
    * its recovery too, which otherwise cannot complete if the log nodes are full.
    */
-  public void releaseVersionsBelow(long lsn) {
+  public void releaseVersionsBelow(long lsn, long epochOfWriter) {
+    writerEpoch = epochOfWriter;
     horizonLsn = Math.max(horizonLsn, lsn);
+  }
+
+  /** While this is set, the servers store their redo at a tenth of their usual interval. */
+  public void hurryCheckpoints(boolean hurry) {
+    urgent = hurry;
   }
 
   private void send(Attempt read) {
@@ -165,8 +173,8 @@ public final class PageClient implements AutoCloseable {
 
   private boolean isAnswer(PageReply reply, Attempt read) {
     return switch (reply.outcome()) {
-      case FOUND -> format.isValid(reply.page(), read.pageId);
-      case ABSENT, TOO_OLD -> true;
+      case FOUND, TOO_OLD -> format.isValid(reply.page(), read.pageId);
+      case ABSENT -> true;
       case UNAVAILABLE -> false;
     };
   }
@@ -175,8 +183,9 @@ public final class PageClient implements AutoCloseable {
     if (++ticks % PREFERENCE_TICKS == 0) {
       preferred = 0;
     }
-    if (horizonLsn > 0) {
-      servers.forEach(server -> links.send(server, new ReleaseVersions(server.id(), horizonLsn)));
+    if (writerEpoch > 0) {
+      servers.forEach(server ->
+          links.send(server, new ReleaseVersions(server.id(), writerEpoch, horizonLsn, urgent)));
     }
     List<Attempt> expired = new ArrayList<>();
     for (Attempt read : reads.values()) {

@@ -68,8 +68,7 @@ final class PageReads {
         request.atLsn(),
         version -> {
           building--;
-          byte[] page = version.outcome() == Outcome.FOUND ? version.page() : new byte[0];
-          reader.send(new PageReply(request.requestId(), version.outcome(), page));
+          reader.send(new PageReply(request.requestId(), version.outcome(), version.page()));
         });
   }
 }

@@ -44,6 +44,8 @@ import java.util.function.Consumer;
  * </ul>
  */
 public final class PageServer implements MessageHandler, AutoCloseable {
+  private static final int URGENT_SPEEDUP = 10;
+
   private final EventLoop loop;
   private final Network network;
   private final long serverId;
@@ -65,7 +67,9 @@ public final class PageServer implements MessageHandler, AutoCloseable {
   /** Null until the server knows where in the log it starts. */
   private LogReader reader;
 
+  private long writerEpoch;
   private long horizonLsn;
+  private boolean urgent;
   private long checkpointNanos;
   private long reportedLsn;
 
@@ -119,6 +123,7 @@ public final class PageServer implements MessageHandler, AutoCloseable {
       return;
     }
     epoch = grant.epoch();
+    writerEpoch = Math.max(writerEpoch, grant.writerEpoch());
     Layout layout = grant.layout();
     Set<String> ownZone = new HashSet<>();
     List<Member> others = new ArrayList<>();
@@ -171,11 +176,17 @@ public final class PageServer implements MessageHandler, AutoCloseable {
       case CopyPages copy when isSeeded() && copy.epoch() <= epoch ->
           storedPages.onCopy(from, copy);
       case CopyPages copy -> from.send(StoredPages.refusal(copy.requestId()));
-      case ReleaseVersions release -> {
-        horizonLsn = Math.max(horizonLsn, release.horizonLsn());
-        checkpointIfShortOfMemory();
-      }
+      case ReleaseVersions release -> onRelease(release);
       case InquireServer _ -> from.send(status());
+    }
+  }
+
+  private void onRelease(ReleaseVersions release) {
+    if (release.writerEpoch() >= writerEpoch) {
+      writerEpoch = release.writerEpoch();
+      horizonLsn = Math.max(horizonLsn, release.horizonLsn());
+      urgent = release.urgent();
+      checkpointIfShortOfMemory();
     }
   }
 
@@ -215,7 +226,8 @@ public final class PageServer implements MessageHandler, AutoCloseable {
     }
     reads.tick();
     storedPages.scrub();
-    boolean due = loop.clock().nanoTime() - checkpointNanos >= settings.checkpointNanos();
+    long intervalNanos = settings.checkpointNanos() / (urgent ? URGENT_SPEEDUP : 1);
+    boolean due = loop.clock().nanoTime() - checkpointNanos >= intervalNanos;
     if ((due && canAdvance()) || !builder.damagedPageIds().isEmpty()) {
       checkpoint();
     }

@@ -1,5 +1,6 @@
 package io.polarj.logstore.page;
 
+import io.polarj.logstore.protocol.Grant;
 import io.polarj.platform.disk.IoCallback;
 import java.io.IOException;
 import java.util.List;
@@ -23,6 +24,14 @@ public interface PageStore {
   record Checkpoint(long lsn, boolean seeded) {
     /** That of a replacement, which must be seeded from its peers. */
     public static final Checkpoint EMPTY = new Checkpoint(0, false);
+
+    /**
+     * That of a new store, for the first grant that names its server. Before any writer, it lacks
+     * nothing.
+     */
+    public static Checkpoint ofNewMember(Grant grant) {
+      return grant.epoch() == 0 ? new Checkpoint(grant.firstLsn(), true) : EMPTY;
+    }
   }
 
   /** The result of an operation. {@code error} is null if it has succeeded. */
@@ -39,7 +48,10 @@ public interface PageStore {
   /** Creates the page's tablespace if necessary. The write need not be durable. */
   void write(long pageId, byte[] page, IoCallback done);
 
-  /** Lists the lowest IDs of written pages in the range, both ends inclusive, in order. */
+  /**
+   * Lists the lowest IDs of written pages in the range, both ends inclusive, in order. The list may
+   * include unwritten pages.
+   */
   void list(long firstPageId, long lastPageId, int maxCount, Completion<List<Long>> done);
 
   /**

@@ -13,6 +13,7 @@ import io.polarj.platform.net.MessageWriter;
  * @param completeLsn the end of its log, which has no gaps
  * @param durableLsn the highest LSN that it knows to be on a write quorum
  * @param appliedLsn the highest LSN that it knows a page server to have reached
+ * @param usedPercent the share of its ring that holds unreleased redo
  */
 public record NodeStatus(
     long nodeId,
@@ -22,7 +23,8 @@ public record NodeStatus(
     long startLsn,
     long completeLsn,
     long durableLsn,
-    long appliedLsn) {
+    long appliedLsn,
+    int usedPercent) {
 
   /** Whether the node has all redo from before the epoch, and so counts towards its quorum. */
   public boolean acknowledges(long epoch) {
@@ -32,6 +34,7 @@ public record NodeStatus(
   void writeTo(MessageWriter out) {
     out.putLong(nodeId).putLong(promisedEpoch).putLong(viewEpoch).putLong(logEpoch);
     out.putLong(startLsn).putLong(completeLsn).putLong(durableLsn).putLong(appliedLsn);
+    out.putByte(usedPercent);
   }
 
   static NodeStatus readFrom(MessageReader in) {
@@ -43,6 +46,7 @@ public record NodeStatus(
         in.getLong(),
         in.getLong(),
         in.getLong(),
-        in.getLong());
+        in.getLong(),
+        in.getByte());
   }
 }

@@ -52,7 +52,7 @@ public final class PageCodec implements MessageCodec {
         yield PAGE_REPLY;
       }
       case ReleaseVersions m -> {
-        out.putLong(m.horizonLsn());
+        out.putLong(m.writerEpoch()).putLong(m.horizonLsn()).putBoolean(m.urgent());
         yield RELEASE_VERSIONS;
       }
       case CopyPages m -> {
@@ -85,7 +85,8 @@ public final class PageCodec implements MessageCodec {
       case GET_PAGE ->
           new GetPage(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
       case PAGE_REPLY -> new PageReply(in.getLong(), outcome(in.getByte()), in.getBytes());
-      case RELEASE_VERSIONS -> new ReleaseVersions(in.getLong(), in.getLong());
+      case RELEASE_VERSIONS ->
+          new ReleaseVersions(in.getLong(), in.getLong(), in.getLong(), in.getBoolean());
       case COPY_PAGES ->
           new CopyPages(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
       case COPIED ->

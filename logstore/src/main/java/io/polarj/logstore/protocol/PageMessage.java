@@ -18,7 +18,10 @@ public sealed interface PageMessage extends Message {
     FOUND,
     /** No redo up to the LSN has created the page, or its tablespace was dropped. */
     ABSENT,
-    /** The version has been overwritten, because the primary released it. */
+    /**
+     * The version has been overwritten, because the primary released it. The reply has the oldest
+     * one left.
+     */
     TOO_OLD,
     /** The server is being seeded, behind, overloaded or damaged. Another may have the page. */
     UNAVAILABLE
@@ -31,11 +34,17 @@ public sealed interface PageMessage extends Message {
   record GetPage(long serverId, long requestId, long pageId, long notBeforeLsn, long atLsn)
       implements Request {}
 
-  /** {@code page} is empty unless the outcome is FOUND. */
+  /** {@code page} is empty unless the outcome is FOUND or TOO_OLD. */
   record PageReply(long requestId, Outcome outcome, byte[] page) implements PageMessage {}
 
-  /** The primary's guarantee that no reader needs a page as of an LSN below this one. */
-  record ReleaseVersions(long serverId, long horizonLsn) implements Request {}
+  /**
+   * The primary's guarantee that no reader needs a page as of an LSN below the horizon. A deposed
+   * primary no longer knows the readers, so a server heeds only the newest writer.
+   *
+   * @param urgent whether the log nodes are filling up, and the server should store its redo soon
+   */
+  record ReleaseVersions(long serverId, long writerEpoch, long horizonLsn, boolean urgent)
+      implements Request {}
 
   /**
    * Asks a peer for its stored pages within a range of IDs, both inclusive. The peer refuses unless

@@ -78,6 +78,9 @@ public final class QuorumWriter implements AutoCloseable {
     /** The complete LSN once it counts towards the quorum, and -1 before. */
     long acknowledgedLsn = -1;
 
+    int usedPercent;
+    long heardNanos;
+
     Copy(Member node) {
       this.node = node;
     }
@@ -164,6 +167,23 @@ public final class QuorumWriter implements AutoCloseable {
     Map<Member, Long> lsns = new LinkedHashMap<>();
     copies.forEach(copy -> lsns.put(copy.node, copy.completeLsn));
     return lsns;
+  }
+
+  /** Some log node has released the redo below this LSN. */
+  public long releasedLsn() {
+    return releasedLsn;
+  }
+
+  /** How full the ring is that limits writes: the fourth emptiest among the nodes that answer. */
+  public int usedPercent() {
+    long now = loop.clock().nanoTime();
+    return copies.stream()
+        .filter(copy -> copy.adopted && now - copy.heardNanos < settings.stallNanos())
+        .mapToInt(copy -> copy.usedPercent)
+        .sorted()
+        .limit(Layout.WRITE_QUORUM)
+        .max()
+        .orElse(0);
   }
 
   /** Whether {@link #append} may be called. */
@@ -298,6 +318,8 @@ public final class QuorumWriter implements AutoCloseable {
 
   private void update(Copy copy, NodeStatus status) {
     copy.answeredSinceTick = true;
+    copy.heardNanos = loop.clock().nanoTime();
+    copy.usedPercent = status.usedPercent();
     if (status.completeLsn() > copy.completeLsn) {
       copy.completeLsn = status.completeLsn();
       if (phase == Phase.ADOPTING) {

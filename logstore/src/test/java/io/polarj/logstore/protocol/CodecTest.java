@@ -42,7 +42,7 @@ class CodecTest {
         TestLog.firstGrant()
             .withLayout(TestLog.layout().replace(TestLog.member(1), TestLog.member(7)));
     View view = new View(grant, History.of(1, 32).fork(2, 90));
-    NodeStatus status = new NodeStatus(1, 2, 3, 4, 5, 6, 7, 8);
+    NodeStatus status = new NodeStatus(1, 2, 3, 4, 5, 6, 7, 8, 9);
     Batch batch = TestLog.batch(2, 90, 20);
     return List.of(
         new Fence(1, 2),
@@ -60,7 +60,7 @@ class CodecTest {
         new Hold(1, 2, 3, 4, 5),
         new GetPage(1, 2, 3, 4, 5),
         new PageReply(1, Outcome.TOO_OLD, new byte[] {7}),
-        new ReleaseVersions(1, 2),
+        new ReleaseVersions(1, 2, 3, true),
         new CopyPages(1, 2, 3, 4, 5),
         new Copied(1, 2, 3, List.of(new Image(4, new byte[] {5}))),
         new InquireServer(1),

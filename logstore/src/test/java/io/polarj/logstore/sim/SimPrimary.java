@@ -51,7 +51,8 @@ final class SimPrimary extends SimProcess implements QuorumWriter.Listener {
   private void work() {
     long horizonLsn = Math.min(writer.durableLsn(), world.replica.oldestLsn());
     world.oracle.releasedVersionsBelow(horizonLsn);
-    pages.releaseVersionsBelow(horizonLsn);
+    pages.releaseVersionsBelow(horizonLsn, writerEpoch);
+    pages.hurryCheckpoints(writer.usedPercent() >= 50);
     if (!recovered) {
       return;
     }

@@ -1,0 +1,149 @@
+package io.polarj.engine.logservice;
+
+import io.polarj.engine.buffer.PageSource;
+import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.page.PageId;
+import io.polarj.engine.page.PageLayout;
+import io.polarj.engine.recovery.Checkpoint;
+import io.polarj.engine.redo.LogStore;
+import io.polarj.engine.replay.LogModeMarker;
+import io.polarj.engine.storage.DatabaseStorage;
+import io.polarj.logstore.protocol.Grant;
+import io.polarj.logstore.protocol.Layout;
+import io.polarj.pfs.file.FileSystem;
+import io.polarj.platform.loop.EventLoop;
+import io.polarj.platform.net.Network;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * A database in log mode. Its redo is on log nodes and its pages are on page servers. The volume
+ * has the checkpoint, the markers, and a file without content for each tablespace. Close it after
+ * the engines that use it, and never call it on the loop.
+ */
+public final class LogStorage implements DatabaseStorage, AutoCloseable {
+  private static final long SPARE_POLL_NANOS = 100_000_000L;
+
+  private final FileSystem volume;
+  private final EventLoop loop;
+  private final Network network;
+  private final LogDirectory directory;
+  private final LogServiceSettings settings;
+  private volatile LogConnection connection;
+  private boolean closed;
+
+  /** Contacts nothing yet, because the log may not exist. {@code network} is bound to the loop. */
+  public LogStorage(
+      FileSystem volume,
+      EventLoop loop,
+      Network network,
+      LogDirectory directory,
+      LogServiceSettings settings) {
+    this.volume = volume;
+    this.loop = loop;
+    this.network = network;
+    this.directory = directory;
+    this.settings = settings;
+  }
+
+  static IOException unknownLog() {
+    return new IOException(
+        "PolarCtrl has no record of the log's members; restore its database, or restore a backup into a new cluster");
+  }
+
+  LogConnection connection() throws IOException {
+    LogConnection known = connection;
+    return known != null ? known : connect();
+  }
+
+  private synchronized LogConnection connect() throws IOException {
+    if (closed) {
+      throw new IOException("the connection to the log is closed");
+    }
+    if (connection == null) {
+      connection =
+          new LogConnection(
+              loop,
+              network,
+              directory,
+              settings,
+              directory.grant().orElseThrow(LogStorage::unknownLog));
+    }
+    return connection;
+  }
+
+  /** Only a primary calls it, which has connected during its recovery. */
+  void releaseVersionsBelow(long lsn) {
+    connection.releaseVersionsBelow(lsn);
+  }
+
+  @Override
+  public FileSystem volume() {
+    return volume;
+  }
+
+  @Override
+  public long createLog(long firstLsn) throws IOException {
+    Optional<Grant> existing = directory.grant();
+    if (!LogModeMarker.exists(volume)) {
+      if (existing.isPresent()) {
+        throw new IOException(
+            "the log nodes hold a database whose files are missing from the volume; restore a backup into a new cluster");
+      }
+      LogModeMarker.write(volume);
+    }
+    Grant grant = existing.isPresent() ? existing.get() : found(firstLsn);
+    if (grant.epoch() == 0) {
+      // Only a page server that sees this first grant may start without a copy of the pages.
+      connection().awaitPageServers(grant.firstLsn());
+      return grant.firstLsn();
+    }
+    try (QuorumAppender interrupted = QuorumAppender.recover(connection(), 0)) {
+      return interrupted.durableLsn();
+    }
+  }
+
+  private Grant found(long firstLsn) throws IOException {
+    long deadline = System.nanoTime() + settings.quorumTimeout().toNanos();
+    Optional<Layout> layout;
+    while ((layout = Placement.first(directory.spares())).isEmpty()) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new IOException(
+            "a new log needs two log nodes and a page server in each of three zones; start them");
+      }
+      LockSupport.parkNanos(SPARE_POLL_NANOS);
+    }
+    directory.replace(Optional.empty(), Grant.initial(firstLsn, layout.get()));
+    return directory.grant().orElseThrow(LogStorage::unknownLog);
+  }
+
+  @Override
+  public LogStore log(Checkpoint checkpoint) throws IOException {
+    if (connection == null && !LogModeMarker.exists(volume)) {
+      throw new IOException("the database on the volume was not created with storage.mode = log");
+    }
+    return new QuorumLog(connection(), checkpoint.lsn());
+  }
+
+  @Override
+  public PageSource pages(boolean readOnly) {
+    return new ServerPages(this, Tablespaces.withoutPages(volume, readOnly));
+  }
+
+  @Override
+  public byte[] copyPages(long firstPageId, int count, long checkpointLsn) throws IOException {
+    byte[] pages = new byte[count * PageLayout.PAGE_BYTES];
+    pages(true).read(firstPageId, checkpointLsn, Long.MAX_VALUE, MemorySegment.ofArray(pages));
+    return volume.exists(Tablespaces.path(PageId.space(firstPageId))) ? pages : new byte[0];
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    if (connection != null) {
+      connection.close();
+    }
+  }
+}

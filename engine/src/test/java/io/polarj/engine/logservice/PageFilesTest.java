@@ -1,0 +1,76 @@
+package io.polarj.engine.logservice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.polarj.engine.fault.FaultyFileSystem;
+import io.polarj.engine.page.PageId;
+import io.polarj.engine.page.PageLayout;
+import io.polarj.logstore.page.PageStore;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** The power fails at a random write, on a file system that tears pages. */
+class PageFilesTest {
+  private static byte[] page(long version) {
+    byte[] page = new byte[PageLayout.PAGE_BYTES];
+    LongBuffer words = ByteBuffer.wrap(page).asLongBuffer();
+    while (words.hasRemaining()) {
+      words.put(version);
+    }
+    return page;
+  }
+
+  @Test
+  void everyPageIsWholeAndAtLeastAsNewAsTheCheckpoint() throws IOException {
+    for (long seed = 1; seed <= 30; seed++) {
+      Random random = new Random(seed * 1_000_003);
+      FaultyFileSystem disk = new FaultyFileSystem();
+      PageFiles files = new PageFiles(disk, PageStore.Checkpoint.EMPTY);
+      NavigableMap<Long, Long> writes = new TreeMap<>();
+      disk.failAt(disk.changes() + 1 + random.nextInt(400));
+      assertThatThrownBy(() -> write(files, random, writes)).isInstanceOf(IOException.class);
+
+      PageFiles after = new PageFiles(disk.afterPowerLoss(random), PageStore.Checkpoint.EMPTY);
+      long checkpoint = after.checkpoint().lsn();
+      Map<Long, Long> stored = new TreeMap<>();
+      writes.headMap(checkpoint, true).forEach((version, pageId) -> stored.put(pageId, version));
+      for (long pageId : Set.copyOf(writes.values())) {
+        Optional<byte[]> found = after.read(pageId);
+        long version = found.map(page -> ByteBuffer.wrap(page).getLong()).orElse(0L);
+        assertThat(found.orElse(page(0))).as("seed %d", seed).isEqualTo(page(version));
+        if (PageId.space(pageId) < checkpoint / 100) {
+          assertThat(version).as("seed %d", seed).isZero();
+        } else {
+          assertThat(version)
+              .as("seed %d", seed)
+              .isGreaterThanOrEqualTo(stored.getOrDefault(pageId, 0L));
+        }
+        assertThat(version == 0 || after.list(pageId, Long.MAX_VALUE, 1).contains(pageId)).isTrue();
+      }
+    }
+  }
+
+  /** Records the page of each version. The checkpoint at 100 * n drops tablespace n - 1. */
+  private static void write(PageFiles files, Random random, Map<Long, Long> writes)
+      throws IOException {
+    for (long version = 1; ; version++) {
+      long pageId = PageId.of((int) (version / 100) + random.nextInt(3), random.nextInt(12));
+      writes.put(version, pageId);
+      files.write(pageId, page(version));
+      if (version % 20 == 0) {
+        files.checkpoint(
+            new PageStore.Checkpoint(version, true),
+            version % 100 == 0 ? Set.of((int) (version / 100) - 1) : Set.of());
+      }
+    }
+  }
+}
