@@ -6,10 +6,11 @@ import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;
 import io.polarj.engine.redo.RedoGroup;
-import io.polarj.engine.redo.RedoReader;
 import io.polarj.engine.replay.BaseCopy;
 import io.polarj.engine.replay.LogSummary;
 import io.polarj.engine.replay.StandbyMarker;
+import io.polarj.engine.storage.DatabaseStorage;
+import io.polarj.engine.storage.RedoTail;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.disk.ByteSize;
 import java.io.ByteArrayOutputStream;
@@ -37,6 +38,7 @@ public final class BackupWriter {
   private static final long REDO_BLOCK_BYTES = 1 << 20;
 
   private final Repository repository;
+  private final DatabaseStorage storage;
   private final FileSystem snapshot;
   private final Options options;
   private final Consumer<String> output;
@@ -56,8 +58,17 @@ public final class BackupWriter {
 
   public BackupWriter(
       Repository repository, FileSystem snapshot, Options options, Consumer<String> output) {
+    this(repository, DatabaseStorage.onVolume(snapshot), options, output);
+  }
+
+  /**
+   * The storage's volume is a snapshot. Redo and pages that are kept elsewhere may keep changing.
+   */
+  public BackupWriter(
+      Repository repository, DatabaseStorage storage, Options options, Consumer<String> output) {
     this.repository = repository;
-    this.snapshot = snapshot;
+    this.storage = storage;
+    this.snapshot = storage.volume();
     this.options = options;
     this.output = output;
   }
@@ -78,11 +89,21 @@ public final class BackupWriter {
       List<BaseCopy.DataFile> files = BaseCopy.list(snapshot);
       long dataBytes =
           files.stream().mapToLong(BaseCopy.DataFile::pages).sum() * PageLayout.PAGE_BYTES;
-      List<Extent> extents =
-          copyPages(files, lock, new Progress("copying pages", dataBytes, output));
-      List<String> redo = new ArrayList<>();
-      LogSummary end = copyRedo(checkpoint, lock, redo);
-      String contents = store(new Contents(extents, redo).encode());
+      RedoBlocks redo = new RedoBlocks(checkpoint, lock);
+      List<Extent> extents;
+      try (RedoTail tail = new RedoTail(storage.log(checkpoint), checkpoint.lsn(), redo::add)) {
+        List<Extent> copied =
+            copyPages(
+                files, checkpoint, lock, tail, new Progress("copying pages", dataBytes, output));
+        Set<Integer> dropped = tail.finish();
+        extents =
+            copied.stream()
+                .filter(extent -> !dropped.contains(PageId.space(extent.firstPageId())))
+                .toList();
+      }
+      LogSummary end = redo.finish();
+      output.accept("copied " + ByteSize.format(end.endLsn() - checkpoint.lsn()) + " of redo");
+      String contents = store(new Contents(extents, redo.hashes).encode());
       // The primary may run on a host whose clock is ahead of this one's.
       long takenMillis = Math.max(millis, end.commitMillis());
       Manifest manifest =
@@ -103,7 +124,12 @@ public final class BackupWriter {
   }
 
   private List<Extent> copyPages(
-      List<BaseCopy.DataFile> files, RepositoryLock lock, Progress progress) throws IOException {
+      List<BaseCopy.DataFile> files,
+      Checkpoint checkpoint,
+      RepositoryLock lock,
+      RedoTail tail,
+      Progress progress)
+      throws IOException {
     Map<Long, Integer> pageCounts = new TreeMap<>();
     for (BaseCopy.DataFile file : files) {
       for (long page = 0; page < file.pages(); page += Extent.PAGES) {
@@ -119,8 +145,9 @@ public final class BackupWriter {
         Workers.VOLUME_COPIES,
         pageId -> {
           lock.renew();
+          tail.check();
           pace((long) pageCounts.get(pageId) * PageLayout.PAGE_BYTES);
-          byte[] pages = BaseCopy.read(snapshot, pageId, pageCounts.get(pageId));
+          byte[] pages = storage.copyPages(pageId, pageCounts.get(pageId), checkpoint.lsn());
           extents.add(storeExtent(pageId, pages, previous.get(pageId)));
           progress.add(pages.length);
         });
@@ -159,29 +186,34 @@ public final class BackupWriter {
   }
 
   /** Blocks end at fixed LSN boundaries, so backups with overlapping redo share them. */
-  private LogSummary copyRedo(Checkpoint checkpoint, RepositoryLock lock, List<String> blocks)
-      throws IOException {
-    LogSummary end = LogSummary.at(checkpoint);
-    ByteArrayOutputStream block = new ByteArrayOutputStream();
-    try (RedoReader reader =
-        new RedoReader(snapshot, checkpoint.redoFileBytes(), checkpoint.lsn())) {
-      for (RedoGroup group; (group = reader.next(Long.MAX_VALUE)) != null; ) {
-        end = end.after(group);
-        block.writeBytes(group.bytes());
-        if (group.startLsn() / REDO_BLOCK_BYTES != group.endLsn() / REDO_BLOCK_BYTES) {
-          lock.renew();
-          pace(block.size());
-          blocks.add(store(block.toByteArray()));
-          block.reset();
-        }
+  private final class RedoBlocks {
+    private final RepositoryLock lock;
+    private final List<String> hashes = new ArrayList<>();
+    private final ByteArrayOutputStream block = new ByteArrayOutputStream();
+    private LogSummary end;
+
+    RedoBlocks(Checkpoint checkpoint, RepositoryLock lock) {
+      this.lock = lock;
+      end = LogSummary.at(checkpoint);
+    }
+
+    void add(RedoGroup group) throws IOException {
+      end = end.after(group);
+      block.writeBytes(group.bytes());
+      if (group.startLsn() / REDO_BLOCK_BYTES != group.endLsn() / REDO_BLOCK_BYTES) {
+        lock.renew();
+        pace(block.size());
+        hashes.add(store(block.toByteArray()));
+        block.reset();
       }
-      reader.checkEndIsPlausible();
     }
-    if (block.size() > 0) {
-      blocks.add(store(block.toByteArray()));
+
+    LogSummary finish() throws IOException {
+      if (block.size() > 0) {
+        hashes.add(store(block.toByteArray()));
+      }
+      return end;
     }
-    output.accept("copied " + ByteSize.format(end.endLsn() - checkpoint.lsn()) + " of redo");
-    return end;
   }
 
   private String store(byte[] content) throws IOException {

@@ -1,12 +1,15 @@
 package io.polarj.backup;
 
 import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.instance.DatabaseImport;
+import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.recovery.CheckpointFile;
 import io.polarj.engine.redo.RedoFiles;
 import io.polarj.engine.redo.RedoFormat;
 import io.polarj.engine.replay.BaseCopy;
 import io.polarj.engine.replay.ForkMarker;
 import io.polarj.engine.replay.LogSummary;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.OpenMode;
 import io.polarj.pfs.file.PolarFile;
@@ -85,6 +88,21 @@ public final class RestoredFiles {
           sizes.keySet(), Workers.VOLUME_COPIES, path -> copy(files, volume, path, progress));
     }
     ForkMarker.write(volume);
+    discard();
+  }
+
+  /** Like {@link #importInto}, for storage that accepts only redo. */
+  public void importThroughLog(
+      DatabaseStorage storage, EngineConfig config, Consumer<String> output) throws IOException {
+    try (FileSystem files = open()) {
+      Progress progress =
+          new Progress("from the restored database", totalBytes(sizes(files)), output);
+      DatabaseImport.run(files, storage, config, progress::add);
+    }
+    discard();
+  }
+
+  private void discard() throws IOException {
     PrivateFiles.rename(data.resolve(READY), data.resolve(IMPORTED));
     Directories.delete(data.resolve(IMPORTED));
   }

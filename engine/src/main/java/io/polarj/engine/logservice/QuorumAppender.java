@@ -34,6 +34,8 @@ final class QuorumAppender implements LogAppender {
    */
   private static final int STALL_REPORTS = 6;
 
+  private static final long MEASURE_BYTES = 256 << 10;
+
   private record Taken(long startLsn, long endLsn, byte[] groups) {}
 
   private final LogConnection connection;
@@ -54,6 +56,7 @@ final class QuorumAppender implements LogAppender {
   // Confined to the loop.
   private final Deque<Long> sentEndLsns = new ArrayDeque<>();
   private int stallReports;
+  private long measuredLsn;
 
   private QuorumAppender(LogConnection connection, Grant grant, long checkpointLsn) {
     this.connection = connection;
@@ -199,6 +202,10 @@ final class QuorumAppender implements LogAppender {
       while (!sentEndLsns.isEmpty() && sentEndLsns.element() <= lsn) {
         sentEndLsns.remove();
         inFlight.decrementAndGet();
+      }
+      if (lsn - measuredLsn >= MEASURE_BYTES) {
+        measuredLsn = lsn;
+        space.measure();
       }
       durableLsn = lsn;
       endStall();

@@ -111,25 +111,33 @@ final class RingSpace implements AutoCloseable {
     delayed.add(new Release(now(), newRetainedLsn));
   }
 
+  /**
+   * On the loop. The appender calls it after every few batches, because a fast writer fills much of
+   * the ring within a tick.
+   */
+  void measure() {
+    usedPercent = writer.usedPercent();
+    if (usedPercent >= REFUSE_PERCENT) {
+      outOfSpaceState.refuse(
+          WriteKind.LOG_NODES,
+          "a page server has not stored it yet, or no checkpoint can be written; check `polarj status`, or raise lognode.size");
+    } else if (usedPercent < RESUME_PERCENT) {
+      outOfSpaceState.ended(WriteKind.LOG_NODES);
+    }
+  }
+
   boolean nearlyUsedUp() {
     return usedPercent >= NEARLY_FULL_PERCENT;
   }
 
   private void tick() {
-    usedPercent = writer.usedPercent();
+    measure();
     boolean overdue = recovering && now() - startNanos >= MAX_RECOVERY_HOLD_NANOS;
     connection
         .pages()
         .releaseVersionsBelow(overdue ? writer.durableLsn() : connection.horizonLsn(), writerEpoch);
     connection.pages().hurryCheckpoints(usedPercent >= HURRY_PERCENT);
     reportHold();
-    if (usedPercent >= REFUSE_PERCENT) {
-      outOfSpaceState.refuse(
-          WriteKind.LOG_NODES,
-          "a page server has not stored it yet, or no checkpoint can be written; check `polarj status`, or raise log.size");
-    } else if (usedPercent < RESUME_PERCENT) {
-      outOfSpaceState.ended(WriteKind.LOG_NODES);
-    }
   }
 
   private void reportHold() {

@@ -86,8 +86,11 @@ public final class RedoTail implements AutoCloseable {
 
   /** Throws if the redo could not be followed, so that the caller can give up early. */
   public void check() throws IOException {
-    if (failure != null) {
-      throw new IOException("the redo cannot be copied: " + failure.getMessage(), failure);
+    switch (failure) {
+      case null -> {}
+      case IOException e -> throw e;
+      case RuntimeException e -> throw e;
+      default -> throw new IOException("the copy of the redo was interrupted", failure);
     }
   }
 

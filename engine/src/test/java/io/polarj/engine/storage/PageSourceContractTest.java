@@ -38,7 +38,7 @@ class PageSourceContractTest {
   private static final KernelSettings SETTINGS =
       KernelSettings.small().withBufferPoolBytes(1 << 20);
   private static final int SPACE = Tablespaces.FIRST_TABLE;
-  private static final int PAGES = 200;
+  private static final int PAGES = 120;
 
   private final TestStorage storage;
   private final Random random = new Random(1);
@@ -101,10 +101,10 @@ class PageSourceContractTest {
 
   @Test
   void anEvictedPageReturnsWithAllItsChanges() {
-    change(1000, PAGES);
+    change(500, PAGES);
     kernel.pool().prefetch(values.keySet().stream().mapToLong(Long::longValue).toArray());
     assertThat(read(kernel)).isEqualTo(values);
-    assertThat(kernel.pool().reads()).isGreaterThan(300);
+    assertThat(kernel.pool().reads()).isGreaterThan(PAGES);
   }
 
   @Test

@@ -174,11 +174,15 @@ public final class QuorumWriter implements AutoCloseable {
     return releasedLsn;
   }
 
-  /** How full the ring is that limits writes: the fourth emptiest among the nodes that answer. */
+  /**
+   * How full the ring is that limits writes: the fourth emptiest among the nodes that answered
+   * last.
+   */
   public int usedPercent() {
-    long now = loop.clock().nanoTime();
-    return copies.stream()
-        .filter(copy -> copy.adopted && now - copy.heardNanos < settings.stallNanos())
+    List<Copy> heard = copies.stream().filter(copy -> copy.adopted).toList();
+    long latestNanos = heard.stream().mapToLong(copy -> copy.heardNanos).max().orElse(0);
+    return heard.stream()
+        .filter(copy -> latestNanos - copy.heardNanos < settings.stallNanos())
         .mapToInt(copy -> copy.usedPercent)
         .sorted()
         .limit(Layout.WRITE_QUORUM)

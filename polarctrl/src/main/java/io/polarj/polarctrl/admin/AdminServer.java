@@ -393,7 +393,8 @@ public final class AdminServer implements AutoCloseable {
                 operator.volumes(),
                 operator.plans(false),
                 operator.storeFailing(),
-                store.view()));
+                store.view(),
+                operator.logMembers()));
     scraping.lock();
     try {
       return metrics.scrape(now);

@@ -5,6 +5,8 @@ import io.micrometer.core.instrument.MultiGauge.Row;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.polarj.polarctrl.protocol.ServiceInfo;
+import io.polarj.polarctrl.protocol.ServiceStatus;
 import io.polarj.polarctrl.view.ClusterView;
 import io.polarj.polarctrl.view.IoView;
 import io.polarj.polarctrl.view.NodeState;
@@ -30,7 +32,8 @@ final class CtrlMetrics implements AutoCloseable {
       List<VolumeView> volumes,
       List<PlanView> plans,
       boolean storeFailing,
-      StoreView store) {}
+      StoreView store,
+      List<ServiceStatus> logMembers) {}
 
   /**
    * The sums that only grow until a server restarts. Micrometer would append {@code _total} to the
@@ -54,7 +57,32 @@ final class CtrlMetrics implements AutoCloseable {
         "1 while PolarCtrl cannot write to its database",
         List.of(Row.of(Tags.empty(), now.storeFailing() ? 1 : 0)));
     members(now.store());
+    logMembers(now.logMembers());
     return COUNTER_TYPE.matcher(registry.scrape()).replaceAll("$1 counter");
+  }
+
+  private void logMembers(List<ServiceStatus> members) {
+    List<Row<?>> up = new ArrayList<>();
+    List<Row<?>> stored = new ArrayList<>();
+    List<Row<?>> used = new ArrayList<>();
+    for (ServiceStatus member : members) {
+      ServiceInfo info = member.service();
+      Tags tags =
+          Tags.of("member", info.name(), "zone", info.details().getOrDefault(ServiceInfo.ZONE, ""));
+      up.add(Row.of(tags, member.live() && info.state().equals(ServiceInfo.SERVING) ? 1 : 0));
+      stored.add(Row.of(tags, info.durableLsn()));
+      String percent = info.details().get(ServiceInfo.USED_PERCENT);
+      if (percent != null) {
+        used.add(Row.of(tags, Integer.parseInt(percent) / 100.0));
+      }
+    }
+    register(
+        "polarj.log.member.serving", "1 while the log node or page server is a working member", up);
+    register(
+        "polarj.log.member.stored.lsn",
+        "the LSN up to which the member has stored redo or pages",
+        stored);
+    register("polarj.log.node.used.ratio", "the share of the log node's ring that is in use", used);
   }
 
   private void members(StoreView store) {

@@ -1,5 +1,6 @@
 package io.polarj.polarctrl.client;
 
+import io.polarj.polarctrl.protocol.LogGrantReply;
 import io.polarj.polarctrl.protocol.ServiceHeartbeatReply;
 import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.StatusReply;
@@ -49,6 +50,15 @@ public final class BlockingPolarCtrl {
 
   public ServiceHeartbeatReply heartbeat(long clusterId, ServiceInfo service) throws IOException {
     return await(client.heartbeat(clusterId, service));
+  }
+
+  public LogGrantReply logGrant(String volume) throws IOException {
+    return await(client.logGrant(volume));
+  }
+
+  public LogGrantReply replaceLogGrant(String volume, long epoch, String expected, String next)
+      throws IOException {
+    return await(client.replaceLogGrant(volume, epoch, expected, next));
   }
 
   public StatusReply status() throws IOException {

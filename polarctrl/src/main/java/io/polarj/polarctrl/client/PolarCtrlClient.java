@@ -14,9 +14,12 @@ import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.polarctrl.protocol.FilesChanged;
 import io.polarj.polarctrl.protocol.FindVolume;
 import io.polarj.polarctrl.protocol.GrowVolume;
+import io.polarj.polarctrl.protocol.LogGrantReply;
+import io.polarj.polarctrl.protocol.ReadLogGrant;
 import io.polarj.polarctrl.protocol.Refusal;
 import io.polarj.polarctrl.protocol.ReleaseWriter;
 import io.polarj.polarctrl.protocol.RenewWriter;
+import io.polarj.polarctrl.protocol.ReplaceLogGrant;
 import io.polarj.polarctrl.protocol.RouteReply;
 import io.polarj.polarctrl.protocol.RouteRequest;
 import io.polarj.polarctrl.protocol.ServiceHeartbeat;
@@ -251,5 +254,18 @@ public final class PolarCtrlClient {
         request.answer().complete(reply);
       }
     }
+  }
+
+  public CompletableFuture<LogGrantReply> logGrant(String volume) {
+    return ask(id -> new ReadLogGrant(id, volume), SHORT_TIMEOUT_NANOS, LogGrantReply.class::cast);
+  }
+
+  /** See {@link ReplaceLogGrant}. */
+  public CompletableFuture<LogGrantReply> replaceLogGrant(
+      String volume, long epoch, String expected, String next) {
+    return ask(
+        id -> new ReplaceLogGrant(id, volume, epoch, expected, next),
+        SHORT_TIMEOUT_NANOS,
+        LogGrantReply.class::cast);
   }
 }

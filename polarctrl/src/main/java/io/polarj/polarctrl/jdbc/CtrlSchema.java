@@ -99,6 +99,10 @@ final class CtrlSchema {
         step(connection, sql);
       }
     }
+    // Not a version of the schema: only log mode fills the table, and release 0.2 ignores it.
+    create(
+        connection,
+        "CREATE TABLE log_grant (volume VARCHAR(255) NOT NULL PRIMARY KEY, encoded TEXT NOT NULL)");
     write(connection, clusterId, found);
   }
 

@@ -18,8 +18,10 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -219,6 +221,28 @@ public final class JdbcCtrlStore implements CtrlStore {
   @Override
   public void saveTopology(Topology topology) {
     transaction("the database topology", sql -> new TopologyRows(sql).replace(topology));
+  }
+
+  @Override
+  public Map<String, String> loadLogGrants() {
+    return read(
+            "the grants of logs",
+            sql ->
+                sql.query(
+                    "SELECT volume, encoded FROM log_grant",
+                    row -> Map.entry(row.getString(1), row.getString(2))))
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  @Override
+  public void saveLogGrant(String volume, String grant) {
+    transaction(
+        "the grant of a log",
+        sql -> {
+          sql.update("DELETE FROM log_grant WHERE volume = ?", volume);
+          sql.update("INSERT INTO log_grant VALUES (?, ?)", volume, grant);
+        });
   }
 
   private <T> T read(String what, StoreSession.Query<T> query) {

@@ -38,6 +38,9 @@ public final class CtrlCodec implements MessageCodec {
   private static final int STATUS_REPLY = TYPE_BASE + 15;
   private static final int WATCH_ROUTES = TYPE_BASE + 16;
   private static final int FILES_CHANGED = TYPE_BASE + 17;
+  private static final int READ_LOG_GRANT = TYPE_BASE + 18;
+  private static final int REPLACE_LOG_GRANT = TYPE_BASE + 19;
+  private static final int LOG_GRANT_REPLY = TYPE_BASE + 20;
 
   private static final int MAX_TEXT_BYTES = 1024;
   private static final int ROUTE_MIN_BYTES = 12;
@@ -117,6 +120,15 @@ public final class CtrlCodec implements MessageCodec {
         yield SERVICE_HEARTBEAT;
       }
       case StatusRequest m -> STATUS_REQUEST;
+      case ReadLogGrant m -> {
+        putText(out, m.volume());
+        yield READ_LOG_GRANT;
+      }
+      case ReplaceLogGrant m -> {
+        putText(out, m.volume());
+        out.putLong(m.epoch()).putString(m.expected()).putString(m.next());
+        yield REPLACE_LOG_GRANT;
+      }
     };
   }
 
@@ -145,6 +157,10 @@ public final class CtrlCodec implements MessageCodec {
       case ServiceHeartbeatReply m -> {
         out.putLong(m.leaseMillis());
         yield SERVICE_HEARTBEAT_REPLY;
+      }
+      case LogGrantReply m -> {
+        out.putString(m.grant()).putBoolean(m.replaced());
+        yield LOG_GRANT_REPLY;
       }
       case StatusReply m -> {
         out.putLong(m.clusterId());
@@ -188,6 +204,10 @@ public final class CtrlCodec implements MessageCodec {
       case SERVICE_HEARTBEAT_REPLY -> new ServiceHeartbeatReply(id, in.getLong());
       case WATCH_ROUTES -> new WatchRoutes(id, in.getLong(), in.getBoolean());
       case FILES_CHANGED -> new FilesChanged(id, in.getLong());
+      case READ_LOG_GRANT -> new ReadLogGrant(id, text(in));
+      case REPLACE_LOG_GRANT ->
+          new ReplaceLogGrant(id, text(in), in.getLong(), in.getString(), in.getString());
+      case LOG_GRANT_REPLY -> new LogGrantReply(id, in.getString(), in.getBoolean());
       case STATUS_REQUEST -> new StatusRequest(id);
       case STATUS_REPLY ->
           new StatusReply(

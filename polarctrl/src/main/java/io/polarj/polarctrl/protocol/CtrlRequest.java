@@ -12,4 +12,6 @@ public sealed interface CtrlRequest extends CtrlMessage
         RenewWriter,
         ReleaseWriter,
         ServiceHeartbeat,
-        StatusRequest {}
+        StatusRequest,
+        ReadLogGrant,
+        ReplaceLogGrant {}

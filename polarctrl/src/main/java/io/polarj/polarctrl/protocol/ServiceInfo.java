@@ -34,6 +34,18 @@ public record ServiceInfo(
   /** The detail in which a volume's writer reports the code of its database's format level. */
   public static final String FORMAT_LEVEL = "format_level";
 
+  /** The state of a log node or page server that is a member of the log and works. */
+  public static final String SERVING = "serving";
+
+  /** The state of one that holds no data and can replace a lost member. */
+  public static final String SPARE = "spare";
+
+  /** The details of a log member: its ID, its zone, and how full a log node is. */
+  public static final String MEMBER_ID = "member_id";
+
+  public static final String ZONE = "zone";
+  public static final String USED_PERCENT = "used_percent";
+
   public ServiceInfo {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(kind, "kind");

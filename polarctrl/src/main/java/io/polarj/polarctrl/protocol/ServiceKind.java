@@ -8,13 +8,20 @@ public enum ServiceKind {
   STANDBY(3),
   PROXY(4),
   /** PolarCtrl itself. It is listed only while it cannot write to its database. */
-  POLARCTRL(5);
+  POLARCTRL(5),
+  LOG_NODE(6),
+  PAGE_SERVER(7);
 
   private static final ServiceKind[] BY_CODE = values();
   private final int code;
 
   ServiceKind(int code) {
     this.code = code;
+  }
+
+  /** Whether it stores the redo or the pages of a cluster in log mode. */
+  public boolean isLogMember() {
+    return this == LOG_NODE || this == PAGE_SERVER;
   }
 
   public int code() {

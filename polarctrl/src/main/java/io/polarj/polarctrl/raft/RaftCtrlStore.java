@@ -70,6 +70,16 @@ final class RaftCtrlStore implements CtrlStore {
     write(new StoreWrite(new StoreChange(), List.of(), Map.of(), List.of(topology)));
   }
 
+  @Override
+  public Map<String, String> loadLogGrants() {
+    return member.stateMachine().read(CtrlStore::loadLogGrants);
+  }
+
+  @Override
+  public void saveLogGrant(String volume, String grant) {
+    write(new StoreWrite(new StoreChange(), List.of(), Map.of(), List.of(), Map.of(volume, grant)));
+  }
+
   private void write(StoreWrite write) {
     if (ended()) {
       throw new StoreException("this PolarCtrl instance no longer owns the built-in store", null);

@@ -59,6 +59,10 @@ final class StoreFormat {
         new TreeMap<>(write.writerRequests()).entrySet(),
         (_, request) -> out.putLong(request.getKey()).putLong(request.getValue()));
     putAll(out, write.topologies(), StoreFormat::putTopology);
+    putAll(
+        out,
+        new TreeMap<>(write.logGrants()).entrySet(),
+        (_, grant) -> out.putString(grant.getKey()).putString(grant.getValue()));
   }
 
   static StoreWrite read(MessageReader in) {
@@ -86,7 +90,11 @@ final class StoreFormat {
     Map<Long, Long> requests = new TreeMap<>();
     all(in, _ -> Map.entry(in.getLong(), in.getLong()))
         .forEach(request -> requests.put(request.getKey(), request.getValue()));
-    return new StoreWrite(change, newChunks, requests, all(in, StoreFormat::topology));
+    List<Topology> topologies = all(in, StoreFormat::topology);
+    Map<String, String> grants = new TreeMap<>();
+    all(in, _ -> Map.entry(in.getString(), in.getString()))
+        .forEach(grant -> grants.put(grant.getKey(), grant.getValue()));
+    return new StoreWrite(change, newChunks, requests, topologies, grants);
   }
 
   static <T> void putAll(MessageWriter out, Collection<T> items, BiConsumer<MessageWriter, T> put) {

@@ -19,7 +19,16 @@ record StoreWrite(
     StoreChange change,
     List<StoredChunk> newChunks,
     Map<Long, Long> writerRequests,
-    List<Topology> topologies) {
+    List<Topology> topologies,
+    Map<String, String> logGrants) {
+  StoreWrite(
+      StoreChange change,
+      List<StoredChunk> newChunks,
+      Map<Long, Long> writerRequests,
+      List<Topology> topologies) {
+    this(change, newChunks, writerRequests, topologies, Map.of());
+  }
+
   static StoreWrite of(StoreChange change) {
     return new StoreWrite(change, List.of(), Map.of(), List.of());
   }
@@ -34,7 +43,8 @@ record StoreWrite(
     state.orphans().forEach(change::orphan);
     state.snapshots().forEach(change::snapshot);
     state.orders().forEach(change::order);
-    return new StoreWrite(change, List.of(), state.writerRequests(), store.loadTopologies());
+    return new StoreWrite(
+        change, List.of(), state.writerRequests(), store.loadTopologies(), store.loadLogGrants());
   }
 
   /** Only the first step can be rejected, so the write is atomic. */
@@ -48,5 +58,6 @@ record StoreWrite(
         .filter(volume -> writerRequests.containsKey(volume.id()))
         .forEach(volume -> store.saveWriter(volume, writerRequests.get(volume.id())));
     topologies.forEach(store::saveTopology);
+    logGrants.forEach(store::saveLogGrant);
   }
 }

@@ -13,9 +13,11 @@ import io.polarj.polarctrl.protocol.FilesChanged;
 import io.polarj.polarctrl.protocol.FindVolume;
 import io.polarj.polarctrl.protocol.GrowVolume;
 import io.polarj.polarctrl.protocol.NodeStatus;
+import io.polarj.polarctrl.protocol.ReadLogGrant;
 import io.polarj.polarctrl.protocol.Refusal;
 import io.polarj.polarctrl.protocol.ReleaseWriter;
 import io.polarj.polarctrl.protocol.RenewWriter;
+import io.polarj.polarctrl.protocol.ReplaceLogGrant;
 import io.polarj.polarctrl.protocol.RouteRequest;
 import io.polarj.polarctrl.protocol.ServiceHeartbeat;
 import io.polarj.polarctrl.protocol.ServiceHeartbeatReply;
@@ -44,6 +46,7 @@ import io.polarj.polarctrl.state.repair.ReplicaRebuild;
 import io.polarj.polarctrl.state.repair.SurvivorMerge;
 import io.polarj.polarctrl.state.volume.ControlParts;
 import io.polarj.polarctrl.state.volume.ElectionStorage;
+import io.polarj.polarctrl.state.volume.LogGrants;
 import io.polarj.polarctrl.state.volume.RouteWatchers;
 import io.polarj.polarctrl.state.volume.SnapshotNames;
 import io.polarj.polarctrl.state.volume.SnapshotTable;
@@ -108,6 +111,7 @@ public final class ControlPlane {
   private final ChunkLoss losses;
   private final SurvivorMerge survivors;
   private final PartialChunks partial;
+  private final LogGrants logGrants;
   private final Operator operator;
   private final Coordinator coordinator;
 
@@ -157,9 +161,11 @@ public final class ControlPlane {
     losses = new ChunkLoss(parts, plans, orphans, toNode);
     survivors = new SurvivorMerge(parts, losses, toNode);
     partial = new PartialChunks(parts, losses);
+    logGrants = new LogGrants(volumes, store);
     operator =
         new Operator(
-            parts, plans, mover, planner, views, snapshots, orders, deletion, losses, survivors);
+            parts, plans, mover, planner, views, snapshots, orders, deletion, losses, survivors,
+            services, logGrants);
     coordinator = new Coordinator(new ElectionStorage(volumes, store, clock));
   }
 
@@ -294,6 +300,8 @@ public final class ControlPlane {
       case RenewWriter m -> writers.renew(m, reply, now);
       case ReleaseWriter m -> writers.release(m, reply);
       case ServiceHeartbeat m -> serviceHeartbeat(m, reply, now);
+      case ReadLogGrant m -> reply.accept(logGrants.read(m));
+      case ReplaceLogGrant m -> reply.accept(logGrants.replace(m));
       case StatusRequest m -> reply.accept(status(m, now));
     }
   }

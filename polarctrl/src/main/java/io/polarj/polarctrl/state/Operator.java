@@ -6,9 +6,11 @@ import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.polarctrl.protocol.GrowVolume;
 import io.polarj.polarctrl.protocol.Refusal;
 import io.polarj.polarctrl.protocol.RefusedException;
+import io.polarj.polarctrl.protocol.ServiceStatus;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.polarctrl.state.node.ChunkHealth;
 import io.polarj.polarctrl.state.node.NodeTable;
+import io.polarj.polarctrl.state.node.ServiceTable;
 import io.polarj.polarctrl.state.repair.ChunkLoss;
 import io.polarj.polarctrl.state.repair.MovePlanner;
 import io.polarj.polarctrl.state.repair.Mover;
@@ -16,6 +18,7 @@ import io.polarj.polarctrl.state.repair.PlanTable;
 import io.polarj.polarctrl.state.repair.ReplicaRebuild;
 import io.polarj.polarctrl.state.repair.SurvivorMerge;
 import io.polarj.polarctrl.state.volume.ControlParts;
+import io.polarj.polarctrl.state.volume.LogGrants;
 import io.polarj.polarctrl.state.volume.Recovery;
 import io.polarj.polarctrl.state.volume.SnapshotTable;
 import io.polarj.polarctrl.state.volume.Volume;
@@ -68,6 +71,8 @@ public final class Operator {
   private final ChunkLoss losses;
   private final SurvivorMerge survivors;
   private final ReplicaRebuild rebuild;
+  private final ServiceTable services;
+  private final LogGrants logGrants;
 
   Operator(
       ControlParts parts,
@@ -79,7 +84,11 @@ public final class Operator {
       VolumeOrders orders,
       VolumeDeletion deletion,
       ChunkLoss losses,
-      SurvivorMerge survivors) {
+      SurvivorMerge survivors,
+      ServiceTable services,
+      LogGrants logGrants) {
+    this.services = services;
+    this.logGrants = logGrants;
     this.parts = parts;
     this.plans = plans;
     this.mover = mover;
@@ -91,6 +100,13 @@ public final class Operator {
     this.losses = losses;
     this.survivors = survivors;
     this.rebuild = new ReplicaRebuild(parts, plans, planner);
+  }
+
+  /** The log nodes and page servers, as they last reported. */
+  public List<ServiceStatus> logMembers() {
+    return services.status(now()).stream()
+        .filter(status -> status.service().kind().isLogMember())
+        .toList();
   }
 
   /** Starts creating a volume. It is complete when its size equals its target. */
@@ -180,6 +196,11 @@ public final class Operator {
    * Starts restoring a volume without a writer. It is complete when the snapshot is READY again.
    */
   public SnapshotView restoreSnapshot(String volume, int number) {
+    if (!logGrants.of(volume).isEmpty()) {
+      throw new RefusedException(
+          CtrlStatus.INVALID,
+          "with storage.mode = log, a snapshot has neither the redo nor the pages; use `polarj restore`");
+    }
     return snapshots.restore(volume, number, now());
   }
 

@@ -3,6 +3,7 @@ package io.polarj.polarctrl.store;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.polarctrl.topology.Topology;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -42,6 +43,12 @@ public interface CtrlStore extends AutoCloseable {
 
   /** Inserts or replaces. */
   void saveTopology(Topology topology);
+
+  /** The grant of each database in log mode, by the name of its volume. */
+  Map<String, String> loadLogGrants();
+
+  /** Inserts or replaces. */
+  void saveLogGrant(String volume, String grant);
 
   /**
    * The instance that has taken the store over, or null. Once there is one, nothing can be saved,

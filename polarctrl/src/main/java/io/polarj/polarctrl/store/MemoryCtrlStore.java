@@ -5,6 +5,7 @@ import io.polarj.polarctrl.topology.Topology;
 import io.polarj.storage.protocol.ChunkId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /**
@@ -22,6 +23,7 @@ public final class MemoryCtrlStore implements CtrlStore {
   private final TreeMap<Long, VolumeOrder> orders = new TreeMap<>();
   private final TreeMap<Long, Long> writerRequests = new TreeMap<>();
   private final TreeMap<String, Topology> topologies = new TreeMap<>();
+  private final TreeMap<String, String> logGrants = new TreeMap<>();
 
   @Override
   public StoredState load() {
@@ -132,6 +134,16 @@ public final class MemoryCtrlStore implements CtrlStore {
   @Override
   public void saveTopology(Topology topology) {
     topologies.put(topology.volume(), topology);
+  }
+
+  @Override
+  public Map<String, String> loadLogGrants() {
+    return new TreeMap<>(logGrants);
+  }
+
+  @Override
+  public void saveLogGrant(String volume, String grant) {
+    logGrants.put(volume, grant);
   }
 
   private static String key(StoredSnapshot snapshot) {

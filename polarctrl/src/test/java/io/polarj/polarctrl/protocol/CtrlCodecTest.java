@@ -40,6 +40,9 @@ final class CtrlCodecTest {
         new ServiceHeartbeat(12, 1, SERVICE),
         new ServiceHeartbeatReply(13, 5),
         new StatusRequest(14),
+        new ReadLogGrant(15, "db"),
+        new ReplaceLogGrant(16, "db", 3, "", "g".repeat(3000)),
+        new LogGrantReply(17, "grant", true),
         new StatusReply(
             15,
             1,

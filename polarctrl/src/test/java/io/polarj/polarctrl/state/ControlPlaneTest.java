@@ -12,8 +12,11 @@ import io.polarj.polarctrl.protocol.CtrlRequest;
 import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.polarctrl.protocol.FindVolume;
 import io.polarj.polarctrl.protocol.GrowVolume;
+import io.polarj.polarctrl.protocol.LogGrantReply;
+import io.polarj.polarctrl.protocol.ReadLogGrant;
 import io.polarj.polarctrl.protocol.ReleaseWriter;
 import io.polarj.polarctrl.protocol.RenewWriter;
+import io.polarj.polarctrl.protocol.ReplaceLogGrant;
 import io.polarj.polarctrl.protocol.RouteReply;
 import io.polarj.polarctrl.protocol.RouteRequest;
 import io.polarj.polarctrl.protocol.ServiceHeartbeat;
@@ -219,6 +222,22 @@ final class ControlPlaneTest {
     long id = volume("data", 1);
     beat(1, leaderUnder(id, 7));
     assertThat(acquire(id, "a", false)).isEqualTo(8);
+  }
+
+  @Test
+  void onlyTheWriterReplacesALogGrantAndARepeatedRequestDoesNotSucceedAgain() {
+    long volume = volume("db", 1);
+    long deposed = acquire(volume, "a", true);
+    long epoch = acquire(volume, "b", true);
+    ask(new ReplaceLogGrant(1, "db", deposed, "", "stale"));
+    refused(CtrlStatus.STALE_EPOCH);
+    ask(new ReplaceLogGrant(2, "db", epoch, "", "first"));
+    assertThat(onlyReply()).isEqualTo(new LogGrantReply(2, "first", true));
+    ask(new ReplaceLogGrant(2, "db", epoch, "", "first"));
+    assertThat(onlyReply()).isEqualTo(new LogGrantReply(2, "first", false));
+    restart();
+    ask(new ReadLogGrant(3, "db"));
+    assertThat(onlyReply()).isEqualTo(new LogGrantReply(3, "first", false));
   }
 
   private static ChunkReport leaderUnder(long volume, long epoch) {

@@ -192,4 +192,15 @@ public abstract class CtrlStoreContract {
       assertThat(store.loadTopologies()).containsExactly(latest);
     }
   }
+
+  @Test
+  void aLogGrantIsReplacedAndSurvivesARestart() {
+    try (CtrlStore store = open()) {
+      store.saveLogGrant("db", "first");
+      store.saveLogGrant("db", "g".repeat(20_000));
+    }
+    try (CtrlStore store = open()) {
+      assertThat(store.loadLogGrants()).isEqualTo(Map.of("db", "g".repeat(20_000)));
+    }
+  }
 }

@@ -4,6 +4,7 @@ import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;
 import io.polarj.engine.replay.ForkMarker;
+import io.polarj.engine.replay.LogModeMarker;
 import io.polarj.engine.replay.LogSummary;
 import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.pfs.file.FileSystem;
@@ -83,6 +84,10 @@ public final class StandbyRoles {
 
   private static void mark(FileSystem fileSystem, Address source, boolean consistent)
       throws IOException {
+    if (LogModeMarker.exists(fileSystem)) {
+      throw new IOException(
+          "a cluster with storage.mode = log cannot become a standby; promote its standby without a role swap");
+    }
     long copyEpoch = StandbyMarker.read(fileSystem).map(StandbyMarker::copyEpoch).orElse(0L);
     new StandbyMarker(source.toString(), consistent, copyEpoch).write(fileSystem);
   }

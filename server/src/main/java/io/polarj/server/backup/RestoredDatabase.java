@@ -2,7 +2,9 @@ package io.polarj.server.backup;
 
 import io.polarj.backup.RestorePlan;
 import io.polarj.backup.RestoredFiles;
+import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.replay.LogSummary;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.disk.ByteSize;
 import io.polarj.platform.disk.PrivateFiles;
@@ -121,5 +123,12 @@ public final class RestoredDatabase {
   public void importInto(FileSystem volume, Consumer<String> output) throws IOException {
     CopyMarker.write(volume);
     files.importInto(volume, output);
+  }
+
+  /** Like {@link #importInto}, for a cluster in log mode. */
+  public void importThroughLog(
+      DatabaseStorage storage, EngineConfig config, Consumer<String> output) throws IOException {
+    CopyMarker.write(storage.volume());
+    files.importThroughLog(storage, config, output);
   }
 }

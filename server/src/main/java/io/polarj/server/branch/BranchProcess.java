@@ -42,6 +42,7 @@ final class BranchProcess {
     if (branch.port().isEmpty()) {
       try (VolumeAccess access =
           VolumeAccess.readWrite("branch-setup", cluster, networks, null, settings, () -> {})) {
+        access.fillClone(settings);
         StandbyRoles.detachClone(access.fileSystem());
         CopyMarker.write(access.fileSystem());
       }

@@ -5,6 +5,7 @@ import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.ConfigurationException;
 import io.polarj.server.config.DataDirectory;
+import io.polarj.server.config.Keys;
 import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.SupportedPlatform;
@@ -75,6 +76,7 @@ public record ClusterStart(
 
   private HostPlan configure() {
     HostPlan plan = source.read(data);
+    ClusterIdentity.requireMode(plan.cluster().mode(), plan.settings().get(Keys.STORAGE_MODE));
     plan.settings().warnings().forEach(LOG::warn);
     Founding.checkFounder(plan, standby);
     return plan;

@@ -1,5 +1,6 @@
 package io.polarj.server.cluster;
 
+import io.polarj.engine.error.EngineException;
 import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.client.BlockingPolarCtrl;
 import io.polarj.polarctrl.protocol.NodeStatus;
@@ -32,6 +33,10 @@ record Founding(HostPlan plan, Networks networks, TopologyConnection topology, S
     RestoredDatabase restored = new RestoredDatabase(plan.data());
     String founder = " the first database host of the topology, " + hosts.founder().name();
     boolean founds = hosts.self().equals(hosts.founder());
+    if (standby.isPresent() && plan.cluster().usesLog()) {
+      throw new StartException(
+          "a standby needs storage.mode = polarfs, whatever the mode of its source");
+    }
     if (standby.isPresent() && !founds) {
       throw new StartException("give --standby-of only to" + founder);
     }
@@ -151,8 +156,13 @@ record Founding(HostPlan plan, Networks networks, TopologyConnection topology, S
     Settings settings = plan.settings();
     try (VolumeAccess access =
         VolumeAccess.readWrite("restore", plan.cluster(), networks, null, settings, () -> {})) {
-      restored.importInto(access.fileSystem(), waits.progress());
-    } catch (IOException e) {
+      if (plan.cluster().usesLog()) {
+        restored.importThroughLog(
+            access.storage(settings), settings.primaryEngine(plan.data()), waits.progress());
+      } else {
+        restored.importInto(access.fileSystem(), waits.progress());
+      }
+    } catch (IOException | EngineException e) {
       throw new StartException(
           "cannot copy the restored database into the volume: "
               + e.getMessage()

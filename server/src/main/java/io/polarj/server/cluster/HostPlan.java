@@ -4,6 +4,7 @@ import io.polarj.proxy.LinkSockets;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Host;
 import io.polarj.server.config.Keys;
+import io.polarj.server.config.LogMemberSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.node.NodeSpec;
 import java.nio.file.Path;
@@ -65,6 +66,7 @@ record HostPlan(Path data, ClusterIdentity cluster, Settings settings, Ports por
       }
     }
     cluster.localChunkServers().forEach(node -> internal.add(cluster.chunkServer(node).port()));
+    LogMemberSpec.local(cluster).forEach(member -> internal.add(member.address(cluster).port()));
     if (runs(Host.Role.DATABASE)) {
       internal.add(cluster.announcer().port());
       if (cluster.multiHost()) {

@@ -41,6 +41,11 @@ public final class OfflineCtrl implements AutoCloseable {
     }
   }
 
+  /** Also starts the log nodes and page servers, if the cluster has any. */
+  void startLogMembers(ClusterIdentity cluster) {
+    roles.start(RoleSpec.LogMember.all(cluster));
+  }
+
   public <T> T ask(Function<Operator, T> question) {
     return ctrl.ask(question);
   }

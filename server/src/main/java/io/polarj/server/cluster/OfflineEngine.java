@@ -5,6 +5,7 @@ import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.replay.BaseCopy;
 import io.polarj.engine.replay.StandbyKernel;
@@ -49,6 +50,7 @@ public final class OfflineEngine {
       Runnable treesSkipped,
       Consumer<Catalog> inspection) {
     try (OfflineCtrl storage = OfflineCtrl.start(data, cluster, settings)) {
+      storage.startLogMembers(cluster);
       VolumeAccess access =
           VolumeAccess.readWrite(
               "check", cluster, storage.networks(), storage.loop(), settings, () -> {});
@@ -67,6 +69,7 @@ public final class OfflineEngine {
         VolumeAccess.readWrite("check", clone, networks, null, settings, () -> {});
     access.restoreTimeout();
     try {
+      access.fillClone(settings);
       StandbyRoles.detachClone(access.fileSystem());
     } catch (IOException | EngineException e) {
       RunningRoles.closeInOrder(access);
@@ -104,7 +107,7 @@ public final class OfflineEngine {
       if (!PrimaryEngine.exists(access.fileSystem())) {
         return List.of();
       }
-      engine = PrimaryEngine.openHeld(access.fileSystem(), config);
+      engine = PrimaryEngine.openHeld(access.storage(settings), config, WarmStart.cold());
 
       engine.bounds().flushBound(FlushBound.NONE);
       engine.bounds().purgeHorizon(() -> Long.MAX_VALUE);

@@ -1,5 +1,6 @@
 package io.polarj.server.cluster;
 
+import io.polarj.logstore.page.PageSettings;
 import io.polarj.pfs.polarswitch.ring.SwitchDaemon;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
@@ -60,6 +61,7 @@ final class ProcessLauncher implements Launcher {
     long dataHeap =
         switch (spec) {
           case RoleSpec.ChunkServer _ -> DiskOptions.blockMemory(settings.diskBytes());
+          case RoleSpec.LogMember _ -> 2 * PageSettings.DEFAULT.maxPendingBytes();
           case RoleSpec.Node _, RoleSpec.Proxy _ -> STATEMENT_HEAP_BYTES;
           case RoleSpec.PolarCtrl _, RoleSpec.PolarSwitch _ -> 0;
         };

@@ -1,12 +1,14 @@
 package io.polarj.server.cluster;
 
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.LogMemberSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.console.WebConsole;
 import io.polarj.server.node.NodeRole;
 import io.polarj.server.node.NodeSpec;
 import io.polarj.server.proxy.ProxyRole;
 import io.polarj.server.role.ChunkServerRole;
+import io.polarj.server.role.LogMemberRole;
 import io.polarj.server.role.PolarCtrlRole;
 import io.polarj.server.role.PolarSwitchRole;
 import io.polarj.server.role.Role;
@@ -70,6 +72,29 @@ public sealed interface RoleSpec {
           ? ChunkServerRole.start(in.data(), wal, in.cluster(), node, in.settings(), in.networks())
           : ChunkServerRole.start(
               in.data(), in.cluster(), node, in.settings(), in.networks(), in.loop());
+    }
+  }
+
+  /** A log node or a page server. */
+  record LogMember(LogMemberSpec spec) implements RoleSpec {
+    static List<LogMember> all(ClusterIdentity cluster) {
+      return LogMemberSpec.local(cluster).stream().map(LogMember::new).toList();
+    }
+
+    @Override
+    public String name() {
+      return spec.name();
+    }
+
+    @Override
+    public List<String> arguments() {
+      return List.of(spec.kind().toString(), "--node", "" + spec.node());
+    }
+
+    @Override
+    public Role start(RoleContext in) {
+      return LogMemberRole.start(
+          in.data(), in.cluster(), spec, in.settings(), in.networks(), in.loop());
     }
   }
 

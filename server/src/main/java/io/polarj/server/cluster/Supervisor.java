@@ -79,6 +79,10 @@ final class Supervisor implements Cluster {
     Founding founding = new Founding(plan, launcher.networks(), topology, waits);
     if (plan.runs(Host.Role.STORAGE)) {
       founding.recogniseLostDisks();
+      if (cluster.usesLog()) {
+        progress.accept("log nodes, page servers");
+        announce(storage.start(RoleSpec.LogMember.all(cluster)));
+      }
       progress.accept("chunkservers");
       announce(storage.startStorage(cluster, plan.settings()));
     }

@@ -74,10 +74,11 @@ public abstract sealed class TopologySource {
         KnownDisks.requireNoCluster(data);
         cluster =
             new ClusterIdentity(
-                new SecureRandom().nextLong() | 1,
-                settings.get(Keys.INTERNAL_HOST),
-                port + ClusterIdentity.INTERNAL_PORT_DISTANCE,
-                settings.chunkServers());
+                    new SecureRandom().nextLong() | 1,
+                    settings.get(Keys.INTERNAL_HOST),
+                    port + ClusterIdentity.INTERNAL_PORT_DISTANCE,
+                    settings.chunkServers())
+                .withMode(settings.get(Keys.STORAGE_MODE));
       }
       return new HostPlan(
           data, cluster, settings, new Ports(settings.get(Keys.MYSQL_HOST), port, readers));

@@ -3,6 +3,7 @@ package io.polarj.server.command;
 import io.polarj.server.cluster.RoleContext;
 import io.polarj.server.cluster.RoleSpec;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.LogMemberSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.node.NodeSpec;
@@ -40,7 +41,9 @@ public final class RoleCommand implements Callable<Integer> {
     polarswitch,
     primary,
     replica,
-    proxy
+    proxy,
+    lognode,
+    pageserver
   }
 
   @Mixin private final DataOption data = new DataOption();
@@ -138,6 +141,8 @@ public final class RoleCommand implements Callable<Integer> {
       case polarctrl -> new RoleSpec.PolarCtrl();
       case chunkserver ->
           new RoleSpec.ChunkServer(node, wal == null ? settings.walFile(node) : wal);
+      case lognode -> logMember(cluster, LogMemberSpec.Kind.LOGNODE);
+      case pageserver -> logMember(cluster, LogMemberSpec.Kind.PAGESERVER);
       case polarswitch -> new RoleSpec.PolarSwitch();
       case proxy -> new RoleSpec.Proxy(proxyPort(settings));
       case primary ->
@@ -150,6 +155,14 @@ public final class RoleCommand implements Callable<Integer> {
               readOnlyPort,
               supervised);
     };
+  }
+
+  private RoleSpec logMember(ClusterIdentity cluster, LogMemberSpec.Kind kind) {
+    LogMemberSpec member = new LogMemberSpec(kind, node);
+    if (!LogMemberSpec.local(cluster).contains(member)) {
+      throw new StartException("this host has no " + member.name() + "; see `polarj status`");
+    }
+    return new RoleSpec.LogMember(member);
   }
 
   private static void haltAtEndOfInput() {

@@ -53,8 +53,10 @@ record RoleVersions(List<Row> rows, Optional<FormatLevel> level) {
       status.services().stream()
           .filter(ServiceStatus::live)
           .map(ServiceStatus::service)
-          .filter(
-              info -> info.kind() == ServiceKind.PROXY || info.kind() == ServiceKind.POLARSWITCH)
+          .filter(info ->
+              info.kind() == ServiceKind.PROXY
+                  || info.kind() == ServiceKind.POLARSWITCH
+                  || info.kind().isLogMember())
           .forEach(info -> rows.add(service(info)));
       return new RoleVersions(
           rows, nodes.stream().flatMap(node -> node.formatLevel().stream()).findFirst());

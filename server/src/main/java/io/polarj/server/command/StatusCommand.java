@@ -50,7 +50,7 @@ public final class StatusCommand implements Callable<Integer> {
     if (!DataDirectory.inUse(data.path())) {
       System.out.println(
           json
-              ? toJson(false, List.of(), List.of(), Map.of(), List.of())
+              ? toJson(false, List.of(), List.of(), Map.of(), List.of(), List.of())
               : "stopped: nothing runs in " + data.path());
       return 1;
     }
@@ -61,7 +61,8 @@ public final class StatusCommand implements Callable<Integer> {
       Map<Address, String> instances =
           instances(remote.cluster(), topology.activePolarCtrl(), status);
       if (json) {
-        System.out.println(toJson(true, nodes, status.nodes(), instances, proxies(status)));
+        System.out.println(
+            toJson(true, nodes, status.nodes(), instances, proxies(status), logMembers(status)));
       } else {
         instances.forEach((address, state) ->
             System.out.printf(
@@ -69,6 +70,7 @@ public final class StatusCommand implements Callable<Integer> {
                 address, instances.size() == 1 && state.equals(ACTIVE) ? "live" : state));
         status.nodes().forEach(StatusCommand::print);
         status.volumes().forEach(StatusCommand::print);
+        logMembers(status).forEach(StatusCommand::printLogMember);
         status.services().stream()
             .filter(service -> service.service().kind() == ServiceKind.POLARSWITCH)
             .forEach(StatusCommand::print);
@@ -119,6 +121,29 @@ public final class StatusCommand implements Callable<Integer> {
         .toList();
   }
 
+  private static List<ServiceStatus> logMembers(StatusReply status) {
+    return status.services().stream()
+        .filter(service -> service.service().kind().isLogMember())
+        .toList();
+  }
+
+  private static void printLogMember(ServiceStatus status) {
+    ServiceInfo info = status.service();
+    String used = info.details().get(ServiceInfo.USED_PERCENT);
+    String state =
+        "%s, stored LSN %d, %s"
+            .formatted(
+                info.state(),
+                info.durableLsn(),
+                used == null ? "applied LSN " + info.appliedLsn() : used + "% full");
+    System.out.printf(
+        "%-14s %-22s %s, %s%n",
+        info.name(),
+        info.address(),
+        info.details().get(ServiceInfo.ZONE),
+        status.live() ? state : "DOWN for " + status.ageMillis() + " ms");
+  }
+
   private static boolean writable(List<NodeRow> nodes) {
     return nodes.stream().anyMatch(NodeRow::takesWrites);
   }
@@ -128,7 +153,8 @@ public final class StatusCommand implements Callable<Integer> {
       List<NodeRow> nodes,
       List<NodeStatus> chunkServers,
       Map<Address, String> instances,
-      List<ServiceStatus> proxies) {
+      List<ServiceStatus> proxies,
+      List<ServiceStatus> logMembers) {
     ObjectNode root = JsonNodeFactory.instance.objectNode();
     ArrayNode list =
         root.put("running", running).put("writable", writable(nodes)).putArray("nodes");
@@ -156,6 +182,17 @@ public final class StatusCommand implements Callable<Integer> {
               .put("address", info.address().toString())
               .put("live", proxy.live());
       info.details().forEach((name, value) -> row.put(name, Long.parseLong(value)));
+    }
+    for (ServiceStatus member : logMembers) {
+      ServiceInfo info = member.service();
+      root.withArrayProperty("log_members")
+          .addObject()
+          .put("name", info.name())
+          .put("address", info.address().toString())
+          .put("zone", info.details().get(ServiceInfo.ZONE))
+          .put("live", member.live())
+          .put("state", info.state())
+          .put("stored_lsn", info.durableLsn());
     }
     return root.toPrettyString();
   }

@@ -22,7 +22,8 @@ import java.util.stream.Collectors;
  *
  * @param hosts the topology; every host uses the same ports
  */
-public record ClusterIdentity(long clusterId, int basePort, String volume, Hosts hosts) {
+public record ClusterIdentity(
+    long clusterId, int basePort, String volume, Hosts hosts, StorageMode mode) {
   public static final String FILE = "cluster.properties";
   public static final String VOLUME = "db";
 
@@ -31,15 +32,29 @@ public record ClusterIdentity(long clusterId, int basePort, String volume, Hosts
 
   private static final int ONE_HOST_FORMAT = 1;
   private static final int MULTI_HOST_FORMAT = 2;
+
+  /** With one host or several. Release 0.2 refuses it. */
+  private static final int LOG_MODE_FORMAT = 3;
+
   private static final String HOST_NAME = "host.name";
 
   /** A cluster of one host. */
   public ClusterIdentity(long clusterId, String host, int basePort, int chunkServers) {
-    this(clusterId, basePort, VOLUME, Hosts.single(host, chunkServers));
+    this(clusterId, basePort, VOLUME, Hosts.single(host, chunkServers), StorageMode.POLARFS);
   }
 
   static ClusterIdentity ofHost(long clusterId, int port, Hosts hosts) {
-    return new ClusterIdentity(clusterId, port + INTERNAL_PORT_DISTANCE, VOLUME, hosts);
+    return new ClusterIdentity(
+        clusterId, port + INTERNAL_PORT_DISTANCE, VOLUME, hosts, StorageMode.POLARFS);
+  }
+
+  public ClusterIdentity withMode(StorageMode other) {
+    return new ClusterIdentity(clusterId, basePort, volume, hosts, other);
+  }
+
+  /** Whether this volume's database is on log nodes and page servers. A branch's never is. */
+  public boolean usesLog() {
+    return mode == StorageMode.LOG && !isBranch();
   }
 
   /** The address under which other roles reach this host. */
@@ -54,7 +69,7 @@ public record ClusterIdentity(long clusterId, int basePort, String volume, Hosts
 
   /** The cluster as a branch sees it: the same storage, with the database on another volume. */
   public ClusterIdentity onVolume(String name) {
-    return new ClusterIdentity(clusterId, basePort, name, hosts);
+    return new ClusterIdentity(clusterId, basePort, name, hosts, mode);
   }
 
   /** How the cold store knows this cluster. */
@@ -80,12 +95,28 @@ public record ClusterIdentity(long clusterId, int basePort, String volume, Hosts
       return stored.isEmpty()
           ? null
           : new ClusterIdentity(
-              Long.parseUnsignedLong(stored.getProperty("cluster.id"), 16),
-              stored.getProperty("internal.host"),
-              Integer.parseInt(stored.getProperty("internal.port")),
-              Integer.parseInt(stored.getProperty("chunkservers")));
+                  Long.parseUnsignedLong(stored.getProperty("cluster.id"), 16),
+                  stored.getProperty("internal.host"),
+                  Integer.parseInt(stored.getProperty("internal.port")),
+                  Integer.parseInt(stored.getProperty("chunkservers")))
+              .withMode(mode(stored));
     } catch (IllegalArgumentException e) {
       throw damaged(dataDirectory, e);
+    }
+  }
+
+  private static StorageMode mode(Properties stored) {
+    return String.valueOf(LOG_MODE_FORMAT).equals(stored.getProperty("format"))
+        ? StorageMode.LOG
+        : StorageMode.POLARFS;
+  }
+
+  /** Refuses a change of the mode, which would hide the existing database. */
+  public static void requireMode(StorageMode created, StorageMode configured) {
+    if (created != configured) {
+      throw new StartException(
+          "the cluster has storage.mode = %s, but the settings say %s; correct them, or restore a backup into a new cluster"
+              .formatted(created, configured));
     }
   }
 
@@ -104,9 +135,9 @@ public record ClusterIdentity(long clusterId, int basePort, String volume, Hosts
     try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
       properties.load(reader);
       int format = Integer.parseInt(properties.getProperty("format"));
-      if (format != ONE_HOST_FORMAT && format != MULTI_HOST_FORMAT) {
+      if (format < ONE_HOST_FORMAT || format > LOG_MODE_FORMAT) {
         throw new StartException(
-            file + " has format " + format + "; this version of PolarJ reads formats 1 and 2");
+            file + " has format " + format + "; this version of PolarJ reads formats 1 to 3");
       }
       return properties;
     } catch (IOException | IllegalArgumentException e) {
@@ -125,6 +156,7 @@ public record ClusterIdentity(long clusterId, int basePort, String volume, Hosts
   public void requireMatches(Path dataDirectory) {
     Properties stored = load(dataDirectory);
     if (!stored.isEmpty() && !stored.equals(properties())) {
+      requireMode(mode(stored), mode);
       throw new StartException(
           ("%s belongs to %s, but the topology describes %s; correct the topology, or use another"
                   + " data directory with --data")
@@ -156,6 +188,9 @@ public record ClusterIdentity(long clusterId, int basePort, String volume, Hosts
       properties.setProperty("internal.host", host());
       properties.setProperty("internal.port", String.valueOf(basePort));
       properties.setProperty("chunkservers", String.valueOf(chunkServers()));
+    }
+    if (mode == StorageMode.LOG) {
+      properties.setProperty("format", String.valueOf(LOG_MODE_FORMAT));
     }
     return properties;
   }

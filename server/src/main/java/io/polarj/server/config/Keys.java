@@ -389,6 +389,24 @@ public final class Keys {
           size("1M").where(bytes -> bytes % (1 << 20) == 0, "a multiple of 1M"),
           "1G",
           "Size of a chunk, the unit of replication. Fixed when the cluster is created.");
+  public static final Setting<StorageMode> STORAGE_MODE =
+      declare(
+          "storage.mode",
+          oneOf(StorageMode.class),
+          "polarfs",
+          "Whether redo and pages are files on PolarFS, or are kept by log nodes and page servers. Fixed when the cluster is created.");
+  public static final Setting<Long> LOG_NODE_SIZE =
+      declare(
+          "lognode.size",
+          size("64M"),
+          "512M",
+          "Redo that each log node can hold, in log mode. Fixed when the log node is created.");
+  public static final Setting<Duration> LOG_NODE_LOSS =
+      declare(
+          "lognode.loss",
+          duration(SECONDS, "1s", "1h"),
+          "20",
+          "Time without an answer before a log node or a page server is replaced, in log mode.");
   public static final Setting<Integer> STORAGE_COPIES =
       declare(
           "storage.copies",

@@ -5,6 +5,7 @@ import io.polarj.backup.store.S3Settings;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.lsm.ColdSettings;
 import io.polarj.engine.lsm.ColdStore;
+import io.polarj.logstore.protocol.Layout;
 import io.polarj.pfs.polarswitch.SwitchSettings;
 import io.polarj.pfs.polarswitch.ring.DaemonSettings;
 import io.polarj.platform.disk.DeviceMode;
@@ -192,9 +193,14 @@ public final class Settings {
     return get(Keys.DISK_SIZE);
   }
 
-  /** Disk space that a new cluster needs at once: each disk's log and two redo files. */
+  /**
+   * Disk space that a new cluster needs at once: each disk's log, and two redo files or the log
+   * nodes.
+   */
   public long newClusterBytes() {
-    return chunkServers() * (walBytes() + 2 * get(Keys.REDO_FILE_SIZE));
+    return get(Keys.STORAGE_MODE) == StorageMode.LOG
+        ? chunkServers() * walBytes() + Layout.COPIES * get(Keys.LOG_NODE_SIZE)
+        : chunkServers() * (walBytes() + 2 * get(Keys.REDO_FILE_SIZE));
   }
 
   public long walBytes() {

@@ -70,6 +70,23 @@ public final class TopologyFile {
     checkSettings();
     requireStorage(new SettingValues(common).get(Keys.STORAGE_COPIES));
     requireRoles();
+    requireZonesForLogMode();
+  }
+
+  private StorageMode mode() {
+    return new SettingValues(common).get(Keys.STORAGE_MODE);
+  }
+
+  private void requireZonesForLogMode() {
+    long zones =
+        hosts.keySet().stream()
+            .filter(host -> host.runs(Host.Role.STORAGE))
+            .map(Host::zone)
+            .distinct()
+            .count();
+    if (mode() == StorageMode.LOG && zones < LogMemberSpec.ZONES) {
+      throw error("storage.mode = log needs storage hosts in three zones; give each host a zone");
+    }
   }
 
   public static TopologyFile read(Path file) {
@@ -151,7 +168,8 @@ public final class TopologyFile {
       var _ = new SettingValues(section);
     }
     for (Assignment assignment : hosts.values().stream().flatMap(List::stream).toList()) {
-      if (assignment.key().equalsIgnoreCase(Keys.STORAGE_COPIES.name())) {
+      if (Stream.of(Keys.STORAGE_COPIES, Keys.STORAGE_MODE, Keys.LOG_NODE_LOSS)
+          .anyMatch(setting -> setting.name().equalsIgnoreCase(assignment.key()))) {
         throw new StartException(assignment.message("applies to all hosts; move it to the top"));
       }
     }
@@ -173,7 +191,8 @@ public final class TopologyFile {
   /** The identity of the cluster on the named host. */
   public ClusterIdentity identity(String hostName) {
     List<Host> all = List.copyOf(hosts.keySet());
-    return ClusterIdentity.ofHost(clusterId, port, new Hosts(all, Hosts.named(all, hostName)));
+    return ClusterIdentity.ofHost(clusterId, port, new Hosts(all, Hosts.named(all, hostName)))
+        .withMode(mode());
   }
 
   /** The one host whose address or bind address belongs to this machine. */

@@ -1,5 +1,7 @@
 package io.polarj.server.console;
 
+import io.polarj.polarctrl.protocol.ServiceInfo;
+import io.polarj.polarctrl.protocol.ServiceStatus;
 import io.polarj.polarctrl.view.ClusterView;
 import io.polarj.polarctrl.view.NodeState;
 import io.polarj.polarctrl.view.NodeView;
@@ -57,6 +59,21 @@ final class Problems {
     if (cluster.unavailable() > 0) {
       String detail = cluster.unavailable() + " of " + cluster.chunks() + " chunks";
       found.add(new Problem(Kind.STORAGE, Severity.ERROR, "Chunks lack a majority", detail));
+    }
+    return found;
+  }
+
+  static List<Problem> ofLogMembers(List<ServiceStatus> members) {
+    List<Problem> found = new ArrayList<>();
+    for (ServiceStatus member : members) {
+      ServiceInfo info = member.service();
+      if (!member.live()) {
+        found.add(new Problem(Kind.STORAGE, Severity.WARNING, info.name() + " is down", ""));
+      } else if (!List.of(ServiceInfo.SERVING, ServiceInfo.SPARE).contains(info.state())) {
+        found.add(
+            new Problem(
+                Kind.STORAGE, Severity.WARNING, info.name() + " does not serve", info.state()));
+      }
     }
     return found;
   }

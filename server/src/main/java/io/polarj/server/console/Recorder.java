@@ -1,6 +1,7 @@
 package io.polarj.server.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.polarj.polarctrl.protocol.ServiceStatus;
 import io.polarj.polarctrl.server.PolarCtrlServer;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.polarctrl.view.ClusterView;
@@ -43,7 +44,11 @@ final class Recorder implements AutoCloseable {
 
   record SlowQuery(String key, long millis, String node, RecentStatements.SlowQuery query) {}
 
-  private record Storage(ClusterView cluster, List<NodeView> servers, List<PlanView> plans) {}
+  private record Storage(
+      ClusterView cluster,
+      List<NodeView> servers,
+      List<PlanView> plans,
+      List<ServiceStatus> logMembers) {}
 
   private final Path data;
   private final String host;
@@ -134,7 +139,11 @@ final class Recorder implements AutoCloseable {
         Await.done(
             "PolarCtrl",
             ctrl.ask(operator ->
-                new Storage(operator.cluster(), operator.nodes(), operator.plans(true))),
+                new Storage(
+                    operator.cluster(),
+                    operator.nodes(),
+                    operator.plans(true),
+                    operator.logMembers())),
             CTRL_LIMIT);
     storage.plans().forEach(this::addRepair);
     List<Problems.Problem> found =
@@ -142,6 +151,7 @@ final class Recorder implements AutoCloseable {
             nodes.stream().map(DatabaseProbe.Node::row).toList(),
             storage.servers(),
             storage.cluster());
+    found.addAll(Problems.ofLogMembers(storage.logMembers()));
     problems.observe(found, now).forEach(event -> history.add(Part.EVENTS, event));
   }
 

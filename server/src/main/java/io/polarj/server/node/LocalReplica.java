@@ -55,7 +55,7 @@ public final class LocalReplica {
     VolumeAccess access = VolumeAccess.readOnly(name, node.cluster(), node.networks(), node.loop());
     ReplicaNode replica =
         ReplicaNode.start(
-            access.storage(),
+            access.storage(node.settings()),
             access.network(),
             node.loop(),
             () -> primary == null ? null : primary.replicationAddress(),

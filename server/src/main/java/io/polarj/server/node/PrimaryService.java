@@ -73,7 +73,7 @@ final class PrimaryService implements WriterService {
   }
 
   private static PrimaryEngine openEngine(WriterContext context, boolean fresh) {
-    DatabaseStorage storage = context.access().storage();
+    DatabaseStorage storage = context.access().storage(context.node().settings());
     EngineConfig config = context.node().settings().primaryEngine(context.node().dataDirectory());
     try {
       return fresh

@@ -1,5 +1,7 @@
 package io.polarj.server.role;
 
+import io.polarj.logstore.protocol.LogCodec;
+import io.polarj.logstore.protocol.PageCodec;
 import io.polarj.pfs.polarswitch.RouteSource;
 import io.polarj.pfs.polarswitch.SwitchSettings;
 import io.polarj.pfs.polarswitch.VolumeOpener;
@@ -26,6 +28,7 @@ import io.polarj.polarctrl.topology.TopologyCodec;
 import io.polarj.proxy.LocalNodes;
 import io.polarj.replication.protocol.ReplicationCodec;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.LogMemberSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.Transport;
@@ -90,6 +93,7 @@ public final class Networks {
       networks.members.add(cluster.databaseNode(node));
     }
     cluster.localChunkServers().forEach(node -> networks.members.add(cluster.chunkServer(node)));
+    LogMemberSpec.local(cluster).forEach(member -> networks.members.add(member.address(cluster)));
     return networks;
   }
 
@@ -155,6 +159,8 @@ public final class Networks {
         new TopologyCodec(),
         new StoreCodec(),
         new MonitorCodec(),
-        new ReplicationCodec());
+        new ReplicationCodec(),
+        new LogCodec(),
+        new PageCodec());
   }
 }

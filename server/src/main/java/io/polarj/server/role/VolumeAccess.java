@@ -1,5 +1,9 @@
 package io.polarj.server.role;
 
+import io.polarj.engine.logservice.LogDirectory;
+import io.polarj.engine.logservice.LogExport;
+import io.polarj.engine.logservice.LogStorage;
+import io.polarj.engine.replay.LogModeMarker;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.mount.FileNews;
 import io.polarj.pfs.polarswitch.FencedDevice;
@@ -52,6 +56,8 @@ public final class VolumeAccess implements AutoCloseable {
   private final WriterLease lease;
   private final FencedDevice device;
   private final PfsVolume mount;
+  private final ClusterIdentity cluster;
+  private LogStorage logStorage;
 
   private VolumeAccess(
       ThreadLoop loop,
@@ -61,7 +67,9 @@ public final class VolumeAccess implements AutoCloseable {
       VolumeInfo volume,
       WriterLease lease,
       FencedDevice device,
-      PfsVolume mount) {
+      PfsVolume mount,
+      ClusterIdentity cluster) {
+    this.cluster = cluster;
     this.loop = loop;
     this.ownsLoop = ownsLoop;
     this.network = network;
@@ -158,7 +166,8 @@ public final class VolumeAccess implements AutoCloseable {
               ? mountReadWrite(name, loop, client, volume, device, lease, onLost)
               : PfsVolume.mountReadOnly(device, SystemClock.INSTANCE);
       device.waitForStorage();
-      return new VolumeAccess(loop, shared == null, network, client, volume, lease, device, mount);
+      return new VolumeAccess(
+          loop, shared == null, network, client, volume, lease, device, mount, cluster);
     } catch (IOException | StartException e) {
       if (device != null) {
         device.close();
@@ -268,9 +277,33 @@ public final class VolumeAccess implements AutoCloseable {
     return mount;
   }
 
-  /** The database on the volume. */
-  public DatabaseStorage storage() {
-    return DatabaseStorage.onVolume(mount);
+  /** The volume's database. It can be used until this object is closed. */
+  public DatabaseStorage storage(Settings settings) {
+    return cluster.usesLog() ? logStorage(settings) : DatabaseStorage.onVolume(mount);
+  }
+
+  /** If this is a clone of a database in log mode, copies the redo and the pages into it. */
+  public void fillClone(Settings settings) throws IOException {
+    if (cluster.isBranch() && LogModeMarker.exists(mount)) {
+      LogExport.fillClone(logStorage(settings));
+    }
+  }
+
+  private synchronized LogStorage logStorage(Settings settings) {
+    if (logStorage == null) {
+      // Epoch 0 is never current, so a clone cannot take over the original's log.
+      LogDirectory directory = new CtrlLogDirectory(client, cluster.isBranch() ? 0 : epoch());
+      logStorage =
+          new LogStorage(
+              mount, loop, network, directory, CtrlLogDirectory.settings(cluster, settings));
+    }
+    return logStorage;
+  }
+
+  private synchronized void closeLogStorage() {
+    if (logStorage != null) {
+      logStorage.close();
+    }
   }
 
   public ThreadLoop loop() {
@@ -301,6 +334,7 @@ public final class VolumeAccess implements AutoCloseable {
 
   @Override
   public void close() {
+    closeLogStorage();
     try {
       mount.close();
     } catch (IOException e) {

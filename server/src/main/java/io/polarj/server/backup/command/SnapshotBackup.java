@@ -16,6 +16,7 @@ import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.role.Networks;
+import io.polarj.server.role.SnapshotStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,8 +49,10 @@ public final class SnapshotBackup {
         long millis = System.currentTimeMillis();
         protectColdObjects(data, cluster, settings, repository.location());
         output.accept("backing up snapshot " + snapshot.number() + " to " + repository.location());
-        try (RemoteVolume volume = mount(cluster, settings, snapshot)) {
-          return new BackupWriter(repository, volume.fileSystem(), options, output)
+        try (RemoteVolume volume = mount(cluster, settings, snapshot);
+            SnapshotStorage database =
+                new SnapshotStorage(volume.fileSystem(), cluster, settings)) {
+          return new BackupWriter(repository, database.storage(), options, output)
               .write(millis, SourceSettings.of(settings, snapshot.sizeBytes()));
         }
       } finally {

@@ -1,0 +1,54 @@
+package io.polarj.polarctrl.state.volume;
+
+import io.polarj.polarctrl.protocol.CtrlReply;
+import io.polarj.polarctrl.protocol.CtrlStatus;
+import io.polarj.polarctrl.protocol.LogGrantReply;
+import io.polarj.polarctrl.protocol.ReadLogGrant;
+import io.polarj.polarctrl.protocol.Refusal;
+import io.polarj.polarctrl.protocol.ReplaceLogGrant;
+import io.polarj.polarctrl.store.CtrlStore;
+import java.util.Map;
+
+/**
+ * The grants of the databases in log mode. PolarCtrl orders their changes, and does not read them.
+ */
+public final class LogGrants {
+  private final VolumeTable volumes;
+  private final CtrlStore store;
+
+  /** Null before the first use, and after a save whose outcome is unknown. */
+  private Map<String, String> known;
+
+  public LogGrants(VolumeTable volumes, CtrlStore store) {
+    this.volumes = volumes;
+    this.store = store;
+  }
+
+  /** Empty unless the volume belongs to a database in log mode. */
+  public String of(String volume) {
+    if (known == null) {
+      known = store.loadLogGrants();
+    }
+    return known.getOrDefault(volume, "");
+  }
+
+  public CtrlReply read(ReadLogGrant request) {
+    return new LogGrantReply(request.requestId(), of(request.volume()), false);
+  }
+
+  public CtrlReply replace(ReplaceLogGrant request) {
+    Volume volume = volumes.find(request.volume());
+    if (volume == null || volume.info().epoch() != request.epoch()) {
+      return new Refusal(
+          request.requestId(),
+          CtrlStatus.STALE_EPOCH,
+          "only the current writer of volume '" + request.volume() + "' may change its log");
+    }
+    boolean expected = of(request.volume()).equals(request.expected());
+    if (expected) {
+      known = null;
+      store.saveLogGrant(request.volume(), request.next());
+    }
+    return new LogGrantReply(request.requestId(), of(request.volume()), expected);
+  }
+}

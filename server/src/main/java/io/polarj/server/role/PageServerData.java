@@ -1,0 +1,124 @@
+package io.polarj.server.role;
+
+import io.polarj.engine.logservice.FilePageStore;
+import io.polarj.engine.logservice.RedoPageFormat;
+import io.polarj.logstore.page.PageServer;
+import io.polarj.logstore.page.PageStore;
+import io.polarj.logstore.protocol.Grant;
+import io.polarj.logstore.protocol.Member;
+import io.polarj.logstore.protocol.PageMessage;
+import io.polarj.pfs.file.FileSystem;
+import io.polarj.pfs.local.LocalFileSystem;
+import io.polarj.platform.disk.PrivateFiles;
+import io.polarj.platform.net.Link;
+import io.polarj.platform.net.Message;
+import io.polarj.polarctrl.protocol.ServiceKind;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A page server on the directory {@code store}. It starts once a grant names it. */
+final class PageServerData implements LogMemberData {
+  private final Context context;
+  private FileSystem files;
+  private FilePageStore store;
+  private volatile PageServer server;
+
+  PageServerData(Context context) {
+    this.context = context;
+  }
+
+  @Override
+  public ServiceKind kind() {
+    return ServiceKind.PAGE_SERVER;
+  }
+
+  @Override
+  public List<Member> membersOf(Grant grant) {
+    return grant.layout().pageServers();
+  }
+
+  private Path root() {
+    return context.directory().resolve("store");
+  }
+
+  @Override
+  public void create(long id) throws IOException {
+    PrivateFiles.createDirectories(root());
+  }
+
+  @Override
+  public void run(long id, Optional<Grant> named) throws IOException {
+    if (named.isEmpty()) {
+      return;
+    }
+    Grant grant = named.get();
+    PageServer running = server;
+    if (running != null) {
+      context.loop().execute(() -> running.useGrant(grant));
+      return;
+    }
+    files = new LocalFileSystem(root(), false);
+    store = new FilePageStore(context.loop(), files, PageStore.Checkpoint.ofNewMember(grant));
+    server =
+        context.onLoop(() -> {
+          PageServer started =
+              new PageServer(
+                  context.loop(),
+                  context.network(),
+                  id,
+                  RedoPageFormat.INSTANCE,
+                  store,
+                  context.log().log(),
+                  context.log().pages(),
+                  context.failed());
+          started.start(grant);
+          return started;
+        });
+  }
+
+  /** The primary removes a failed page server from the grant if two others have the pages. */
+  @Override
+  public boolean isDispensable(long id, Grant grant, CtrlLogDirectory directory) {
+    return false;
+  }
+
+  @Override
+  public void onMessage(Link from, Message message) {
+    PageServer running = server;
+    if (running != null) {
+      running.onMessage(from, message);
+    }
+  }
+
+  @Override
+  public Progress progress() {
+    return Optional.ofNullable(server)
+        .map(PageServer::status)
+        .map(status ->
+            status.storedLsn() == PageMessage.NO_LSN
+                ? new Progress(
+                    false, 0, 0, Map.of("seeded_pages", String.valueOf(status.seededPages())))
+                : new Progress(true, status.storedLsn(), status.appliedLsn(), Map.of()))
+        .orElse(Progress.NONE);
+  }
+
+  @Override
+  public void stop() throws IOException {
+    PageServer old = server;
+    try (FileSystem _ = files;
+        FilePageStore _ = store) {
+      files = null;
+      store = null;
+      if (old != null) {
+        context.onLoop(() -> {
+          server = null;
+          old.close();
+          return null;
+        });
+      }
+    }
+  }
+}
