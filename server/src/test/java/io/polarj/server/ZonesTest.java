@@ -7,6 +7,7 @@ import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.TestPorts;
 import io.polarj.server.cluster.TopologySource;
 import io.polarj.server.config.Settings;
+import io.polarj.server.config.StorageMode;
 import io.polarj.server.config.TopologyFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Six copies in three zones, on six hosts that run in this process on loopback addresses. */
 final class ZonesTest {
@@ -32,6 +35,7 @@ final class ZonesTest {
   private final ExecutorService starts = Executors.newCachedThreadPool();
   private int port;
   private TransferLoad load;
+  private StorageMode mode = StorageMode.POLARFS;
 
   @BeforeEach
   void choosePorts() throws IOException {
@@ -55,8 +59,10 @@ final class ZonesTest {
     assertThat(refused.err()).contains("6 copies with at most 2 per zone", "{a=3, b=2, c=1}");
   }
 
-  @Test
-  void writesOutliveAZoneAndNoneIsLostWithOneMoreHost() throws Exception {
+  @ParameterizedTest
+  @EnumSource(StorageMode.class)
+  void writesOutliveAZoneAndNoneIsLostWithOneMoreHost(StorageMode storageMode) throws Exception {
+    mode = storageMode;
     init("a", "a", "b", "b", "c", "c").done();
     Path topology = root.resolve(TopologyFile.FILE);
     Files.writeString(
@@ -101,7 +107,8 @@ final class ZonesTest {
         line.toArray(String[]::new),
         Tool.asOptions(
             Tool.SMALL.replace("chunk.size = 64M", "chunk.size = 128M")
-                + "storage.copies = 6\nloop.idle = block"));
+                + "storage.copies = 6\nloop.idle = block\nlognode.size = 64M\nlognode.loss = 5\nstorage.mode = "
+                + mode));
   }
 
   private void start(int... hosts) throws Exception {

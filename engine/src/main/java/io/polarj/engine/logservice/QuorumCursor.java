@@ -66,6 +66,9 @@ final class QuorumCursor implements RedoCursor {
     if (groups.isEmpty()) {
       load();
     }
+    if (groups.element().startLsn() != lsn) {
+      throw new EngineException.Corruption("no redo group begins at LSN " + lsn);
+    }
     if (groups.element().endLsn() > durableLsn) {
       return null;
     }
@@ -95,9 +98,6 @@ final class QuorumCursor implements RedoCursor {
     RedoGroup.split(next.batch.startLsn(), redo).stream()
         .filter(group -> group.endLsn() > lsn)
         .forEach(groups::add);
-    if (groups.element().startLsn() != lsn) {
-      throw new EngineException.Corruption("no redo group begins at LSN " + lsn);
-    }
   }
 
   private void pace() {

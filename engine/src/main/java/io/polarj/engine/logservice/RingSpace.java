@@ -4,10 +4,10 @@ import io.polarj.engine.redo.OutOfSpaceState;
 import io.polarj.engine.redo.OutOfSpaceState.WriteKind;
 import io.polarj.engine.redo.RedoFormat;
 import io.polarj.logstore.LogSettings;
-import io.polarj.logstore.protocol.Batch;
 import io.polarj.logstore.protocol.Grant;
+import io.polarj.logstore.protocol.Links;
 import io.polarj.logstore.protocol.Ticker;
-import io.polarj.logstore.reader.LogReader;
+import io.polarj.logstore.reader.HoldReports;
 import io.polarj.logstore.writer.QuorumWriter;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -37,21 +37,24 @@ final class RingSpace implements AutoCloseable {
    */
   private static final long MAX_RECOVERY_HOLD_NANOS = 10_000_000_000L;
 
+  /** Releases are delayed, so that a backup or a branch need not register a hold. */
+  private static final long RELEASE_DELAY_NANOS = 60_000_000_000L;
+
   private record Release(long nanos, long lsn) {}
 
   private final LogConnection connection;
   private final QuorumWriter writer;
   private final long writerEpoch;
   private final OutOfSpaceState outOfSpaceState;
-  private final LogReader holder;
+  private final Links links;
+  private final HoldReports holder;
   private final Ticker ticker;
   private final long startNanos;
 
-  /** Releases take effect after the loss timeout, so that a backup need not register a hold. */
   private final Queue<Release> delayed = new ConcurrentLinkedQueue<>();
 
   private long heldLsn;
-  private long holderEpoch;
+
   private volatile long retainedLsn;
   private volatile long checkpointLsn;
   private volatile int usedPercent;
@@ -69,30 +72,11 @@ final class RingSpace implements AutoCloseable {
     this.outOfSpaceState = outOfSpaceState;
     this.checkpointLsn = checkpointLsn;
     LogSettings settings = connection.settings.log();
-    this.holder =
-        new LogReader(
-            connection.loop,
-            connection.network,
-            settings,
-            grant.layout().logNodes(),
-            0,
-            NOT_READING);
+    this.links = new Links(connection.network, _ -> {}); // A report has no reply.
+    this.holder = new HoldReports(links);
     this.ticker = new Ticker(connection.loop, settings.tickNanos(), this::tick);
     this.startNanos = now();
   }
-
-  private static final LogReader.Listener NOT_READING =
-      new LogReader.Listener() {
-        @Override
-        public void batch(Batch batch) {
-          throw new IllegalStateException("a paused reader has received redo");
-        }
-
-        @Override
-        public void released(long startLsn) {
-          throw new IllegalStateException("a paused reader has received a reply");
-        }
-      };
 
   /** On the loop. */
   void start() {
@@ -141,8 +125,7 @@ final class RingSpace implements AutoCloseable {
   }
 
   private void reportHold() {
-    while (!delayed.isEmpty()
-        && now() - delayed.element().nanos >= connection.settings.loss().toNanos()) {
+    while (!delayed.isEmpty() && now() - delayed.element().nanos >= RELEASE_DELAY_NANOS) {
       heldLsn = Math.max(heldLsn, delayed.remove().lsn);
     }
     heldLsn = Math.min(heldLsn, retainedLsn); // A new reader may need redo that is still there.
@@ -157,11 +140,9 @@ final class RingSpace implements AutoCloseable {
                   checkpointLsn,
                   releasedLsn + (checkpointLsn - releasedLsn) / 4 + RedoFormat.MAX_GROUP_BYTES));
     }
-    if (holderEpoch != writer.epoch()) {
-      holderEpoch = writer.epoch();
-      holder.useNodes(connection.logNodes());
-    }
-    holder.hold(Placement.PRIMARY_HOLDER_ID, holderEpoch, heldLsn, 0);
+    links.retain(connection.logNodes());
+    holder.send(
+        connection.logNodes(), Placement.PRIMARY_HOLDER_ID, connection.grant().epoch(), heldLsn, 0);
   }
 
   private long now() {
@@ -172,6 +153,6 @@ final class RingSpace implements AutoCloseable {
   @Override
   public void close() {
     ticker.close();
-    holder.close();
+    links.close();
   }
 }

@@ -3,7 +3,6 @@ package io.polarj.logstore.reader;
 import io.polarj.logstore.LogSettings;
 import io.polarj.logstore.protocol.Batch;
 import io.polarj.logstore.protocol.Links;
-import io.polarj.logstore.protocol.LogMessage.Hold;
 import io.polarj.logstore.protocol.LogMessage.Read;
 import io.polarj.logstore.protocol.LogMessage.ReadReply;
 import io.polarj.logstore.protocol.Member;
@@ -21,8 +20,6 @@ import java.util.List;
 public final class LogReader implements AutoCloseable {
   /** A node answers within a tick, even if it has no redo. */
   private static final int TIMEOUT_TICKS = 3;
-
-  private static final int REPEAT_TICKS = 4;
 
   /** One request in this many also goes to a nearer node, which takes over if it has the redo. */
   private static final int RETURN_INTERVAL = 32;
@@ -43,12 +40,12 @@ public final class LogReader implements AutoCloseable {
   private final LogSettings settings;
   private final Listener listener;
   private final Links links;
+  private final HoldReports reports;
   private List<Member> nodes;
   private int node;
   private long lsn;
   private long requestId;
-  private Hold lastReport;
-  private long repeats;
+
   private Timer timeout = () -> {};
   private boolean requesting;
   private boolean paused = true;
@@ -68,6 +65,7 @@ public final class LogReader implements AutoCloseable {
     this.lsn = fromLsn;
     this.listener = listener;
     this.links = new Links(network, this::onReply);
+    this.reports = new HoldReports(links);
   }
 
   /** The end of the last batch delivered. */
@@ -94,19 +92,9 @@ public final class LogReader implements AutoCloseable {
     }
   }
 
-  /**
-   * Reports a holder's progress to all log nodes; see {@link Hold}. Call it on every tick, because
-   * the nodes do not store it. An unchanged report is sent less often.
-   */
+  /** See {@link HoldReports#send}. */
   public void hold(long holderId, long epoch, long storedLsn, long appliedLsn) {
-    Hold report = new Hold(0, holderId, epoch, storedLsn, appliedLsn);
-    if (report.equals(lastReport) && ++repeats % REPEAT_TICKS != 0) {
-      return;
-    }
-    lastReport = report;
-    for (Member member : nodes) {
-      links.send(member, new Hold(member.id(), holderId, epoch, storedLsn, appliedLsn));
-    }
+    reports.send(nodes, holderId, epoch, storedLsn, appliedLsn);
   }
 
   private void request() {
