@@ -107,13 +107,14 @@ public final class LogStorage implements DatabaseStorage, AutoCloseable {
 
   private Grant found(long firstLsn) throws IOException {
     long deadline = System.nanoTime() + settings.quorumTimeout().toNanos();
-    Optional<Layout> layout;
-    while ((layout = Placement.first(directory.spares())).isEmpty()) {
+    Optional<Layout> layout = Placement.first(directory.spares());
+    while (layout.isEmpty()) {
       if (System.nanoTime() - deadline > 0) {
         throw new IOException(
             "a new log needs two log nodes and a page server in each of three zones; start them");
       }
       LockSupport.parkNanos(SPARE_POLL_NANOS);
+      layout = Placement.first(directory.spares());
     }
     directory.replace(Optional.empty(), Grant.initial(firstLsn, layout.get()));
     return directory.grant().orElseThrow(LogStorage::unknownLog);

@@ -47,10 +47,11 @@ record ServerPages(LogStorage storage, Tablespaces tablespaces) implements PageS
             }
           }
 
-          /** The page servers remove a dropped tablespace, even if a crash has left its file. */
           @Override
           public void logical(int type, byte[] payload) {
             if (type == LogicalType.FILE_DROP.code()) {
+              // The page servers remove its pages, even if a crash has left its file.
+
               tablespaces.remove(LogicalPayload.spaceId(payload));
             }
           }

@@ -46,7 +46,7 @@ public final class TopologyConnection implements AutoCloseable {
   }
 
   /** For PolarCtrl's other requests. */
-  PolarCtrlClient polarCtrl() {
+  public PolarCtrlClient polarCtrl() {
     return polarCtrl;
   }
 

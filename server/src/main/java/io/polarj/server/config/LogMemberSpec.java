@@ -1,5 +1,6 @@
 package io.polarj.server.config;
 
+import io.polarj.logstore.protocol.Layout;
 import io.polarj.platform.net.Address;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,6 +34,9 @@ public record LogMemberSpec(Kind kind, int node) {
   }
 
   static final int ZONES = 3;
+
+  /** The log nodes and page servers of a complete log. */
+  public static final int MEMBERS = Layout.COPIES + ZONES;
 
   /** The members that this host runs; none unless the cluster is in log mode. */
   public static List<LogMemberSpec> local(ClusterIdentity cluster) {

@@ -1,5 +1,7 @@
 package io.polarj.server.ctl;
 
+import io.polarj.polarctrl.client.BlockingPolarCtrl;
+import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.store.NodeAdmin;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.MemberState;
@@ -15,8 +17,10 @@ import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Host;
 import io.polarj.server.config.Keys;
+import io.polarj.server.config.LogMemberSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -56,10 +60,14 @@ public final class HostCommand {
       throws InterruptedException {
     try (TopologyConnection topology = RemoteCtrl.topology(data.path());
         StorageAdmin storage = new StorageAdmin(data.path())) {
+      boolean usesLog = RemoteCtrl.running(data.path()).usesLog();
       waitFor(
           () -> {
-            String storageProblem = storageProblem(storage);
-            return storageProblem.isEmpty() ? nodeProblem(topology.view()) : storageProblem;
+            String problem = storageProblem(storage);
+            if (problem.isEmpty() && usesLog) {
+              problem = logProblem(topology);
+            }
+            return problem.isEmpty() ? nodeProblem(topology.view()) : problem;
           },
           STABLE_POLLS,
           seconds);
@@ -199,6 +207,26 @@ public final class HostCommand {
         System.out.println("waiting: " + now);
         shown = now;
       }
+    }
+  }
+
+  /** Spares may be down. Otherwise all six log nodes and three page servers must serve. */
+  private static String logProblem(TopologyConnection topology) {
+    try {
+      long serving =
+          new BlockingPolarCtrl(topology.polarCtrl())
+              .status().services().stream()
+                  .filter(status ->
+                      status.live()
+                          && status.service().kind().isLogMember()
+                          && status.service().state().equals(ServiceInfo.SERVING))
+                  .count();
+      return serving >= LogMemberSpec.MEMBERS
+          ? ""
+          : "only %d of the %d log nodes and page servers serve"
+              .formatted(serving, LogMemberSpec.MEMBERS);
+    } catch (IOException e) {
+      return "PolarCtrl does not answer: " + e.getMessage();
     }
   }
 }
