@@ -172,7 +172,7 @@ final class TcpCallerLink implements Link {
     }
     backoffMillis = Math.min(backoffMillis, network.settings().maxBackoffMillis());
     nextAttemptNanos = System.nanoTime() + backoffMillis * 1_000_000;
-    if (failures == 1 && !network.closed()) {
+    if (failures == 1 && !closed && !network.closed()) {
       LOG.warn("cannot connect to {}: {}; retrying with the next message", peer, reason);
     } else {
       LOG.debug("cannot connect to {} in attempt {}: {}", peer, failures, reason);
