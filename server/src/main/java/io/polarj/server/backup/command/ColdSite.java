@@ -7,8 +7,11 @@ import io.polarj.backup.Inventory;
 import io.polarj.backup.Repository;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.lsm.ColdUse;
+import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;
+import io.polarj.engine.replay.LogModeMarker;
 import io.polarj.engine.replay.LogSummary;
+import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.mount.RemoteVolume;
 import io.polarj.polarctrl.view.SnapshotView;
 import io.polarj.server.admin.VolumeAdmin;
@@ -67,8 +70,14 @@ final class ColdSite implements ColdPrune.Site {
     try (VolumeAdmin admin = new VolumeAdmin(data)) {
       for (SnapshotView snapshot : admin.snapshots()) {
         try (RemoteVolume volume = SnapshotBackup.mount(identity, settings, snapshot)) {
+          FileSystem files = volume.fileSystem();
+          Checkpoint checkpoint = CheckpointFile.read(files);
+          // In log mode a snapshot has no redo, and every copy made from it ends after its
+          // checkpoint.
           LogSummary log =
-              LogSummary.scan(volume.fileSystem(), CheckpointFile.read(volume.fileSystem()));
+              LogModeMarker.exists(files)
+                  ? LogSummary.at(checkpoint)
+                  : LogSummary.scan(files, checkpoint);
           String name = "snapshot %d (%s)".formatted(snapshot.number(), snapshot.name());
           copies.add(new DatabaseCopy(name, log.timelines(), log.endLsn()));
         }
