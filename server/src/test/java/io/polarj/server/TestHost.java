@@ -80,6 +80,7 @@ final class TestHost {
     }
     command.addAll(List.of("--data", data.toString()));
     ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().put("POLARJ_CLASS_CACHES", "/nonexistent");
     builder.environment().put("POLARJ_JAVA_OPTS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
     return builder;
   }
