@@ -87,6 +87,11 @@ class LogModeClusterTest {
     try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(restored)) {
       assertThat(onPort(cluster.port(), CHECKSUM)).isEqualTo(rows);
     }
+    Directories.delete(data.resolve("polarctrl"));
+    tool(data, "ctl", "recover", "--yes").done();
+    try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(data)) {
+      assertThat(onPort(cluster.port(), CHECKSUM)).startsWith("1025 ");
+    }
     Files.writeString(data.resolve(Settings.FILE), Tool.SMALL);
     assertThatThrownBy(() -> EmbeddedPolarJ.start(data))
         .hasMessageContaining("the cluster has storage.mode = log");

@@ -21,4 +21,7 @@ public interface LogDirectory {
   boolean replace(Optional<Grant> expected, Grant next) throws IOException;
 
   Spares spares() throws IOException;
+
+  /** The running log nodes that a grant has named. */
+  List<Member> memberLogNodes() throws IOException;
 }

@@ -50,7 +50,7 @@ public final class LogStorage implements DatabaseStorage, AutoCloseable {
 
   static IOException unknownLog() {
     return new IOException(
-        "PolarCtrl has no record of the log's members; restore its database, or restore a backup into a new cluster");
+        "PolarCtrl has no record of the log; a starting primary rebuilds it once four log nodes run");
   }
 
   LogConnection connection() throws IOException {
@@ -63,13 +63,12 @@ public final class LogStorage implements DatabaseStorage, AutoCloseable {
       throw new IOException("the connection to the log is closed");
     }
     if (connection == null) {
-      connection =
-          new LogConnection(
-              loop,
-              network,
-              directory,
-              settings,
-              directory.grant().orElseThrow(LogStorage::unknownLog));
+      Optional<Grant> stored = directory.grant();
+      Grant grant =
+          stored.isPresent() || volume.readOnly()
+              ? stored.orElseThrow(LogStorage::unknownLog)
+              : GrantRecovery.run(loop, network, directory, settings);
+      connection = new LogConnection(loop, network, directory, settings, grant);
     }
     return connection;
   }

@@ -196,6 +196,28 @@ class LogModeTest {
   }
 
   @Test
+  void aLostGrantIsRebuiltFromTheLogNodes() {
+    createWithLossTimeout(Duration.ofSeconds(1));
+    insert(5);
+    cluster.logNodes().getFirst().stop();
+    Member spare = cluster.addLogNode("a").member();
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> {
+          Grant grant = cluster.grant().orElseThrow();
+          return grant.formerNodes().isEmpty() && grant.allNodes().contains(spare);
+        });
+    insert(5);
+    engine.abandon();
+    Grant lost = cluster.grant().orElseThrow();
+    cluster.forgetGrant();
+    restart();
+    assertThat(cluster.grant().orElseThrow().layout()).isEqualTo(lost.layout());
+    assertThat(cluster.grant().orElseThrow().epoch()).isGreaterThan(lost.epoch());
+    assertThat(verifiedRows(engine)).isEqualTo(rows);
+  }
+
+  @Test
   void theVolumeAloneIsRefused() {
     create();
     engine.close();

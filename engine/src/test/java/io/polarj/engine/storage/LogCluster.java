@@ -70,7 +70,7 @@ public final class LogCluster implements TestStorage, LogDirectory {
   /** A member and its storage. */
   public abstract class Host {
     final Member member;
-    Network network;
+    volatile Network network;
 
     Host(String zone) {
       member = new Member(100 + hosts.size(), zone, new Address("host", 1 + hosts.size()));
@@ -254,6 +254,16 @@ public final class LogCluster implements TestStorage, LogDirectory {
   @Override
   public Spares spares() {
     return new Spares(spares(logNodes()), spares(pageServers()));
+  }
+
+  @Override
+  public List<Member> memberLogNodes() {
+    return logNodes().stream().filter(host -> host.network != null).map(Host::member).toList();
+  }
+
+  /** As after the loss of the control plane's store. */
+  public void forgetGrant() {
+    grant = null;
   }
 
   private List<Member> spares(List<Host> ofKind) {

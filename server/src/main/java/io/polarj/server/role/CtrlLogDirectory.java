@@ -68,7 +68,8 @@ record CtrlLogDirectory(PolarCtrlClient client, long volumeEpoch) implements Log
         members(services, ServiceKind.PAGE_SERVER, ServiceInfo.SPARE));
   }
 
-  List<Member> servingLogNodes() throws IOException {
+  @Override
+  public List<Member> memberLogNodes() throws IOException {
     return members(
         new BlockingPolarCtrl(client).status().services(),
         ServiceKind.LOG_NODE,

@@ -86,7 +86,7 @@ final class LogNodeData implements LogMemberData {
   public boolean isDispensable(long id, Grant grant, CtrlLogDirectory directory)
       throws IOException {
     return grant.formerNodes().isEmpty()
-        && directory.servingLogNodes().stream()
+        && directory.memberLogNodes().stream()
                 .filter(other -> other.id() != id && grant.layout().hasLogNode(other.id()))
                 .count()
             >= Layout.WRITE_QUORUM;

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -78,18 +79,40 @@ class StatementCorpusTest {
         .onClose(lsm::close);
   }
 
+  /** For a new cluster in any storage mode, whose primary listens on that port of this host. */
+  @EnabledIfSystemProperty(named = "polarj.corpus.port", matches = "\\d+")
+  @TestFactory
+  Stream<DynamicTest> aRunningClusterGivesTheSameAnswers() throws IOException, URISyntaxException {
+    int port = Integer.getInteger("polarj.corpus.port");
+    return Corpus.files().stream()
+        .map(file ->
+            DynamicTest.dynamicTest(
+                file.getFileName() + " on port " + port,
+                () -> compare(port, IndexStructure.BTREE, file, false, line -> line)));
+  }
+
   /** {@code normalize} applies to the lines of both the expected and the actual answers. */
   private static void run(
       ServerFixture server, Path file, boolean prepared, UnaryOperator<String> normalize)
       throws Exception {
     server.define("polarj_work_memory", prepared ? 0L : 1L << 28);
+    compare(server.port(), server.structure(), file, prepared, normalize);
+  }
+
+  private static void compare(
+      int port,
+      IndexStructure structure,
+      Path file,
+      boolean prepared,
+      UnaryOperator<String> normalize)
+      throws Exception {
     List<String> wrong = new ArrayList<>();
-    try (Answers answers = Corpus.connect(server.port(), file, prepared)) {
+    try (Answers answers = Corpus.connect(port, file, prepared)) {
       for (Example example : Example.read(Files.readAllLines(file))) {
         List<String> answer = answers.to(example).stream().map(normalize).toList();
         List<String> expected = example.expected().stream().map(normalize).toList();
         if (!answer.equals(expected)
-            && !(server.structure() == IndexStructure.LSM
+            && !(structure == IndexStructure.LSM
                 && followsFromEngine(example.sql(), answer, expected))) {
           wrong.add(example.mismatch(file, expected, answer));
         }
