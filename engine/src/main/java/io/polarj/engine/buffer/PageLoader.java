@@ -130,7 +130,13 @@ final class PageLoader {
         }
       } catch (IOException e) {
         throw new EngineException.StorageFailure(
-            "page " + PageId.toString(pageId) + " of " + space.path() + " cannot be read", e);
+            "page "
+                + PageId.toString(pageId)
+                + " of "
+                + space.path()
+                + " cannot be read: "
+                + e.getMessage(),
+            e);
       }
       throw new EngineException.Corruption(
           "page " + PageId.toString(pageId) + " of " + space.path() + ": " + defect);

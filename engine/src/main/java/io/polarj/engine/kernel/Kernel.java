@@ -150,7 +150,8 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
       kernel.pool.inherit(warm.pages());
       return kernel;
     } catch (IOException e) {
-      throw new EngineException.StorageFailure("the volume cannot be read", e);
+      throw new EngineException.StorageFailure(
+          "the stored database cannot be read: " + e.getMessage(), e);
     } finally {
       if (kernel == null) {
         pending.close();

@@ -43,7 +43,8 @@ final class KernelFormat {
               Timelines.initial(idLow),
               0));
     } catch (IOException e) {
-      throw new EngineException.StorageFailure("the volume cannot be formatted", e);
+      throw new EngineException.StorageFailure(
+          "the volume cannot be formatted: " + e.getMessage(), e);
     }
   }
 

@@ -66,7 +66,8 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
       storage.volume().refresh();
       return new ReplicaKernel(storage, settings, listener, CheckpointFile.read(storage.volume()));
     } catch (IOException e) {
-      throw new EngineException.StorageFailure("the volume cannot be read", e);
+      throw new EngineException.StorageFailure(
+          "the stored database cannot be read: " + e.getMessage(), e);
     }
   }
 

@@ -104,6 +104,30 @@ class PageServerTest {
   }
 
   @Test
+  void aServerIgnoresTheHorizonOfADeposedPrimary() {
+    runUntil(() -> world.oracle.durableBatches() > 10);
+    long deposedEpoch = world.directory.grant().writerEpoch();
+    world.startPrimary();
+    runUntil(() -> world.oracle.durableBatches() > 30);
+    SimPageServer server = world.pageServers().getFirst();
+    world.fabric.block(world.primary.member.address(), server.member.address());
+    world.directory.crash(false);
+    world.runFor(2000 * World.MILLIS);
+    long storedLsn = server.status().storedLsn();
+    assertThat(server.status().appliedLsn()).isGreaterThan(storedLsn);
+
+    PageClient client = client(List.of(server.member));
+    client.releaseVersionsBelow(server.status().appliedLsn(), deposedEpoch);
+    world.runFor(2000 * World.MILLIS);
+    assertThat(server.status().storedLsn()).isEqualTo(storedLsn);
+
+    world.oracle.releasedVersionsBelow(server.status().appliedLsn());
+    client.releaseVersionsBelow(
+        server.status().appliedLsn(), world.directory.grant().writerEpoch());
+    runUntil(() -> server.status().storedLsn() > storedLsn);
+  }
+
+  @Test
   void aClientPassesOverADamagedReplyAndGivesUpWhenNoServerAnswers() {
     runUntil(() -> world.oracle.pageIds().contains(1L));
     world.writing = false;
