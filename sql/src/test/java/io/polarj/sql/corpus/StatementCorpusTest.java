@@ -88,7 +88,13 @@ class StatementCorpusTest {
         .map(file ->
             DynamicTest.dynamicTest(
                 file.getFileName() + " on port " + port,
-                () -> compare(port, IndexStructure.BTREE, file, false, line -> line)));
+                () ->
+                    compare(
+                        port,
+                        IndexStructure.BTREE,
+                        file,
+                        false,
+                        StatementCorpusTest::withoutServerId)));
   }
 
   /** {@code normalize} applies to the lines of both the expected and the actual answers. */
@@ -127,6 +133,11 @@ class StatementCorpusTest {
     return upper.contains("DATA_LENGTH")
         || (!upper.contains("ORDER BY")
             && answer.stream().sorted().toList().equals(expected.stream().sorted().toList()));
+  }
+
+  /** SHOW EVENTS has the server's ID after an event's status, and each cluster has its own. */
+  private static String withoutServerId(String line) {
+    return line.replaceAll("(ENABLED|DISABLED) \\| \\d+ ", "$1 | 1 ");
   }
 
   /** The binary protocol omits trailing zeros from fractional seconds. */
