@@ -91,6 +91,15 @@ SELECT t.name, s.name FROM information_schema.innodb_tables t JOIN information_s
 = name | name
 = administration/parted#p#one | administration/parted#p#one
 = administration/parted#p#two | administration/parted#p#two
+SELECT f.tablespace_name, f.file_type, f.engine, f.extent_size, f.status, b.space_type FROM information_schema.files f
+  JOIN information_schema.innodb_datafiles d ON d.space = f.file_id AND d.path = f.file_name
+  JOIN information_schema.innodb_tablespaces_brief b ON b.space = d.space WHERE b.name LIKE CONCAT(DATABASE(), '/parted%') ORDER BY 1;
+= TABLESPACE_NAME | FILE_TYPE | ENGINE | EXTENT_SIZE | STATUS | SPACE_TYPE
+= administration/parted#p#one | TABLESPACE | InnoDB | 1048576 | NORMAL | Single
+= administration/parted#p#two | TABLESPACE | InnoDB | 1048576 | NORMAL | Single
+SELECT GROUP_CONCAT(DISTINCT value ORDER BY value SEPARATOR ' ') AS words FROM information_schema.innodb_ft_default_stopword;
+= words
+= a about an are as at be by com de en for from how i in is it la of on or that the this to und was what when where who will with www
 
 # pt-show-grants finds roles by these columns, and prints these options for MySQL's.
 CREATE ROLE administration_role;

@@ -8,4 +8,9 @@ import io.polarj.engine.schema.PartitionName;
  * @param partition null for the file of a table
  */
 public record TableFile(
-    long tableId, ObjectName table, PartitionName partition, long bytes, long allocatedBytes) {}
+    long tableId,
+    ObjectName table,
+    PartitionName partition,
+    String path,
+    long bytes,
+    long allocatedBytes) {}

@@ -36,6 +36,10 @@ public final class Tokenizer {
   /** An n-gram is left out if it is or contains one of these. */
   private static final String SHORT_STOPWORDS = "a i an as at be by de en in is it la of on or to";
 
+  /** The stopwords of both parsers. */
+  public static final List<String> ALL_STOPWORDS =
+      List.of((SHORT_STOPWORDS + " " + STOPWORDS).split(" "));
+
   private static final int ASCII = 128;
 
   /**

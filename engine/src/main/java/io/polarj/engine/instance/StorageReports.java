@@ -3,6 +3,7 @@ package io.polarj.engine.instance;
 import io.polarj.engine.api.LsmIndexStatus;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableFile;
+import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.dictionary.CatalogView;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.error.EngineException;
@@ -107,6 +108,7 @@ record StorageReports(CatalogView catalog, Definitions definitions) {
                 part.table.id(),
                 part.owner,
                 PartitionName.of(part.table.def()),
+                Tablespaces.path(part.table.spaceId()),
                 file.size(),
                 file.allocatedBytes()));
       }

@@ -51,7 +51,7 @@ public final class InformationSchema {
     TimeZoneViews.tables().forEach(this::add);
     LockViews.tables().forEach(this::add);
     add(new LsmViews(engine).table());
-    add(new TablespaceRows(engine).table());
+    new TablespaceRows(engine).tables().forEach(this::add);
   }
 
   private void add(VirtualTable table) {

@@ -4,6 +4,7 @@ import static io.polarj.sql.catalog.SystemSchemas.MYSQL;
 
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.TableStatistics;
+import io.polarj.engine.codec.Tokenizer;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
@@ -87,6 +88,8 @@ record InnodbViews(Engine engine) {
         VirtualTable.named("INNODB_FOREIGN").perTable(InnodbViews::foreignKeys),
         VirtualTable.named("INNODB_FOREIGN_COLS").perTable(InnodbViews::foreignColumns),
         VirtualTable.named("INNODB_TABLESTATS").perTable(perPart(this::sizes)),
+        VirtualTable.named("INNODB_FT_DEFAULT_STOPWORD")
+            .namedRows(_ -> Tokenizer.ALL_STOPWORDS.stream().map(word -> Row.of("value", word))),
         VirtualTable.named("INNODB_METRICS").namedRows(InnodbViews::metrics),
         VirtualTable.named("INNODB_BUFFER_POOL_STATS").namedRows(InnodbViews::bufferPool),
         VirtualTable.in(MYSQL, "innodb_table_stats")
