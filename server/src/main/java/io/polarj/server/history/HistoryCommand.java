@@ -76,6 +76,9 @@ public final class HistoryCommand implements Callable<Integer> {
   @Option(names = "--no-standby", description = "Run without a standby cluster.")
   private boolean noStandby;
 
+  @Option(names = "--xengine", description = "Keep the lists in an XENGINE table.")
+  private boolean xengine;
+
   @Option(names = "--in", description = "Parent of the temporary data directory.")
   private Path in = Path.of(".");
 
@@ -186,7 +189,7 @@ public final class HistoryCommand implements Callable<Integer> {
       throws SQLException, IOException {
     ClusterIdentity cluster = ClusterIdentity.read(data);
     ListAppendClients clients =
-        new ListAppendClients(port, writers, Duration.ofMillis(thinkMillis));
+        new ListAppendClients(port, writers, Duration.ofMillis(thinkMillis), xengine);
     try (clients;
         TopologyConnection topology =
             new TopologyConnection(cluster, Networks.separate(cluster, Settings.read(data)))) {

@@ -57,13 +57,16 @@ final class ListAppendClients implements AutoCloseable {
   private volatile long newestCommitId;
   private volatile boolean closed;
 
-  ListAppendClients(int primaryPort, int writers, Duration thinkTime) throws SQLException {
+  ListAppendClients(int primaryPort, int writers, Duration thinkTime, boolean lsm)
+      throws SQLException {
     this.primaryPort = primaryPort;
     thinkNanos = thinkTime.toNanos();
     try (Connection connection = connect(primaryPort);
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE DATABASE trial");
-      statement.execute("CREATE TABLE trial.lists (k BIGINT PRIMARY KEY, v TEXT NOT NULL)");
+      statement.execute(
+          "CREATE TABLE trial.lists (k BIGINT PRIMARY KEY, v TEXT NOT NULL)"
+              + (lsm ? " ENGINE = XENGINE" : ""));
     }
     for (int i = 0; i < writers; i++) {
       start("write on the primary", primaryPort, this::write);
