@@ -24,3 +24,5 @@ SELECT GTID_SUBTRACT(CONCAT(@a, ':'), '') AS s;
 = error 1772 HY000: Malformed GTID set specification '3E11FA47-71CA-11E1-9E33-C80AA9429562:'.
 SELECT GTID_SUBSET('x', '') AS s;
 = error 1772 HY000: Malformed GTID set specification 'x'.
+SELECT WAIT_FOR_EXECUTED_GTID_SET('', 1) AS s;
+= error 3062 HY000: Cannot use WAIT_FOR_EXECUTED_GTID_SET when GTID_MODE = OFF.

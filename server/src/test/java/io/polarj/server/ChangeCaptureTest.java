@@ -117,6 +117,20 @@ class ChangeCaptureTest {
   }
 
   @Test
+  void aReadReplicaWaitsForTheLogsGtidsAndThoseOfASource() throws SQLException {
+    String applied = "3e11fa47-71ca-11e1-9e33-c80aa9429562:1-5";
+    String wait = "SELECT WAIT_FOR_EXECUTED_GTID_SET('%s', %s)";
+    try (SqlSession primary = cluster.direct();
+        SqlSession reader =
+            SqlSession.open(ProxiedCluster.url("mariadb", cluster.replicaPort(1), ""))) {
+      assertThat(reader.run(wait.formatted(applied, 0.01))).isEqualTo("1");
+      primary.run("SET GLOBAL gtid_purged = '" + applied + "'", "CREATE DATABASE types");
+      String both = applied + "," + primary.run("SELECT @@gtid_executed");
+      assertThat(reader.run(wait.formatted(both, 120))).isEqualTo("0");
+    }
+  }
+
+  @Test
   void aMysqlReplicaAppliesAllFeatures() throws Exception {
     replica.run(
         "CREATE DATABASE shop",

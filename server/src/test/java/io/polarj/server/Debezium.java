@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,9 @@ final class Debezium implements AutoCloseable {
 
   private final Path directory;
   private final Process process;
+  private final ObjectMapper json = new ObjectMapper();
+  private final List<JsonNode> changes = new ArrayList<>();
+  private long parsedBytes;
 
   /** It continues from the offsets in the directory, or else takes a snapshot. */
   Debezium(Path directory, int port, String user, String password)
@@ -35,6 +39,7 @@ final class Debezium implements AutoCloseable {
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-cp",
                 JARS + "/*",
                 Path.of(Debezium.class.getResource("/binlog/PrintChanges.java").toURI()).toString(),
@@ -54,14 +59,18 @@ final class Debezium implements AutoCloseable {
     }
   }
 
+  /** Parses the lines that were completed since the last call. */
   private List<JsonNode> changes() throws IOException {
-    String printed = new String(Files.readAllBytes(directory.resolve("changes")), UTF_8);
-    ObjectMapper json = new ObjectMapper();
-    List<JsonNode> changes = new ArrayList<>();
-    for (String line : printed.substring(0, printed.lastIndexOf('\n') + 1).lines().toList()) {
-      changes.add(json.readTree(line));
+    try (InputStream file = Files.newInputStream(directory.resolve("changes"))) {
+      file.skipNBytes(parsedBytes);
+      String printed = new String(file.readAllBytes(), UTF_8);
+      String complete = printed.substring(0, printed.lastIndexOf('\n') + 1);
+      parsedBytes += complete.getBytes(UTF_8).length;
+      for (String line : complete.lines().toList()) {
+        changes.add(json.readTree(line));
+      }
     }
-    return changes;
+    return List.copyOf(changes);
   }
 
   /** Stops the engine, which stores its offsets. */

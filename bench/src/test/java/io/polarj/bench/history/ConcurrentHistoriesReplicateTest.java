@@ -25,8 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class ConcurrentHistoriesReplicateTest {
   private static final long FIRST_SEED = Long.getLong("polarj.seed", 1);
-  private static final int ROUNDS = Boolean.getBoolean("polarj.campaign") ? 50 : 1;
-  private static final int HISTORIES_PER_ROUND = 20;
+  private static final boolean CAMPAIGN = Boolean.getBoolean("polarj.campaign");
+  private static final int ROUNDS = CAMPAIGN ? 50 : 1;
+  private static final int HISTORIES_PER_ROUND = CAMPAIGN ? 20 : 8;
 
   /** Three, so that each kind of history meets both engines. */
   private static final List<String> ENGINES =

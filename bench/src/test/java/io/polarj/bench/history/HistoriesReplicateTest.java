@@ -29,8 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class HistoriesReplicateTest {
   private static final long FIRST_SEED = Long.getLong("polarj.seed", 1);
+
+  /** Twelve histories combine each kind with each of the source's settings. */
   private static final int HISTORIES =
-      Integer.getInteger("polarj.histories", Boolean.getBoolean("polarj.campaign") ? 2000 : 32);
+      Integer.getInteger("polarj.histories", Boolean.getBoolean("polarj.campaign") ? 2000 : 12);
 
   private static final List<String> SOURCE_SETTINGS =
       List.of(

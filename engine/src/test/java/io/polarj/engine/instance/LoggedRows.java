@@ -1,5 +1,6 @@
 package io.polarj.engine.instance;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.polarj.engine.api.BinlogEvent;
@@ -12,7 +13,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -61,7 +61,7 @@ final class LoggedRows {
   /** The durable bytes of all files, apart from their magic numbers. */
   static String bytes(Engine engine) {
     return events(engine).stream()
-        .map(event -> HexFormat.of().formatHex(event.bytes()))
+        .map(event -> new String(event.bytes(), ISO_8859_1))
         .collect(Collectors.joining());
   }
 
