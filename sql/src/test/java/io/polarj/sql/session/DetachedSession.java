@@ -12,6 +12,7 @@ import io.polarj.platform.FormatLevel;
 import io.polarj.sql.account.Account;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Privileges;
+import io.polarj.sql.binlog.GtidSet;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.monitor.Explainable;
 import io.polarj.sql.monitor.StatusCounter;
@@ -20,6 +21,7 @@ import io.polarj.sql.variable.VariableReference;
 import io.polarj.sql.variable.VariableScope;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -196,5 +198,10 @@ public abstract class DetachedSession implements SessionContext {
   @Override
   public SessionRegistry sessions() {
     return new SessionRegistry();
+  }
+
+  @Override
+  public Optional<GtidSet> executedGtids() {
+    return Optional.empty();
   }
 }
