@@ -6,8 +6,10 @@ import io.polarj.engine.recovery.CheckpointFile;
 import io.polarj.engine.recovery.RedoRetention;
 import io.polarj.engine.redo.RedoGroup;
 import io.polarj.engine.replay.ControlFile;
+import io.polarj.engine.replay.FileCopy;
 import io.polarj.engine.replay.LogSummary;
 import io.polarj.engine.replay.StandbyKernel;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.net.MessageWriter;
 import java.io.ByteArrayOutputStream;
@@ -41,7 +43,8 @@ final class Restore {
 
   LogSummary run() throws IOException {
     if (canContinueLog()) {
-      try (StandbyKernel kernel = StandbyKernel.open(target, BACKLOG_BYTES)) {
+      try (StandbyKernel kernel =
+          StandbyKernel.open(DatabaseStorage.onVolume(target), BACKLOG_BYTES)) {
         output.accept("resuming at LSN " + kernel.received().endLsn());
         return appendArchive(kernel, beginReplay(kernel));
       }
@@ -54,7 +57,12 @@ final class Restore {
         .run(new Progress("restoring pages", plan.backup().dataBytes(), output));
     Checkpoint checkpoint = plan.backup().checkpoint();
     try (StandbyKernel kernel =
-        StandbyKernel.afterCopy(target, checkpoint, checkpoint.epoch() + 1, BACKLOG_BYTES)) {
+        StandbyKernel.afterCopy(
+            DatabaseStorage.onVolume(target),
+            new FileCopy(target),
+            checkpoint,
+            checkpoint.epoch() + 1,
+            BACKLOG_BYTES)) {
       Progress progress = beginReplay(kernel);
       ReadAhead blocks =
           new ReadAhead(

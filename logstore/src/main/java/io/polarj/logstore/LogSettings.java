@@ -23,7 +23,7 @@ public record LogSettings(
   private static final int BATCH_LIMIT = 4 << 20;
 
   public static final LogSettings DEFAULT =
-      new LogSettings(2 << 20, 16, 8 << 20, 128 << 20, 32 << 20, 50_000_000, 500_000_000);
+      new LogSettings(3 << 20, 16, 8 << 20, 128 << 20, 32 << 20, 50_000_000, 500_000_000);
 
   public LogSettings {
     if (maxBatchBytes < 1 || maxBatchBytes > BATCH_LIMIT) {

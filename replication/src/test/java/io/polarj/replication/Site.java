@@ -133,7 +133,11 @@ final class Site implements AutoCloseable {
       throws IOException {
     standby =
         new StandbyNode(
-            limited(FileSystem.class, files), _ -> connection, settings, 1 << 20, readers);
+            DatabaseStorage.onVolume(limited(FileSystem.class, files)),
+            _ -> connection,
+            settings,
+            1 << 20,
+            readers);
     cleanup.push(standby::close);
     shipper = standby::downstream;
   }

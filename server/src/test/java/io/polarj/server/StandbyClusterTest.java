@@ -12,6 +12,7 @@ import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.TestPorts;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
+import io.polarj.server.config.StorageMode;
 import io.polarj.server.standby.StandbySetup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,15 +43,27 @@ class StandbyClusterTest {
     final Path data;
     int port;
     Cluster cluster;
+    private final StorageMode mode;
 
     Site(Path data) {
+      this(data, StorageMode.POLARFS);
+    }
+
+    Site(Path data, StorageMode mode) {
       this.data = data;
+      this.mode = mode;
     }
 
     void configure(String settings) throws IOException {
       Files.writeString(
           data.resolve(Settings.FILE),
-          Tool.SMALL + "binlog = on\nuser.root.password = " + PASSWORD + "\n" + settings);
+          Tool.SMALL
+              + "storage.mode = "
+              + mode
+              + "\nlognode.size = 64M\nbinlog = on\nuser.root.password = "
+              + PASSWORD
+              + "\n"
+              + settings);
     }
 
     void up(int readers, Site source) throws IOException {
@@ -252,7 +265,7 @@ class StandbyClusterTest {
     String level = "SELECT MAX(@@polarj_read_consistency) FROM app.t";
     String read = "SELECT CONCAT(@site, COUNT(*)) FROM app.t";
     try (Site east = new Site(first);
-        Site west = new Site(second)) {
+        Site west = new Site(second, StorageMode.LOG)) {
       east.configure("");
       east.up(1, null);
       execute(
@@ -311,6 +324,31 @@ class StandbyClusterTest {
       assertThat(query(east.port, count, "n")).isZero();
       execute(east.port, "XA COMMIT 'x'");
       assertThat(query(east.port + 1, count, "n")).isOne();
+    }
+  }
+
+  @Test
+  void aStandbyInLogModeIsReseededRestartedAndPromoted(@TempDir Path first, @TempDir Path second)
+      throws Exception {
+    try (Site east = new Site(first, StorageMode.LOG);
+        Site west = new Site(second, StorageMode.LOG)) {
+      east.configure("");
+      east.up(1, null);
+      execute(
+          east.port,
+          "CREATE DATABASE app",
+          "CREATE TABLE app.t (id INT AUTO_INCREMENT PRIMARY KEY) ENGINE = XENGINE");
+      west.configure("");
+      west.up(1, east);
+      assertFollows(west, east, 1);
+      west.tool("standby", "reseed").done();
+      assertFollows(west, east, 2);
+      east.close();
+      west.tool("standby", "promote").done();
+      east.up(1, west);
+      assertFollows(east, west, 3);
+      east.close();
+      assertThat(east.tool("check").done().out()).contains("all is well");
     }
   }
 

@@ -43,6 +43,7 @@ final class LogConnection implements AutoCloseable {
   private Grant grant;
   private PageClient pages;
   private volatile long horizonLsn;
+  private volatile Set<Integer> absentSpaceIds = Set.of();
   private volatile boolean closed;
 
   LogConnection(
@@ -136,7 +137,16 @@ final class LogConnection implements AutoCloseable {
     return horizonLsn;
   }
 
-  /** The primary's guarantee that no node reads a page as of a lower LSN. */
+  Set<Integer> absentSpaceIds() {
+    return absentSpaceIds;
+  }
+
+  /** Makes the page servers skip these tablespaces in the groups that are appended next. */
+  void skipChangesOf(Set<Integer> spaceIds) {
+    absentSpaceIds = spaceIds;
+  }
+
+  /** The writer's guarantee that no node reads a page as of a lower LSN. */
   void releaseVersionsBelow(long lsn) {
     horizonLsn = lsn;
   }

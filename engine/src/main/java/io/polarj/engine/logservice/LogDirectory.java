@@ -5,11 +5,16 @@ import io.polarj.logstore.protocol.Member;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The control plane's record of one log. Calls block, within a time limit. Thread-safe. */
 public interface LogDirectory {
   /** The running log nodes and page servers that hold no data. */
-  record Spares(List<Member> logNodes, List<Member> pageServers) {}
+  record Spares(List<Member> logNodes, List<Member> pageServers) {
+    List<Member> all() {
+      return Stream.concat(logNodes.stream(), pageServers.stream()).toList();
+    }
+  }
 
   /** The newest grant, or nothing if the log has not been created. */
   Optional<Grant> grant() throws IOException;

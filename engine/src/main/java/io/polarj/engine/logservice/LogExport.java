@@ -29,11 +29,10 @@ public final class LogExport {
   public static void fillClone(DatabaseStorage storage) throws IOException {
     FileSystem clone = storage.volume();
     Checkpoint checkpoint = CheckpointFile.read(clone);
-    byte[] padding =
-        new byte[(int) (RedoFormat.position(checkpoint.lsn()) % RedoFormat.PAYLOAD_BYTES)];
     try (LogAppender files =
             new FileLog(clone, checkpoint.redoFileBytes())
-                .append(checkpoint.epoch(), checkpoint.lsn(), padding);
+                .beginAt(checkpoint.lsn())
+                .append(checkpoint.epoch());
         LogWriter log = new LogWriter(files, 2 * RedoFormat.MAX_GROUP_BYTES);
         RedoTail tail =
             new RedoTail(

@@ -5,8 +5,12 @@ import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.recovery.Checkpoint;
+import io.polarj.engine.recovery.CheckpointFile;
 import io.polarj.engine.redo.LogStore;
+import io.polarj.engine.replay.BaseCopy;
+import io.polarj.engine.replay.CopyTarget;
 import io.polarj.engine.replay.LogModeMarker;
+import io.polarj.engine.replay.Replayer;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.logstore.protocol.Grant;
 import io.polarj.logstore.protocol.Layout;
@@ -32,6 +36,7 @@ public final class LogStorage implements DatabaseStorage, AutoCloseable {
   private final LogDirectory directory;
   private final LogServiceSettings settings;
   private volatile LogConnection connection;
+  private volatile long copyEpoch;
   private boolean closed;
 
   /** Contacts nothing yet, because the log may not exist. {@code network} is bound to the loop. */
@@ -73,7 +78,7 @@ public final class LogStorage implements DatabaseStorage, AutoCloseable {
     return connection;
   }
 
-  /** Only a primary calls it, which has connected during its recovery. */
+  /** Only a writer calls it, which has connected during its recovery. */
   void releaseVersionsBelow(long lsn) {
     connection.releaseVersionsBelow(lsn);
   }
@@ -85,6 +90,20 @@ public final class LogStorage implements DatabaseStorage, AutoCloseable {
 
   @Override
   public long createLog(long firstLsn) throws IOException {
+    Optional<Grant> existing = markVolume();
+    Grant grant = existing.isPresent() ? existing.get() : found(firstLsn);
+    if (grant.writerEpoch() == 0) {
+      // Only a page server that sees this first grant may start without a copy of the pages.
+      connection().awaitPageServers(grant.firstLsn());
+      return grant.firstLsn();
+    }
+    try (QuorumAppender interrupted = QuorumAppender.recover(connection(), 0)) {
+      return interrupted.durableLsn();
+    }
+  }
+
+  /** Marks a new volume as the log's, and returns the newest grant. */
+  private Optional<Grant> markVolume() throws IOException {
     Optional<Grant> existing = directory.grant();
     if (!LogModeMarker.exists(volume)) {
       if (existing.isPresent()) {
@@ -93,15 +112,39 @@ public final class LogStorage implements DatabaseStorage, AutoCloseable {
       }
       LogModeMarker.write(volume);
     }
-    Grant grant = existing.isPresent() ? existing.get() : found(firstLsn);
-    if (grant.epoch() == 0) {
-      // Only a page server that sees this first grant may start without a copy of the pages.
-      connection().awaitPageServers(grant.firstLsn());
-      return grant.firstLsn();
+    return existing;
+  }
+
+  @Override
+  public CopyTarget beginCopy() throws IOException {
+    if (volume.exists(CheckpointFile.PATH)) {
+      connection(); // Rebuilds a lost grant, without which the members would keep their data.
     }
-    try (QuorumAppender interrupted = QuorumAppender.recover(connection(), 0)) {
-      return interrupted.durableLsn();
+    Optional<Grant> existing = markVolume();
+    BaseCopy.clear(volume);
+    if (existing.isEmpty()) {
+      found(LogCopy.FIRST_LSN);
+    } else if (!directory.replace(
+        existing, existing.get().startOver(LogCopy.FIRST_LSN, directory.spares().all()))) {
+      throw new IOException("another node is changing the members of the log");
     }
+    LogConnection empty = reconnect();
+    empty.awaitPageServers(LogCopy.FIRST_LSN);
+    return new LogCopy(volume, empty);
+  }
+
+  /** A connection's horizon never decreases, so it cannot serve a log that has started over. */
+  private synchronized LogConnection reconnect() throws IOException {
+    if (connection != null && !closed) {
+      connection.close();
+      connection = null;
+    }
+    return connect();
+  }
+
+  @Override
+  public Replayer replayer() {
+    return new ServerReplayer(this);
   }
 
   private Grant found(long firstLsn) throws IOException {
@@ -124,6 +167,10 @@ public final class LogStorage implements DatabaseStorage, AutoCloseable {
     if (connection == null && !LogModeMarker.exists(volume)) {
       throw new IOException("the database on the volume was not created with storage.mode = log");
     }
+    if (connection != null && checkpoint.copyEpoch() != copyEpoch) {
+      connection.refresh(); // A base copy has replaced the members, and an old one may still run.
+    }
+    copyEpoch = checkpoint.copyEpoch();
     return new QuorumLog(connection(), checkpoint.lsn());
   }
 

@@ -4,6 +4,7 @@ import io.polarj.engine.background.BackgroundThreads;
 import io.polarj.engine.redo.LogAppender;
 import io.polarj.engine.redo.LogBuffer;
 import io.polarj.engine.redo.OutOfSpaceState;
+import io.polarj.engine.redo.OutOfSpaceState.WriteKind;
 import io.polarj.engine.redo.RedoFormat;
 import io.polarj.logstore.protocol.Grant;
 import io.polarj.logstore.writer.QuorumWriter;
@@ -20,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A primary's term as the writer of the log nodes. It passes batches of whole groups to a {@link
+ * A node's term as the writer of the log nodes. It passes batches of whole groups to a {@link
  * QuorumWriter} on the loop, and has lost members replaced.
  */
 final class QuorumAppender implements LogAppender {
@@ -36,7 +37,7 @@ final class QuorumAppender implements LogAppender {
 
   private static final long MEASURE_BYTES = 256 << 10;
 
-  private record Taken(long startLsn, long endLsn, byte[] groups) {}
+  private record Taken(long startLsn, long endLsn, byte[] content) {}
 
   private final LogConnection connection;
   private final BackgroundThreads threads = new BackgroundThreads();
@@ -102,16 +103,27 @@ final class QuorumAppender implements LogAppender {
 
   @Override
   public boolean append(LogBuffer buffer) {
-    if (inFlight.get() >= MAX_IN_FLIGHT) {
+    if (!hasRoom()) {
       return false;
     }
-    byte[] groups = buffer.takeGroups(connection.settings.log().maxBatchBytes());
+    byte[] groups = buffer.takeGroups(RedoFormat.MAX_GROUP_BYTES);
     if (groups.length == 0) {
       return false;
     }
-    Taken batch =
-        new Taken(takenLsn, RedoFormat.lsn(RedoFormat.position(takenLsn) + groups.length), groups);
-    takenLsn = batch.endLsn;
+    append(
+        RedoFormat.lsn(RedoFormat.position(takenLsn) + groups.length),
+        BatchContent.encodeGroups(groups, connection.absentSpaceIds()));
+    return true;
+  }
+
+  boolean hasRoom() {
+    return inFlight.get() < MAX_IN_FLIGHT;
+  }
+
+  /** Sends the next batch. One thread at a time. */
+  void append(long endLsn, byte[] content) {
+    Taken batch = new Taken(takenLsn, endLsn, content);
+    takenLsn = endLsn;
     inFlight.incrementAndGet();
     unsent.add(batch);
     if (connection.loop.inLoop()) {
@@ -119,13 +131,12 @@ final class QuorumAppender implements LogAppender {
     } else {
       connection.loop.execute(this::send);
     }
-    return true;
   }
 
   private void send() {
     for (Taken batch; writer.hasRoom() && (batch = unsent.poll()) != null; ) {
       sentEndLsns.add(batch.endLsn);
-      writer.append(batch.startLsn, batch.endLsn, batch.groups);
+      writer.append(batch.startLsn, batch.endLsn, batch.content);
     }
   }
 
@@ -172,6 +183,11 @@ final class QuorumAppender implements LogAppender {
   @Override
   public boolean nearlyUsedUp(long lsn) {
     return space.nearlyUsedUp();
+  }
+
+  @Override
+  public boolean awaitsRelease() {
+    return outOfSpaceState.isRefused(WriteKind.LOG_NODES);
   }
 
   @Override

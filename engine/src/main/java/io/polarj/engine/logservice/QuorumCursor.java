@@ -95,9 +95,12 @@ final class QuorumCursor implements RedoCursor {
     if (aheadBytes.getAndAdd(-redo.length) >= MAX_AHEAD_BYTES) {
       connection.loop.execute(this::pace);
     }
-    RedoGroup.split(next.batch.startLsn(), redo).stream()
+    BatchContent.of(next.batch).groups().stream()
         .filter(group -> group.endLsn() > lsn)
         .forEach(groups::add);
+    if (groups.isEmpty()) {
+      throw new EngineException.Corruption("the redo at LSN " + lsn + " precedes the base copy");
+    }
   }
 
   private void pace() {

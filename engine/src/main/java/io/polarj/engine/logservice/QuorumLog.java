@@ -56,7 +56,7 @@ record QuorumLog(LogConnection connection, long checkpointLsn) implements LogSto
     }
   }
 
-  private record QuorumTail(QuorumAppender appender, long lsn) implements Tail {
+  record QuorumTail(QuorumAppender appender, long lsn) implements Tail {
     @Override
     public long epoch() {
       return 0;

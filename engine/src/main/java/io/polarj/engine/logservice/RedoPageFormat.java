@@ -30,11 +30,25 @@ public final class RedoPageFormat implements PageFormat {
 
   @Override
   public void parse(Batch batch, Visitor visitor) {
-    for (RedoGroup group : RedoGroup.split(batch.startLsn(), batch.redo())) {
+    BatchContent content = BatchContent.of(batch);
+    for (BatchContent.Image image : content.images()) {
+      visitor.change(
+          new PageChange(
+              image.pageId(),
+              batch.endLsn(),
+              true,
+              batch.redo(),
+              image.offset(),
+              BatchContent.IMAGE_BYTES));
+    }
+    for (RedoGroup group : content.groups()) {
       group.visit(
           new RedoGroup.Visitor() {
             @Override
             public void page(long pageId, byte[] bytes, int offset, int length) {
+              if (content.absentSpaceIds().contains(PageId.space(pageId))) {
+                return;
+              }
               boolean initializes = PageOps.beginsWithInit(bytes, offset, length);
               visitor.change(
                   new PageChange(pageId, group.endLsn(), initializes, bytes, offset, length));
@@ -55,14 +69,19 @@ public final class RedoPageFormat implements PageFormat {
     }
   }
 
+  /** An image of a base copy may already have some of the changes that follow it in the log. */
   @Override
   public void apply(byte[] page, PageChange change) {
-    PageOps.apply(
-        MemorySegment.ofArray(page),
-        change.redo(),
-        change.offset(),
-        change.length(),
-        change.endLsn());
+    if (change.initializes() && change.redo()[change.offset()] == BatchContent.IMAGE_CODE) {
+      System.arraycopy(change.redo(), change.offset() + 1, page, 0, page.length);
+    } else if (change.endLsn() > lsn(page)) {
+      PageOps.apply(
+          MemorySegment.ofArray(page),
+          change.redo(),
+          change.offset(),
+          change.length(),
+          change.endLsn());
+    }
   }
 
   @Override

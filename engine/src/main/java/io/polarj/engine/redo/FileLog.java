@@ -39,6 +39,12 @@ public record FileLog(FileSystem volume, long fileBytes) implements LogStore {
     reader.checkEndIsPlausible();
   }
 
+  /** An empty log that begins at the LSN. The volume must have no redo files. */
+  public Tail beginAt(long lsn) {
+    byte[] padding = new byte[(int) (RedoFormat.position(lsn) % RedoFormat.PAYLOAD_BYTES)];
+    return new FileTail(this, lsn, 0, padding);
+  }
+
   /**
    * Continues the log at an LSN. {@code lastBlock} is the payload of the block that contains that
    * LSN, up to the LSN. It is empty at a block boundary.

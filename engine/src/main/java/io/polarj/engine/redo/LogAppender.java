@@ -42,6 +42,11 @@ public interface LogAppender extends AutoCloseable {
   /** Whether the space from this LSN on holds little more than commits and checkpoints need. */
   boolean nearlyUsedUp(long lsn);
 
+  /** Whether the store takes little more redo until some is released, whatever space is added. */
+  default boolean awaitsRelease() {
+    return false;
+  }
+
   /**
    * Releases the redo below {@code retainedLsn} (E4). A store of fixed size may release more, but
    * never the redo from {@code checkpointLsn} on. One thread at a time.

@@ -132,7 +132,8 @@ public final class BaseCopy {
     }
   }
 
-  private static void verify(MemorySegment pages, long firstPageId) {
+  /** Throws {@code Corruption} unless each page is valid or unused. */
+  public static void verify(MemorySegment pages, long firstPageId) {
     for (int i = 0; i < pages.byteSize() / PageLayout.PAGE_BYTES; i++) {
       String defect = defect(page(pages, i), firstPageId + i);
       if (defect != null) {
@@ -150,7 +151,7 @@ public final class BaseCopy {
         "page " + PageId.toString(pageId) + " of " + path(pageId) + ": " + defect);
   }
 
-  static void removeIfPresent(FileSystem fileSystem, String path) throws IOException {
+  public static void removeIfPresent(FileSystem fileSystem, String path) throws IOException {
     if (fileSystem.exists(path)) {
       fileSystem.unlink(path);
     }

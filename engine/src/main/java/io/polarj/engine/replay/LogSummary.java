@@ -3,11 +3,13 @@ package io.polarj.engine.replay;
 import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.recovery.Checkpoint;
+import io.polarj.engine.redo.LogStore;
 import io.polarj.engine.redo.RedoGroup;
 import io.polarj.engine.redo.RedoReader;
 import io.polarj.engine.redo.Timelines;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The state of a log at the end of a group, as its logical records describe it.
@@ -36,6 +38,13 @@ public record LogSummary(
       reader.checkEndIsPlausible();
     }
     return summary;
+  }
+
+  /** Takes over the log, as a new writer does, and reads it from the checkpoint to its end. */
+  public static LogSummary recover(LogStore log, Checkpoint checkpoint) throws IOException {
+    AtomicReference<LogSummary> end = new AtomicReference<>(at(checkpoint));
+    log.recover(checkpoint.lsn(), group -> end.set(end.get().after(group))).close();
+    return end.get();
   }
 
   /** Throws {@code Corruption} if the group is malformed or has an unknown record. */

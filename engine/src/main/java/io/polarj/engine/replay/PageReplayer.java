@@ -5,6 +5,7 @@ import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.page.PageBytes;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
+import io.polarj.engine.redo.RedoGroup;
 import io.polarj.engine.space.FileTail;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
@@ -27,18 +28,29 @@ import java.util.stream.IntStream;
  * workers take pages in any order and read and write each once per batch. Applying a batch again,
  * after a crash or an error, gives the same result.
  */
-public final class PageReplayer {
+public final class PageReplayer implements Replayer {
+  private static final int WORKERS = 16;
+
   private final FileSystem fileSystem;
-  private final int workers;
   private volatile boolean cancelled;
 
-  public PageReplayer(FileSystem fileSystem, int workers) {
+  public PageReplayer(FileSystem fileSystem) {
     this.fileSystem = fileSystem;
-    this.workers = workers;
   }
 
-  /** The batch is durable in the files on return. One thread at a time. */
-  public void apply(RedoBatch batch) throws IOException {
+  /** A large batch writes a page once for many changes. */
+  @Override
+  public long targetBatchBytes(long maxBatchBytes) {
+    return maxBatchBytes;
+  }
+
+  @Override
+  public void prepare(List<RedoGroup> groups) {
+    // Files are created and grown when their pages are written.
+  }
+
+  @Override
+  public void apply(RedoBatch batch, long endLsn) throws IOException {
     for (int spaceId : batch.dropped) {
       BaseCopy.removeIfPresent(fileSystem, Tablespaces.path(spaceId));
     }
@@ -70,8 +82,9 @@ public final class PageReplayer {
     }
   }
 
-  /** Shrinks the undo file as the source did. Call it between batches; see {@link FileTail}. */
-  void truncateUndo(long retainedLsn) throws IOException {
+  /** Shrinks the undo file as the source did. See {@link FileTail}. */
+  @Override
+  public void release(long retainedLsn) throws IOException {
     String path = Tablespaces.path(Tablespaces.UNDO);
     if (retainedLsn == 0 || !fileSystem.exists(path) || fileSystem.stat(path).size() == 0) {
       return; // Replay has not begun, or has not reached the tablespace's header.
@@ -85,7 +98,7 @@ public final class PageReplayer {
     }
   }
 
-  /** Makes the current and all later calls of {@link #apply} fail. Thread-safe. */
+  @Override
   public void cancel() {
     cancelled = true;
   }
@@ -95,7 +108,7 @@ public final class PageReplayer {
     try (ExecutorService threads =
         Executors.newThreadPerTaskExecutor(
             Thread.ofPlatform().daemon().name("page-replay-", 1).factory())) {
-      results = IntStream.range(0, workers).mapToObj(_ -> threads.submit(worker)).toList();
+      results = IntStream.range(0, WORKERS).mapToObj(_ -> threads.submit(worker)).toList();
     }
     for (Future<Void> result : results) {
       if (result.state() == Future.State.FAILED) {

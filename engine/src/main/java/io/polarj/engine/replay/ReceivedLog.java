@@ -1,30 +1,27 @@
 package io.polarj.engine.replay;
 
-import io.polarj.engine.recovery.Checkpoint;
-import io.polarj.engine.redo.FileLog;
 import io.polarj.engine.redo.LogAppender;
 import io.polarj.engine.redo.LogWriter;
 import io.polarj.engine.redo.RedoFormat;
 import io.polarj.engine.redo.RedoGroup;
-import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.util.List;
 
 /**
- * A copy of another volume's redo log. Groups keep their LSNs; the blocks around them carry this
- * volume's own epoch, so ordinary recovery and ordinary replicas can read the files. One thread
- * appends; any thread may ask for the summary.
+ * A copy of another database's redo log. Groups keep their LSNs, and are stored in this database's
+ * own epoch, so ordinary recovery and ordinary replicas can read them. One thread appends; any
+ * thread may ask for the summary.
  */
 final class ReceivedLog implements AutoCloseable {
-  private final LogAppender files;
+  private final LogAppender appender;
   private final LogWriter writer;
+  private final Replayer replayer;
   private volatile LogSummary summary;
 
-  ReceivedLog(FileSystem fileSystem, Checkpoint checkpoint, LogSummary end, byte[] tail) {
-    files =
-        new FileLog(fileSystem, checkpoint.redoFileBytes())
-            .append(checkpoint.epoch(), end.endLsn(), tail);
-    writer = new LogWriter(files, 2 * RedoFormat.MAX_GROUP_BYTES);
+  ReceivedLog(LogAppender appender, LogSummary end, Replayer replayer) {
+    this.appender = appender;
+    this.replayer = replayer;
+    writer = new LogWriter(appender, 2 * RedoFormat.MAX_GROUP_BYTES);
     summary = end;
   }
 
@@ -34,7 +31,7 @@ final class ReceivedLog implements AutoCloseable {
   }
 
   /** See {@link StandbyKernel#append}. */
-  long append(byte[] bytes) {
+  long append(byte[] bytes) throws IOException {
     LogSummary next = summary;
     List<RedoGroup> groups = RedoGroup.split(next.endLsn(), bytes);
     long firstCommitMillis = 0;
@@ -44,6 +41,7 @@ final class ReceivedLog implements AutoCloseable {
         firstCommitMillis = next.commitMillis();
       }
     }
+    replayer.prepare(groups);
     for (RedoGroup group : groups) {
       int length = group.bytes().length;
       writer.publish(writer.reserve(length), group.bytes(), length);
@@ -57,13 +55,13 @@ final class ReceivedLog implements AutoCloseable {
     return writer;
   }
 
-  void removeBelow(long lsn) throws IOException {
-    files.release(lsn, lsn);
+  LogAppender appender() {
+    return appender;
   }
 
   @Override
   public void close() {
     writer.close();
-    files.close();
+    appender.close();
   }
 }

@@ -10,6 +10,7 @@ import io.polarj.engine.redo.RedoGroup;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -51,6 +52,10 @@ public final class RedoBatch {
   final Map<Long, PageRedo> pages = new HashMap<>();
   final Set<Integer> created = new HashSet<>();
   final Set<Integer> dropped = new HashSet<>();
+
+  public Set<Integer> droppedSpaces() {
+    return Collections.unmodifiableSet(dropped);
+  }
 
   /** The tablespaces that this batch changes, but neither creates nor drops. */
   Set<Integer> requiredSpaces() {

@@ -8,8 +8,8 @@ import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;
 import io.polarj.engine.recovery.RedoRetention;
-import io.polarj.engine.redo.RedoFormat;
-import io.polarj.engine.redo.RedoReader;
+import io.polarj.engine.redo.LogStore;
+import io.polarj.engine.redo.RedoCursor;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.util.List;
@@ -17,11 +17,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Maintains a standby's volume: stores received redo, replays it to the tablespace files in batches
- * and takes checkpoints. It generates no redo and serves no reads. The volume always looks like
- * that of a running primary, so replicas read it as usual and promotion is crash recovery.
+ * Maintains a standby's storage: stores received redo, has it replayed in batches and takes
+ * checkpoints. It generates no redo and serves no reads. The storage always looks like that of a
+ * running primary, so replicas read it as usual and promotion is crash recovery.
  *
  * <p>One thread appends. Replay has its own thread and starts when {@link #bounds} is called.
  */
@@ -30,14 +31,14 @@ public final class StandbyKernel implements AutoCloseable {
   private static final long POLL_NANOS = 50_000_000L;
 
   private static final long MAX_BATCH_AGE_NANOS = 10_000_000_000L;
-  private static final int REPLAY_WORKERS = 16;
 
   /** A batch is held on the heap. */
   private static final long MAX_BATCH_BYTES = 32L << 20;
 
   private final FileSystem fileSystem;
   private final ReceivedLog log;
-  private final PageReplayer replayer;
+  private final LogStore store;
+  private final Replayer replayer;
   private final long batchBytes;
   private final long backlogBytes;
   private final BackgroundThread thread;
@@ -48,23 +49,29 @@ public final class StandbyKernel implements AutoCloseable {
   private volatile long replayedLsn;
   private long lastBatchNanos = System.nanoTime();
 
-  /** Continues the log of a consistent volume, which may have been a primary's. */
-  public static StandbyKernel open(FileSystem fileSystem, long maxBacklogBytes) throws IOException {
-    Checkpoint last = CheckpointFile.read(fileSystem);
-    LogSummary end = LogSummary.scan(fileSystem, last);
-    byte[] tail;
-    try (RedoReader reader = new RedoReader(fileSystem, last.redoFileBytes(), end.endLsn())) {
-      tail = reader.tail();
+  /** Takes over the log of a consistent database, which may have been a primary's. */
+  public static StandbyKernel open(StandbyStorage storage, long maxBacklogBytes)
+      throws IOException {
+    Checkpoint last = CheckpointFile.read(storage.volume());
+    AtomicReference<LogSummary> end = new AtomicReference<>(LogSummary.at(last));
+    LogStore.Tail tail =
+        storage.log(last).recover(last.lsn(), group -> end.set(end.get().after(group)));
+    try {
+      Checkpoint begun =
+          CheckpointFile.beginEpoch(
+              storage.volume(), last.withTimelines(end.get().timelines()), last.epoch() + 1);
+      return new StandbyKernel(storage, begun, end.get(), tail, maxBacklogBytes);
+    } catch (IOException | RuntimeException e) {
+      tail.close();
+      throw e;
     }
-    Checkpoint begun =
-        CheckpointFile.beginEpoch(
-            fileSystem, last.withTimelines(end.timelines()), last.epoch() + 1);
-    return new StandbyKernel(fileSystem, begun, end, tail, maxBacklogBytes);
   }
 
-  /** Starts an empty log at the source checkpoint that a base copy was taken from. */
+  /**
+   * Finishes a base copy, and starts an empty log at the source checkpoint that it was taken from.
+   */
   public static StandbyKernel afterCopy(
-      FileSystem fileSystem, Checkpoint source, long epoch, long maxBacklogBytes)
+      StandbyStorage storage, CopyTarget copy, Checkpoint source, long epoch, long maxBacklogBytes)
       throws IOException {
     Checkpoint first =
         new Checkpoint(
@@ -77,24 +84,31 @@ public final class StandbyKernel implements AutoCloseable {
             source.payload(),
             source.timelines().upTo(source.lsn()),
             epoch);
-    CheckpointFile.write(fileSystem, first);
-    byte[] padding = new byte[(int) (RedoFormat.position(first.lsn()) % RedoFormat.PAYLOAD_BYTES)];
-    return new StandbyKernel(fileSystem, first, LogSummary.at(first), padding, maxBacklogBytes);
+    LogStore.Tail tail = copy.finish(first.lsn(), first.redoFileBytes());
+    try {
+      CheckpointFile.write(storage.volume(), first);
+      return new StandbyKernel(storage, first, LogSummary.at(first), tail, maxBacklogBytes);
+    } catch (IOException | RuntimeException e) {
+      tail.close();
+      throw e;
+    }
   }
 
   private StandbyKernel(
-      FileSystem fileSystem,
+      StandbyStorage storage,
       Checkpoint checkpoint,
       LogSummary end,
-      byte[] tail,
-      long maxBacklogBytes) {
-    this.fileSystem = fileSystem;
+      LogStore.Tail tail,
+      long maxBacklogBytes)
+      throws IOException {
+    this.fileSystem = storage.volume();
+    this.store = storage.log(checkpoint);
     this.checkpoint = checkpoint;
     replayedLsn = checkpoint.lsn();
     batchBytes = Math.min(maxBacklogBytes / 4, MAX_BATCH_BYTES);
     backlogBytes = maxBacklogBytes / 4 * 3;
-    log = new ReceivedLog(fileSystem, checkpoint, end, tail);
-    replayer = new PageReplayer(fileSystem, REPLAY_WORKERS);
+    replayer = storage.replayer();
+    log = new ReceivedLog(tail.append(checkpoint.epoch()), end, replayer);
     thread = log.writer().threads().retrying("standby-replay", this::replayIfDue);
     thread.start();
   }
@@ -109,7 +123,7 @@ public final class StandbyKernel implements AutoCloseable {
    * Appends whole groups durably. If one is damaged or has an unknown record, this throws {@code
    * Corruption} and appends none. Returns the time of the first new commit among them, or 0.
    */
-  public long append(byte[] groups) {
+  public long append(byte[] groups) throws IOException {
     long firstCommitMillis = log.append(groups);
     listeners.forEach(Runnable::run);
     return firstCommitMillis;
@@ -133,9 +147,12 @@ public final class StandbyKernel implements AutoCloseable {
     return checkpoint;
   }
 
-  /** Whether the caller should pause: all redo that is not replayed is pending on replicas. */
+  /**
+   * Whether the caller should pause. All redo that is not replayed is pending on replicas, and a
+   * log of fixed size must keep some space for a promotion.
+   */
   public boolean backlogged() {
-    return received().endLsn() - replayedLsn > backlogBytes;
+    return received().endLsn() - replayedLsn > backlogBytes || log.appender().awaitsRelease();
   }
 
   /** False once the log has failed. */
@@ -146,12 +163,13 @@ public final class StandbyKernel implements AutoCloseable {
   /** The reason why appending or replay is stalled, or empty. */
   public String error() {
     return Optional.ofNullable(log.writer().outOfSpaceState().message())
+        .or(log.appender()::stall)
         .or(() -> thread.error().map(e -> "redo replay from LSN " + replayedLsn + " failed: " + e))
         .orElse("");
   }
 
   private long replayIfDue() throws IOException {
-    if (replayLimit() - replayedLsn < batchBytes
+    if (replayLimit() - replayedLsn < replayer.targetBatchBytes(batchBytes)
         && System.nanoTime() - lastBatchNanos < MAX_BATCH_AGE_NANOS
         && thread.error().isEmpty()) {
       return POLL_NANOS;
@@ -167,7 +185,7 @@ public final class StandbyKernel implements AutoCloseable {
     return Math.min(end, flushBound.lsn());
   }
 
-  /** Replays all redo that the flush bound allows. Returns the LSN that the files have reached. */
+  /** Replays all redo that the flush bound allows. Returns the LSN that replay has reached. */
   public long replayAll() throws IOException {
     boolean complete = false;
     while (!complete) {
@@ -180,12 +198,11 @@ public final class StandbyKernel implements AutoCloseable {
     long limit = replayLimit();
     boolean complete = true;
     if (limit > replayedLsn) {
-      try (RedoReader reader =
-          new RedoReader(fileSystem, checkpoint.redoFileBytes(), replayedLsn)) {
+      try (RedoCursor reader = store.read(replayedLsn)) {
         RedoBatch batch = new RedoBatch();
         complete = DurableRedo.read(reader, limit, batchBytes, batch::add);
         requireFiles(batch, reader.lsn());
-        replayer.apply(batch);
+        replayer.apply(batch, reader.lsn());
         replayedLsn = reader.lsn();
       }
     }
@@ -209,7 +226,7 @@ public final class StandbyKernel implements AutoCloseable {
         || StandbyMarker.read(fileSystem).filter(StandbyMarker::consistent).isEmpty()) {
       return;
     }
-    try (RedoReader reader = new RedoReader(fileSystem, checkpoint.redoFileBytes(), batchEndLsn)) {
+    try (RedoCursor reader = store.read(batchEndLsn)) {
       DurableRedo.read(
           reader,
           received().endLsn(),
@@ -240,8 +257,8 @@ public final class StandbyKernel implements AutoCloseable {
       checkpoint = next;
     }
     long retainedLsn = Math.min(checkpoint.lsn(), retention.lsn());
-    log.removeBelow(retainedLsn);
-    replayer.truncateUndo(retainedLsn);
+    log.appender().release(retainedLsn, checkpoint.lsn());
+    replayer.release(retainedLsn);
   }
 
   /** Stops writing and fails an append that is waiting for space. Thread-safe. */

@@ -1,8 +1,8 @@
 package io.polarj.engine.storage;
 
 import io.polarj.engine.buffer.PageSource;
-import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.redo.LogStore;
+import io.polarj.engine.replay.StandbyStorage;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 
@@ -11,22 +11,17 @@ import java.io.IOException;
  * sizes of the tablespaces. The redo and the pages may be elsewhere, so the engine reaches them
  * only through a {@link LogStore} and a {@link PageSource}. Thread-safe.
  */
-public interface DatabaseStorage {
+public interface DatabaseStorage extends StandbyStorage {
   /** A database whose redo and pages are files of the volume. */
   static DatabaseStorage onVolume(FileSystem volume) {
     return new VolumeStorage(volume);
   }
-
-  FileSystem volume();
 
   /**
    * Prepares the log for a new database, and returns the LSN at which its redo begins. That is
    * {@code firstLsn}, or a higher one after an interrupted creation.
    */
   long createLog(long firstLsn) throws IOException;
-
-  /** The log of the database that has this checkpoint. */
-  LogStore log(Checkpoint checkpoint) throws IOException;
 
   /** Opens the pages for one kernel. */
   PageSource pages(boolean readOnly);

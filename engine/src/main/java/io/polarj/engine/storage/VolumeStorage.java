@@ -7,7 +7,11 @@ import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.redo.FileLog;
 import io.polarj.engine.redo.LogStore;
 import io.polarj.engine.replay.BaseCopy;
+import io.polarj.engine.replay.CopyTarget;
+import io.polarj.engine.replay.FileCopy;
 import io.polarj.engine.replay.LogModeMarker;
+import io.polarj.engine.replay.PageReplayer;
+import io.polarj.engine.replay.Replayer;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 
@@ -22,6 +26,18 @@ record VolumeStorage(FileSystem volume) implements DatabaseStorage {
   public LogStore log(Checkpoint checkpoint) throws IOException {
     LogModeMarker.requireAbsent(volume);
     return new FileLog(volume, checkpoint.redoFileBytes());
+  }
+
+  @Override
+  public CopyTarget beginCopy() throws IOException {
+    LogModeMarker.requireAbsent(volume);
+    BaseCopy.clear(volume);
+    return new FileCopy(volume);
+  }
+
+  @Override
+  public Replayer replayer() {
+    return new PageReplayer(volume);
   }
 
   @Override

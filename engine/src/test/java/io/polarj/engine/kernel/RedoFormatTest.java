@@ -13,6 +13,7 @@ import io.polarj.engine.redo.RedoFormat;
 import io.polarj.engine.redo.RedoGroup;
 import io.polarj.engine.replay.StandbyKernel;
 import io.polarj.engine.replay.StandbyMarker;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.local.LocalFileSystem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -61,7 +62,7 @@ class RedoFormatTest {
         .putInt(999);
     RedoGroup.seal(group, group.length);
     kernel.abandon();
-    try (StandbyKernel standby = StandbyKernel.open(files, 1 << 20)) {
+    try (StandbyKernel standby = StandbyKernel.open(DatabaseStorage.onVolume(files), 1 << 20)) {
       assertThatThrownBy(() -> standby.append(group)).hasMessageContaining("unknown type 999");
     }
     reopen();
@@ -146,7 +147,7 @@ class RedoFormatTest {
 
   private long replayUpTo(long lsn) throws IOException {
     new StandbyMarker("source:1", true, 0).write(files);
-    try (StandbyKernel standby = StandbyKernel.open(files, 1 << 20)) {
+    try (StandbyKernel standby = StandbyKernel.open(DatabaseStorage.onVolume(files), 1 << 20)) {
       standby.bounds(() -> lsn, () -> 0);
       return standby.replayAll();
     } finally {

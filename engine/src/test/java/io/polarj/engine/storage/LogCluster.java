@@ -69,7 +69,7 @@ public final class LogCluster implements TestStorage, LogDirectory {
 
   /** A member and its storage. */
   public abstract class Host {
-    final Member member;
+    volatile Member member;
     volatile Network network;
 
     Host(String zone) {
@@ -84,9 +84,27 @@ public final class LogCluster implements TestStorage, LogDirectory {
 
     abstract void shut();
 
+    /** Empties the storage of a stopped member. */
+    abstract void erase();
+
     void follow(Grant next) {}
 
+    /** Becomes its successor if the newest grant names that. Blocks. */
+    void succeedIfNamed() {
+      Member successor =
+          new Member(Member.successorId(member.id()), member.zone(), member.address());
+      if (grant != null
+          && (grant.allNodes().contains(successor)
+              || grant.layout().pageServers().contains(successor))) {
+        stop();
+        member = successor;
+        erase();
+        start();
+      }
+    }
+
     public void start() {
+      succeedIfNamed();
       onLoop(() -> {
         if (network == null) {
           network = new InProcessNetwork(hub, loop);
@@ -108,11 +126,17 @@ public final class LogCluster implements TestStorage, LogDirectory {
   }
 
   private final class NodeHost extends Host {
-    final BlockDevice device = new MemoryDevice(loop, RING_BYTES);
+    BlockDevice device;
     LogNode node;
 
     NodeHost(String zone) {
       super(zone);
+      erase();
+    }
+
+    @Override
+    void erase() {
+      device = new MemoryDevice(loop, RING_BYTES);
       CompletableFuture<IOException> formatted = new CompletableFuture<>();
       loop.execute(() -> LogNode.format(device, settings.log(), member.id(), formatted::complete));
       assertThat(formatted.join()).isNull();
@@ -138,6 +162,11 @@ public final class LogCluster implements TestStorage, LogDirectory {
 
     ServerHost(String zone) {
       super(zone);
+    }
+
+    @Override
+    void erase() {
+      files = new FaultyFileSystem();
     }
 
     @Override
@@ -247,6 +276,7 @@ public final class LogCluster implements TestStorage, LogDirectory {
       return false;
     }
     grant = next;
+    hosts.stream().filter(host -> host.network != null).forEach(Host::succeedIfNamed);
     loop.execute(() -> hosts.forEach(host -> host.follow(next)));
     return true;
   }

@@ -30,7 +30,7 @@ public interface PageStore {
      * nothing.
      */
     public static Checkpoint ofNewMember(Grant grant) {
-      return grant.epoch() == 0 ? new Checkpoint(grant.firstLsn(), true) : EMPTY;
+      return grant.writerEpoch() == 0 ? new Checkpoint(grant.firstLsn(), true) : EMPTY;
     }
   }
 

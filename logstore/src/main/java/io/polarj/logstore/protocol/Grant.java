@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +33,27 @@ public record Grant(
   /** The state of a new log, which no writer holds yet. */
   public static Grant initial(long firstLsn, Layout layout) {
     return new Grant(0, 0, firstLsn, layout, List.of());
+  }
+
+  /**
+   * Discards the log and the pages. A new log begins at the LSN, without a writer. Each member is
+   * replaced by the spare at its address, if it has lost its data, and otherwise by its {@link
+   * Member#successorId successor}.
+   */
+  public Grant startOver(long newFirstLsn, List<Member> spares) {
+    UnaryOperator<Member> empty =
+        member ->
+            spares.stream()
+                .filter(spare -> spare.address().equals(member.address()) && !spare.equals(member))
+                .findFirst()
+                .orElseGet(member::successor);
+    Layout next =
+        new Layout(
+            layout.logNodes().stream().map(empty).toList(),
+            layout.pageServers().stream().map(empty).toList(),
+            layout.vacancies(),
+            layout.followerIds());
+    return new Grant(epoch + 1, 0, newFirstLsn, next, List.of());
   }
 
   /** The grant for a writer that starts, and must recover the log. */

@@ -5,8 +5,8 @@ import io.polarj.engine.redo.Timelines;
 import java.io.IOException;
 
 /**
- * A standby's volume. Called on the receiver's loop, which it may block. All writes are durable on
- * return.
+ * A standby's volume. Called on the receiver's loop, which it may block. Pages are durable once the
+ * log has begun, and all other writes on return.
  */
 public interface StandbyStore {
   /** Higher than in any earlier run on this volume. */
@@ -18,7 +18,7 @@ public interface StandbyStore {
   /** Discards the volume's database. */
   void beginCopy() throws IOException;
 
-  /** See {@link io.polarj.engine.replay.BaseCopy#write}. */
+  /** See {@link io.polarj.engine.replay.CopyTarget#write}. */
   void writePages(long firstPageId, byte[] pages) throws IOException;
 
   /** Starts an empty log at the checkpoint of the copy. */
@@ -32,7 +32,7 @@ public interface StandbyStore {
   Timelines timelines();
 
   /** Appends whole groups. Returns the time of the first commit among them, or 0. */
-  long append(byte[] groups);
+  long append(byte[] groups) throws IOException;
 
   /** Whether replay must catch up before more redo is appended. */
   boolean backlogged();

@@ -7,7 +7,6 @@ import io.polarj.engine.redo.Timelines;
 import io.polarj.engine.replay.StandbyKernel;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.engine.trx.PurgeHold;
-import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
@@ -124,13 +123,10 @@ public final class RedoSource implements AutoCloseable {
     return source;
   }
 
-  static RedoSource start(StandbyKernel kernel, FileSystem fileSystem, ShippingSettings settings)
+  static RedoSource start(StandbyKernel kernel, DatabaseStorage storage, ShippingSettings settings)
       throws IOException {
     RedoSource source =
-        new RedoSource(
-            new StandbySource(kernel, new RemoteDurability(() -> 0)),
-            DatabaseStorage.onVolume(fileSystem),
-            settings);
+        new RedoSource(new StandbySource(kernel, new RemoteDurability(() -> 0)), storage, settings);
     kernel.onDurable(source::wake);
     return source;
   }

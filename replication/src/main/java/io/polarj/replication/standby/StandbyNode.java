@@ -2,7 +2,7 @@ package io.polarj.replication.standby;
 
 import io.polarj.engine.replay.StandbyKernel;
 import io.polarj.engine.replay.StandbyMarker;
-import io.polarj.pfs.file.FileSystem;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
@@ -31,7 +31,7 @@ public final class StandbyNode implements AutoCloseable {
   /** A last resort: the connection reports its own timeouts much earlier. */
   private static final long REQUEST_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-  private final FileSystem fileSystem;
+  private final DatabaseStorage storage;
   private final ShippingSettings settings;
   private final StandbyReaders readers;
   private final StandbyVolume volume;
@@ -47,20 +47,20 @@ public final class StandbyNode implements AutoCloseable {
    * @param maxBacklogBytes the maximum received redo that may wait for replay
    */
   public StandbyNode(
-      FileSystem fileSystem,
+      DatabaseStorage storage,
       Function<Address, SourceConnection> connections,
       ShippingSettings settings,
       long maxBacklogBytes,
       StandbyReaders readers)
       throws IOException {
-    this.fileSystem = fileSystem;
+    this.storage = storage;
     this.settings = settings;
     this.readers = readers;
-    StandbyMarker marker = StandbyMarker.read(fileSystem).orElseThrow();
+    StandbyMarker marker = StandbyMarker.read(storage.volume()).orElseThrow();
     Address source = Address.parse(marker.source());
     SourceConnection connection = connections.apply(source);
     volume =
-        new StandbyVolume(fileSystem, marker, maxBacklogBytes, this::purgeLsn, readers::lagMillis);
+        new StandbyVolume(storage, marker, maxBacklogBytes, this::purgeLsn, readers::lagMillis);
     loop = ThreadLoop.start("redo-receiver", IdleMode.BLOCK);
     RedoReceiver receiver =
         new RedoReceiver(loop, volume, settings, REQUEST_TIMEOUT_NANOS, this::changed);
@@ -77,7 +77,7 @@ public final class StandbyNode implements AutoCloseable {
   private void serveIfConsistent() throws IOException {
     if (downstream == null && volume.consistent()) {
       StandbyKernel kernel = volume.kernel().orElseThrow();
-      RedoSource source = RedoSource.start(kernel, fileSystem, settings);
+      RedoSource source = RedoSource.start(kernel, storage, settings);
       kernel.bounds(readers::flushLsn, () -> Math.min(readers.retainLsn(), source.retainedLsn()));
       readers.start(kernel);
       downstream = source;
@@ -160,6 +160,7 @@ public final class StandbyNode implements AutoCloseable {
   public synchronized void halt() {
     halted = true;
     link.close();
+    volume.abandonCopy();
     kernel().ifPresent(StandbyKernel::halt);
     notifyAll();
   }
@@ -168,6 +169,7 @@ public final class StandbyNode implements AutoCloseable {
   public void close() {
     halt();
     loop.close();
+    volume.abandonCopy(); // The loop may have begun one meanwhile.
     downstream().ifPresent(RedoSource::close);
     kernel().ifPresent(StandbyKernel::close);
   }

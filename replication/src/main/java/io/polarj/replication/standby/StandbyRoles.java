@@ -4,9 +4,9 @@ import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;
 import io.polarj.engine.replay.ForkMarker;
-import io.polarj.engine.replay.LogModeMarker;
 import io.polarj.engine.replay.LogSummary;
 import io.polarj.engine.replay.StandbyMarker;
+import io.polarj.engine.replay.StandbyStorage;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.net.Address;
 import io.polarj.replication.shipping.DatabasePosition;
@@ -20,13 +20,13 @@ import java.util.List;
 public final class StandbyRoles {
   private StandbyRoles() {}
 
-  /** The end of the log on a volume without a running writer; NONE if it has no usable database. */
-  public static DatabasePosition position(FileSystem fileSystem) throws IOException {
-    if (!usable(fileSystem)) {
+  /** The end of a log that has no running writer; NONE if there is no usable database. */
+  public static DatabasePosition position(StandbyStorage storage) throws IOException {
+    if (!usable(storage.volume())) {
       return DatabasePosition.NONE;
     }
-    Checkpoint checkpoint = CheckpointFile.read(fileSystem);
-    LogSummary end = LogSummary.scan(fileSystem, checkpoint);
+    Checkpoint checkpoint = CheckpointFile.read(storage.volume());
+    LogSummary end = LogSummary.recover(storage.log(checkpoint), checkpoint);
     return DatabasePosition.of(checkpoint, end.timelines(), end.endLsn());
   }
 
@@ -84,10 +84,6 @@ public final class StandbyRoles {
 
   private static void mark(FileSystem fileSystem, Address source, boolean consistent)
       throws IOException {
-    if (LogModeMarker.exists(fileSystem)) {
-      throw new IOException(
-          "a cluster with storage.mode = log cannot become a standby; promote its standby without a role swap");
-    }
     long copyEpoch = StandbyMarker.read(fileSystem).map(StandbyMarker::copyEpoch).orElse(0L);
     new StandbyMarker(source.toString(), consistent, copyEpoch).write(fileSystem);
   }

@@ -5,10 +5,11 @@ import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;
 import io.polarj.engine.recovery.RedoRetention;
 import io.polarj.engine.redo.Timelines;
-import io.polarj.engine.replay.BaseCopy;
+import io.polarj.engine.replay.CopyTarget;
 import io.polarj.engine.replay.LogSummary;
 import io.polarj.engine.replay.StandbyKernel;
 import io.polarj.engine.replay.StandbyMarker;
+import io.polarj.engine.replay.StandbyStorage;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.replication.shipping.DatabasePosition;
 import io.polarj.replication.shipping.StandbyStore;
@@ -17,8 +18,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Stores a base copy and redo on the standby's mount. An interrupted copy starts over. */
+/** Stores a base copy and redo in the standby's storage. An interrupted copy starts over. */
 final class StandbyVolume implements StandbyStore {
+  private final StandbyStorage storage;
   private final FileSystem fileSystem;
   private final String source;
   private final long maxBacklogBytes;
@@ -26,23 +28,25 @@ final class StandbyVolume implements StandbyStore {
   private final LongSupplier purgeLsn;
   private final LongSupplier readerLagMillis;
   private volatile StandbyKernel kernel;
+  private volatile CopyTarget copy;
   private volatile boolean consistent;
 
   StandbyVolume(
-      FileSystem fileSystem,
+      StandbyStorage storage,
       StandbyMarker marker,
       long maxBacklogBytes,
       LongSupplier purgeLsn,
       LongSupplier readerLagMillis)
       throws IOException {
-    this.fileSystem = fileSystem;
+    this.storage = storage;
+    this.fileSystem = storage.volume();
     this.maxBacklogBytes = maxBacklogBytes;
     this.purgeLsn = purgeLsn;
     this.readerLagMillis = readerLagMillis;
     source = marker.source();
     consistent = marker.consistent();
     if (consistent) {
-      kernel = StandbyKernel.open(fileSystem, maxBacklogBytes);
+      kernel = StandbyKernel.open(storage, maxBacklogBytes);
       epoch = kernel.checkpoint().epoch();
     } else {
       long previous =
@@ -57,6 +61,11 @@ final class StandbyVolume implements StandbyStore {
     return Optional.ofNullable(kernel);
   }
 
+  /** Ends a base copy whose pages are still arriving. Thread-safe. */
+  void abandonCopy() {
+    Optional.ofNullable(copy).ifPresent(CopyTarget::close);
+  }
+
   @Override
   public long epoch() {
     return epoch;
@@ -69,18 +78,19 @@ final class StandbyVolume implements StandbyStore {
 
   @Override
   public void beginCopy() throws IOException {
-    BaseCopy.clear(fileSystem);
+    abandonCopy();
+    copy = storage.beginCopy();
     HoldFile.write(fileSystem, List.of());
   }
 
   @Override
   public void writePages(long firstPageId, byte[] pages) throws IOException {
-    BaseCopy.write(fileSystem, firstPageId, pages);
+    copy.write(firstPageId, pages);
   }
 
   @Override
   public void beginLog(Checkpoint checkpoint) throws IOException {
-    kernel = StandbyKernel.afterCopy(fileSystem, checkpoint, epoch, maxBacklogBytes);
+    kernel = StandbyKernel.afterCopy(storage, copy, checkpoint, epoch, maxBacklogBytes);
     kernel.bounds(FlushBound.NONE, RedoRetention.NONE);
   }
 
@@ -102,7 +112,7 @@ final class StandbyVolume implements StandbyStore {
   }
 
   @Override
-  public long append(byte[] groups) {
+  public long append(byte[] groups) throws IOException {
     return kernel.append(groups);
   }
 

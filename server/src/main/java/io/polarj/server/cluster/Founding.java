@@ -33,10 +33,6 @@ record Founding(HostPlan plan, Networks networks, TopologyConnection topology, S
     RestoredDatabase restored = new RestoredDatabase(plan.data());
     String founder = " the first database host of the topology, " + hosts.founder().name();
     boolean founds = hosts.self().equals(hosts.founder());
-    if (standby.isPresent() && plan.cluster().usesLog()) {
-      throw new StartException(
-          "a standby needs storage.mode = polarfs, whatever the mode of its source");
-    }
     if (standby.isPresent() && !founds) {
       throw new StartException("give --standby-of only to" + founder);
     }

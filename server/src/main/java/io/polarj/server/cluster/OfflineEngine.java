@@ -10,7 +10,7 @@ import io.polarj.engine.page.PageId;
 import io.polarj.engine.replay.BaseCopy;
 import io.polarj.engine.replay.StandbyKernel;
 import io.polarj.engine.replay.StandbyMarker;
-import io.polarj.pfs.file.FileSystem;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.replication.standby.StandbyRoles;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Keys;
@@ -101,7 +101,7 @@ public final class OfflineEngine {
       if (standby.isPresent()) {
         treesSkipped.run();
         return standby.get().consistent()
-            ? checkStandby(access.fileSystem(), settings)
+            ? checkStandby(access.storage(settings), settings)
             : List.of("the standby's base copy is not complete; start the cluster to repeat it");
       }
       if (!PrimaryEngine.exists(access.fileSystem())) {
@@ -130,15 +130,15 @@ public final class OfflineEngine {
    * Verifies redo and pages only: checking trees needs a rollback, which would fork the standby's
    * log.
    */
-  private static List<String> checkStandby(FileSystem volume, Settings settings)
+  private static List<String> checkStandby(DatabaseStorage storage, Settings settings)
       throws IOException {
 
-    try (StandbyKernel kernel = StandbyKernel.open(volume, settings.get(Keys.REDO_AGE_MAX))) {
+    try (StandbyKernel kernel = StandbyKernel.open(storage, settings.get(Keys.REDO_AGE_MAX))) {
       kernel.bounds(FlushBound.NONE, () -> 0);
-      kernel.replayAll();
-      for (BaseCopy.DataFile file : BaseCopy.list(volume)) {
+      long lsn = kernel.replayAll();
+      for (BaseCopy.DataFile file : BaseCopy.list(storage.volume())) {
         for (long page = 0; page < file.pages(); page += PAGES_PER_READ) {
-          BaseCopy.read(volume, PageId.of(file.spaceId(), (int) page), PAGES_PER_READ);
+          storage.copyPages(PageId.of(file.spaceId(), (int) page), PAGES_PER_READ, lsn);
         }
       }
       return List.of();

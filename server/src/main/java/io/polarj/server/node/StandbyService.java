@@ -49,7 +49,7 @@ final class StandbyService implements WriterService {
             SiteClient.remote(source, settings));
     standby =
         new StandbyNode(
-            context.access().fileSystem(),
+            context.access().storage(settings),
             address ->
                 SiteClient.forRedo(
                     address, settings, node.cluster().clusterId(), () -> readableLevel),

@@ -1,6 +1,7 @@
 package io.polarj.server.role;
 
 import io.polarj.logstore.protocol.Grant;
+import io.polarj.logstore.protocol.Member;
 import io.polarj.platform.disk.Directories;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.loop.ThreadLoop;
@@ -33,6 +34,7 @@ import org.slf4j.LoggerFactory;
  * From    To      When
  * spare   member  a grant names its ID
  * member  spare   a later grant omits it; it erases its data and takes a new ID
+ * any     member  a grant names its successor, for a base copy; it erases its data and takes that ID
  * any     failed  its storage fails; it starts again after a pause, empty if the log can do without
  * </pre>
  */
@@ -137,10 +139,13 @@ public final class LogMemberRole implements Role {
       if (identity == null) {
         identity = readIdentity();
       }
+      long successorId = Member.successorId(identity.id);
+      if (grant.isPresent() && names(grant.get(), successorId)) {
+        LOG.info("{} erases its data, because a base copy replaces the database", spec.name());
+        erase(successorId);
+      }
       long id = identity.id;
-      Optional<Grant> named =
-          grant.filter(
-              newest -> data.membersOf(newest).stream().anyMatch(member -> member.id() == id));
+      Optional<Grant> named = grant.filter(newest -> names(newest, id));
       if (named.isPresent() && identity.epoch == SPARE) {
         identity = store(new Identity(id, named.get().epoch()));
       } else if (named.isEmpty()
@@ -148,12 +153,16 @@ public final class LogMemberRole implements Role {
           && grant.isPresent()
           && grant.get().epoch() >= identity.epoch) {
         LOG.info("{} is no longer a member of the log, and becomes an empty spare", spec.name());
-        erase();
+        erase(newId());
       }
       data.run(identity.id, named);
     } catch (IOException | RuntimeException e) {
       fail(e);
     }
+  }
+
+  private boolean names(Grant grant, long id) {
+    return data.membersOf(grant).stream().anyMatch(member -> member.id() == id);
   }
 
   /** Returns false if it is too early. */
@@ -166,7 +175,7 @@ public final class LogMemberRole implements Role {
         && grant.isPresent()
         && data.isDispensable(identity.id, grant.get(), directory)) {
       LOG.warn("{} erases its failed data and becomes a spare", spec.name());
-      erase();
+      erase(newId());
     }
     failure = null;
     return true;
@@ -178,7 +187,7 @@ public final class LogMemberRole implements Role {
 
   private Identity readIdentity() throws IOException {
     if (Files.notExists(identityFile())) {
-      return create();
+      return create(newId());
     }
     String[] fields = Files.readString(identityFile()).strip().split(" ", -1);
     if (fields.length != 2) {
@@ -187,18 +196,21 @@ public final class LogMemberRole implements Role {
     return new Identity(Long.parseLong(fields[0]), Long.parseLong(fields[1]));
   }
 
-  private void erase() throws IOException {
+  private static long newId() {
+    return new SecureRandom().nextLong(1L << 32, 1L << 62);
+  }
+
+  private void erase(long nextId) throws IOException {
     data.stop();
     identity = null;
     Files.deleteIfExists(identityFile());
-    identity = create();
+    identity = create(nextId);
   }
 
   /** The identity is written last, so an interrupted creation starts again. */
-  private Identity create() throws IOException {
+  private Identity create(long id) throws IOException {
     Directories.delete(context.directory());
     PrivateFiles.createDirectories(context.directory());
-    long id = new SecureRandom().nextLong(1L << 32, Long.MAX_VALUE);
     data.create(id);
     return store(new Identity(id, SPARE));
   }

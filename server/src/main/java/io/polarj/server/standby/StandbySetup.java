@@ -3,6 +3,7 @@ package io.polarj.server.standby;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.replay.StandbyKernel;
 import io.polarj.engine.replay.StandbyMarker;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.net.Address;
 import io.polarj.replication.shipping.DatabasePosition;
@@ -58,15 +59,16 @@ public record StandbySetup(Address source, boolean reseed, Consumer<String> prog
       ClusterIdentity cluster, Settings settings, Networks networks, Address sqlAddress) {
     try (VolumeAccess access =
         VolumeAccess.readWrite("standby-setup", cluster, networks, null, settings, () -> {})) {
-      FileSystem volume = access.fileSystem();
+      DatabaseStorage storage = access.storage(settings);
+      FileSystem volume = storage.volume();
       if (reseed) {
         checkSource(settings);
         StandbyRoles.reseed(volume, source);
       } else {
-        adopt(volume, settings);
+        adopt(storage, settings);
       }
       if (!StandbyMarker.read(volume).orElseThrow().consistent()) {
-        copy(volume, settings, shipping(cluster, settings, sqlAddress, access));
+        copy(storage, settings, shipping(cluster, settings, sqlAddress, access));
       }
     } catch (IOException | EngineException e) {
       throw failure(e.getMessage(), e);
@@ -77,14 +79,15 @@ public record StandbySetup(Address source, boolean reseed, Consumer<String> prog
   }
 
   /** A standby of this source starts without it. Any other database must be part of its history. */
-  private void adopt(FileSystem volume, Settings settings) throws IOException {
+  private void adopt(DatabaseStorage storage, Settings settings) throws IOException {
+    FileSystem volume = storage.volume();
     Optional<StandbyMarker> marker = StandbyMarker.read(volume);
     if (marker.isPresent()
         && marker.get().consistent()
         && marker.get().source().equals(source.toString())) {
       return;
     }
-    DatabasePosition position = StandbyRoles.position(volume);
+    DatabasePosition position = StandbyRoles.position(storage);
     boolean empty = position.equals(DatabasePosition.NONE);
     try (SiteClient client = SiteClient.remote(source, settings)) {
       if (!client.inquire(position).writable() && marker.isEmpty() && !empty) {
@@ -101,7 +104,7 @@ public record StandbySetup(Address source, boolean reseed, Consumer<String> prog
     StandbyRoles.follow(volume, source);
   }
 
-  private void copy(FileSystem volume, Settings settings, ShippingSettings shipping)
+  private void copy(DatabaseStorage storage, Settings settings, ShippingSettings shipping)
       throws IOException, InterruptedException {
     CompletableFuture<Void> consistent = new CompletableFuture<>();
     StandbyReaders none =
@@ -114,7 +117,7 @@ public record StandbySetup(Address source, boolean reseed, Consumer<String> prog
     progress.accept("base copy from " + source);
     try (StandbyNode node =
         new StandbyNode(
-            volume,
+            storage,
             address -> SiteClient.forRedo(address, settings),
             shipping,
             settings.get(Keys.REDO_AGE_MAX),
