@@ -2,8 +2,11 @@ package io.polarj.engine.logservice;
 
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.logstore.page.PageStore;
+import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.FileSystem;
+import io.polarj.pfs.file.PfsException;
 import io.polarj.platform.disk.IoCallback;
+import io.polarj.platform.disk.NoSpaceException;
 import io.polarj.platform.loop.EventLoop;
 import java.io.IOException;
 import java.util.List;
@@ -80,10 +83,16 @@ public final class FilePageStore implements PageStore, AutoCloseable {
         T result = task.call();
         loop.execute(() -> done.completed(result, null));
       } catch (Exception e) {
-        loop.execute(() ->
-            done.completed(null, e instanceof IOException error ? error : new IOException(e)));
+        loop.execute(() -> done.completed(null, asIoError(e)));
       }
     });
+  }
+
+  private static IOException asIoError(Exception e) {
+    if (e instanceof PfsException refused && refused.errno() == Errno.ENOSPC) {
+      return new NoSpaceException(e.getMessage(), e);
+    }
+    return e instanceof IOException error ? error : new IOException(e);
   }
 
   /** Waits for the I/O in progress. The server must have stopped. */

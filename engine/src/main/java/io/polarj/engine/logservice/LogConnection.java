@@ -30,6 +30,8 @@ import org.slf4j.LoggerFactory;
 final class LogConnection implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LogConnection.class);
   private static final long POLL_MILLIS = 1000;
+  private static final String NO_PAGE =
+      "no page server has supplied the page in time; check them with `polarj status`";
 
   final EventLoop loop;
   final Network network;
@@ -58,18 +60,17 @@ final class LogConnection implements AutoCloseable {
     this.settings = settings;
     loop.execute(() -> {
       grant = first;
-      pages =
-          new PageClient(
-              loop,
-              network,
-              RedoPageFormat.INSTANCE,
-              settings.log(),
-              settings.pages(),
-              settings.nearestFirst(first.layout().pageServers()));
+      pages = newClient(settings.nearestFirst(first.layout().pageServers()));
     });
     var _ =
         worker.scheduleWithFixedDelay(
             () -> attempt(this::refresh), POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** On the loop. */
+  PageClient newClient(List<Member> servers) {
+    return new PageClient(
+        loop, network, RedoPageFormat.INSTANCE, settings.log(), settings.pages(), servers);
   }
 
   /** A call to the directory. */
@@ -157,10 +158,14 @@ final class LogConnection implements AutoCloseable {
    */
   byte[][] readPages(long firstPageId, int count, long notBeforeLsn, long atLsn)
       throws IOException {
+    return awaitPages(requestPages(this::pages, firstPageId, count, notBeforeLsn, atLsn));
+  }
+
+  /** Starts what {@link #readPages} does. {@code client} is called on the loop. */
+  CompletableFuture<byte[][]> requestPages(
+      Supplier<PageClient> client, long firstPageId, int count, long notBeforeLsn, long atLsn) {
     byte[][] images = new byte[count][];
     CompletableFuture<byte[][]> result = new CompletableFuture<>();
-    String failure =
-        "no page server has supplied the page in time; check them with `polarj status`";
     loop.execute(() -> {
       if (closed) {
         result.completeExceptionally(
@@ -170,21 +175,27 @@ final class LogConnection implements AutoCloseable {
       int[] left = {count};
       for (int i = 0; i < count; i++) {
         int index = i;
-        pages.read(
-            firstPageId + i,
-            notBeforeLsn,
-            atLsn,
-            (outcome, page) -> {
-              images[index] = page;
-              if (outcome == PageMessage.Outcome.UNAVAILABLE) {
-                result.completeExceptionally(new IOException(failure));
-              } else if (--left[0] == 0) {
-                result.complete(images);
-              }
-            });
+        client
+            .get()
+            .read(
+                firstPageId + i,
+                notBeforeLsn,
+                atLsn,
+                (outcome, page) -> {
+                  images[index] = page;
+                  if (outcome == PageMessage.Outcome.UNAVAILABLE) {
+                    result.completeExceptionally(new IOException(NO_PAGE));
+                  } else if (--left[0] == 0) {
+                    result.complete(images);
+                  }
+                });
       }
     });
-    return await(result, Duration.ofNanos(2 * settings.pages().readTimeoutNanos()), () -> failure);
+    return result;
+  }
+
+  byte[][] awaitPages(CompletableFuture<byte[][]> result) throws IOException {
+    return await(result, Duration.ofNanos(2 * settings.pages().readTimeoutNanos()), () -> NO_PAGE);
   }
 
   /** Returns once a page server has applied the redo up to the LSN. */

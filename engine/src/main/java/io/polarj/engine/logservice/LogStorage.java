@@ -19,6 +19,7 @@ import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.net.Network;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
@@ -184,6 +185,13 @@ public final class LogStorage implements DatabaseStorage, AutoCloseable {
     byte[] pages = new byte[count * PageLayout.PAGE_BYTES];
     pages(true).read(firstPageId, checkpointLsn, Long.MAX_VALUE, MemorySegment.ofArray(pages));
     return volume.exists(Tablespaces.path(PageId.space(firstPageId))) ? pages : new byte[0];
+  }
+
+  /** Compares the page servers' copies of the volume's tablespaces, and returns the findings. */
+  public List<String> compareCopies() throws IOException {
+    try (CopyComparison comparison = new CopyComparison(connection())) {
+      return comparison.run(BaseCopy.list(volume));
+    }
   }
 
   @Override

@@ -1,10 +1,10 @@
 package io.polarj.engine.logservice;
 
+import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
+import io.polarj.engine.space.FileTail;
 import io.polarj.logstore.page.PageStore;
-import io.polarj.logstore.protocol.Wire;
-import io.polarj.pfs.file.FileStat;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.OpenMode;
 import io.polarj.pfs.file.PolarFile;
@@ -12,8 +12,6 @@ import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -30,27 +28,31 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
  * may read.
  *
  * <p>A local file system can tear a page, so writes are collected and stored twice: first together
- * in a doublewrite file, and then in place. A start repeats the second step. A page that was never
- * written is zeros.
+ * in a doublewrite file, and then in place. After a start or a full disk, the second step is
+ * repeated before the next write. Opening an existing store and reading it need no space.
+ *
+ * <p>Each checkpoint includes the {@link PageMap}. A start forgets the pages that were first
+ * written after it, and the redo creates them again.
  */
 final class PageFiles implements AutoCloseable {
   private static final String DIRECTORY = "/pages";
   private static final int DOUBLEWRITE_PAGES = 256;
   private static final int MAX_OPEN_FILES = 256;
-  private static final byte[] UNWRITTEN = new byte[PageLayout.PAGE_BYTES];
 
   private final FileSystem files;
   private final SealedFile state;
   private final SealedFile doublewrite;
   private final NavigableMap<Long, byte[]> unstored = new ConcurrentSkipListMap<>();
-  private final NavigableMap<Integer, Integer> pageCounts = new ConcurrentSkipListMap<>();
   private final Map<Integer, PolarFile> open = new ConcurrentHashMap<>();
 
   /** Shared by reads. Exclusive while a page is overwritten or a file is closed. */
   private final ReadWriteLock access = new ReentrantReadWriteLock();
 
   private volatile PageStore.Checkpoint checkpoint;
-  private int collected;
+  private volatile PageMap map;
+
+  /** Whether the doublewrite file has the unstored pages, which may be torn in place. */
+  private boolean doublewritten;
 
   /** Opens the store, or creates an empty one with the given checkpoint. */
   PageFiles(FileSystem files, PageStore.Checkpoint ifNew) throws IOException {
@@ -58,114 +60,137 @@ final class PageFiles implements AutoCloseable {
     state = new SealedFile(files, "/checkpoint");
     doublewrite = new SealedFile(files, "/doublewrite");
     if (!files.exists(DIRECTORY)) {
-      storeState(ifNew, Set.of());
+      storeState(ifNew, new PageMap());
       files.mkdir(DIRECTORY);
     }
     MessageReader in =
         state.read().orElseThrow(() -> new IOException("its checkpoint is missing or damaged"));
     checkpoint = new PageStore.Checkpoint(in.getLong(), in.getBoolean());
-    remove(Wire.getList(in, MessageReader::getInt));
-    for (FileStat file : files.readdir(DIRECTORY)) {
-      pageCounts.put(Integer.valueOf(file.name()), (int) (file.size() / PageLayout.PAGE_BYTES));
-    }
+    map = PageMap.readFrom(in);
+    removeUnmappedFiles();
     Optional<MessageReader> last = doublewrite.read();
     while (last.isPresent() && last.get().remaining() > 0) {
-      collect(last.get().getLong(), last.get().getBytes());
+      unstored.put(last.get().getLong(), last.get().getBytes());
     }
-    storeInPlace();
+    unstored.keySet().removeIf(pageId -> !map.isStored(pageId));
+    doublewritten = true;
   }
 
   PageStore.Checkpoint checkpoint() {
     return checkpoint;
   }
 
+  /** See {@link PageStore#read}. The missing part of a stored page is zeros. */
   Optional<byte[]> read(long pageId) throws IOException {
     closeFilesIfTooMany();
     access.readLock().lock();
     try {
+      if (!map.isStored(pageId)) {
+        return map.isReleased(pageId)
+            ? Optional.of(ReleasedPage.image(pageId, map.releasedLsn()))
+            : Optional.empty();
+      }
       byte[] newest = unstored.get(pageId);
       if (newest != null) {
         return Optional.of(newest.clone());
       }
-      if (!pageCounts.containsKey(PageId.space(pageId))) {
-        return Optional.empty();
-      }
       byte[] page = new byte[PageLayout.PAGE_BYTES];
-      file(PageId.space(pageId)).read(offset(pageId), MemorySegment.ofArray(page));
-      return Arrays.equals(page, UNWRITTEN) ? Optional.empty() : Optional.of(page);
+      PolarFile file = file(PageId.space(pageId));
+      if (file != null) {
+        file.read(offset(pageId), MemorySegment.ofArray(page));
+      }
+      return Optional.of(page);
     } finally {
       access.readLock().unlock();
     }
   }
 
   void write(long pageId, byte[] page) throws IOException {
-    collect(pageId, page);
-    if (collected >= DOUBLEWRITE_PAGES) {
+    if (doublewritten || unstored.size() >= DOUBLEWRITE_PAGES) {
       flush();
     }
-  }
-
-  private void collect(long pageId, byte[] page) {
     unstored.put(pageId, page);
-    pageCounts.merge(PageId.space(pageId), PageId.pageNo(pageId) + 1, Math::max);
-    collected++;
+    map.add(pageId);
   }
 
-  /**
-   * The lowest IDs in the range, including unwritten pages that precede a written one of their
-   * file.
-   */
+  /** See {@link PageStore#list}. */
   List<Long> list(long firstPageId, long lastPageId, int maxCount) {
-    List<Long> pageIds = new ArrayList<>();
-    for (Map.Entry<Integer, Integer> space :
-        pageCounts.tailMap(PageId.space(firstPageId)).entrySet()) {
-      long end = PageId.of(space.getKey(), space.getValue());
-      for (long id = Math.max(firstPageId, PageId.of(space.getKey(), 0)); id < end; id++) {
-        if (id > lastPageId || pageIds.size() == maxCount) {
-          return pageIds;
-        }
-        pageIds.add(id);
-      }
-    }
-    return pageIds;
+    return map.list(firstPageId, lastPageId, maxCount);
   }
 
-  /** See {@link PageStore#checkpoint}. */
+  /** See {@link PageStore#checkpoint}. It also shrinks the undo file. */
   void checkpoint(PageStore.Checkpoint next, Set<Integer> droppedSpaceIds) throws IOException {
     flush();
-    if (!droppedSpaceIds.isEmpty()) {
-      doublewrite.overwrite(new MessageWriter()); // A start must not bring their pages back.
+    PageMap nextMap = map.without(droppedSpaceIds);
+    if (next.seeded()) {
+      releaseUnusedUndo(nextMap, next.lsn());
     }
-    storeState(next, droppedSpaceIds);
-    checkpoint = next;
+    commit(next, nextMap);
     remove(droppedSpaceIds);
+    truncateUndo();
   }
 
   void clear() throws IOException {
-    checkpoint(checkpoint, Set.copyOf(pageCounts.keySet()));
-    checkpoint(checkpoint, Set.of()); // The tablespaces will be copied again.
+    commit(checkpoint, new PageMap());
+    unstored.clear();
+    removeUnmappedFiles();
   }
 
-  private void storeState(PageStore.Checkpoint next, Set<Integer> droppedSpaceIds)
-      throws IOException {
+  /** No reader asks for a version before the checkpoint; see {@link FileTail}. */
+  private void releaseUnusedUndo(PageMap nextMap, long checkpointLsn) throws IOException {
+    long headerId = PageId.of(Tablespaces.UNDO, 0);
+    Optional<FileTail> tail =
+        read(headerId)
+            .filter(header -> RedoPageFormat.INSTANCE.isValid(header, headerId))
+            .map(header -> FileTail.of(MemorySegment.ofArray(header)));
+    long fileBytes = nextMap.filePages(Tablespaces.UNDO) * PageLayout.PAGE_BYTES;
+    if (tail.isPresent()
+        && tail.get().loweredLsn() <= checkpointLsn
+        && tail.get().isExcessive(fileBytes)) {
+      nextMap.releaseUndo(tail.get().highWater(), tail.get().loweredLsn());
+    }
+  }
+
+  private void truncateUndo() throws IOException {
+    String path = path(Tablespaces.UNDO);
+    long bytes = map.filePages(Tablespaces.UNDO) * PageLayout.PAGE_BYTES;
+    if (files.exists(path) && files.stat(path).size() > bytes) {
+      try (PolarFile file = files.open(path, Set.of(OpenMode.WRITE))) {
+        file.truncate(bytes);
+      }
+    }
+  }
+
+  private void commit(PageStore.Checkpoint next, PageMap nextMap) throws IOException {
+    storeState(next, nextMap);
+    exclusively(() -> map = nextMap);
+    checkpoint = next;
+  }
+
+  private void storeState(PageStore.Checkpoint next, PageMap nextMap) throws IOException {
     MessageWriter out = new MessageWriter().putLong(next.lsn()).putBoolean(next.seeded());
-    Wire.putList(out, List.copyOf(droppedSpaceIds), (id, to) -> to.putInt(id));
+    nextMap.writeTo(out);
     state.replace(out);
   }
 
   private void flush() throws IOException {
-    if (collected > 0) {
+    if (!doublewritten && !unstored.isEmpty()) {
       MessageWriter out = new MessageWriter();
       unstored.forEach((pageId, page) -> out.putLong(pageId).putBytes(page));
       doublewrite.overwrite(out);
-      storeInPlace();
+      doublewritten = true;
     }
+    storeInPlace();
+    doublewritten = false;
   }
 
   private void storeInPlace() throws IOException {
     while (!unstored.isEmpty()) {
       int spaceId = PageId.space(unstored.firstKey());
       Map<Long, byte[]> pages = unstored.headMap(PageId.of(spaceId + 1, 0));
+      if (!files.exists(path(spaceId))) {
+        exclusively(() -> closeFile(spaceId)); // A removed file would supply outdated pages.
+      }
       try (PolarFile file = files.open(path(spaceId), Set.of(OpenMode.WRITE, OpenMode.CREATE))) {
         for (Map.Entry<Long, byte[]> page : pages.entrySet()) {
           exclusively(
@@ -175,30 +200,32 @@ final class PageFiles implements AutoCloseable {
       }
       pages.clear();
     }
-    collected = 0;
+  }
+
+  private void removeUnmappedFiles() throws IOException {
+    remove(
+        files.readdir(DIRECTORY).stream()
+            .map(file -> Integer.valueOf(file.name()))
+            .filter(spaceId -> map.filePages(spaceId) == 0)
+            .toList());
   }
 
   private void remove(Collection<Integer> spaceIds) throws IOException {
     for (int spaceId : spaceIds) {
-      exclusively(() -> {
-        pageCounts.remove(spaceId);
-        closeFile(spaceId);
-      });
+      exclusively(() -> closeFile(spaceId));
       if (files.exists(path(spaceId))) {
         files.unlink(path(spaceId));
       }
     }
   }
 
-  /** Creates the file if the only pages of its tablespace are still unstored. */
+  /** Returns null if the file has been lost. */
   private PolarFile file(int spaceId) throws IOException {
     synchronized (open) {
-      PolarFile file = open.get(spaceId);
-      if (file == null) {
-        file = files.open(path(spaceId), Set.of(OpenMode.READ, OpenMode.WRITE, OpenMode.CREATE));
-        open.put(spaceId, file);
+      if (!open.containsKey(spaceId) && files.exists(path(spaceId))) {
+        open.put(spaceId, files.open(path(spaceId), Set.of(OpenMode.READ)));
       }
-      return file;
+      return open.get(spaceId);
     }
   }
 

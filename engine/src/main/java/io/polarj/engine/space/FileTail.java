@@ -32,7 +32,11 @@ public record FileTail(int highWater, long loweredLsn) {
 
   /** Whether the file is longer than its ordinary growth explains. */
   public boolean isExcessive(Tablespace space) throws IOException {
-    return loweredLsn != 0 && space.file().size() > keptBytes() + keptBytes() / 4 + UNIT_BYTES;
+    return isExcessive(space.file().size());
+  }
+
+  public boolean isExcessive(long fileBytes) {
+    return loweredLsn != 0 && fileBytes > keptBytes() + keptBytes() / 4 + UNIT_BYTES;
   }
 
   private long keptBytes() {

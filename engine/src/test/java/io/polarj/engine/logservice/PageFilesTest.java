@@ -7,6 +7,8 @@ import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.logstore.page.PageStore;
+import io.polarj.pfs.file.Errno;
+import io.polarj.pfs.file.PfsException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.LongBuffer;
@@ -18,7 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The power fails at a random write, on a file system that tears pages. */
+/** The power fails at a random write, on a file system that tears pages and is often full. */
 class PageFilesTest {
   private static byte[] page(long version) {
     byte[] page = new byte[PageLayout.PAGE_BYTES];
@@ -37,7 +39,7 @@ class PageFilesTest {
       PageFiles files = new PageFiles(disk, PageStore.Checkpoint.EMPTY);
       NavigableMap<Long, Long> writes = new TreeMap<>();
       disk.failAt(disk.changes() + 1 + random.nextInt(400));
-      assertThatThrownBy(() -> write(files, random, writes)).isInstanceOf(IOException.class);
+      assertThatThrownBy(() -> write(disk, files, random, writes)).isInstanceOf(IOException.class);
 
       PageFiles after = new PageFiles(disk.afterPowerLoss(random), PageStore.Checkpoint.EMPTY);
       long checkpoint = after.checkpoint().lsn();
@@ -60,16 +62,34 @@ class PageFilesTest {
   }
 
   /** Records the page of each version. The checkpoint at 100 * n drops tablespace n - 1. */
-  private static void write(PageFiles files, Random random, Map<Long, Long> writes)
+  private static void write(
+      FaultyFileSystem disk, PageFiles files, Random random, Map<Long, Long> writes)
       throws IOException {
+    disk.observe((path, _, _) -> disk.full(path.startsWith("/pages") && random.nextInt(10) == 0));
     for (long version = 1; ; version++) {
       long pageId = PageId.of((int) (version / 100) + random.nextInt(3), random.nextInt(12));
       writes.put(version, pageId);
-      files.write(pageId, page(version));
+      byte[] page = page(version);
+      repeatWhileFull(disk, () -> files.write(pageId, page));
       if (version % 20 == 0) {
-        files.checkpoint(
-            new PageStore.Checkpoint(version, true),
-            version % 100 == 0 ? Set.of((int) (version / 100) - 1) : Set.of());
+        PageStore.Checkpoint next = new PageStore.Checkpoint(version, true);
+        Set<Integer> dropped = version % 100 == 0 ? Set.of((int) (version / 100) - 1) : Set.of();
+        repeatWhileFull(disk, () -> files.checkpoint(next, dropped));
+      }
+    }
+  }
+
+  private static void repeatWhileFull(FaultyFileSystem disk, PageFiles.Step step)
+      throws IOException {
+    while (true) {
+      try {
+        step.run();
+        return;
+      } catch (PfsException e) {
+        if (e.errno() != Errno.ENOSPC) {
+          throw e;
+        }
+        disk.full(false);
       }
     }
   }

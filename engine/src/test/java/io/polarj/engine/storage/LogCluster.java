@@ -16,6 +16,7 @@ import io.polarj.logstore.protocol.Grant;
 import io.polarj.logstore.protocol.LogMessage;
 import io.polarj.logstore.protocol.Member;
 import io.polarj.logstore.protocol.NodeStatus;
+import io.polarj.logstore.protocol.PageMessage.ServerStatus;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.disk.BlockDevice;
 import io.polarj.platform.loop.IdleMode;
@@ -156,7 +157,7 @@ public final class LogCluster implements TestStorage, LogDirectory {
 
   private final class ServerHost extends Host {
     final Random tearing = new Random(member.id());
-    FaultyFileSystem files = new FaultyFileSystem();
+    volatile FaultyFileSystem files = new FaultyFileSystem();
     FilePageStore store;
     PageServer server;
 
@@ -245,6 +246,17 @@ public final class LogCluster implements TestStorage, LogDirectory {
 
   public List<Host> zone(String zone) {
     return hosts.stream().filter(host -> host.member.zone().equals(zone)).toList();
+  }
+
+  /** The directory of a page server, until it stops. */
+  public FaultyFileSystem disk(Host pageServer) {
+    return ((ServerHost) pageServer).files;
+  }
+
+  public ServerStatus status(Host pageServer) {
+    return CompletableFuture.supplyAsync(
+            () -> ((ServerHost) pageServer).server.status(), loop::execute)
+        .join();
   }
 
   /** The lowest LSN up to which a running page server has stored the pages. */

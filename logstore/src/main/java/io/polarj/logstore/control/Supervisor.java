@@ -203,14 +203,18 @@ public final class Supervisor implements AutoCloseable {
     }
   }
 
-  /** A server that stays behind an answering peer keeps the log nodes from releasing redo. */
+  /**
+   * A server that stays behind an answering peer keeps the log nodes from releasing redo. If that
+   * peer is out of space, a replacement would free little and erase a copy.
+   */
   private boolean isStuck(ServerStatus before, ServerStatus status) {
     return before != null
         && status.storedLsn() == before.storedLsn()
         && status.seededPages() == before.seededPages()
         && grant.layout().pageServers().stream()
-            .anyMatch(peer ->
-                answers(peer) && byMemberId.get(peer.id()).server.storedLsn() > status.storedLsn());
+            .filter(this::answers)
+            .map(peer -> byMemberId.get(peer.id()).server)
+            .anyMatch(peer -> !peer.outOfSpace() && peer.storedLsn() > status.storedLsn());
   }
 
   private long now() {

@@ -41,6 +41,7 @@ import java.util.function.Consumer;
  *   <li>The log nodes learn a stored LSN only after its checkpoint is durable.
  *   <li>It stops reading the log while the pending changes exceed their limit. Its applied LSN then
  *       stalls, which throttles the writer.
+ *   <li>A full disk only suspends its checkpoint. It serves reads up to its applied LSN meanwhile.
  * </ul>
  */
 public final class PageServer implements MessageHandler, AutoCloseable {
@@ -93,7 +94,7 @@ public final class PageServer implements MessageHandler, AutoCloseable {
     this.failed = failed;
 
     this.ticker = new Ticker(loop, logSettings.tickNanos(), this::tick);
-    this.pages = new Pages(store, this::fail);
+    this.pages = new Pages(loop, store, this::fail);
     this.pending = new PendingChanges(format);
     this.peers = new PeerPages(loop, network, format, logSettings.tickNanos());
     this.builder = new PageBuilder(loop, format, pages, pending, peers, this::fail);
@@ -152,10 +153,12 @@ public final class PageServer implements MessageHandler, AutoCloseable {
   }
 
   public ServerStatus status() {
-    return isSeeded()
-        ? new ServerStatus(
-            serverId, pending.storedLsn(), pending.appliedLsn(), seeder.copiedPages())
-        : new ServerStatus(serverId, PageMessage.NO_LSN, PageMessage.NO_LSN, seeder.copiedPages());
+    return new ServerStatus(
+        serverId,
+        isSeeded() ? pending.storedLsn() : PageMessage.NO_LSN,
+        isSeeded() ? pending.appliedLsn() : PageMessage.NO_LSN,
+        seeder.copiedPages(),
+        pages.isOutOfSpace());
   }
 
   /** The memory that unstored redo takes. */
@@ -220,6 +223,7 @@ public final class PageServer implements MessageHandler, AutoCloseable {
 
   private void tick() {
     report();
+    pages.tick();
     if (!isSeeded()) {
       seeder.tick();
       return;

@@ -2,6 +2,7 @@ package io.polarj.logstore.page;
 
 import io.polarj.logstore.protocol.Grant;
 import io.polarj.platform.disk.IoCallback;
+import io.polarj.platform.disk.NoSpaceException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +13,8 @@ import java.util.Set;
  * server's loop, after the call has returned.
  *
  * <p>Page writes must be atomic, as they are on a PolarFS volume: a concurrent read, or a read
- * after a crash, returns one whole version.
+ * after a crash, returns one whole version. A change that fails with a {@link NoSpaceException} can
+ * be repeated, and leaves every page readable.
  */
 public interface PageStore {
   /**
@@ -42,16 +44,16 @@ public interface PageStore {
 
   Checkpoint lastCheckpoint();
 
-  /** Returns a new array, or nothing if the page was never written. It verifies nothing. */
+  /**
+   * Returns a new array, or nothing if the page was never written. It verifies nothing, so a
+   * written page that the storage has lost is returned as a damaged one.
+   */
   void read(long pageId, Completion<Optional<byte[]>> done);
 
   /** Creates the page's tablespace if necessary. The write need not be durable. */
   void write(long pageId, byte[] page, IoCallback done);
 
-  /**
-   * Lists the lowest IDs of written pages in the range, both ends inclusive, in order. The list may
-   * include unwritten pages.
-   */
+  /** Lists the lowest IDs of written pages in the range, both ends inclusive, in order. */
   void list(long firstPageId, long lastPageId, int maxCount, Completion<List<Long>> done);
 
   /**

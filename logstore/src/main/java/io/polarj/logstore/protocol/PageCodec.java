@@ -73,7 +73,8 @@ public final class PageCodec implements MessageCodec {
         out.putLong(m.serverId())
             .putLong(m.storedLsn())
             .putLong(m.appliedLsn())
-            .putLong(m.seededPages());
+            .putLong(m.seededPages())
+            .putBoolean(m.outOfSpace());
         yield SERVER_STATUS;
       }
     };
@@ -97,7 +98,7 @@ public final class PageCodec implements MessageCodec {
               Wire.getList(in, from -> new Image(from.getLong(), from.getBytes())));
       case INQUIRE_SERVER -> new InquireServer(in.getLong());
       case SERVER_STATUS ->
-          new ServerStatus(in.getLong(), in.getLong(), in.getLong(), in.getLong());
+          new ServerStatus(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getBoolean());
       default -> throw new MalformedMessageException("unknown page message type " + typeId);
     };
   }

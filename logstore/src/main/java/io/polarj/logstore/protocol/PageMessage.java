@@ -69,6 +69,7 @@ public sealed interface PageMessage extends Message {
   record InquireServer(long serverId) implements Request {}
 
   /** Both LSNs are NO_LSN until the server is seeded. {@code seededPages} shows that progress. */
-  record ServerStatus(long serverId, long storedLsn, long appliedLsn, long seededPages)
+  record ServerStatus(
+      long serverId, long storedLsn, long appliedLsn, long seededPages, boolean outOfSpace)
       implements PageMessage {}
 }

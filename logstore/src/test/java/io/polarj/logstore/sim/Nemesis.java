@@ -42,6 +42,7 @@ final class Nemesis {
             this::loseLogNodes,
             this::losePageServer,
             this::damagePage,
+            this::fillDisk,
             world.fabric::unblockAll);
     for (Runnable fault : all) {
       faults.addAll(Collections.nCopies(Math.max(0, random.nextInt(5) - 1), fault));
@@ -82,6 +83,9 @@ final class Nemesis {
     for (SimProcess process : world.processes()) {
       process.start();
       process.slowStorage(world.latencyNanos);
+      if (process instanceof SimPageServer server) {
+        server.store.full(false);
+      }
     }
     if (world.primary.isStopped()) {
       world.startPrimary();
@@ -243,6 +247,12 @@ final class Nemesis {
     if (world.canLose(server)) {
       server.lose();
     }
+  }
+
+  private void fillDisk() {
+    SimPageStore store = any(world.pageServers()).store;
+    store.full(true);
+    later(2 * world.lossNanos, () -> store.full(false));
   }
 
   private void damagePage() {

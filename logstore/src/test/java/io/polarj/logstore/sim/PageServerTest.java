@@ -1,5 +1,6 @@
 package io.polarj.logstore.sim;
 
+import io.polarj.platform.net.Message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.logstore.page.PageClient;
@@ -37,7 +38,10 @@ class PageServerTest {
   }
 
   private Outcome read(PageClient client, long pageId) {
-    long lsn = world.oracle.durableLsn();
+    return read(client, pageId, world.oracle.durableLsn());
+  }
+
+  private Outcome read(PageClient client, long pageId, long lsn) {
     List<Outcome> outcomes = new ArrayList<>();
     client.read(
         pageId,
@@ -104,6 +108,29 @@ class PageServerTest {
   }
 
   @Test
+  void serversWithFullDisksServeReadsStayMembersAndResume() {
+    runUntil(() -> world.oracle.pageIds().contains(1L));
+    List<SimPageServer> servers = world.pageServers();
+    world.directory.crash(false); // It would replace a full server while a peer has space.
+    SimPageServer first = servers.getFirst();
+    first.store.full(true);
+    runUntil(() -> servers.getLast().status().storedLsn() > first.status().storedLsn());
+    servers.forEach(server -> server.store.full(true));
+    runUntil(() -> servers.stream().allMatch(server -> server.status().outOfSpace()));
+    world.writing = false;
+    world.directory.start();
+    world.runFor(5 * world.lossNanos);
+    assertThat(world.pageServers()).isEqualTo(servers);
+    assertThat(first.status().appliedLsn()).isGreaterThan(first.status().storedLsn());
+    assertThat(read(client(List.of(first.member)), 1, first.status().appliedLsn()))
+        .isEqualTo(Outcome.FOUND);
+
+    servers.forEach(server -> server.store.full(false));
+    runUntil(() -> first.status().storedLsn() == world.oracle.durableLsn());
+    assertThat(first.status().outOfSpace()).isFalse();
+  }
+
+  @Test
   void aServerIgnoresTheHorizonOfADeposedPrimary() {
     runUntil(() -> world.oracle.durableBatches() > 10);
     long deposedEpoch = world.directory.grant().writerEpoch();
@@ -125,6 +152,24 @@ class PageServerTest {
     client.releaseVersionsBelow(
         server.status().appliedLsn(), world.directory.grant().writerEpoch());
     runUntil(() -> server.status().storedLsn() > storedLsn);
+  }
+
+  @Test
+  void aReadAsksOneServer() {
+    runUntil(() -> world.oracle.pageIds().contains(1L));
+    world.writing = false;
+    SimPageServer nearest = world.pageServers().getFirst();
+    runUntil(
+        () -> world.primary.isIdle() && nearest.status().storedLsn() == world.oracle.durableLsn());
+    Member other = world.newMember("a");
+    List<Message> received = new ArrayList<>();
+    world
+        .fabric
+        .network(world.outside, other.address())
+        .listen(other.address(), (_, message) -> received.add(message));
+    assertThat(read(client(List.of(nearest.member, other)), 1)).isEqualTo(Outcome.FOUND);
+    world.runFor(1000 * World.MILLIS);
+    assertThat(received).isEmpty();
   }
 
   @Test

@@ -2,8 +2,11 @@ package io.polarj.logstore.sim;
 
 import io.polarj.logstore.page.PageStore;
 import io.polarj.platform.disk.IoCallback;
+import io.polarj.platform.disk.NoSpaceException;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.random.RandomStream;
+import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -20,6 +23,7 @@ final class SimPageStore implements PageStore {
   private Checkpoint last;
   private EventLoop loop;
   private long latencyNanos;
+  private boolean full;
 
   SimPageStore(RandomStream random, Checkpoint last) {
     this.random = random;
@@ -32,6 +36,10 @@ final class SimPageStore implements PageStore {
 
   void latency(long nanos) {
     latencyNanos = nanos;
+  }
+
+  void full(boolean now) {
+    full = now;
   }
 
   void crash() {
@@ -48,7 +56,11 @@ final class SimPageStore implements PageStore {
     if (!current.isEmpty()) {
       long pageId = List.copyOf(current.keySet()).get(random.nextInt(current.size()));
       byte[] page = current.get(pageId).clone();
-      page[random.nextInt(page.length)]++;
+      if (random.chance(0.3)) {
+        Arrays.fill(page, (byte) 0);
+      } else {
+        page[random.nextInt(page.length)]++;
+      }
       current.put(pageId, page);
       durable.put(pageId, page);
     }
@@ -118,8 +130,11 @@ final class SimPageStore implements PageStore {
 
   private void change(Runnable effect, IoCallback done) {
     later(() -> {
-      effect.run();
-      later(() -> done.completed(null));
+      IOException error = full ? new NoSpaceException("the disk is full") : null;
+      if (error == null) {
+        effect.run();
+      }
+      later(() -> done.completed(error));
     });
   }
 

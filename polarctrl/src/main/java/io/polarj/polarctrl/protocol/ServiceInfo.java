@@ -37,6 +37,9 @@ public record ServiceInfo(
   /** The state of a log node or page server that is a member of the log and works. */
   public static final String SERVING = "serving";
 
+  /** The state of a page server that serves reads, but stores nothing. */
+  public static final String OUT_OF_SPACE = "out of space";
+
   /** The state of one that holds no data and can replace a lost member. */
   public static final String SPARE = "spare";
 

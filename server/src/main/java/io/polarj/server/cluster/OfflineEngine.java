@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** A database that no node serves, opened in this process without any listener for clients. */
 public final class OfflineEngine {
@@ -118,7 +119,8 @@ public final class OfflineEngine {
       }
       engine.awaitRollbackOfLosers();
       inspection.accept(engine.catalog());
-      return findings(engine);
+      return Stream.concat(findings(engine).stream(), access.comparePageServers().stream())
+          .toList();
     } catch (IOException | EngineException.Corruption e) {
       return List.of(e.getMessage());
     } finally {

@@ -69,6 +69,10 @@ final class Problems {
       ServiceInfo info = member.service();
       if (!member.live()) {
         found.add(new Problem(Kind.STORAGE, Severity.WARNING, info.name() + " is down", ""));
+      } else if (info.state().equals(ServiceInfo.OUT_OF_SPACE)) {
+        String remedy = "It stores no pages until you free space on its disk.";
+        found.add(
+            new Problem(Kind.STORAGE, Severity.WARNING, info.name() + " is out of space", remedy));
       } else if (!List.of(ServiceInfo.SERVING, ServiceInfo.SPARE).contains(info.state())) {
         found.add(
             new Problem(

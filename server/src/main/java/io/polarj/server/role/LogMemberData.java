@@ -24,9 +24,10 @@ import java.util.function.Supplier;
  * methods that block.
  */
 interface LogMemberData {
-  /** {@code details} go into the role's report. */
-  record Progress(boolean serving, long storedLsn, long appliedLsn, Map<String, String> details) {
-    static final Progress NONE = new Progress(false, 0, 0, Map.of());
+  /** {@code state} and {@code details} go into the role's report. */
+  record Progress(String state, long storedLsn, long appliedLsn, Map<String, String> details) {
+    static final String STARTING = "starting";
+    static final Progress NONE = new Progress(STARTING, 0, 0, Map.of());
   }
 
   /**

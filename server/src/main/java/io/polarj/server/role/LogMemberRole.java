@@ -263,7 +263,7 @@ public final class LogMemberRole implements Role {
     if (known != null && known.epoch == SPARE) {
       return ServiceInfo.SPARE;
     }
-    return progress.serving() ? ServiceInfo.SERVING : "starting";
+    return progress.state();
   }
 
   @Override

@@ -106,7 +106,7 @@ final class LogNodeData implements LogMemberData {
         .flatMap(LogNode::status)
         .map(status ->
             new Progress(
-                true,
+                ServiceInfo.SERVING,
                 status.completeLsn(),
                 status.durableLsn(),
                 Map.of(ServiceInfo.USED_PERCENT, String.valueOf(status.usedPercent()))))

@@ -12,6 +12,7 @@ import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.net.Link;
 import io.polarj.platform.net.Message;
+import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceKind;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -95,14 +96,18 @@ final class PageServerData implements LogMemberData {
 
   @Override
   public Progress progress() {
-    return Optional.ofNullable(server)
-        .map(PageServer::status)
-        .map(status ->
-            status.storedLsn() == PageMessage.NO_LSN
-                ? new Progress(
-                    false, 0, 0, Map.of("seeded_pages", String.valueOf(status.seededPages())))
-                : new Progress(true, status.storedLsn(), status.appliedLsn(), Map.of()))
-        .orElse(Progress.NONE);
+    PageServer running = server;
+    if (running == null) {
+      return Progress.NONE;
+    }
+    PageMessage.ServerStatus status = running.status();
+    boolean seeded = status.storedLsn() != PageMessage.NO_LSN;
+    String state = seeded ? ServiceInfo.SERVING : Progress.STARTING;
+    return new Progress(
+        status.outOfSpace() ? ServiceInfo.OUT_OF_SPACE : state,
+        Math.max(0, status.storedLsn()),
+        Math.max(0, status.appliedLsn()),
+        seeded ? Map.of() : Map.of("seeded_pages", String.valueOf(status.seededPages())));
   }
 
   @Override

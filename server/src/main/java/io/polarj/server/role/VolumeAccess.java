@@ -33,6 +33,7 @@ import io.polarj.server.config.StartException;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -287,6 +288,11 @@ public final class VolumeAccess implements AutoCloseable {
     if (cluster.isBranch() && LogModeMarker.exists(mount)) {
       LogExport.fillClone(logStorage(settings));
     }
+  }
+
+  /** If the database was opened or cloned from page servers, compares their copies. */
+  public synchronized List<String> comparePageServers() throws IOException {
+    return logStorage == null ? List.of() : logStorage.compareCopies();
   }
 
   private synchronized LogStorage logStorage(Settings settings) {
