@@ -1,6 +1,5 @@
 package io.polarj.logstore.sim;
 
-import io.polarj.platform.net.Message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.logstore.page.PageClient;
@@ -10,6 +9,7 @@ import io.polarj.logstore.protocol.PageMessage.GetPage;
 import io.polarj.logstore.protocol.PageMessage.Outcome;
 import io.polarj.logstore.protocol.PageMessage.PageReply;
 import io.polarj.platform.net.Address;
+import io.polarj.platform.net.Message;
 import io.polarj.platform.sim.SimNetwork;
 import java.util.ArrayList;
 import java.util.HashSet;
