@@ -5,6 +5,7 @@ import io.polarj.pfs.mount.RemoteVolume;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
+import io.polarj.server.cluster.PortBlock;
 import io.polarj.server.config.ChunkSize;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
@@ -12,13 +13,9 @@ import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,22 +45,17 @@ public final class EmbeddedPolarJ implements AutoCloseable {
       redo.age.max = 32M
       """;
 
-  // Blocks of ports below the range from which the kernel numbers outgoing connections.
-  private static final int FIRST_PORT = 21_000;
-  private static final int BLOCK_PORTS = 300;
-  private static final int BLOCKS = 36;
-
   private final Path directory;
   private final Cluster cluster;
   private final String host;
-  private final int port;
+  private final PortBlock ports;
   private final int replicas;
 
-  private EmbeddedPolarJ(Path directory, int port, int replicas) {
+  private EmbeddedPolarJ(Path directory, PortBlock ports, int replicas) {
     this.directory = directory;
-    this.cluster = new ClusterStart(directory, replicas, port, false).run(_ -> {});
+    this.cluster = new ClusterStart(directory, replicas, ports.base(), false).run(_ -> {});
     this.host = DataDirectory.readSqlAddress(directory).host();
-    this.port = port;
+    this.ports = ports;
     this.replicas = replicas;
   }
 
@@ -85,23 +77,29 @@ public final class EmbeddedPolarJ implements AutoCloseable {
       KnownDisks.requireNoCluster(data);
       PrivateFiles.write(data.resolve(Settings.FILE), SMALL_SETTINGS);
     }
-    return new EmbeddedPolarJ(data, freePortBlock(), replicas);
+    PortBlock ports = PortBlock.reserve();
+    try {
+      return new EmbeddedPolarJ(data, ports, replicas);
+    } catch (RuntimeException e) {
+      ports.close();
+      throw e;
+    }
   }
 
   /** The primary's SQL port. Replica {@code n} listens on this port plus {@code n}. */
   public int port() {
-    return port;
+    return ports.base();
   }
 
   /** A URL for user root on the primary. The first connection creates the database. */
   public String jdbcUrl(String database) {
-    return url(port, database) + "&createDatabaseIfNotExist=true";
+    return url(port(), database) + "&createDatabaseIfNotExist=true";
   }
 
   /** A URL for user root on a read replica, numbered from 1. */
   public String replicaJdbcUrl(int replica, String database) {
     Objects.checkIndex(replica - 1, replicas);
-    return url(port + replica, database);
+    return url(port() + replica, database);
   }
 
   /** Creates a PolarFS volume with an empty file system and three copies of every chunk. */
@@ -117,7 +115,9 @@ public final class EmbeddedPolarJ implements AutoCloseable {
 
   @Override
   public void close() {
-    cluster.close();
+    try (ports) {
+      cluster.close();
+    }
   }
 
   private String url(int nodePort, String database) {
@@ -127,23 +127,5 @@ public final class EmbeddedPolarJ implements AutoCloseable {
     }
     // Connector/J 4 would require a trusted certificate. Both drivers know this spelling.
     return "jdbc:mariadb://%s:%d/%s?user=root&sslMode=DISABLED".formatted(host, nodePort, database);
-  }
-
-  /** Begins at a random block, so that JVMs that start together rarely choose the same one. */
-  private static int freePortBlock() {
-    int first = ThreadLocalRandom.current().nextInt(BLOCKS);
-    return IntStream.range(first, first + BLOCKS)
-        .map(block -> FIRST_PORT + (block % BLOCKS) * BLOCK_PORTS)
-        .filter(base -> IntStream.range(base, base + BLOCK_PORTS).allMatch(EmbeddedPolarJ::isFree))
-        .findFirst()
-        .orElseThrow(() -> new StartException("no block of free ports; stop other clusters"));
-  }
-
-  private static boolean isFree(int port) {
-    try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-      return true;
-    } catch (IOException _) {
-      return false;
-    }
   }
 }
