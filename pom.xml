@@ -263,6 +263,11 @@
       <properties><polarj.campaign>true</polarj.campaign><polarj.test.jit/><polarj.test.timeout>1d</polarj.test.timeout></properties>
     </profile>
     <profile>
+      <!-- Leaves out the test classes that take more than a few seconds. -->
+      <id>quick</id>
+      <properties><excludedGroups>slow,exclusive,system,upgrade</excludedGroups></properties>
+    </profile>
+    <profile>
       <!-- Adds the tests that need root or another server. .ci/run installs their prerequisites. -->
       <id>system</id>
       <properties><excludedGroups>upgrade</excludedGroups></properties>

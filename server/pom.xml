@@ -5,8 +5,6 @@
   <artifactId>polarj-server</artifactId>
   <name>PolarJ server</name>
   <properties>
-    <!-- A cluster under test uses both cores of a small machine. -->
-    <forkCount>1</forkCount>
     <assembly.skipAssembly>false</assembly.skipAssembly>
   </properties>
   <dependencies>
@@ -116,11 +114,26 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Tests named *IT run the package, so they follow its assembly. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <executions>
           <execution>
+            <id>default-test</id>
+            <configuration>
+              <excludedGroups>exclusive,${excludedGroups}</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- A cluster of several processes or hosts uses both cores of a small machine. -->
+            <id>exclusive-tests</id>
+            <goals><goal>test</goal></goals>
+            <configuration>
+              <groups>exclusive</groups>
+              <forkCount>1</forkCount>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Tests named *IT run the package, so they follow its assembly. -->
             <id>package-tests</id>
             <phase>integration-test</phase>
             <goals><goal>test</goal></goals>

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A slice of {@code polarj bench binlog}, and all of it with {@code -Dpolarj.campaign=true}. */
 @Tag("system")
+@Tag("exclusive")
 class BinlogChainTest {
   @Test
   void killsAndSwitchoversLoseAndRepeatNothing(@TempDir Path directory) throws Exception {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One round each of kill, freeze and switchover on real processes; 100 rounds in a campaign. */
+@Tag("exclusive")
 final class FailoverHistoryTest {
   /** Full disks need root. The commit limit is wide, because a test must not depend on timing. */
   @Test

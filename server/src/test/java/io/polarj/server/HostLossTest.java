@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and the active PolarCtrl where possible. The cluster is then destroyed and restored.
  */
 @Tag("system")
+@Tag("exclusive")
 final class HostLossTest implements Sandbox.Scenario {
   private static final String CHECKSUM =
       "SELECT CONCAT(COUNT(*), ' ', SUM(CRC32(CONCAT(id, '/', account)))) FROM bank.ledger";

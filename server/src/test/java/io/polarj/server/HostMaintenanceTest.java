@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An operator's planned changes to a multi-host cluster, under verified load. */
 @Tag("system")
+@Tag("exclusive")
 final class HostMaintenanceTest implements Sandbox.Scenario {
   private TestSite site;
   private TransferLoad load;

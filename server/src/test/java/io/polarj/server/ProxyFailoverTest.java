@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Proxied sessions while the primary changes. Campaigns also kill and freeze real processes. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("exclusive")
 final class ProxyFailoverTest {
   private static final String PRIMARY = "/* FORCE_PRIMARY */ SELECT @@server_id";
   private static final String PATIENT = "drain.timeout = 5m\n";

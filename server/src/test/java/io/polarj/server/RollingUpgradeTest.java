@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that release and runs this test.
  */
 @Tag("upgrade")
+@Tag("exclusive")
 final class RollingUpgradeTest implements Sandbox.Scenario {
   private static final String PREVIOUS = "previous";
   private static final int PROXY_PORT = TestSite.PORT + 99;

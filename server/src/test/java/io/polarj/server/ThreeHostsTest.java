@@ -23,10 +23,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The bundles of {@code polarj init}, started in this process on three loopback addresses. */
+@Tag("exclusive")
 final class ThreeHostsTest {
   private static final List<Integer> ALL = List.of(1, 2, 3);
 

@@ -23,12 +23,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Six copies in three zones, on six hosts that run in this process on loopback addresses. */
+@Tag("exclusive")
 final class ZonesTest {
   @TempDir Path root;
   private final SortedMap<Integer, Cluster> running = new ConcurrentSkipListMap<>();

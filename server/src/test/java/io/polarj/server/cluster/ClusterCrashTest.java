@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Kills the whole process with SIGKILL under writers and restarts it. Checks the guarantees E2 and
  * E5 end to end.
  */
+@Tag("exclusive")
 final class ClusterCrashTest {
   private static final int WRITERS = 8;
   private static final int ACKED_BEFORE_KILL = 40;

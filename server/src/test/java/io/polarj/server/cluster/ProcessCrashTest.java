@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Kills each role of a cluster in turn with SIGKILL under a write load. The others keep serving,
  * and the role restarts. Then storage is paused, and the database waits for it.
  */
+@Tag("exclusive")
 final class ProcessCrashTest {
   @TempDir Path data;
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Kills and pauses the PolarSwitch daemon under a database and a mounted volume. Both wait for its
  * replacement, see no error and lose no data.
  */
+@Tag("exclusive")
 final class SwitchDaemonCrashTest {
   private static final int FILES = 10;
 

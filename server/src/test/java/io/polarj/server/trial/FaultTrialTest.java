@@ -8,11 +8,13 @@ import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a slice of {@code polarj bench faults}, and tests that its checker detects corruption. */
+@Tag("exclusive")
 final class FaultTrialTest {
   private static final long ADDRESS = 48 << 10;
   @TempDir Path data;
