@@ -55,6 +55,7 @@ public final class MinorityScenario {
   private static final int VOLUME_BYTES = CHUNKS * CHUNK_BYTES;
   private static final int WAL_BYTES = 1 << 20;
   private static final long HEALTHY_DISK_NANOS = 200_000;
+  private static final long STUTTER_TURN_NANOS = 50 * MILLI;
 
   /** The fault of the impaired node. Consecutive seeds cycle through the values. */
   public enum Impairment implements Probe {
@@ -230,14 +231,25 @@ public final class MinorityScenario {
   }
 
   private void stutter(long untilNanos) {
+    // The writes in flight outlast the victim's first turn, and it must not wait for them.
+    nodes.forEach(node -> node.host().disk().latency(20 * MILLI));
+    stutterOnce();
+    if (victim.leads()) {
+      throw new Violation("liveness", "a node that has stalled still leads" + states());
+    }
+    nodes.forEach(node -> node.host().disk().latency(HEALTHY_DISK_NANOS));
     while (scheduler.nowNanos() < untilNanos) {
-      long pauseNanos = (310 + random.nextLong(60)) * MILLI;
-      victim.host().pause(pauseNanos);
-      pass(pauseNanos + 50 * MILLI);
+      stutterOnce();
     }
     if (victim.leads()) {
       throw new Violation("liveness", "a node that stutters still leads" + states());
     }
+  }
+
+  private void stutterOnce() {
+    long pauseNanos = (310 + random.nextLong(60)) * MILLI;
+    victim.host().pause(pauseNanos);
+    pass(pauseNanos + STUTTER_TURN_NANOS);
   }
 
   private void stopVictim(boolean crash, long nanos) {

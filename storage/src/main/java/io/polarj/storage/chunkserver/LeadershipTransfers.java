@@ -102,7 +102,7 @@ final class LeadershipTransfers {
 
   /** Starts a transfer to the most advanced suitable voter; false if there is none. */
   boolean transfer(Group group, IntPredicate suitable, ServerProbe reason) {
-    int successor = group.replica().successor(suitable.and(node -> !peers.stutters(node)));
+    int successor = successor(group, suitable);
     if (successor == 0) {
       return false;
     }
@@ -112,18 +112,29 @@ final class LeadershipTransfers {
             successor,
             outcome -> {
               if (outcome == Outcome.OK) {
-                loop.reached(reason);
-                LOG.info(
-                    "chunk {}: transferring leadership to node {}: {}",
-                    group.stored().info().chunk(),
-                    successor,
-                    describe(reason));
+                report(group, successor, reason);
               }
             });
     return true;
   }
 
-  /** Runs at every check, because the next stall may begin before the next heartbeat. */
+  private int successor(Group group, IntPredicate suitable) {
+    return group.replica().successor(suitable.and(node -> !peers.stutters(node)));
+  }
+
+  private void report(Group group, int successor, ServerProbe reason) {
+    loop.reached(reason);
+    LOG.info(
+        "chunk {}: transferring leadership to node {}: {}",
+        group.stored().info().chunk(),
+        successor,
+        describe(reason));
+  }
+
+  /**
+   * Runs at every check, and does not wait for the writes in flight, because the next stall may
+   * begin at any moment.
+   */
   private void leaveAfterStall(Collection<Group> groups) {
     peers.ownStalls().signal();
     if (!peers.ownStalls().recent()) {
@@ -135,7 +146,11 @@ final class LeadershipTransfers {
       if (!group.leads()) {
         settledAfterStall.add(chunk);
       } else if (group.replica().status().serving() && !settledAfterStall.contains(chunk)) {
-        transfer(group, node -> !peers.inProcess(node), ServerProbe.STALLED_LEADER_HANDED_OVER);
+        int successor = successor(group, node -> !peers.inProcess(node));
+        if (successor != 0) {
+          group.replica().yieldTo(successor);
+          report(group, successor, ServerProbe.STALLED_LEADER_HANDED_OVER);
+        }
       }
     }
   }

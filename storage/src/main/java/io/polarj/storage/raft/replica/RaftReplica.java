@@ -233,6 +233,16 @@ public final class RaftReplica {
   }
 
   /**
+   * Steps down at once and asks the successor to campaign. Unlike {@link #transfer}, it waits for
+   * no peer, and the writes in flight end with {@link Outcome#UNKNOWN}.
+   */
+  public void yieldTo(int successor) {
+    if (leads()) {
+      roles.yieldLeadership(successor);
+    }
+  }
+
+  /**
    * Makes this replica the only member, after an operator has declared all other voters permanently
    * lost. Acknowledged writes that only they had are lost.
    *
