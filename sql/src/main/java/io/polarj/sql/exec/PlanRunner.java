@@ -13,6 +13,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.monitor.TableActivity;
 import io.polarj.sql.operator.Execution;
+import io.polarj.sql.plan.ValueEstimates;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.session.StoredPrograms;
@@ -79,12 +80,16 @@ final class PlanRunner {
           continue;
         }
         Execution execution = new Execution(parameters, session, transaction, tables);
-        String otherClasses =
-            sizeClasses.isEmpty() && plan.basis().cacheable()
-                ? plan.basis().estimates().otherClasses(execution)
-                : null;
-        if (otherClasses != null) {
-          sizeClasses = otherClasses;
+        ValueEstimates estimates = plan.basis().estimates();
+        if (sizeClasses.isEmpty() && plan.basis().cacheable()) {
+          String otherClasses = estimates.otherClasses(execution);
+          if (otherClasses != null) {
+            sizeClasses = otherClasses;
+            continue;
+          }
+        } else if (!estimates.assumptionsHold(execution)) {
+          // The classes name only the assumptions of the first plan, and this one can have others.
+          attempt++;
           continue;
         }
         if (plan.modifiesWithoutKey() && session.safeUpdates()) {

@@ -5,6 +5,7 @@ import io.polarj.sql.error.SqlError;
 /** Evaluates with a statement's parameters, but adds nothing to its warnings. */
 public final class TrialContext extends EvalContext {
   private final EvalContext statement;
+  private boolean warned;
 
   public TrialContext(EvalContext statement) {
     super(null, statement.session());
@@ -24,5 +25,11 @@ public final class TrialContext extends EvalContext {
   @Override
   public void warnOrThrow(SqlError error, Object... arguments) {
     // The statement raises the warning when it evaluates the same expression.
+    warned = true;
+  }
+
+  /** Whether a warning has been suppressed. */
+  public boolean warned() {
+    return warned;
   }
 }

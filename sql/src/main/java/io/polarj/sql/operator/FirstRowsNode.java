@@ -2,22 +2,52 @@ package io.polarj.sql.operator;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** The first row of each input that has one: the ends of index ranges, for MIN and MAX. */
-public record FirstRowsNode(List<PlanNode> inputs) implements PlanNode {
+/**
+ * The rows for aggregates that ignore duplicates: the first row of each scan that has one, which is
+ * the end of an index range for MIN or MAX, and then the rows of the loose scans.
+ */
+public record FirstRowsNode(List<ScanNode> ends, List<LooseScanNode> looseScans)
+    implements PlanNode {
   @Override
   public RowSource open(Execution execution) {
     Deque<Object[]> rows = new ArrayDeque<>();
-    for (PlanNode input : inputs) {
-      try (RowSource source = input.open(execution)) {
+    for (ScanNode end : ends) {
+      try (RowSource source = end.open(execution)) {
         Object[] row = source.next();
         if (row != null) {
           rows.add(row);
         }
       }
     }
-    return RowSource.of(rows::poll);
+    Iterator<LooseScanNode> remaining = looseScans.iterator();
+    return new RowSource() {
+      private RowSource current = RowSource.of(rows::poll);
+
+      @Override
+      public Object[] next() {
+        Object[] row = current.next();
+        while (row == null && remaining.hasNext()) {
+          current.close();
+          current = remaining.next().open(execution);
+          row = current.next();
+        }
+        return row;
+      }
+
+      @Override
+      public void close() {
+        current.close();
+      }
+    };
+  }
+
+  @Override
+  public List<PlanNode> inputs() {
+    return Stream.<PlanNode>concat(ends.stream(), looseScans.stream()).toList();
   }
 
   @Override
@@ -27,6 +57,6 @@ public record FirstRowsNode(List<PlanNode> inputs) implements PlanNode {
 
   @Override
   public double estimatedRows() {
-    return inputs.size();
+    return ends.size() + looseScans.stream().mapToDouble(PlanNode::estimatedRows).sum();
   }
 }

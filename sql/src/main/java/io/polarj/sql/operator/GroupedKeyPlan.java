@@ -1,6 +1,7 @@
 package io.polarj.sql.operator;
 
 import io.polarj.engine.api.KeyRange;
+import io.polarj.engine.api.Row;
 import io.polarj.sql.expr.EvalContext;
 import java.util.List;
 import java.util.function.Supplier;
@@ -11,6 +12,9 @@ public interface GroupedKeyPlan extends KeyPlan {
   interface Group {
     /** In index order. {@code withoutNulls} omits the entries whose next column is NULL. */
     List<KeyRange> ranges(boolean withoutNulls);
+
+    /** An entry of those ranges that was read to find the group, or null. */
+    Row entry();
   }
 
   /** Supplies the groups in the order of the scan, and then null. */

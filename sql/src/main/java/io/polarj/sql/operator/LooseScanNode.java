@@ -11,8 +11,10 @@ import java.util.function.Supplier;
  *
  * @param access has a {@link GroupedKeyPlan}
  * @param descending whether the index stores the next column in descending order
+ * @param filtersGroups whether the filter has the same result for all rows of a group
  */
-public record LooseScanNode(TableAccess access, boolean lowest, boolean highest, boolean descending)
+public record LooseScanNode(
+    TableAccess access, boolean lowest, boolean highest, boolean descending, boolean filtersGroups)
     implements PlanNode {
   @Override
   public RowSource open(Execution execution) {
@@ -37,6 +39,17 @@ public record LooseScanNode(TableAccess access, boolean lowest, boolean highest,
   }
 
   private void read(GroupedKeyPlan.Group group, Execution execution, Deque<Object[]> rows) {
+    boolean needsEnds = lowest || highest;
+    if (group.entry() != null && (filtersGroups || !needsEnds)) {
+      Object[] any = access.matching(group.entry(), Execution.NO_ROW, execution);
+      if (any == null && filtersGroups) {
+        return;
+      }
+      if (any != null && !needsEnds) {
+        rows.add(any);
+        return;
+      }
+    }
     Object[] low = lowest ? access.first(execution, group.ranges(true), descending) : null;
     if (low != null) {
       rows.add(low);

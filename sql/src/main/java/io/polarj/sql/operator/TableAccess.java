@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  *
  * @param table the ordinal of {@link Execution#table}
  * @param alias the name by which the statement refers to the table
- * @param keys null reads the whole index
+ * @param keys null reads the whole index. For a union, they only show whether a row can match.
  * @param partitions null unless the table is partitioned
  * @param search null except for a FULLTEXT index
  * @param union the branches of an index union, and otherwise empty
@@ -78,9 +78,19 @@ public record TableAccess(
   RowSource open(Execution execution, Object[] outer) {
     return switch (type) {
       case POINT -> new Single(get(execution, outer));
-      case UNION -> new UnionScan(this, execution, outer);
+      case UNION ->
+          hasKeys(execution, outer) ? new UnionScan(this, execution, outer) : RowSource.EMPTY;
       default -> repeatsRows() ? new UnionScan(this, execution, outer) : scan(execution, outer);
     };
+  }
+
+  private boolean hasKeys(Execution execution, Object[] outer) {
+    if (keys == null) {
+      return true;
+    }
+    try (KeyRanges ranges = keys.open(outer, execution, false, probe(execution, outer))) {
+      return ranges.next() != null;
+    }
   }
 
   /** The table, without the partitions that cannot hold a matching row. */
@@ -207,7 +217,7 @@ public record TableAccess(
   }
 
   /** The decoded row, or null if it fails the residual condition. */
-  private Object[] matching(Row row, Object[] outer, Execution execution) {
+  Object[] matching(Row row, Object[] outer, Execution execution) {
     Object[] values = outer.length == reader.width() ? outer.clone() : new Object[reader.width()];
     if (residual != null) {
       reader.readFiltered(row, values);

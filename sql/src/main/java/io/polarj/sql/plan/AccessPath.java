@@ -41,6 +41,10 @@ record AccessPath(
     return size.rows();
   }
 
+  AccessPath returningAtMost(double maxRows) {
+    return rows <= maxRows ? this : as(type, rest, maxRows, cost);
+  }
+
   /** The same ranges, read in another way or at another cost. */
   AccessPath as(AccessType newType, List<RexNode> newRest, double newRows, double newCost) {
     return new AccessPath(

@@ -47,6 +47,10 @@ final class AccessPaths {
   private static final double SORT_COST = 0.3;
   private static final double UNWANTED_COST = 1e15;
   private static final double SHORT_SCAN_ROWS = 16;
+  private static final double MIN_ROWS = 0.1;
+
+  /** Testing one row against the result of an IN subquery. */
+  private static final double MEMBERSHIP_COST = 1;
 
   /**
    * A locking scan without a key blocks the whole table, however small it is, and its cached plan
@@ -71,6 +75,12 @@ final class AccessPaths {
       List<Term> terms,
       ImmutableBitSet needed,
       List<Request.FieldOrder> order) {
+    long subQueries() {
+      return terms.stream()
+          .filter(term -> term.restriction() instanceof Restriction.InSubQuery)
+          .count();
+    }
+
     /** The terms other than IN subqueries, which a path uses only if that is cheaper. */
     List<Term> plainTerms() {
       return terms.stream()
@@ -89,6 +99,7 @@ final class AccessPaths {
   private final int offset;
   private final TableEstimates statistics;
   private final RangeEstimates sizes;
+  private final Assumptions assumptions;
   private final PlanContext context;
   private final Compilation compilation;
 
@@ -105,6 +116,7 @@ final class AccessPaths {
     this.compilation = compilation;
     this.statistics = context.estimates(def);
     this.sizes = new RangeEstimates(def, context, compilation, locks());
+    this.assumptions = new Assumptions(def, context, compilation);
     context.values().reads(scan);
   }
 
@@ -146,7 +158,7 @@ final class AccessPaths {
         finder.terms(
             IndexedExpressions.implied(
                 conditions, def, keys.indexedGenerated(), offset, context, compilation)));
-    return new Goal(conditions, terms, needed, order);
+    return new Goal(conditions, assumptions.withoutImpossibleBranches(terms), needed, order);
   }
 
   /** The cheapest path, if {@code rowsRead} of its rows are read. See {@link #goal}. */
@@ -186,6 +198,9 @@ final class AccessPaths {
     }
     paths.addAll(new IndexUnions(this, goal).paths());
     paths.addAll(arraySearches(goal, known));
+    // All paths return the same rows, and the narrowest ranges limit their number.
+    double maxRows = paths.stream().mapToDouble(AccessPath::scanned).min().orElseThrow();
+    paths.replaceAll(path -> path.returningAtMost(Math.max(MIN_ROWS, maxRows)));
     AccessPath best =
         Collections.min(paths, Comparator.comparingDouble(path -> rank(path, order, rowsRead)));
     if (context.prefersIndexes() || paths.stream().anyMatch(path -> isRival(path, best, goal))) {
@@ -226,9 +241,10 @@ final class AccessPaths {
           // A locking read prefers lookups however many there are, because they lock fewer rows.
           return List.of(path(lookups, goal));
         } else if (Double.isInfinite(ownValues)) {
-          paths.add(path(lookups, goal));
+          RangeSize size = sizes.of(lookups);
+          paths.add(path(lookups, plain.keyed() ? size.within(plain.size()) : size, goal));
         } else if (!locks() && sizes.isCheaper(in, ownValues, plain.cost())) {
-          paths.add(path(lookups, plain.size().halved(), goal));
+          paths.add(path(lookups, sizes.ofLookupsInList(in, plain.size()), goal));
         }
       }
     }
@@ -302,7 +318,7 @@ final class AccessPaths {
     double rows =
         type == AccessType.POINT
             ? 1
-            : Math.max(0.1, priced * selectivity(ranges.filters(goal.conditions())));
+            : Math.max(MIN_ROWS, priced * selectivity(ranges.filters(goal.conditions())));
     boolean covering =
         index.primary()
             || keys.covers(
@@ -310,7 +326,10 @@ final class AccessPaths {
     boolean probes = ranges.skipped() > 0 || (ranges.subQuery() != null && !locks());
     double cost =
         Math.max(1, size.ranges()) * (probes ? PROBE_COST : DIVE_COST) * searchFactor()
-            + priced * rowCost(index, covering) * (locksTable ? LOCKED_TABLE_FACTOR : 1);
+            + priced * rowCost(index, covering) * (locksTable ? LOCKED_TABLE_FACTOR : 1)
+            + size.rows()
+                * MEMBERSHIP_COST
+                * (goal.subQueries() - (ranges.subQuery() == null ? 0 : 1));
     int direction = direction(ranges.layout(), goal);
     return new AccessPath(
         index,
@@ -407,11 +426,22 @@ final class AccessPaths {
     if (goal.order().isEmpty() || !choice.allowsOrder(layout.index())) {
       return 0;
     }
-    Restriction restriction = Term.conjunction(goal.plainTerms());
-    IntPredicate hasOneValue = column -> restriction.values(column, true) <= 1;
+    List<Term> terms = goal.plainTerms();
+    Restriction restriction = Term.conjunction(terms);
+    IntPredicate equated = column -> restriction.values(column, true) <= 1;
+    int direction = direction(layout, goal.order(), equated);
+    // Each execution checks an assumption, so none is made unless it could give the order.
+    return direction != 0 || direction(layout, goal.order(), restriction::restricts) == 0
+        ? direction
+        : direction(
+            layout, goal.order(), equated.or(column -> assumptions.hasOneValue(terms, column)));
+  }
+
+  private int direction(
+      KeyLayout layout, List<Request.FieldOrder> order, IntPredicate hasOneValue) {
     int direction = 0;
     int at = 0;
-    for (Request.FieldOrder wanted : goal.order()) {
+    for (Request.FieldOrder wanted : order) {
       int column = wanted.field() - offset;
       if (hasOneValue.test(column)) {
         continue;
@@ -435,15 +465,21 @@ final class AccessPaths {
     return direction == 0 ? 1 : direction;
   }
 
-  /** The check is repeated for each scan, so short ones and the lookups of a join omit it. */
+  /**
+   * The check is repeated for each scan, so the lookups of a join omit it, and so do ranges that a
+   * dive has found short.
+   */
   private boolean checksContradictions(AccessPath path) {
     return switch (path.type()) {
       case SCAN -> true;
       case LOOKUP, RANGE, SKIP_SCAN, LOOSE_SCAN ->
           path.ranges() != null
-              && path.scanned() > SHORT_SCAN_ROWS
+              && (path.scanned() > SHORT_SCAN_ROWS || path.ranges().skipped() > 0)
               && path.ranges().peekable(compilation) != null;
-      case POINT, UNION, FULLTEXT -> false;
+      case UNION ->
+          path.scanned() > SHORT_SCAN_ROWS
+              && path.terms().stream().allMatch(term -> term.peekable(compilation));
+      case POINT, FULLTEXT -> false;
     };
   }
 
@@ -458,7 +494,10 @@ final class AccessPaths {
     }
     boolean impossible = path.size().ranges() == 0;
     if (checksContradictions(path)) {
-      List<Term> terms = path.keyed() ? path.ranges().inexact() : path.ranges().conditions();
+      List<Term> terms =
+          path.ranges() == null
+              ? path.terms()
+              : path.keyed() ? path.ranges().inexact() : path.ranges().conditions();
       ranges = RestrictionCompiler.unlessImpossible(ranges, terms, def, compilation);
       impossible |=
           context.parametersKnown()

@@ -4,6 +4,7 @@ import io.polarj.sql.type.MySqlTypeFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
@@ -74,14 +75,23 @@ final class Disjunctions {
    * {@code t}, it is {@code t.a = 1 OR t.a = 3}.
    */
   static RexNode implied(RexNode condition, ImmutableBitSet fields) {
+    return implied(
+        condition,
+        part -> {
+          ImmutableBitSet read = References.of(part, Set.of()).fields();
+          return !read.isEmpty() && fields.contains(read) && repeatable(part);
+        });
+  }
+
+  /** Likewise, from the operands of its ANDs and ORs that pass the test. */
+  static RexNode implied(RexNode condition, Predicate<RexNode> usable) {
     if (!condition.isA(SqlKind.AND) && !condition.isA(SqlKind.OR)) {
-      ImmutableBitSet read = References.of(condition, Set.of()).fields();
-      return !read.isEmpty() && fields.contains(read) && repeatable(condition) ? condition : null;
+      return usable.test(condition) ? condition : null;
     }
     RexCall call = (RexCall) condition;
     List<RexNode> parts = new ArrayList<>();
     for (RexNode operand : call.getOperands()) {
-      RexNode part = implied(operand, fields);
+      RexNode part = implied(operand, usable);
       if (part != null) {
         parts.add(part);
       } else if (call.isA(SqlKind.OR)) {

@@ -31,7 +31,7 @@ final class EqualColumns {
     }
   }
 
-  private static boolean isIntegerColumn(RexNode node) {
+  static boolean isIntegerColumn(RexNode node) {
     return node instanceof RexInputRef
         && switch (MySqlTypes.columnType(node.getType()).kind()) {
           case TINYINT, SMALLINT, MEDIUMINT, INT, BIGINT -> true;

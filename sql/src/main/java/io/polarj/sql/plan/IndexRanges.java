@@ -2,11 +2,11 @@ package io.polarj.sql.plan;
 
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
-import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.AccessType;
 import io.polarj.sql.operator.KeyPlan;
 import io.polarj.sql.operator.KeyUse;
 import io.polarj.sql.range.KeyColumn;
+import io.polarj.sql.range.KeyCondition;
 import io.polarj.sql.range.KeyLayout;
 import io.polarj.sql.range.KeyLookup;
 import io.polarj.sql.range.KeyValue;
@@ -176,13 +176,15 @@ final class IndexRanges {
     return conditions.stream().filter(term -> !ensured.contains(term.origin())).toList();
   }
 
-  /** The conditions that consist of predicates on this key column alone. */
+  /** The conditions on this key column. Empty if one of them also has predicates on others. */
   List<RexNode> onlyOn(int position) {
-    return terms.stream()
-        .filter(
-            term -> term.restriction().leaves().allMatch(leaf -> leaf.restricts(ordinal(position))))
-        .map(Term::origin)
-        .toList();
+    List<Term> own =
+        conditions.stream()
+            .filter(term -> term.restriction().restricts(ordinal(position)))
+            .toList();
+    return own.stream().allMatch(term -> term.restriction().columns().cardinality() == 1)
+        ? own.stream().map(Term::origin).toList()
+        : List.of();
   }
 
   Restriction restriction() {
@@ -222,7 +224,7 @@ final class IndexRanges {
   boolean canLookUp(Restriction.InSubQuery in) {
     KeyColumn column = layout.find(in.column());
     return column != null
-        && column.whole()
+        && ((column.whole() && in.exact()) || Subtree.allowsChoice(in.subQuery().node()))
         && column.position() < searchableColumns()
         && column.position() <= listedColumns(Term.conjunction(terms(true)), 0, true);
   }
@@ -350,20 +352,23 @@ final class IndexRanges {
       return new KeyLookup(
           layout, IntStream.range(0, used).mapToObj(i -> compiler.value(equality(i))).toList());
     }
-    RangePlan ranges =
-        new RangePlan(
-            layout,
-            compiler.condition(Term.conjunction(terms(true))),
-            compiler.condition(Term.conjunction(terms(false))),
-            maxRanges,
-            skipped);
+    KeyCondition ensured = compiler.condition(Term.conjunction(terms(true)));
+    KeyCondition filtered = compiler.condition(Term.conjunction(terms(false)));
     Restriction.InSubQuery in = subQuery();
     if (in == null) {
-      return ranges;
+      return new RangePlan(layout, ensured, filtered, maxRanges, skipped);
     }
-    Expr rows =
-        new SubQueries(context, compilation.outer()).values((RexSubQuery) in.subQuery().node());
-    return new SubQueryKeys(
-        ranges, layout.find(in.column()), new KeyValue(rows, in.subQuery().conversion()));
+    KeyColumn column = layout.find(in.column());
+    KeyValue rows =
+        new KeyValue(
+            new SubQueries(context, compilation.outer()).values((RexSubQuery) in.subQuery().node()),
+            in.subQuery().conversion());
+    if (column.whole() && in.exact()) {
+      return new SubQueryKeys(
+          new RangePlan(layout, ensured, filtered, maxRanges, skipped), column, rows);
+    }
+    // The ranges of different values can overlap, so they are merged like those of an IN list.
+    KeyCondition listed = KeyCondition.and(List.of(filtered, KeyCondition.anyOf(column, rows)));
+    return new RangePlan(layout, ensured, listed, maxRanges, skipped);
   }
 }

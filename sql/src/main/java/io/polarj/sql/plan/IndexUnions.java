@@ -35,7 +35,7 @@ final class IndexUnions {
   List<AccessPath> paths() {
     List<AccessPath> unions = new ArrayList<>();
     int tried = 0;
-    for (Term term : goal.terms()) {
+    for (Term term : conjuncts(goal.terms())) {
       if (term.restriction() instanceof Restriction.Or or
           && or.columns().cardinality() > 1
           && tried++ < MAX_ORS) {
@@ -48,9 +48,17 @@ final class IndexUnions {
     return unions;
   }
 
+  private static List<Term> conjuncts(List<Term> terms) {
+    List<Term> conjuncts = new ArrayList<>(terms.size());
+    for (Term term : terms) {
+      term.restriction().conjuncts().forEach(part -> conjuncts.add(new Term(term.origin(), part)));
+    }
+    return conjuncts;
+  }
+
   /** The predicates outside of ORs over several columns, which narrow each branch. */
   private List<Term> sharedTerms() {
-    return goal.plainTerms().stream()
+    return conjuncts(goal.plainTerms()).stream()
         .filter(term ->
             term.restriction().columns().cardinality() <= 1
                 && !References.of(term.origin(), Set.of()).hasSubQuery())

@@ -37,6 +37,9 @@ final class LimitedGroups {
    */
   Planned plan(Request request, Planned all, double guessedGroups) {
     double groupsRead = request.rowsRead() / Conditions.selectivity(request.conditions());
+    if (Double.isFinite(groupsRead)) {
+      planner.context().values().hasRival();
+    }
     if (groupsRead >= all.rows()
         || request.order().stream().anyMatch(key -> key.field() >= keys.cardinality())
         || !Subtree.allowsChoice(aggregate.getInput())) {

@@ -4,6 +4,7 @@ import io.polarj.sql.operator.AccessType;
 import io.polarj.sql.operator.LooseScanNode;
 import io.polarj.sql.range.KeyColumn;
 import io.polarj.sql.range.KeyLayout;
+import io.polarj.sql.rel.StoredCalls;
 import java.util.List;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -26,15 +27,18 @@ final class LooseScans {
       boolean lowest,
       boolean highest,
       boolean descending,
+      boolean filtersGroups,
       boolean adjacentGroups) {}
 
   private final AccessPaths paths;
   private final PlanContext context;
+  private final Compilation compilation;
   private final RangeEstimates sizes;
 
   LooseScans(AccessPaths paths, PlanContext context, Compilation compilation) {
     this.paths = paths;
     this.context = context;
+    this.compilation = compilation;
     this.sizes = new RangeEstimates(paths.statistics().table().def(), context, compilation, false);
   }
 
@@ -92,18 +96,35 @@ final class LooseScans {
     RangeSize plain = sizes.of(new IndexRanges(layout, goal.plainTerms(), 0));
     AccessPath path = paths.path(ranges, plain, goal);
     double groups = sizes.groups(ranges, plain);
+    boolean filtersGroups = filtersGroups(path, ranges);
+    // Without MIN, MAX and conditions within the group, the entry that finds it is the only one
+    // read.
+    boolean probeSuffices =
+        !lowest
+            && !highest
+            && filtersGroups
+            && ranges.skippedColumns().contains(ranges.restriction().columns());
     double searches = groups * (lowest && highest ? 2 : 1);
-    double matching = Math.max(path.rows(), 0.1) / Math.max(1, plain.rows());
+    double matching = filtersGroups ? 1 : Math.max(path.rows(), 0.1) / Math.max(1, plain.rows());
     double cost =
-        (groups + searches) * AccessPaths.PROBE_COST
+        (probeSuffices ? groups : groups + searches) * AccessPaths.PROBE_COST
             + Math.min(plain.rows(), searches / matching)
-                * paths.rowCost(path.index(), path.indexOnly());
+                * (1 + paths.rowCost(path.index(), path.indexOnly()));
     return new Scan(
         path.as(AccessType.LOOSE_SCAN, path.rest(), groups, cost),
         lowest,
         highest,
         next != null && next.descending(),
+        filtersGroups,
         leads(groupBy, ranges));
+  }
+
+  /** Rows of one group can differ in a column that an index does not restore, as 'a' and 'A' do. */
+  private boolean filtersGroups(AccessPath path, IndexRanges ranges) {
+    ImmutableBitSet read = compilation.fields(path.rest());
+    return ranges.skippedColumns().contains(read)
+        && TableKeys.of(paths.statistics().table().def()).covers(path.index(), read)
+        && !StoredCalls.inAny(path.rest());
   }
 
   /** Whether the columns are the index's first ones, apart from columns with a single value. */

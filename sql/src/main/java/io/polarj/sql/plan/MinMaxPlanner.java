@@ -125,11 +125,14 @@ final class MinMaxPlanner {
   }
 
   private Planned cheapest(Request request) {
-    Planned ends = ends();
-    if (ends != null || paths.locks() || !conditionsRepeatable()) {
-      return ends;
+    boolean skips = !paths.locks() && conditionsRepeatable();
+    Planned separate = aggregate.getGroupSet().isEmpty() ? separateScans(skips) : null;
+    if (!skips
+        || (separate != null && aggregate.getAggCallList().stream().allMatch(this::isEndOfIndex))) {
+      return separate;
     }
-    return looseScan(request);
+    Planned loose = looseScan(request);
+    return loose == null || (separate != null && separate.cost() < loose.cost()) ? separate : loose;
   }
 
   /** Whether the conditions may be evaluated for a row any number of times. */
@@ -141,44 +144,61 @@ final class MinMaxPlanner {
     return planner.neededColumns(needs, conditions, 0, def.columns().size());
   }
 
-  /** Without GROUP BY, each MIN and MAX reads the first matching row of an index. */
-  private Planned ends() {
+  /**
+   * Without GROUP BY, each aggregate can read its own rows: the first matching one of an index or,
+   * if {@code skips} is set, those of a loose scan. The rows of the others do not change its
+   * result.
+   */
+  private Planned separateScans(boolean skips) {
     List<AggregateCall> calls = aggregate.getAggCallList();
-    if (!aggregate.getGroupSet().isEmpty()
-        || !calls.stream().allMatch(this::isEndOfIndex)
-        || (calls.size() > 1 && !conditionsRepeatable())) {
+    if (calls.size() > 1 && !conditionsRepeatable()) {
       return null;
     }
     List<AccessPath> ends = new ArrayList<>();
+    List<LooseScans.Scan> looseScans = new ArrayList<>();
     double cost = 0;
     for (AggregateCall call : calls) {
-      List<Request.FieldOrder> order =
-          List.of(
-              new Request.FieldOrder(
-                  argument(call), call.getAggregation().getKind() == SqlKind.MAX));
-      AccessPath path =
-          paths.best(withoutNulls(argument(call)), ImmutableBitSet.of(), neededColumns(), order, 1);
-      if (!path.ordered()) {
+      AccessPath end = isEndOfIndex(call) ? endOfIndex(call) : null;
+      LooseScans.Scan loose =
+          !isEndOfIndex(call) && skips ? cheapestLooseScan(List.of(call), List.of()) : null;
+      if (end != null && end.ordered()) {
+        ends.add(end);
+        cost += AccessPaths.total(end, List.of(), 1);
+      } else if (loose != null) {
+        looseScans.add(loose);
+        cost += loose.path().cost();
+      } else {
         return null;
       }
-      ends.add(path);
-      cost += AccessPaths.total(path, order, 1);
     }
-    if (ends.size() > 1 && cost > costOfAllRows()) {
+    if ((ends.size() > 1 || !looseScans.isEmpty()) && cost >= costOfAllRows()) {
       return null;
     }
-    List<PlanNode> scans = ends.stream().<PlanNode>map(path -> new ScanNode(access(path))).toList();
-    PlanNode node =
-        AggregatePlanner.aggregateNode(
-            aggregate, ImmutableBitSet.of(), projected(new FirstRowsNode(scans)), 1);
-    return new Planned(node, 1, cost, true);
+    PlanNode rows =
+        new FirstRowsNode(
+            ends.stream().map(path -> new ScanNode(access(path))).toList(),
+            looseScans.stream().map(this::node).toList());
+    return new Planned(
+        AggregatePlanner.aggregateNode(aggregate, ImmutableBitSet.of(), projected(rows), 1),
+        1,
+        cost,
+        true);
   }
 
+  private AccessPath endOfIndex(AggregateCall call) {
+    List<Request.FieldOrder> order =
+        List.of(
+            new Request.FieldOrder(argument(call), call.getAggregation().getKind() == SqlKind.MAX));
+    return paths.best(
+        withoutNulls(argument(call)), ImmutableBitSet.of(), neededColumns(), order, 1);
+  }
+
+  /** Each row that is read is then either rejected by the filter or aggregated. */
   private double costOfAllRows() {
     AccessPath all =
         paths.best(
             conditions, ImmutableBitSet.of(), neededColumns(), List.of(), Double.POSITIVE_INFINITY);
-    return all.cost() + all.rows();
+    return all.cost() + Math.max(all.rows(), all.scanned());
   }
 
   private List<RexNode> withoutNulls(int column) {
@@ -190,13 +210,14 @@ final class MinMaxPlanner {
         : conditions;
   }
 
-  private Planned looseScan(Request request) {
-    List<Request.FieldOrder> order = groupOrder(request.order());
+  /** Returns null if no index suits the calls, or the hints exclude it. */
+  private LooseScans.Scan cheapestLooseScan(
+      List<AggregateCall> calls, List<Request.FieldOrder> order) {
     LooseScans scans = new LooseScans(paths, planner.context(), planner.compilation());
     ImmutableBitSet.Builder distinct = columnsOf(aggregate.getGroupSet()).rebuild();
     ImmutableBitSet.Builder lowest = ImmutableBitSet.builder();
     ImmutableBitSet.Builder highest = ImmutableBitSet.builder();
-    for (AggregateCall call : aggregate.getAggCallList()) {
+    for (AggregateCall call : calls) {
       boolean max = call.getAggregation().getKind() == SqlKind.MAX;
       (!isEndOfIndex(call) ? distinct : max ? highest : lowest)
           .addAll(columnsOf(call.getArgList()));
@@ -208,15 +229,26 @@ final class MinMaxPlanner {
             neededColumns(),
             order,
             columnsOf(aggregate.getGroupSet()));
-    if (loose == null
-        || !paths.allowsGrouping(loose.path())
-        || loose.path().cost() >= costOfAllRows()) {
+    return loose != null && paths.allowsGrouping(loose.path()) ? loose : null;
+  }
+
+  private LooseScanNode node(LooseScans.Scan loose) {
+    return new LooseScanNode(
+        access(loose.path()),
+        loose.lowest(),
+        loose.highest(),
+        loose.descending(),
+        loose.filtersGroups());
+  }
+
+  private Planned looseScan(Request request) {
+    LooseScans.Scan loose =
+        cheapestLooseScan(aggregate.getAggCallList(), groupOrder(request.order()));
+    if (loose == null || loose.path().cost() >= costOfAllRows()) {
       return null;
     }
     AccessPath path = loose.path();
-    PlanNode input =
-        projected(
-            new LooseScanNode(access(path), loose.lowest(), loose.highest(), loose.descending()));
+    PlanNode input = projected(node(loose));
     double rows = aggregate.getGroupSet().isEmpty() ? 1 : path.rows();
     AggregateNode hashed =
         AggregatePlanner.aggregateNode(aggregate, aggregate.getGroupSet(), input, rows);

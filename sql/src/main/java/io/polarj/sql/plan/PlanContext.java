@@ -29,6 +29,8 @@ import org.apache.calcite.rex.RexSubQuery;
 public final class PlanContext {
   private record ColumnOf(long table, int column) {}
 
+  private record Narrowing(RelNode subQuery, List<RexNode> conditions) {}
+
   private final Execution peek;
   private final boolean parametersKnown;
   private final Function<TableDef, Table> opener;
@@ -45,6 +47,7 @@ public final class PlanContext {
   private int slots;
   private final Map<RelNode, SubQueryPlan> subQueryPlans = new LinkedHashMap<>();
   private final Map<RelNode, Planned> subQueryEstimates = new HashMap<>();
+  private final Map<Narrowing, RelNode> narrowedSubQueries = new HashMap<>();
   private final Map<RelNode, Integer> sharedSlots = new HashMap<>();
 
   /** {@code peek} is an execution without tables, used to evaluate constants. */
@@ -143,6 +146,12 @@ public final class PlanContext {
       subQueryEstimates.put(subQuery, estimate);
     }
     return estimate;
+  }
+
+  /** A subquery with more conditions stays one subquery, however often its level is planned. */
+  RelNode narrowed(RelNode subQuery, List<RexNode> conditions, Supplier<RelNode> create) {
+    return narrowedSubQueries.computeIfAbsent(
+        new Narrowing(subQuery, conditions), _ -> create.get());
   }
 
   /** Records the latest plan of a subquery. It is null if the subquery has become a join. */

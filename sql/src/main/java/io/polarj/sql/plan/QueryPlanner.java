@@ -174,7 +174,11 @@ public final class QueryPlanner {
     conditions.addAll(request.conditions());
     return filter.getInput() instanceof Filter lower
         ? filter(lower, request.conditions(conditions))
-        : new SemiJoins(this, filter.getInput(), request.conditions(conditions)).plan();
+        : new SemiJoins(
+                this,
+                filter.getInput(),
+                request.conditions(SharedConditions.of(conditions, context)))
+            .plan();
   }
 
   /** Adds a filter for the conditions that could not be pushed down. */

@@ -2,6 +2,7 @@ package io.polarj.sql.plan;
 
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.operator.AccessType;
+import io.polarj.sql.range.RangePlan;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
@@ -51,6 +52,7 @@ final class RangeEstimates {
             context.ordinal(def),
             statistics.table(),
             known,
+            1,
             () -> known.compile(context, compilation))
         .map(size -> size.wholeIndex() ? new RangeSize(statistics.rows(), 1, true) : size)
         .orElseGet(() -> guessed(ranges));
@@ -95,6 +97,12 @@ final class RangeEstimates {
     return subQuery.cost() + subQuery.rows() * values < scanCost / 2;
   }
 
+  /** The part of a list's ranges that the subquery's values select. */
+  RangeSize ofLookupsInList(Restriction.InSubQuery in, RangeSize list) {
+    return new RangeSize(list.rows(), Math.min(list.ranges(), subQueryRows(in)), false)
+        .within(list);
+  }
+
   /** The share of the values of a key column that the conditions allow. */
   private double share(IndexRanges ranges, int position) {
     if (position == ranges.layout().size()) {
@@ -112,14 +120,16 @@ final class RangeEstimates {
 
   /** The number of distinct values of the skipped columns within the plain ranges. */
   double groups(IndexRanges skipping, RangeSize plain) {
-    double listed = 1;
+    double allowed = 1;
+    double rowsPerGroup = statistics.rows();
     for (int position = 0; position < skipping.skipped(); position++) {
-      listed *=
-          Math.max(
-              1, skipping.restriction().values(skipping.layout().column(position).ordinal(), true));
+      double listed =
+          skipping.restriction().values(skipping.layout().column(position).ordinal(), true);
+      double rowsPerPrefix = rowsPerGroup;
+      rowsPerGroup = statistics.rowsPerKey(skipping.index(), position + 1);
+      allowed *= Math.max(1, Double.isFinite(listed) ? listed : rowsPerPrefix / rowsPerGroup);
     }
-    double rowsPerGroup = statistics.rowsPerKey(skipping.index(), skipping.skipped());
-    return Math.clamp(plain.rows() / rowsPerGroup, 1, listed);
+    return Math.clamp(plain.rows() / rowsPerGroup, 1, allowed);
   }
 
   /** {@code plain} is the size of the same index's ranges without skipping. */
@@ -128,10 +138,31 @@ final class RangeEstimates {
     double rows = plain.rows();
     int end = Math.min(skipping.listedColumns() + 1, skipping.layout().size());
     for (int position = skipping.skipped(); position < end; position++) {
-      double sampled =
-          statistics.analyzed() ? selectivity.applyAsDouble(skipping.onlyOn(position)) : 1;
-      rows *= Math.min(sampled, share(skipping, position));
+      List<RexNode> own = statistics.analyzed() ? skipping.onlyOn(position) : List.of();
+      // The share of a list follows from the statistics, but that of an interval is only a guess.
+      boolean guesses = own.isEmpty() || position < skipping.listedColumns();
+      rows *= Math.min(selectivity.applyAsDouble(own), guesses ? share(skipping, position) : 1);
     }
-    return new RangeSize(rows, groups(skipping, plain) * skipping.dives(), false);
+    double groups = groups(skipping, plain);
+    watchOneGroup(skipping, groups);
+    return new RangeSize(rows, groups * skipping.dives(), false);
+  }
+
+  /** Testing the sample in each execution would be too slow, so a dive detects other sizes. */
+  private void watchOneGroup(IndexRanges skipping, double groups) {
+    IndexRanges known = context.parametersKnown() ? skipping.peekable(compilation) : null;
+    if (known != null && known.compile(context, compilation) instanceof RangePlan plan) {
+      statistics
+          .sampleRow()
+          .ifPresent(row ->
+              context
+                  .values()
+                  .size(
+                      context.ordinal(def),
+                      statistics.table(),
+                      known,
+                      groups,
+                      () -> plan.inGroupOf(row)));
+    }
   }
 }

@@ -21,9 +21,9 @@ record RangeSize(double rows, double ranges, boolean wholeIndex) {
 
   static final RangeSize ONE_ROW = new RangeSize(1, 1, false);
 
-  /** A guess for the part that satisfies another condition. */
-  RangeSize halved() {
-    return new RangeSize(rows / 2, ranges, false);
+  /** These lookups, which are guessed to find at most half the rows of wider ranges. */
+  RangeSize within(RangeSize wider) {
+    return new RangeSize(Math.min(rows, wider.rows / 2), ranges, false);
   }
 
   /** Dives into the index. Returns null if the values raise an error. */

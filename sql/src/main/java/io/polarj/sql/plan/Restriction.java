@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
@@ -72,6 +73,21 @@ sealed interface Restriction {
     return Stream.of(this);
   }
 
+  /** The parts that must all hold. */
+  default List<Restriction> conjuncts() {
+    return this instanceof And and ? and.parts : List.of(this);
+  }
+
+  /** Replaces parts from the top down. The function returns its argument to keep a part. */
+  default Restriction map(UnaryOperator<Restriction> replacement) {
+    return switch (replacement.apply(this)) {
+      case And and when and == this ->
+          and(and.parts.stream().map(part -> part.map(replacement)).toList());
+      case Or or when or == this -> or(or.branches, branch -> branch.map(replacement));
+      case Restriction other -> other;
+    };
+  }
+
   /** The expressions that a leaf evaluates. */
   default List<RexNode> operands() {
     return List.of();
@@ -84,7 +100,7 @@ sealed interface Restriction {
     List<Restriction> flat = new ArrayList<>(parts.size());
     boolean allUnknown = true;
     for (Restriction part : parts) {
-      for (Restriction each : part instanceof And and ? and.parts : List.of(part)) {
+      for (Restriction each : part.conjuncts()) {
         if (each instanceof Or or && or.branches.isEmpty()) {
           return each;
         }
@@ -278,7 +294,7 @@ sealed interface Restriction {
   record InSubQuery(int column, Operand subQuery) implements OnColumn {
     @Override
     public boolean exact() {
-      return true;
+      return subQuery.conversion.exact();
     }
 
     @Override

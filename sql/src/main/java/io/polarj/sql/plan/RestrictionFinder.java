@@ -91,10 +91,9 @@ final class RestrictionFinder {
               operand -> of(operand, negated),
               call.isA(SqlKind.AND) != negated);
       case NOT -> of(operands.getFirst(), !negated);
-      case IS_TRUE, IS_FALSE ->
-          negated ? Restriction.unknown() : of(operands.getFirst(), call.isA(SqlKind.IS_FALSE));
+      case IS_TRUE, IS_FALSE -> truthTest(operands.getFirst(), call.isA(SqlKind.IS_TRUE), negated);
       case IS_NOT_TRUE, IS_NOT_FALSE ->
-          negated ? of(operands.getFirst(), call.isA(SqlKind.IS_NOT_FALSE)) : Restriction.unknown();
+          truthTest(operands.getFirst(), call.isA(SqlKind.IS_NOT_TRUE), !negated);
       case IS_NULL, IS_NOT_NULL ->
           nullTest(operands.getFirst(), call.isA(SqlKind.IS_NULL) != negated);
       case EQUALS,
@@ -111,6 +110,48 @@ final class RestrictionFinder {
       case LIKE -> negated ? Restriction.unknown() : like(operands);
       default -> Restriction.unknown();
     };
+  }
+
+  /** {@code condition IS value}, or with {@code negated} {@code condition IS NOT value}. */
+  private Restriction truthTest(RexNode condition, boolean value, boolean negated) {
+    return negated ? orNull(condition, value) : of(condition, !value);
+  }
+
+  /** Like {@link #of}, and also the rows for which the condition is NULL. */
+  private Restriction orNull(RexNode condition, boolean negated) {
+    if (!(condition instanceof RexCall call) || isConstant(condition, false)) {
+      return orAnyNull(of(condition, negated), List.of(condition));
+    }
+    return switch (call.getKind()) {
+      case AND, OR ->
+          connected(
+              Disjunctions.flatten(call, call.getKind()),
+              operand -> orNull(operand, negated),
+              call.isA(SqlKind.AND) != negated);
+      case NOT -> orNull(call.getOperands().getFirst(), !negated);
+      case IS_TRUE,
+          IS_FALSE,
+          IS_NOT_TRUE,
+          IS_NOT_FALSE,
+          IS_NULL,
+          IS_NOT_NULL,
+          IS_NOT_DISTINCT_FROM ->
+          of(call, negated);
+      // A predicate is NULL only if an operand is, but an IN list can then still be true.
+      default ->
+          Restriction.and(
+              List.of(orAnyNull(of(call, negated), call.getOperands()), Restriction.unknown()));
+    };
+  }
+
+  private Restriction orAnyNull(Restriction restriction, List<RexNode> operands) {
+    if (restriction instanceof Restriction.Unknown) {
+      return restriction;
+    }
+    Restriction anyNull =
+        Restriction.or(
+            operands, operand -> of(REX.makeCall(SqlStdOperatorTable.IS_NULL, operand), false));
+    return Restriction.or(List.of(restriction, anyNull), branch -> branch);
   }
 
   private static SqlKind negation(SqlKind comparison) {
@@ -221,7 +262,7 @@ final class RestrictionFinder {
     }
     KeyConversion conversion =
         new KeyConversion(type(column), SubQueries.comparisons(in).getFirst());
-    return conversion.usable() && conversion.exact()
+    return conversion.usable()
         ? new Restriction.InSubQuery(column, new Restriction.Operand(in, conversion))
         : Restriction.unknown();
   }

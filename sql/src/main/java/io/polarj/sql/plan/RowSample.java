@@ -88,6 +88,10 @@ final class RowSample {
     return rows.size();
   }
 
+  Optional<Row> middleRow() {
+    return rows.isEmpty() ? Optional.empty() : Optional.of(rows.get(rows.size() / 2));
+  }
+
   /** The sample rows that match a condition on the table at {@code offset}, if it can be tested. */
   Optional<BitSet> matches(RexNode condition, int offset, Compilation compilation) {
     return matches.computeIfAbsent(

@@ -37,7 +37,7 @@ final class TableEstimates {
   private final Table table;
   private final Map<Part, Double> rowsPerKey = new HashMap<>();
   private final TableStatistics stored;
-  private RowSample sample;
+  private RowSample loadedSample;
   private double rows = -1;
 
   /** {@code stored} is null if the table has no statistics. */
@@ -110,9 +110,7 @@ final class TableEstimates {
     if (!analyzed() || conditions.isEmpty()) {
       return Conditions.selectivity(conditions);
     }
-    if (sample == null) {
-      sample = new RowSample(context, context.sample(table), table.def().columns().size());
-    }
+    RowSample sample = sample();
     BitSet matchingAll = new BitSet();
     matchingAll.set(0, sample.size());
     double tested = 1;
@@ -130,11 +128,23 @@ final class TableEstimates {
     return sample.size() == 0 ? untested : untested * fraction(matchingAll.cardinality(), tested);
   }
 
+  private RowSample sample() {
+    if (loadedSample == null) {
+      loadedSample = new RowSample(context, context.sample(table), table.def().columns().size());
+    }
+    return loadedSample;
+  }
+
+  /** One row of the stored sample, if there is one. */
+  Optional<Row> sampleRow() {
+    return analyzed() ? sample().middleRow() : Optional.empty();
+  }
+
   /** With few matches, the sample only limits the estimate that was made without it. */
   private double fraction(int matches, double otherEstimate) {
     return matches >= SIGNIFICANT_MATCHES
-        ? (double) matches / sample.size()
-        : Math.min(otherEstimate, (matches + 0.5) / sample.size());
+        ? (double) matches / sample().size()
+        : Math.min(otherEstimate, (matches + 0.5) / sample().size());
   }
 
   /** The average selectivity of {@code column = value}, if the condition has that form. */

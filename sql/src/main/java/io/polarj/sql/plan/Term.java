@@ -14,6 +14,19 @@ record Term(RexNode origin, Restriction restriction) {
         .allMatch(compilation::peekable);
   }
 
+  /** Calcite's equality of expressions omits some details of their operators. */
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Term term
+        && origin == term.origin
+        && restriction.equals(term.restriction);
+  }
+
+  @Override
+  public int hashCode() {
+    return System.identityHashCode(origin);
+  }
+
   static Restriction conjunction(List<Term> terms) {
     List<Restriction> parts = new ArrayList<>(terms.size());
     terms.forEach(term -> parts.add(term.restriction));

@@ -7,7 +7,6 @@ import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.IndexColumn;
-import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.builtin.LikePattern;
@@ -186,8 +185,8 @@ public final class KeyColumn {
       boolean inclusive,
       KeyConversion conversion,
       EvalContext context) {
-    if (def.type().kind() == TypeKind.ENUM) {
-      return members(conversion.names(), (String) value, above, inclusive);
+    if (conversion.enumerated()) {
+      return members(conversion, value, above, inclusive);
     }
     if (!whole()) {
       Object prefix = storedPrefix(value);
@@ -237,10 +236,11 @@ public final class KeyColumn {
     return text.isEmpty() ? isNotNull() : between(Cut.below(start), Cut.above(start));
   }
 
-  private KeyTree members(List<String> names, String value, boolean above, boolean inclusive) {
+  private KeyTree members(
+      KeyConversion conversion, Object value, boolean above, boolean inclusive) {
     List<Cut> cuts = new ArrayList<>();
-    for (String name : names) {
-      int sign = CollationOrder.compare(collation(), name, value);
+    for (String name : conversion.allValues()) {
+      int sign = conversion.compare(name, value);
       if (sign == 0 ? inclusive : (sign > 0) == above) {
         cuts.add(Cut.below(name));
         cuts.add(Cut.above(name));

@@ -2,6 +2,8 @@ package io.polarj.sql.range;
 
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.operator.RowBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.apache.calcite.sql.SqlKind;
@@ -50,6 +52,31 @@ public final class KeyCondition {
         analysis ->
             column.compared(
                 operator, analysis.eval(value.expr()), value.conversion(), analysis.context));
+  }
+
+  /** Equality with one of a subquery's values. {@code rows} evaluates to a {@link RowBuffer}. */
+  public static KeyCondition anyOf(KeyColumn column, KeyValue rows) {
+    return on(
+        column,
+        analysis -> {
+          RowBuffer values = (RowBuffer) analysis.eval(rows.expr());
+          if (values.size() > RangePlan.MAX_RANGES) {
+            return KeyTree.ALL;
+          }
+          List<KeyCondition> equalities = new ArrayList<>();
+          for (int i = 0; i < values.size(); i++) {
+            Object value = values.get(i)[0];
+            equalities.add(
+                comparison(
+                    column, SqlKind.EQUALS, new KeyValue((_, _) -> value, rows.conversion())));
+          }
+          return or(equalities).keys(analysis);
+        });
+  }
+
+  /** The keys that have a value as the column stores it, which can be NULL. */
+  static KeyCondition stored(KeyColumn column, Object value) {
+    return on(column, _ -> value == null ? column.isNull() : column.point(value));
   }
 
   public static KeyCondition nullTest(KeyColumn column, boolean isNull) {

@@ -10,8 +10,10 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.NumericForms;
 import io.polarj.sql.expr.Temporals;
+import io.polarj.sql.expr.Values;
 import io.polarj.sql.expr.compare.ComparisonType;
 import io.polarj.sql.expr.convert.MemberMatch;
+import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.operator.ValueOrder;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.type.NumericTypes;
@@ -23,6 +25,7 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -39,11 +42,20 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
   /** Decimals of this many digits stay distinct as doubles. */
   private static final int DOUBLE_DIGITS = 15;
 
+  /** With this many digits, rounding errors stay far below the margin of {@link #SURELY_EQUAL}. */
+  private static final int ROUNDED_DIGITS = 12;
+
   /** Numbers within this share of the tolerance are equal, however their difference is rounded. */
   private static final double SURELY_EQUAL = 0.99;
 
+  /** The values of a SET with more members are too many to compare each with a bound. */
+  private static final int MAX_ENUMERATED_SET_MEMBERS = 6;
+
   /** Whether the comparison orders the column's values as its index does. */
   public boolean usable() {
+    if (enumerated() && comparesNumbers()) {
+      return comparison.hashable() && !column.members().contains("") && hasDistinctNames();
+    }
     return switch (comparison.domain()) {
       case EXACT -> MySqlTypes.isNumeric(column) || MySqlTypes.isTemporal(column);
       case DOUBLE ->
@@ -76,7 +88,35 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
 
   /** Whether the index serves only equalities. A SET is ordered by its bits, not as text. */
   public boolean onlyEqualities() {
-    return column.kind() == TypeKind.SET;
+    return column.kind() == TypeKind.SET && !enumerated();
+  }
+
+  /** Whether the matching keys are found by comparing each of the {@link #allValues}. */
+  boolean enumerated() {
+    return column.kind() == TypeKind.ENUM
+        || (column.kind() == TypeKind.SET && column.members().size() <= MAX_ENUMERATED_SET_MEMBERS);
+  }
+
+  private boolean comparesNumbers() {
+    return comparison.domain() == ComparisonType.Domain.EXACT
+        || comparison.domain() == ComparisonType.Domain.DOUBLE;
+  }
+
+  /** The values of an {@link #enumerated} column, in index order. */
+  List<String> allValues() {
+    return column.kind() == TypeKind.ENUM
+        ? names()
+        : LongStream.range(0, 1L << column.members().size())
+            .mapToObj(bits -> MemberMatch.of(bits, column).value())
+            .toList();
+  }
+
+  /** Compares one of the {@link #allValues} with an operand. */
+  int compare(String name, Object value) {
+    return value instanceof String text
+        ? CollationOrder.compare(column.collation(), name, text)
+        : BigDecimal.valueOf(MySqlTypes.memberNumber(name, column))
+            .compareTo(Values.toDecimal(value));
   }
 
   /** ENUM and SET are ordered by position, so their members are compared with a value by name. */
@@ -90,8 +130,8 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
             == names().size();
   }
 
-  /** The values of an ENUM in index order, with the empty string that stands for an invalid one. */
-  List<String> names() {
+  /** The members in index order, after the empty string that stands for an invalid ENUM value. */
+  private List<String> names() {
     return column.members().contains("")
         ? column.members()
         : Stream.concat(Stream.of(""), column.members().stream()).toList();
@@ -103,7 +143,7 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
       case DOUBLE ->
           NumericTypes.isApproximate(column)
               ? comparison.hashable()
-              : MySqlTypes.digits(column) <= DOUBLE_DIGITS;
+              : enumerated() || MySqlTypes.digits(column) <= DOUBLE_DIGITS;
       default -> column.kind() != TypeKind.TIMESTAMP;
     };
   }
@@ -113,9 +153,9 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
     if (value == null || (value instanceof Long number && holdsAsIs(number))) {
       return value;
     }
-    if (column.kind() == TypeKind.ENUM) {
-      return names().stream()
-          .filter(name -> CollationOrder.equal(column.collation(), name, (String) value))
+    if (enumerated()) {
+      return allValues().stream()
+          .filter(name -> compare(name, value) == 0)
           .findFirst()
           .orElse(null);
     }
@@ -189,8 +229,18 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
   }
 
   private Limit ofDouble(double value, boolean inclusive, boolean low) {
-    if (!Double.isFinite(value)) {
+    if (!Double.isFinite(value) || Math.abs(value) > 2 * maxApproximate()) {
       return low == (value < 0) ? UNBOUNDED : NONE_MATCHES;
+    }
+    if (!comparison.hashable() && storesRoundedValuesNear(value)) {
+      double nearest = StoreConversion.rounded(value, column.scale());
+      double distance = Math.abs(nearest - value);
+      if (distance < comparison.tolerance() * SURELY_EQUAL) {
+        return new Limit(nearest, inclusive);
+      }
+      if (distance > comparison.tolerance() / SURELY_EQUAL) {
+        return new Limit(value, false);
+      }
     }
     if (NumericTypes.isApproximate(column)) {
       double outward = comparison.tolerance() * (inclusive ? 1 : -SURELY_EQUAL);
@@ -212,6 +262,24 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
         new BigDecimal(value).add(new BigDecimal(low ? -Math.ulp(value) : Math.ulp(value))),
         true,
         low);
+  }
+
+  /**
+   * At most one value of a DOUBLE(M,D) is within the tolerance of a number. The largest value is
+   * excluded, because it is also stored for an overflow, and is then computed in another way.
+   */
+  private boolean storesRoundedValuesNear(double value) {
+    return column.kind() == TypeKind.DOUBLE
+        && column.length() > 0
+        && column.length() <= ROUNDED_DIGITS
+        && Math.abs(value) + 1 < maxApproximate();
+  }
+
+  /** The magnitude that a FLOAT(M,D) or DOUBLE(M,D) does not exceed; infinite for other types. */
+  private double maxApproximate() {
+    return NumericTypes.isApproximate(column) && column.length() > 0
+        ? Math.pow(10, column.length() - column.scale())
+        : Double.POSITIVE_INFINITY;
   }
 
   /** The number is compared with the column's numeric form, such as YYYYMMDD for a DATE. */

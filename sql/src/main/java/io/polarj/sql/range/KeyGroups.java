@@ -15,7 +15,8 @@ import java.util.function.Supplier;
  * the set does not name costs one probe of the index. One thread, one scan.
  */
 final class KeyGroups implements Supplier<GroupedKeyPlan.Group> {
-  record Prefix(KeyLayout layout, Object[] values, KeyTree rest) implements GroupedKeyPlan.Group {
+  record Prefix(KeyLayout layout, Object[] values, KeyTree rest, Row entry)
+      implements GroupedKeyPlan.Group {
     @Override
     public List<KeyRange> ranges(boolean withoutNulls) {
       KeyTree keys =
@@ -40,7 +41,7 @@ final class KeyGroups implements Supplier<GroupedKeyPlan.Group> {
     this.columns = columns;
     this.reverse = reverse;
     this.probe = probe;
-    this.root = new Prefix(layout, Execution.NO_ROW, keys);
+    this.root = new Prefix(layout, Execution.NO_ROW, keys, null);
   }
 
   @Override
@@ -78,7 +79,7 @@ final class KeyGroups implements Supplier<GroupedKeyPlan.Group> {
       while (!remaining.isEmpty()) {
         KeyTree.Segment segment = remaining.pop();
         if (segment.point()) {
-          return extended(segment.high().value(), segment);
+          return extended(segment.high().value(), segment, null);
         }
         Row row = probe.first(layout.range(prefix, segment.low(), segment.high()), reverse);
         if (row != null) {
@@ -87,14 +88,14 @@ final class KeyGroups implements Supplier<GroupedKeyPlan.Group> {
               reverse == column.descending()
                   ? new KeyTree.Segment(Cut.above(value), segment.high(), false, segment.rest())
                   : new KeyTree.Segment(segment.low(), Cut.below(value), false, segment.rest()));
-          return extended(value, segment);
+          return extended(value, segment, segment.rest() == KeyTree.ALL ? row : null);
         }
       }
       return null;
     }
 
-    private Prefix extended(Object value, KeyTree.Segment segment) {
-      return new Prefix(layout, KeyLayout.append(prefix, value), segment.rest());
+    private Prefix extended(Object value, KeyTree.Segment segment, Row entry) {
+      return new Prefix(layout, KeyLayout.append(prefix, value), segment.rest(), entry);
     }
   }
 }

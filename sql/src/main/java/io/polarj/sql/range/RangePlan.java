@@ -1,10 +1,13 @@
 package io.polarj.sql.range;
 
 import io.polarj.engine.api.KeyRange;
+import io.polarj.engine.api.Row;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.GroupedKeyPlan;
+import io.polarj.sql.operator.KeyPlan;
 import io.polarj.sql.operator.KeyRanges;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -42,6 +45,16 @@ public record RangePlan(
       }
     }
     return keys;
+  }
+
+  /** The ranges of a skip scan within the group that has this row. */
+  public KeyPlan inGroupOf(Row row) {
+    List<KeyCondition> conditions = new ArrayList<>(List.of(exact));
+    for (int position = 0; position < skipped; position++) {
+      KeyColumn column = layout.column(position);
+      conditions.add(KeyCondition.stored(column, row.get(column.ordinal())));
+    }
+    return new RangePlan(layout, KeyCondition.and(conditions), filtered, maxRanges, 0);
   }
 
   @Override

@@ -127,8 +127,8 @@ class AccessPathsTest {
           tags IN ('c,a', 'a', '5');                               0; |range|tags|
           name LIKE BINARY CONVERT('é499%' USING latin1);         11; |range|name|
           name = BINARY CONVERT('é7' USING latin1);                1; |name|
-          weight = 0.1 AND at < '00:00:05';                        4; Using index for skip scan
-          weight <> 0 AND weight = 0;                              0; |weight|
+          weight = 0.1 AND at < '00:00:05';                        3; |range|weight|
+          weight <> 0 AND weight = 0;                              0; Impossible WHERE
           at > 4137.5;                                             3; |range|at|
           at = 18446744073709551615;                               0; Impossible WHERE
           opened < 20200101009900;                                 1; |range|opened|
@@ -142,6 +142,22 @@ class AccessPathsTest {
           id = 1 OR score = 500;                                  11; |index_merge|
           score = 500;                                            10; Using index for skip scan
           state > 2 AND score BETWEEN 7 AND 8;                     6; Using index for skip scan
+          id = 7 OR (note > 9 AND note < 5);                       1; |PRIMARY|
+          note = 7 AND (id = 7 OR note > 9);                       1; |PRIMARY|
+          id = 7 OR (note = '1st' AND note = 2);                   1; |PRIMARY|
+          NOT (note IS NULL OR NOT (id = 7 OR archived));          6; |index_merge|
+          note = 1 AND (team = 7 OR archived) AND note = '2nd';    0; Impossible WHERE
+          (team >= 0) IS NOT TRUE;                                 3; |team|
+          (team > 0 AND archived) IS NOT FALSE AND team IS NULL;   3; |team|
+          (id > 5 OR 1 = 0) IS NOT TRUE;                           5; |range|PRIMARY|
+          (team IN (7, NULL)) IS NOT TRUE AND id < 9;              8; |range|PRIMARY|
+          kind = 2;                                                5; |ref|kind|
+          kind > 1.5e0;                                            5; |range|kind|
+          tags = 5;                                                5; |ref|tags|
+          tags < 'b';                                              5; |range|tags|
+          weight = 0.103;                                          0; Impossible WHERE
+          weight > 1e9;                                            0; Impossible WHERE
+          score = 500 AND note = 1 AND note = 2;                   0; Impossible WHERE
           """)
   void conditionReadsOnlyItsRanges(String condition, long rows, String path) throws SQLException {
     String query = "SELECT note FROM ticket WHERE " + condition;
@@ -165,8 +181,11 @@ class AccessPathsTest {
           team, MAX(id) FROM ticket GROUP BY team ORDER BY team DESC LIMIT 2; 6; for group-by
           MAX(score) FROM ticket WHERE state IN (1, 3);                      2; for group-by
           DISTINCT state FROM ticket WHERE note = 1 AND note = 2;            0; Impossible WHERE
-          DISTINCT state FROM ticket;                                       10; for group-by
-          COUNT(DISTINCT kind) FROM ticket;                                  4; for group-by
+          DISTINCT state FROM ticket;                                        5; for group-by
+          DISTINCT state FROM ticket WHERE state % 2 = 1;                    5; for group-by
+          state, MAX(score) FROM ticket WHERE state % 2 GROUP BY state;      7; for group-by
+          COUNT(DISTINCT kind) FROM ticket;                                  2; for group-by
+          MIN(kind), MAX(id), COUNT(DISTINCT state) FROM ticket;             8; for group-by
           """)
   void aggregationReadsTheEndsOfItsGroups(String select, long rows, String path)
       throws SQLException {
@@ -200,11 +219,76 @@ class AccessPathsTest {
       textBlock =
           """
           state IN (1, 3) AND score;  7
-          state = 2 AND state;        3
+          state = 2 AND state;        0
           """)
   void subQueryNarrowsListsOfValues(String condition, long rows) throws SQLException {
     String subQuery = " IN (SELECT q.id FROM ticket q WHERE q.id IN (3, 4, 9999, 5000))";
     assertThat(examinedBy("SELECT note FROM ticket WHERE " + condition + subQuery)).isEqualTo(rows);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          note = 9 AND note IN (SELECT q.note FROM ticket q WHERE q.note IN (1, 2));       0
+          id IN (SELECT q.note FROM ticket q WHERE q.note IN (1, 2)) AND team = 7;         0
+          note IN (SELECT q.id FROM ticket q) AND id < 9 AND note IN (1, 2);               10
+          kind > 'bug' AND kind IN (SELECT q.kind FROM ticket q WHERE q.id IN (1, 1001));  2
+          kind = 'task' AND kind IN (SELECT q.kind FROM ticket q WHERE q.id IN (1, 1001)); 2
+          path IN (SELECT q.path FROM ticket q WHERE q.id IN (70, 71, 4000));              26
+          """)
+  void conditionsAndSubQueriesNarrowEachOther(String condition, long rows) throws SQLException {
+    assertThat(examinedBy("SELECT note FROM ticket WHERE " + condition)).isEqualTo(rows);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          state BETWEEN 2 AND 2 ORDER BY score DESC;                       7
+          state = 2 OR (state = 2 AND note > 5) ORDER BY score DESC;       7
+          weight = 0.1 ORDER BY at;                                        7
+          (team = 77 AND id > 5) OR (team = 7 AND id < 60) ORDER BY id;    2
+          """)
+  void limitReadsFewRows(String tail, long rows) throws SQLException {
+    assertThat(examinedBy("SELECT note FROM ticket WHERE " + tail + " LIMIT 7")).isEqualTo(rows);
+  }
+
+  @Test
+  void cachedPlanIsNotUsedForValuesThatContradictItsAssumptions() throws SQLException {
+    String ordered =
+        "SELECT state, score FROM ticket WHERE state BETWEEN 2 AND %d AND score < 3"
+            + " ORDER BY score DESC, id LIMIT 4";
+    String either = "SELECT note FROM ticket WHERE id = 7 OR note BETWEEN 9 AND %d";
+    String nested =
+        "SELECT note FROM ticket WHERE opened > '%s' AND id IN (SELECT q.id FROM ticket q"
+            + " WHERE q.team = 7 OR q.note BETWEEN 9 AND %d)";
+    for (int round = 0; round < 2; round++) {
+      examinedBy(ordered.formatted(2));
+      examinedBy(ordered.formatted(3));
+      assertThat(examinedBy(either.formatted(5))).isEqualTo(1);
+      assertThat(examinedBy(either.formatted(10))).isEqualTo(ROWS);
+      examinedBy(nested.formatted("2020-04-14", 5));
+      examinedBy(nested.formatted("2000-01-01", 10));
+    }
+  }
+
+  @Test
+  void looseScanTestsEachSpellingOfAGroup() throws SQLException {
+    client.run("CREATE TABLE spelling (id INT PRIMARY KEY, word VARCHAR(9), KEY (word))");
+    try {
+      client.run(
+          "INSERT INTO spelling SELECT id, IF(id = 900, 'A', 'a') FROM plain WHERE id < 999");
+      client.run("ANALYZE TABLE spelling");
+      String query = "SELECT DISTINCT word FROM spelling WHERE ASCII(word) = 65";
+      assertThat(plan(query)).contains("for group-by");
+      assertThat(client.rows(query)).containsExactly("A");
+    } finally {
+      client.run("DROP TABLE spelling");
+    }
   }
 
   @Test
@@ -213,9 +297,10 @@ class AccessPathsTest {
         .doesNotContain("filesort");
   }
 
-  @Test
-  void impossibleConditionRaisesItsWarning() throws SQLException {
-    client.rows("SELECT id FROM ticket WHERE note = '1st' AND note = 2");
+  @ParameterizedTest
+  @ValueSource(strings = {"", " OR (id > 5 AND id < 3)", " OR id = 7"})
+  void impossibleConditionRaisesItsWarning(String alternative) throws SQLException {
+    client.rows("SELECT id FROM ticket WHERE note = '1st' AND note = 2" + alternative);
     assertThat(client.rows("SHOW WARNINGS")).singleElement().asString().contains("1st");
   }
 
@@ -315,6 +400,13 @@ class AccessPathsTest {
     String page = "SELECT note FROM ticket WHERE team < 25 ORDER BY opened, id LIMIT %d";
     assertThat(examinedBy(page.formatted(ROWS))).isGreaterThan(2000);
     assertThat(examinedBy(page.formatted(3))).isEqualTo(6);
+  }
+
+  @Test
+  void cachedScanIsReplacedByASkipScan() throws SQLException {
+    String query = "SELECT SUM(note) FROM ticket WHERE score > %d";
+    assertThat(examinedBy(query.formatted(0))).isEqualTo(ROWS);
+    assertThat(examinedBy(query.formatted(998))).isEqualTo(10);
   }
 
   @Test

@@ -289,6 +289,12 @@ public final class StoreConversion {
     return number;
   }
 
+  /** The number that a DOUBLE(M,D) with this many decimals stores, if it is in range. */
+  public static double rounded(double number, int decimals) {
+    double unit = Math.pow(10, decimals);
+    return Math.floor(number) + Math.rint((number - Math.floor(number)) * unit) / unit;
+  }
+
   private Object real(Object value, double largest) {
     checkNumber(value, "double");
     double number = Values.toDouble(value);
@@ -296,7 +302,7 @@ public final class StoreConversion {
     if (type.length() > 0) {
       double unit = Math.pow(10, type.scale());
       max = Math.min(largest, Math.pow(10, type.length() - type.scale()) - 1 / unit);
-      number = Math.floor(number) + Math.rint((number - Math.floor(number)) * unit) / unit;
+      number = rounded(number, type.scale());
     }
     boolean isFloat = type.kind() == TypeKind.FLOAT;
     double limited = Math.max(type.unsigned() ? 0 : -max, Math.min(max, number));
