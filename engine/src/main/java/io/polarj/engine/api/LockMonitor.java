@@ -11,7 +11,10 @@ public interface LockMonitor {
     return LockReport.EMPTY;
   }
 
-  /** Granted row locks, at most {@code limit}. Reads the locked pages to report the keys. */
+  /**
+   * Granted row locks, at most {@code limit}. Reads the locked pages to report the keys, but not
+   * the cold store.
+   */
   default List<LockReport.OwnedLock> grantedRowLocks(int limit) {
     return List.of();
   }

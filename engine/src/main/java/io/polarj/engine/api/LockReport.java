@@ -15,7 +15,8 @@ public record LockReport(List<Waiter> waiters, Deadlock latestDeadlock) {
 
   /**
    * A held or requested lock. A row lock has InnoDB's name for its {@code mode}, the {@code
-   * position} of its record as {@code space:page:slot}, and the record's key as {@code data}.
+   * position} of its record as {@code space:page:slot}, and the record's key as {@code data}, or
+   * null if the record is only in the cold store.
    */
   public record Lock(
       String schema,

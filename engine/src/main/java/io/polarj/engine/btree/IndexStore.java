@@ -139,10 +139,18 @@ public interface IndexStore {
    */
   IndexLeaf latchPage(long pageId, LongPredicate stillLeaf);
 
+  /** Whether {@link #latchPage} needs no request to the cold store. */
+  default boolean isLocal(long pageId) {
+    return true;
+  }
+
   /**
-   * At startup: runs a step that restores row locks, at the latest before any others are checked.
+   * At startup: runs a step that restores the row locks from {@code first} to {@code last}, at the
+   * latest before one of those keys is locked or written. With {@code gaps}, that includes the gaps
+   * on both sides, and a null {@code last} is the end of the index. The step may be repeated, also
+   * concurrently.
    */
-  default void restoreLocks(Runnable step) {
+  default void restoreLocks(byte[] first, byte[] last, boolean gaps, Runnable step) {
     step.run();
   }
 

@@ -24,6 +24,7 @@ import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.NewFeatures;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TableStorage;
 import io.polarj.engine.space.SpaceReserve;
 import io.polarj.engine.table.TableContents;
 import io.polarj.engine.table.TableRegistry;
@@ -217,8 +218,16 @@ final class DataDefinition {
     }
   }
 
+  /** Verifies the store for a table that begins to use it. The dictionary lock is not held. */
+  void prepareColdStore(TableDef table) {
+    if (TableStorage.anyCold(table)) {
+      files.prepareColdStore();
+    }
+  }
+
   TableDef createTable(TableDef given, long waitMillis) {
     requireFormat(given);
+    prepareColdStore(given);
     kernel.awaitSpace();
     return change(
         waitMillis,

@@ -10,6 +10,7 @@ import io.polarj.engine.schema.AutoIncrementSequence;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TableStorage;
 import io.polarj.engine.space.SpaceReserve;
 import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.table.TableContents;
@@ -129,6 +130,9 @@ final class PreparedTable {
 
   /** Creates the new trees and fills them from the rows committed so far. */
   void load(TableBuilds builds) {
+    if (!TableStorage.anyCold(old.def())) {
+      ddl.prepareColdStore(change.definition());
+    }
     if (plain) {
       load(own, builds);
       return;

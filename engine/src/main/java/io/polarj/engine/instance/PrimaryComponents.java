@@ -262,12 +262,20 @@ final class PrimaryComponents {
     return stored == null ? null : tables.of(stored).data();
   }
 
-  /** Stops the background work, then flushes all pages and takes a final checkpoint. */
+  /** Fails the work that waits for free space or for the cold store, now and from now on. */
+  void abortWaits() {
+    kernel.abortSpaceWaits();
+    tables.lsmTrees().close();
+  }
+
+  /**
+   * Stops the background work, then flushes all pages and takes a final checkpoint. {@link
+   * #abortWaits} precedes it.
+   */
   void close() {
     binlog.close();
     rollbacks.close();
     purge.close();
-    tables.lsmTrees().close();
     lsm.close();
     try {
       maintenance.close();
@@ -284,7 +292,7 @@ final class PrimaryComponents {
     binlog.stop();
     rollbacks.stop();
     purge.stop();
-    kernel.abortSpaceWaits();
+    abortWaits();
     try {
       if (idle && kernel.healthy()) {
         tables.storeExactAutoIncrements();

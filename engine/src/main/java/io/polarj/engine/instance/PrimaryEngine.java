@@ -133,7 +133,9 @@ public final class PrimaryEngine implements Engine {
     bounds = new EngineBounds(components);
     diagnostics = new EngineDiagnostics(components);
     archiver = new PartitionArchiver(components);
-    refresher = new StatisticsRefresher(this, tables, components.statistics, kernel.threads());
+    refresher =
+        new StatisticsRefresher(
+            this, tables, components.statistics, transactions.metadataLocks(), kernel.threads());
     shrinker = new LsmShrinker(components, components.lsmSizes, refresher::refreshes);
   }
 
@@ -480,7 +482,7 @@ public final class PrimaryEngine implements Engine {
     archiver.stop();
     shrinker.stop();
     closed = true;
-    kernel.abortSpaceWaits();
+    components.abortWaits();
     refresher.close();
     archiver.close();
     shrinker.close();

@@ -11,7 +11,6 @@ import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.engine.schema.TableStorage;
 import io.polarj.engine.space.SpaceReserve;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -43,14 +42,16 @@ final class TableFiles {
     this.pages = pages;
   }
 
+  /** Throws {@code ColdStoreFailure} unless the store can be used. It may wait for the store. */
+  void prepareColdStore() {
+    lsmTrees.prepareColdStore();
+  }
+
   /**
    * Creates all of the tables, whose ids are assigned, or none. A snapshot that is already open on
    * any node gets {@code TableChanged} from them.
    */
   List<StoredTable> create(List<TableDef> defs) {
-    if (defs.stream().anyMatch(def -> TableStorage.of(def).cold())) {
-      lsmTrees.prepareColdStore();
-    }
     StoredTable[] created = new StoredTable[defs.size()];
     AtomicInteger next = new AtomicInteger();
     AtomicReference<RuntimeException> failure = new AtomicReference<>();

@@ -103,17 +103,21 @@ public final class KeyRangeLocks {
   }
 
   /**
-   * Grants an exported lock again, during startup. The index may postpone that until its first use,
-   * by which the transaction may have ended.
+   * Grants an exported lock again, during startup. The index may postpone that until the range is
+   * used, by which time the transaction may have ended.
    */
   public void restore(LockedIndex index, KeyRangeLock range) {
     index
         .tree()
-        .restoreLocks(() -> {
-          if (!holder.ended()) {
-            grant(index, range);
-          }
-        });
+        .restoreLocks(
+            range.first(),
+            range.last().length == 0 ? null : range.last(),
+            (range.bits() & LockBits.GAP) != 0,
+            () -> {
+              if (!holder.ended()) {
+                grant(index, range);
+              }
+            });
   }
 
   private void grant(LockedIndex index, KeyRangeLock range) {

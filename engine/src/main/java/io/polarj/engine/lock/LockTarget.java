@@ -16,14 +16,25 @@ public record LockTarget(LockedIndex index, long pageId, int slot, byte[] key, l
   }
 
   LockReport.Lock describe(RowLockMode mode) {
+    return key == null
+        ? describe(mode.label.replace(",GAP", ""), "supremum pseudo-record")
+        : describe(mode.label, index.describeKey(key));
+  }
+
+  /** For a record that has not been read. */
+  LockReport.Lock describeWithoutKey(RowLockMode mode) {
+    return describe(mode.label, null);
+  }
+
+  private LockReport.Lock describe(String label, String data) {
     PartitionName leaf = PartitionName.of(index.table());
     return new LockReport.Lock(
         index.table().schema(),
         index.table().name(),
         index.def().name(),
-        key == null ? mode.label.replace(",GAP", "") : mode.label,
+        label,
         index.tree().spaceId() + ":" + PageId.pageNo(pageId) + ":" + slot,
-        key == null ? "supremum pseudo-record" : index.describeKey(key),
+        data,
         leaf == null ? null : leaf.partition(),
         leaf == null ? null : leaf.subpartition());
   }

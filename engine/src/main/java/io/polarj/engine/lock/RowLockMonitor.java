@@ -44,6 +44,9 @@ record RowLockMonitor(
       if (locks.holder.ended()) {
         return List.of();
       }
+      if (!page.index.tree().isLocal(page.pageId)) {
+        return describe(locks, null); // A stalled cold store would keep the holder from ending.
+      }
       try (IndexLeaf leaf =
           page.index.tree().latchPage(page.pageId, id -> page.equals(pages.get(id)))) {
         return leaf == null ? List.of() : describe(locks, leaf);
@@ -51,15 +54,18 @@ record RowLockMonitor(
     }
   }
 
+  /** Without a leaf, the locks have no keys. */
   private static List<LockReport.OwnedLock> describe(LockBits locks, IndexLeaf leaf) {
     LockReport.Owner owner = locks.holder.owner.describe();
     List<LockReport.OwnedLock> described = new ArrayList<>();
     synchronized (locks.page) {
       for (int slot = locks.first(); slot < locks.end(); slot++) {
         for (RowLockMode mode : RowLockMode.of(locks.get(slot))) {
-          byte[] key = slot < leaf.count() ? leaf.key(slot) : null;
-          LockTarget target = new LockTarget(locks.page.index, leaf.pageId(), slot, key, 0);
-          described.add(new LockReport.OwnedLock(owner, target.describe(mode)));
+          byte[] key = leaf != null && slot < leaf.count() ? leaf.key(slot) : null;
+          LockTarget target = new LockTarget(locks.page.index, locks.page.pageId, slot, key, 0);
+          described.add(
+              new LockReport.OwnedLock(
+                  owner, leaf == null ? target.describeWithoutKey(mode) : target.describe(mode)));
         }
       }
     }

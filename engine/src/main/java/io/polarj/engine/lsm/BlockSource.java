@@ -4,6 +4,11 @@ package io.polarj.engine.lsm;
 interface BlockSource {
   byte[] read(int offset, int length);
 
+  /** Whether a read needs no request to the cold store. */
+  default boolean isLocal() {
+    return true;
+  }
+
   /** A hint that these bytes will be read soon. Never blocks. */
   default void prefetch(int offset, int length) {}
 }

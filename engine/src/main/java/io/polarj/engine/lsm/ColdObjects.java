@@ -10,9 +10,6 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
@@ -31,7 +28,7 @@ public final class ColdObjects implements AutoCloseable {
   private final SecureRandom salts = new SecureRandom();
   private final ColdStore store;
   private final DiskCache cache;
-  private final Map<String, CompletableFuture<byte[]>> fetching = new ConcurrentHashMap<>();
+  private final ColdRequests requests;
   private final LongAdder reads = new LongAdder();
   private final LongAdder writes = new LongAdder();
   private final LongAdder errors = new LongAdder();
@@ -39,12 +36,13 @@ public final class ColdObjects implements AutoCloseable {
   public ColdObjects(ColdSettings settings, Path cacheDirectory) {
     store = settings.store().get();
     cache = new DiskCache(cacheDirectory, settings.cacheBytes());
+    requests = new ColdRequests(settings.timeout());
   }
 
   /** Throws {@code ColdStoreFailure} unless the store can be used. */
   public void prepare() {
     try {
-      store.prepare();
+      requests.run(store::prepare);
     } catch (IOException e) {
       throw failure(e);
     }
@@ -62,7 +60,7 @@ public final class ColdObjects implements AutoCloseable {
     byte[] digest = digest(content);
     naming.accept(name(digest));
     try {
-      store.put(name(digest), content);
+      requests.run(() -> store.put(name(digest), content));
     } catch (IOException e) {
       throw failure(e);
     }
@@ -73,9 +71,17 @@ public final class ColdObjects implements AutoCloseable {
   /** The blocks in the object with that digest. */
   BlockSource blocks(byte[] digest) {
     String name = name(digest);
-    return (offset, length) -> {
-      byte[] cached = cache.read(name, offset, length);
-      return cached != null ? cached : Arrays.copyOfRange(fetchOnce(name), offset, offset + length);
+    return new BlockSource() {
+      @Override
+      public byte[] read(int offset, int length) {
+        byte[] cached = cache.read(name, offset, length);
+        return cached != null ? cached : Arrays.copyOfRange(fetch(name), offset, offset + length);
+      }
+
+      @Override
+      public boolean isLocal() {
+        return cache.contains(name);
+      }
     };
   }
 
@@ -85,41 +91,28 @@ public final class ColdObjects implements AutoCloseable {
   }
 
   /** Threads that miss the same object share one request. */
-  private byte[] fetchOnce(String name) {
-    CompletableFuture<byte[]> own = new CompletableFuture<>();
-    CompletableFuture<byte[]> running = fetching.putIfAbsent(name, own);
-    if (running != null) {
-      try {
-        return running.join();
-      } catch (CompletionException e) {
-        throw new EngineException.ColdStoreFailure(e.getCause());
-      }
-    }
-    try {
-      byte[] content = fetch(name);
-      own.complete(content);
-      return content;
-    } catch (RuntimeException | Error e) {
-      own.completeExceptionally(e instanceof EngineException.ColdStoreFailure ? e.getCause() : e);
-      throw e;
-    } finally {
-      fetching.remove(name);
-    }
-  }
-
   private byte[] fetch(String name) {
     try {
-      byte[] content = store.get(name);
-      reads.increment();
-      if (!name(digest(content)).equals(name)) {
-        throw new IOException(
-            "the object " + name + " is damaged; restore it from a copy of the store");
-      }
-      cache.put(name, content);
-      return content;
+      return requests.share(name, () -> download(name));
     } catch (IOException e) {
       throw failure(e);
     }
+  }
+
+  private byte[] download(String name) throws IOException {
+    byte[] content = store.get(name);
+    reads.increment();
+    if (!name(digest(content)).equals(name)) {
+      throw new IOException(
+          "the object " + name + " is damaged; restore it from a copy of the store");
+    }
+    cache.put(name, content);
+    return content;
+  }
+
+  /** See {@link ColdRequests#stalled}. */
+  boolean stalled() {
+    return requests.stalled();
   }
 
   private EngineException failure(IOException cause) {
@@ -150,6 +143,7 @@ public final class ColdObjects implements AutoCloseable {
 
   @Override
   public void close() {
+    requests.close();
     cache.close();
     store.close();
   }

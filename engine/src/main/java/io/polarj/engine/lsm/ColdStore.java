@@ -3,7 +3,8 @@ package io.polarj.engine.lsm;
 import java.io.IOException;
 
 /**
- * Immutable objects of a few MiB, outside the volume. Every request has a deadline. Thread-safe.
+ * Immutable objects of a few MiB, outside the volume. A request may never return: see {@link
+ * ColdRequests}. Thread-safe.
  */
 public interface ColdStore extends AutoCloseable {
   /** The store of a node that has none. */

@@ -41,6 +41,10 @@ final class DiskCache implements AutoCloseable {
     return bytes;
   }
 
+  synchronized boolean contains(String name) {
+    return slots.containsKey(name);
+  }
+
   /** Returns null if the object is not cached. */
   synchronized byte[] read(String name, int offset, int length) {
     Slot slot = slots.get(name);

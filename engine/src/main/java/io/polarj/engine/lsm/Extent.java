@@ -1,7 +1,9 @@
 package io.polarj.engine.lsm;
 
+import io.polarj.engine.codec.KeyBounds;
 import java.lang.ref.SoftReference;
 import java.nio.BufferUnderflowException;
+import java.util.stream.IntStream;
 
 /**
  * An immutable, sorted range of records: compressed blocks and their {@link ExtentIndex}. The index
@@ -96,6 +98,18 @@ final class Extent {
     } catch (IllegalArgumentException e) {
       throw tree.corrupt("block " + block + " of extent " + id + " is damaged: " + e.getMessage());
     }
+  }
+
+  /** Whether a scan of the range, which meets this extent, needs no request to the cold store. */
+  boolean isLocal(KeyBounds range) {
+    if (blocks.isLocal()) {
+      return true;
+    }
+    int last = index().blocks() - 1;
+    return IntStream.rangeClosed(
+            index().blockFrom(range.low()),
+            range.high() == null ? last : Math.min(last, index().blockFrom(range.high())))
+        .allMatch(block -> tree.cache().contains(firstCacheKey + block));
   }
 
   /** Starts to load the blocks from {@code first} to {@code last}, unless they are cached. */

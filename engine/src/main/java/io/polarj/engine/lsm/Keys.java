@@ -30,6 +30,11 @@ final class Keys {
     return a != null && below(a, b) ? a : b;
   }
 
+  /** The higher of two upper bounds. */
+  static byte[] higherHigh(byte[] a, byte[] b) {
+    return a != null && below(a, b) ? b : a;
+  }
+
   static void write(ByteBuffer out, byte[] bytes) {
     Varint.put(out, bytes.length);
     out.put(bytes);

@@ -4,6 +4,7 @@ import io.polarj.engine.btree.IndexCursor;
 import io.polarj.engine.btree.IndexLeaf;
 import io.polarj.engine.btree.LeafListener;
 import io.polarj.engine.btree.Modifier;
+import io.polarj.engine.codec.KeyBounds;
 import java.lang.ref.WeakReference;
 
 /** A latched {@link LockLeaf} with its records. Not thread-safe. */
@@ -13,15 +14,17 @@ final class LatchedRange implements IndexLeaf {
 
   private final Levels levels;
   private final LockLeaves leaves;
+  private final LeafListener locks;
   private final LockLeaf leaf;
   private final LeafRecords records;
 
-  /** The leaf is latched. Closing this object releases the latch. */
-  LatchedRange(Levels levels, LockLeaves leaves, LockLeaf leaf) {
+  /** The leaf is latched. Closing this object releases the latch. {@code known} may be null. */
+  LatchedRange(
+      Levels levels, LockLeaves leaves, LeafListener locks, LockLeaf leaf, LeafRecords known) {
     this.levels = levels;
     this.leaves = leaves;
+    this.locks = locks;
     this.leaf = leaf;
-    LeafRecords known = leaf.knownRecords();
     records = known != null ? known : load();
   }
 
@@ -37,6 +40,10 @@ final class LatchedRange implements IndexLeaf {
         loaded.insert(loaded.count(), cursor.key(), cursor.value());
       }
     }
+    if (leaf.unreported != null) {
+      leaf.unreported.report(leaf.id, loaded, locks);
+      leaf.unreported = null;
+    }
     leaf.records = new WeakReference<>(loaded);
     return loaded;
   }
@@ -45,8 +52,12 @@ final class LatchedRange implements IndexLeaf {
     return leaf.kind == LockLeaf.Kind.POINT;
   }
 
+  KeyBounds range() {
+    return leaf.range();
+  }
+
   /** See {@link IndexStore#modify}. */
-  long modify(byte[] key, Modifier modifier, LeafListener locks) {
+  long modify(byte[] key, Modifier modifier) {
     int found = find(key);
     byte[] current = found >= 0 ? value(found) : null;
     modifier.positioned(leaf.id, found >= 0 ? found : -found - 1);
@@ -59,16 +70,16 @@ final class LatchedRange implements IndexLeaf {
             key,
             wanted,
             mtr -> {
-              changed(found, key, wanted, locks);
+              changed(found, key, wanted);
               modifier.afterChange(mtr);
             });
     if (count() > MAX_RECORDS) {
-      split(locks);
+      split();
     }
     return lsn;
   }
 
-  private void changed(int found, byte[] key, byte[] value, LeafListener locks) {
+  private void changed(int found, byte[] key, byte[] value) {
     if (found < 0) {
       records.insert(-found - 1, key, value.clone());
       leaf.version++;
@@ -82,7 +93,7 @@ final class LatchedRange implements IndexLeaf {
     }
   }
 
-  private void split(LeafListener locks) {
+  private void split() {
     int slot = count() / 2;
     LockLeaf right = leaves.split(leaf, Keys.successor(key(slot - 1)));
     try {

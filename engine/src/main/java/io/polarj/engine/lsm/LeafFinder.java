@@ -1,6 +1,7 @@
 package io.polarj.engine.lsm;
 
 import io.polarj.engine.btree.IndexCursor;
+import io.polarj.engine.btree.LeafListener;
 import io.polarj.engine.btree.ScanAhead;
 import io.polarj.engine.codec.KeyBounds;
 import java.util.Objects;
@@ -10,7 +11,8 @@ import java.util.function.Supplier;
 /**
  * Latches the {@link LockLeaf} for an access, and chooses the range of a new one. A leaf of one key
  * needs only a point lookup. A window begins just after a record and ends just after another, so
- * that its gaps are those of a B+tree. Thread-safe.
+ * that its gaps are those of a B+tree. Cold blocks are fetched before the latch is kept, so that a
+ * stalled store delays no other user of the leaf. Thread-safe.
  */
 final class LeafFinder {
   /**
@@ -28,15 +30,17 @@ final class LeafFinder {
 
   private final Levels levels;
   private final LockLeaves leaves;
+  private final LeafListener locks;
 
-  LeafFinder(Levels levels, LockLeaves leaves) {
+  LeafFinder(Levels levels, LockLeaves leaves, LeafListener locks) {
+    this.locks = locks;
     this.levels = levels;
     this.leaves = leaves;
   }
 
   /** With {@code wholeGap}, the leaf of an absent key covers the gap around it. */
   LatchedRange forKey(byte[] key, boolean wholeGap) {
-    LatchedRange leaf = open(latchKey(key));
+    LatchedRange leaf = open(() -> latchKey(key));
     boolean absent = leaf.count() == 0;
     if (!leaf.isPoint() || (absent && !wholeGap)) {
       return leaf;
@@ -79,21 +83,42 @@ final class LeafFinder {
 
   /** Returns null if the leaf no longer exists. */
   LatchedRange byId(long id) {
-    LockLeaf leaf = leaves.latch(id);
-    return leaf == null ? null : open(leaf);
+    return open(() -> leaves.latch(id));
   }
 
   private LatchedRange window(byte[] key, boolean below, Supplier<KeyBounds> proposal) {
-    return open(leaves.latch(key, below, LockLeaf.Kind.WINDOW, proposal));
+    return open(() -> leaves.latch(key, below, LockLeaf.Kind.WINDOW, proposal));
   }
 
-  private LatchedRange open(LockLeaf leaf) {
-    try {
-      return new LatchedRange(levels, leaves, leaf);
-    } catch (RuntimeException | Error e) {
+  /** Returns null if {@code latching} does. */
+  private LatchedRange open(Supplier<LockLeaf> latching) {
+    for (boolean fetched = false; ; fetched = true) {
+      LockLeaf leaf = latching.get();
+      if (leaf == null) {
+        return null;
+      }
+      try {
+        LeafRecords known = leaf.knownRecords();
+        if (known != null || fetched || isLocal(leaf)) {
+          return new LatchedRange(levels, leaves, locks, leaf, known);
+        }
+      } catch (RuntimeException | Error e) {
+        leaves.unlatch(leaf);
+        throw e;
+      }
+      KeyBounds range = leaf.range();
       leaves.unlatch(leaf);
-      throw e;
+      levels.fetch(range);
     }
+  }
+
+  /** Whether the records of a latched leaf can be read without a request to the cold store. */
+  boolean isLocal(LockLeaf leaf) {
+    return !levels.shape().level2().hasColdExtents()
+        || leaf.knownRecords() != null
+        || levels.read(shape ->
+            (leaf.kind == LockLeaf.Kind.POINT && !shape.needsColdStore(leaf.low))
+                || shape.level2().isLocal(leaf.range()));
   }
 
   /** The windows of a scan double for as long as it uses them up. */

@@ -23,6 +23,10 @@ final class LeafRecords {
     return keys.get(slot);
   }
 
+  List<byte[]> copyOfKeys() {
+    return new ArrayList<>(keys);
+  }
+
   /** Null for a long value. */
   byte[] value(int slot) {
     return values.get(slot);

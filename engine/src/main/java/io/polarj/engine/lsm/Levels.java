@@ -95,6 +95,16 @@ final class Levels {
     return new LevelsCursor(this, new KeyBounds(low, high), reverse);
   }
 
+  /** Brings the cold blocks of a short range into the caches. Its low key is not null. */
+  void fetch(KeyBounds range) {
+    if (!read(shape -> shape.level2().isLocal(range))) {
+      IndexCursor records = scan(range.low(), range.high(), false);
+      while (records.next()) {
+        // Reading a record caches its block.
+      }
+    }
+  }
+
   /**
    * Stores a value, or removes the key if it is null. {@code afterChange} runs in the change's
    * mini-transaction. Returns the commit LSN.

@@ -44,6 +44,7 @@ final class LevelsCursor implements IndexCursor {
       }
       try {
         ended = !merged.next();
+        value = ended ? null : merged.value();
       } catch (RuntimeException e) {
         merged = null;
         if (e instanceof EngineException.Corruption && !levels.isCurrent(shape)) {
@@ -53,7 +54,6 @@ final class LevelsCursor implements IndexCursor {
       }
       if (!ended) {
         key = merged.key();
-        value = merged.value();
         if (!Tombstone.is(value)) {
           return true;
         }

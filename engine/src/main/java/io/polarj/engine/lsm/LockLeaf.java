@@ -1,5 +1,6 @@
 package io.polarj.engine.lsm;
 
+import io.polarj.engine.codec.KeyBounds;
 import java.lang.ref.WeakReference;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -37,11 +38,19 @@ final class LockLeaf {
   /** Cursors keep the records alive. Otherwise they are read again. Guarded by the latch. */
   WeakReference<LeafRecords> records;
 
+  /** Null if the lock table has the present slots. Guarded by the latch. */
+  UnreportedMoves unreported;
+
   LockLeaf(long id, Kind kind, byte[] low, byte[] high) {
     this.id = id;
     this.kind = kind;
     this.low = low;
     this.high = high;
+  }
+
+  /** The leaf is latched. */
+  KeyBounds range() {
+    return new KeyBounds(low, high);
   }
 
   /** The records if they are in memory, or null. The leaf is latched. */

@@ -24,8 +24,8 @@ import java.util.function.Supplier;
  * <ul>
  *   <li>Leaves do not overlap. A key outside all leaves has no explicit lock.
  *   <li>Every change of a key is made under the latch of the leaf that covers it, and reported to
- *       the lock table. Flushes and compactions neither add nor drop a live key, so slots are
- *       stable, and a leaf can read its records again at any time.
+ *       the lock table before its next request. Flushes and compactions neither add nor drop a live
+ *       key, so slots are stable, and a leaf can read its records again at any time.
  *   <li>A gap may span several leaves. As in a B+tree, a scan locks the supremum of each.
  * </ul>
  *

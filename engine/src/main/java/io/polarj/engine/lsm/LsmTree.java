@@ -13,8 +13,10 @@ import io.polarj.engine.btree.TreeCheck;
 import io.polarj.engine.btree.TreeSample;
 import io.polarj.engine.codec.KeyBounds;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongPredicate;
 import java.util.function.ObjIntConsumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -43,7 +45,7 @@ public final class LsmTree implements IndexStore {
     this.levels = levels;
     this.locks = locks.listener();
     this.leaves = new LockLeaves(locks.hasLocks());
-    this.finder = new LeafFinder(levels, leaves);
+    this.finder = new LeafFinder(levels, leaves, this.locks);
     this.background = background;
     this.maintenance = background == null ? null : background.add(levels, format);
   }
@@ -94,19 +96,25 @@ public final class LsmTree implements IndexStore {
     background.throttle(maintenance);
   }
 
+  /** Waits for the cold store now, if an access to the short range would, so that it will not. */
+  public void prepareAccess(KeyBounds range) {
+    postponedLocks.restore(range);
+    levels.fetch(range);
+  }
+
   @Override
   public long modify(byte[] key, Modifier modifier) {
     BTree.checkKey(key);
-    postponedLocks.restore();
+    postponedLocks.restore(key);
     try (LatchedRange leaf = finder.forKey(key, /* wholeGap= */ false)) {
-      return leaf.modify(key, modifier, locks);
+      return leaf.modify(key, modifier);
     }
   }
 
   /** Stores a value without reading the old one. Returns false if the key may have row locks. */
   public boolean putIfUnlocked(byte[] key, byte[] value) {
     BTree.checkKey(key);
-    postponedLocks.restore();
+    postponedLocks.restore(key);
     LockLeaf reserved = leaves.reserve(key, Keys.successor(key));
     if (reserved == null) {
       return false;
@@ -121,7 +129,7 @@ public final class LsmTree implements IndexStore {
 
   @Override
   public int modifyAll(List<? extends KeyChange> changes) {
-    postponedLocks.restore();
+    changes.forEach(change -> postponedLocks.restore(change.key()));
     for (int next = 0; next < changes.size(); ) {
       int done = writeUnlocked(changes.subList(next, Math.min(changes.size(), next + MAX_BATCH)));
       if (done == 0) {
@@ -173,7 +181,10 @@ public final class LsmTree implements IndexStore {
     return levels.read(shape -> shape.needsColdStore(key));
   }
 
-  /** Reads the key's neighbours only if it moves slots that are in use. */
+  /**
+   * Reads the key's neighbours only if it moves slots that are in use, and never from the cold
+   * store.
+   */
   @Override
   public void revise(byte[] key, UnaryOperator<byte[]> revision) {
     if (isSettled(key)) {
@@ -183,26 +194,40 @@ public final class LsmTree implements IndexStore {
     try {
       byte[] current = levels.get(key);
       byte[] wanted = revision.apply(current);
-      if (wanted == current) {
-        return;
-      }
-      boolean movesSlots = current == null || wanted == null;
-      if (leaf.knownRecords() != null || (movesSlots && leaves.hasLocks(leaf))) {
-        new LatchedRange(levels, leaves, leaf).modify(key, _ -> wanted, locks);
-      } else {
-        levels.write(key, wanted, _ -> {});
+      if (wanted != current) {
+        write(leaf, key, wanted, (current == null || wanted == null) && leaves.hasLocks(leaf));
       }
     } finally {
       leaves.unlatch(leaf);
     }
   }
 
-  @Override
-  public void restoreLocks(Runnable step) {
-    if (levels.shape().level2().hasColdExtents()) {
-      postponedLocks.add(step);
+  private void write(LockLeaf leaf, byte[] key, byte[] value, boolean movesLocks) {
+    LeafRecords known = leaf.knownRecords();
+    if (known != null || (movesLocks && finder.isLocal(leaf))) {
+      new LatchedRange(levels, leaves, locks, leaf, known).modify(key, _ -> value);
     } else {
+      levels.write(
+          key,
+          value,
+          _ -> {
+            if (movesLocks) {
+              leaf.unreported =
+                  Objects.requireNonNullElseGet(leaf.unreported, UnreportedMoves::new);
+              leaf.unreported.add(key, value != null);
+            }
+          });
+    }
+  }
+
+  @Override
+  public void restoreLocks(byte[] first, byte[] last, boolean gaps, Runnable step) {
+    if (!levels.shape().level2().hasColdExtents()) {
       step.run();
+    } else if (gaps) {
+      postponedLocks.add(levels.read(shape -> shape.withGaps(first, last)), step);
+    } else {
+      postponedLocks.add(new KeyBounds(first, Keys.successor(last)), step);
     }
   }
 
@@ -223,26 +248,49 @@ public final class LsmTree implements IndexStore {
 
   @Override
   public IndexLeaf latchLeaf(byte[] key) {
-    postponedLocks.restore();
+    postponedLocks.restore(key);
     return finder.forKey(key, /* wholeGap= */ true);
   }
 
   @Override
   public IndexLeaf latchLeafFrom(byte[] key, ScanAhead ahead) {
-    postponedLocks.restore();
-    return finder.from(key, ahead);
+    return withLocksRestored(() -> finder.from(key, ahead));
   }
 
   @Override
   public IndexLeaf latchLeafBelow(byte[] key, ScanAhead ahead) {
-    postponedLocks.restore();
-    return finder.below(key, ahead);
+    return withLocksRestored(() -> finder.below(key, ahead));
+  }
+
+  private IndexLeaf withLocksRestored(Supplier<LatchedRange> latching) {
+    while (true) {
+      LatchedRange leaf = latching.get();
+      KeyBounds range = leaf.range();
+      if (!postponedLocks.concern(range)) {
+        return leaf;
+      }
+      leaf.close();
+      postponedLocks.restore(range);
+    }
   }
 
   /** The id of a leaf is never reused, so it is valid for as long as the leaf exists. */
   @Override
   public IndexLeaf latchPage(long pageId, LongPredicate stillLeaf) {
     return stillLeaf.test(pageId) ? finder.byId(pageId) : null;
+  }
+
+  @Override
+  public boolean isLocal(long pageId) {
+    LockLeaf leaf = leaves.latch(pageId);
+    if (leaf == null) {
+      return true;
+    }
+    try {
+      return finder.isLocal(leaf);
+    } finally {
+      leaves.unlatch(leaf);
+    }
   }
 
   @Override

@@ -1,51 +1,78 @@
 package io.polarj.engine.lsm;
 
-import io.polarj.engine.error.EngineException;
+import io.polarj.engine.codec.KeyBounds;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * The row locks of recovered XA transactions in one cold tree. Restoring them reads the cold store,
- * which a primary's start must not depend on. The first statement that locks or writes in the tree
- * restores them instead. Thread-safe.
+ * which a primary's start must not depend on. Each is kept with the range of keys that it may
+ * protect, and is restored by the first statement that locks or writes in that range. Thread-safe,
+ * except that all steps are added before the first statement.
  */
 final class PostponedLocks {
-  private final Queue<Runnable> steps = new ConcurrentLinkedQueue<>();
-  private final ReentrantLock restoring = new ReentrantLock();
-  private volatile EngineException.ColdStoreFailure lastFailure;
+  /** Bound while a step runs, whose own accesses restore nothing. */
+  private static final ScopedValue<Boolean> RESTORING = ScopedValue.newInstance();
 
-  /** A step is repeated until it returns normally. */
-  void add(Runnable step) {
-    steps.add(step);
+  private record Region(byte[] low, byte[] high, Queue<Runnable> steps) {}
+
+  /** By their lowest key. They do not overlap. */
+  private final NavigableMap<byte[], Region> regions = new ConcurrentSkipListMap<>(Keys::compare);
+
+  /** The step is repeated until it returns normally, possibly by several threads at once. */
+  void add(KeyBounds guarded, Runnable step) {
+    byte[] low = Objects.requireNonNullElse(guarded.low(), Keys.LOWEST);
+    Region merged = new Region(low, guarded.high(), new ConcurrentLinkedQueue<>(List.of(step)));
+    for (Region other : overlapping(low, guarded.high())) {
+      regions.remove(other.low);
+      other.steps.addAll(merged.steps);
+      merged =
+          new Region(
+              Keys.compare(other.low, merged.low) < 0 ? other.low : merged.low,
+              Keys.higherHigh(other.high, merged.high),
+              other.steps);
+    }
+    regions.put(merged.low, merged);
   }
 
-  /** Returns when all locks are in place. Threads that wait for an attempt share its failure. */
-  void restore() {
-    if (steps.isEmpty() || restoring.isHeldByCurrentThread()) {
-      return;
-    }
-    EngineException.ColdStoreFailure earlier = lastFailure;
-    restoring.lock();
-    try {
-      if (lastFailure != earlier) {
-        throw new EngineException.ColdStoreFailure(lastFailure.getCause());
-      }
-      runSteps();
-    } finally {
-      restoring.unlock();
+  /** Returns when all locks that concern the key are in place. */
+  void restore(byte[] key) {
+    if (!regions.isEmpty()) {
+      restore(new KeyBounds(key, Keys.successor(key)));
     }
   }
 
-  private void runSteps() {
-    try {
-      for (Runnable step = steps.peek(); step != null; step = steps.peek()) {
-        step.run();
-        steps.remove();
+  /** Returns when all locks that concern the range are in place. */
+  void restore(KeyBounds range) {
+    for (Region region : due(range)) {
+      for (Runnable step = region.steps.peek(); step != null; step = region.steps.peek()) {
+        ScopedValue.where(RESTORING, true).run(step);
+        region.steps.remove(step);
       }
-    } catch (EngineException.ColdStoreFailure e) {
-      lastFailure = e;
-      throw e;
+      regions.remove(region.low);
     }
+  }
+
+  /** Whether {@link #restore(KeyBounds)} has anything to do. */
+  boolean concern(KeyBounds range) {
+    return !due(range).isEmpty();
+  }
+
+  private List<Region> due(KeyBounds range) {
+    return regions.isEmpty() || RESTORING.isBound()
+        ? List.of()
+        : overlapping(range.low(), range.high());
+  }
+
+  private List<Region> overlapping(byte[] low, byte[] high) {
+    byte[] from = Objects.requireNonNullElse(regions.floorKey(low), low);
+    return regions.tailMap(from, true).values().stream()
+        .takeWhile(region -> Keys.below(region.low, high))
+        .filter(region -> Keys.below(low, region.high))
+        .toList();
   }
 }

@@ -4,7 +4,11 @@ import io.polarj.engine.btree.IndexCursor;
 import io.polarj.engine.codec.KeyBounds;
 import java.util.Objects;
 
-/** Iterates over a range of a {@link SortedRun}, tombstones included. Not thread-safe. */
+/**
+ * Iterates over a range of a {@link SortedRun}, tombstones included. The key at the edge of an
+ * extent is known from the manifest, so a merge that ends before that record reads no block of the
+ * extent. Not thread-safe.
+ */
 final class RunCursor implements IndexCursor {
   /** A scan reads this many blocks ahead once it has read that many. */
   private static final int READ_AHEAD_BLOCKS = 32;
@@ -24,6 +28,9 @@ final class RunCursor implements IndexCursor {
   private boolean ended;
   private int blocksRead;
 
+  /** Whether the current record is the extent's first in scan order, and has not been read. */
+  private boolean atEdge;
+
   /** Whether the current block may reach beyond the range. */
   private boolean lastBlock;
 
@@ -40,15 +47,18 @@ final class RunCursor implements IndexCursor {
     if (ended) {
       return false;
     }
-    if (block != null) {
+    if (key != null) {
+      enterExtent();
       record += step;
     } else {
       ended = !(step > 0 ? seekUp() : seekDown());
     }
-    while (!ended && (record < 0 || record >= block.count())) {
+    while (!ended && !atEdge && (record < 0 || record >= block.count())) {
       ended = lastBlock || !nextBlock();
     }
-    if (!ended) {
+    if (atEdge) {
+      key = (step > 0 ? extent().firstKey() : extent().lastKey()).clone();
+    } else if (!ended) {
       block.moveTo(record);
       key = block.key();
       ended = lastBlock && !bounds.contains(key);
@@ -62,8 +72,11 @@ final class RunCursor implements IndexCursor {
     if (!extentInRange()) {
       return false;
     }
-    load(extent().index().blockFrom(low));
-    record = block.lowerBound(low);
+    atEdge = Keys.compare(low, extent().firstKey()) <= 0;
+    if (!atEdge) {
+      load(extent().index().blockFrom(low));
+      record = block.lowerBound(low);
+    }
     return true;
   }
 
@@ -100,12 +113,17 @@ final class RunCursor implements IndexCursor {
 
   private boolean nextExtent() {
     extentNo += step;
-    if (!extentInRange()) {
-      return false;
+    atEdge = extentInRange();
+    return atEdge;
+  }
+
+  private void enterExtent() {
+    if (atEdge) {
+      blocksRead = Math.min(blocksRead, BLOCKS_BEFORE_READ_AHEAD);
+      load(step > 0 ? 0 : extent().index().blocks() - 1);
+      block.moveTo(record);
+      atEdge = false;
     }
-    blocksRead = Math.min(blocksRead, BLOCKS_BEFORE_READ_AHEAD);
-    load(step > 0 ? 0 : extent().index().blocks() - 1);
-    return true;
   }
 
   /** Moves to the block's first record in scan order. */
@@ -133,6 +151,7 @@ final class RunCursor implements IndexCursor {
 
   @Override
   public byte[] value() {
+    enterExtent();
     return block.value();
   }
 }

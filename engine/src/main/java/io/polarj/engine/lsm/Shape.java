@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -153,7 +154,54 @@ final class Shape {
   boolean needsColdStore(byte[] key) {
     return level2.hasColdExtents()
         && level2.mayContain(key, BloomFilter.hash(key))
-        && newest(key, runs.subList(0, runs.size() - 1)) == null;
+        && newest(key, warmRuns()) == null;
+  }
+
+  /** The runs that are on the volume. */
+  private List<SortedRun> warmRuns() {
+    return level2.hasColdExtents() ? runs.subList(0, runs.size() - 1) : runs;
+  }
+
+  /**
+   * A range that includes the keys from {@code first} to {@code last} and the gaps on both sides.
+   * It reads no cold block, so its ends may be up to a block too far out. A null {@code last} is
+   * the end of the index.
+   */
+  KeyBounds withGaps(byte[] first, byte[] last) {
+    byte[] below = liveKeyBelow(first);
+    return new KeyBounds(
+        below == null ? null : Keys.successor(below),
+        last == null ? null : Keys.higherHigh(liveKeyFrom(last), Keys.successor(last)));
+  }
+
+  private byte[] liveKeyBelow(byte[] key) {
+    byte[] indexed = level2.indexedKeyBelow(key);
+    while (indexed != null && hasWarmTombstone(indexed)) {
+      indexed = level2.indexedKeyBelow(indexed);
+    }
+    return firstWarmKey(new KeyBounds(indexed, key), /* reverse= */ true).orElse(indexed);
+  }
+
+  private byte[] liveKeyFrom(byte[] key) {
+    byte[] indexed = level2.indexedKeyFrom(key);
+    while (indexed != null && hasWarmTombstone(indexed)) {
+      indexed = level2.indexedKeyFrom(Keys.successor(indexed));
+    }
+    return firstWarmKey(new KeyBounds(key, indexed), /* reverse= */ false).orElse(indexed);
+  }
+
+  private boolean hasWarmTombstone(byte[] key) {
+    byte[] value = newest(key, warmRuns());
+    return value != null && Tombstone.is(value);
+  }
+
+  private Optional<byte[]> firstWarmKey(KeyBounds bounds, boolean reverse) {
+    for (IndexCursor records = scan(warmRuns(), bounds, reverse); records.next(); ) {
+      if (!Tombstone.is(records.value())) {
+        return Optional.of(records.key());
+      }
+    }
+    return Optional.empty();
   }
 
   /** The key's value or tombstone in the memtables and those runs, or null. */
@@ -178,9 +226,13 @@ final class Shape {
 
   /** The newest record of each key in the range, tombstones included. */
   IndexCursor scan(KeyBounds bounds, boolean reverse) {
-    List<IndexCursor> sources = new ArrayList<>(memtables.size() + runs.size());
+    return scan(runs, bounds, reverse);
+  }
+
+  private IndexCursor scan(List<SortedRun> searched, KeyBounds bounds, boolean reverse) {
+    List<IndexCursor> sources = new ArrayList<>(memtables.size() + searched.size());
     memtables.forEach(memtable -> sources.add(memtable.tree().scan(bounds, reverse)));
-    runs.forEach(run -> sources.add(new RunCursor(run, bounds, reverse, /* caches= */ true)));
+    searched.forEach(run -> sources.add(new RunCursor(run, bounds, reverse, /* caches= */ true)));
     return new MergeCursor(sources, reverse);
   }
 

@@ -1,5 +1,6 @@
 package io.polarj.engine.lsm;
 
+import io.polarj.engine.codec.KeyBounds;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -99,6 +100,37 @@ final class SortedRun {
   boolean mayContain(byte[] key, int hash) {
     Extent extent = covering(key);
     return extent != null && extent.index().filter().mayContain(hash);
+  }
+
+  /** Whether a scan of the range needs no request to the cold store. Its low key is not null. */
+  boolean isLocal(KeyBounds range) {
+    return !cold
+        || extents.subList(extentFrom(range.low()), extents.size()).stream()
+            .takeWhile(extent -> Keys.below(extent.firstKey(), range.high()))
+            .allMatch(extent -> extent.isLocal(range));
+  }
+
+  /** The lowest key from this one on that begins an extent or ends a block, or null. */
+  byte[] indexedKeyFrom(byte[] key) {
+    int position = extentFrom(key);
+    if (position == extents.size()) {
+      return null;
+    }
+    Extent extent = extents.get(position);
+    return Keys.compare(key, extent.firstKey()) <= 0
+        ? extent.firstKey()
+        : extent.index().lastKey(extent.index().blockFrom(key));
+  }
+
+  /** The highest key below this one that begins an extent or ends a block, or null. */
+  byte[] indexedKeyBelow(byte[] key) {
+    int position = extentFrom(key);
+    if (position == extents.size() || Keys.compare(key, extents.get(position).firstKey()) <= 0) {
+      return position == 0 ? null : extents.get(position - 1).lastKey();
+    }
+    Extent extent = extents.get(position);
+    int block = extent.index().blockFrom(key);
+    return block == 0 ? extent.firstKey() : extent.index().lastKey(block - 1);
   }
 
   /** The number of records in a range, tombstones included. Reads at most two blocks. */

@@ -134,8 +134,9 @@ final class TreeMaintenance {
     return policy.isFull(levels.shape().active());
   }
 
+  /** The compactions of cold trees take turns, so a stalled store holds up all of them. */
   boolean throttlesWriters() {
-    return policy.throttles(levels.shape());
+    return policy.throttles(levels.shape()) && !(isCold() && tree.cold().stalled());
   }
 
   /** Flushes a memtable if one is due. Returns whether it did. */
@@ -327,8 +328,8 @@ final class TreeMaintenance {
   private boolean exclusively(ReentrantLock lock, BooleanSupplier work) {
     lock.lock();
     try {
-      return !closing() && work.getAsBoolean();
-    } catch (ExtentStore.Cancelled e) {
+      return !closing() && ColdRequests.givingWay(this::closing, work::getAsBoolean);
+    } catch (ExtentStore.Cancelled | EngineException.Interrupted e) {
       return false;
     } finally {
       lock.unlock();

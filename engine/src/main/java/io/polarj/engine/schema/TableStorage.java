@@ -33,6 +33,14 @@ public record TableStorage(IndexStructure structure, boolean cold) implements Ta
         .orElseGet(() -> of(table));
   }
 
+  /** Whether the table or any of its leaves is cold. */
+  public static boolean anyCold(TableDef table) {
+    Partitioning partitioning = Partitioning.of(table);
+    return of(table).cold
+        || (partitioning != null
+            && partitioning.leaves().stream().anyMatch(leaf -> of(table, leaf).cold));
+  }
+
   /** B+trees are never cold. */
   public TableStorage withStructure(IndexStructure value) {
     return new TableStorage(value, cold && value == IndexStructure.LSM);

@@ -2,11 +2,14 @@ package io.polarj.engine.statistics;
 
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.IsolationLevel;
+import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableStatistics;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.background.BackgroundThreads;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.lock.MetadataLocks;
+import io.polarj.engine.lsm.ColdRequests;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.table.EngineTable;
@@ -23,6 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Analyzes the primary's tables whose statistics are missing or outdated, on its own thread. It
  * holds a table's shared metadata lock while sampling, and skips a table instead of waiting for it.
+ * It does not wait for the cold store while a statement waits for that lock.
  */
 public final class StatisticsRefresher implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StatisticsRefresher.class);
@@ -37,16 +41,22 @@ public final class StatisticsRefresher implements AutoCloseable {
   private final Engine engine;
   private final TableRegistry tables;
   private final StatisticsStore store;
+  private final MetadataLocks locks;
   private final BackgroundThread thread;
   private volatile BooleanSupplier enabled;
   private boolean due;
   private long sweptCatalogVersion = -1;
 
   public StatisticsRefresher(
-      Engine engine, TableRegistry tables, StatisticsStore store, BackgroundThreads threads) {
+      Engine engine,
+      TableRegistry tables,
+      StatisticsStore store,
+      MetadataLocks locks,
+      BackgroundThreads threads) {
     this.engine = engine;
     this.tables = tables;
     this.store = store;
+    this.locks = locks;
     this.thread = threads.retrying("statistics", this::step);
   }
 
@@ -76,20 +86,25 @@ public final class StatisticsRefresher implements AutoCloseable {
     return POLL_PERIOD.toNanos();
   }
 
-  /** Runs one round. If a table fails, the others are refreshed before its error is thrown. */
+  /**
+   * Runs one round. If a table fails, the others are refreshed before its error is thrown. Once the
+   * cold store has failed, the round skips the tables that need it.
+   */
   public void refresh(boolean enabledByDefault, long nowMillis) {
     RuntimeException failure = null;
+    boolean coldStoreFailed = false;
     for (TableDef table : thread.stopping() ? List.<TableDef>of() : allTables()) {
       try {
         if (!thread.stopping()
             && isEnabled(table, enabledByDefault)
             && isOutdated(table, nowMillis)) {
-          analyze(table);
+          analyze(table, coldStoreFailed);
         }
       } catch (EngineException.NoSpace e) {
         throw e;
       } catch (RuntimeException e) {
         failure = e;
+        coldStoreFailed |= e instanceof EngineException.ColdStoreFailure;
       }
     }
     long version = engine.catalog().version();
@@ -145,13 +160,16 @@ public final class StatisticsRefresher implements AutoCloseable {
         || Math.abs(nowMillis - stored.sampledMillis()) >= MIN_AGE.toMillis();
   }
 
-  private void analyze(TableDef table) {
+  private void analyze(TableDef table, boolean avoidsColdStore) {
     Transaction transaction = engine.begin(IsolationLevel.READ_UNCOMMITTED, true);
     try {
       transaction.metadataLockWaitTimeout(0);
-      store.analyze(engine.openTable(transaction, table.schema(), table.name()));
+      ColdRequests.givingWay(
+          () -> avoidsColdStore || locks.waiting(ObjectName.of(table)) > 0,
+          () -> store.analyze(engine.openTable(transaction, table.schema(), table.name())));
     } catch (EngineException.LockWaitTimeout
         | EngineException.Deadlock
+        | EngineException.Interrupted
         | EngineException.NoSuchTable e) {
       LOG.debug(
           "Skipped the statistics of {}.{}: {}", table.schema(), table.name(), e.getMessage());

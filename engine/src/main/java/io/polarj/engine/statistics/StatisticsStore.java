@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Keeps each table's statistics in two rows of the dictionary's tree: a summary, which is cached,
@@ -111,10 +112,10 @@ public final class StatisticsStore implements Statistics {
       return false;
     }
     kernel.awaitSpace();
-    own.changedRows().reset();
     TableSampler sampler = new TableSampler(own.data(), 1);
     TableStatistics summary = sampler.statistics(SystemClock.INSTANCE.wallMillis());
     byte[] sample = StatisticsCodec.encodeSample(table.def().version(), sampler.sampleRows());
+    own.changedRows().reset();
     // Statistics can be computed again, so they do not wait for a synchronous standby.
     kernel.log().waitDurable(store(table.def().id(), summary, sample));
     return true;
@@ -127,7 +128,6 @@ public final class StatisticsStore implements Statistics {
     for (int i = 0; i < table.leafCount(); i++) {
       kernel.awaitSpace();
       EngineTable leaf = table.leaf(i);
-      leaf.changedRows().reset();
       TableSampler sampler = new TableSampler(leaf.data(), table.leafCount());
       TableStatistics summary = sampler.statistics(now);
       TableStatistics reported = withIndexIds(summary, leaf.def(), table.def());
@@ -143,6 +143,7 @@ public final class StatisticsStore implements Statistics {
       combined.add(leaf.data(), summary, sampler.sampleRows());
     }
     byte[] sample = StatisticsCodec.encodeSample(table.def().version(), combined.sampleRows());
+    IntStream.range(0, table.leafCount()).forEach(i -> table.leaf(i).changedRows().reset());
     kernel.log().waitDurable(store(table.def().id(), combined.statistics(now), sample));
   }
 

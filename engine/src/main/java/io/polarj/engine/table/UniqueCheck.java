@@ -6,6 +6,7 @@ import io.polarj.engine.btree.IndexLeaf;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.lock.LockTarget;
 import io.polarj.engine.lock.RowLockMode;
+import io.polarj.engine.lsm.LsmTree;
 import io.polarj.engine.trx.EngineTransaction;
 import java.util.Arrays;
 import java.util.stream.Stream;
@@ -39,6 +40,9 @@ final class UniqueCheck {
     }
     KeyBounds sameKey =
         KeyBounds.prefix(Arrays.copyOf(entryKey, index.codec().ownLength(entryKey)));
+    if (index.tree() instanceof LsmTree lsm) {
+      lsm.prepareAccess(sameKey); // Other keys share the mutex, and may not need the cold store.
+    }
     while (true) {
       synchronized (mutexes[Math.floorMod(Arrays.hashCode(sameKey.low()), MUTEXES)]) {
         if (check(transaction, index, sameKey, row, onDuplicate) && write.attempt()) {

@@ -3,7 +3,9 @@ package io.polarj.engine.instance;
 import io.polarj.engine.lsm.ColdStore;
 import java.io.IOException;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 
 /** A cold store in the heap that can be out of service. */
 final class MemoryColdStore implements ColdStore {
@@ -11,8 +13,30 @@ final class MemoryColdStore implements ColdStore {
   volatile boolean down;
   volatile Runnable afterPut = () -> {};
 
+  private final Semaphore stalledRequests = new Semaphore(0);
+  private volatile CompletableFuture<Void> resumed = CompletableFuture.completedFuture(null);
+
+  /** Like a hung mount: requests ignore interrupts and closing. */
+  void stall() {
+    resumed = new CompletableFuture<>();
+  }
+
+  /** Waits for one more request to stall. */
+  void awaitStalledRequest() {
+    stalledRequests.acquireUninterruptibly();
+  }
+
+  void resume() {
+    down = false;
+    resumed.complete(null);
+  }
+
   @Override
   public void prepare() throws IOException {
+    if (!resumed.isDone()) {
+      stalledRequests.release();
+      resumed.join();
+    }
     if (down) {
       throw new IOException("the store is down");
     }

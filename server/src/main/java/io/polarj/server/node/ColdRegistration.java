@@ -24,7 +24,8 @@ final class ColdRegistration implements AutoCloseable {
         node.cluster().isBranch() // Its snapshot protects what it uses.
             ? Optional.empty()
             : node.settings().coldTarget(node.dataDirectory());
-    target.ifPresent(store -> Thread.ofVirtual().name("cold-registration").start(() -> run(store)));
+    target.ifPresent(
+        store -> Thread.ofPlatform().daemon().name("cold-registration").start(() -> run(store)));
   }
 
   private void run(ColdTarget store) {

@@ -5,6 +5,7 @@ import io.polarj.backup.ColdTarget;
 import io.polarj.backup.ColdUsers;
 import io.polarj.backup.Manifest;
 import io.polarj.backup.Repository;
+import io.polarj.engine.lsm.ColdRequests;
 import io.polarj.pfs.mount.ClusterAddress;
 import io.polarj.pfs.mount.RemoteVolume;
 import io.polarj.polarctrl.view.SnapshotView;
@@ -83,10 +84,13 @@ public final class SnapshotBackup {
     if (configured.isEmpty()) {
       return;
     }
-    try (ColdTarget cold = configured.get()) {
-      if (cold.exists()) {
-        new ColdUsers(cold.objects()).addTarget(cluster.asColdUser(data).id(), location);
-      }
+    try (ColdTarget cold = configured.get();
+        ColdRequests requests = new ColdRequests(ColdRequests.DEFAULT_TIMEOUT)) {
+      requests.run(() -> {
+        if (cold.exists()) {
+          new ColdUsers(cold.objects()).addTarget(cluster.asColdUser(data).id(), location);
+        }
+      });
     } catch (IOException e) {
       String problem = "the cold store cannot record the backup target: " + e.getMessage();
       if (!BackupTargets.configuredLocations(settings).contains(location)) {
