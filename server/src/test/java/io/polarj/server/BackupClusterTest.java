@@ -121,6 +121,7 @@ class BackupClusterTest {
     assertThat(tool(restored, "cold", "prune").out()).contains("deleted 0", "kept 2 for backup");
     tool(restored, "cold", "forget", "--target", target).done();
     assertThat(tool(restored, "cold", "prune").out()).contains("deleted 2").doesNotContain("kept");
+    assertThat(tool(restored, "cold", "prune").out()).contains("deleted 0").doesNotContain("kept");
   }
 
   private static void assertCheckFindsAMisplacedRow(SqlSession sql, Path data) {

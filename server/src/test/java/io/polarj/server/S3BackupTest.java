@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.backup.store.ObjectStore;
+import io.polarj.engine.lsm.ColdObjects;
 import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.config.Settings;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The S3 target, against SeaweedFS. */
+/** A bucket as the target of backups and as the cold store, against SeaweedFS. */
 @Tag("system")
 class S3BackupTest {
   private static final String BUCKET = "s3://" + SeaweedServer.BUCKET;
@@ -42,6 +43,11 @@ class S3BackupTest {
   void aDestroyedClusterIsRestoredToJustBeforeADrop(@TempDir Path root) throws Exception {
     BackupClusterTest.restoreBeforeDrop(
         root, BUCKET + "/site/db", SeaweedServer.settings(server.port(), SeaweedServer.SECRET));
+    try (ObjectStore cold = store(BUCKET + "/site/db-cold", server.port(), SeaweedServer.SECRET)) {
+      assertThat(cold.list(ColdObjects.PREFIX))
+          .as("after the prunes, only the two indexes of the restored table")
+          .hasSize(2);
+    }
   }
 
   @Test

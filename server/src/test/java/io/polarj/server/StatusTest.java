@@ -60,6 +60,27 @@ final class StatusTest {
   }
 
   @Test
+  void metricsShowThePartitionThatTheServerHasArchived() throws Exception {
+    configure("");
+    try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(data);
+        SqlSession sql = SqlSession.open(cluster.jdbcUrl("d"))) {
+      sql.run(
+          "CREATE TABLE t (id INT) PARTITION BY RANGE (id) (PARTITION a VALUES LESS THAN (2), PARTITION b VALUES LESS THAN (3))",
+          "INSERT INTO t VALUES (1), (2)",
+          "ALTER TABLE t HOT_PARTITIONS = 1");
+      await()
+          .atMost(LIMIT)
+          .untilAsserted(() ->
+              assertThat(metrics())
+                  .containsPattern("(?i)xengine_level2_bytes.*} [1-9]")
+                  .containsPattern("(?i)xengine_uncompressed_bytes.*} [1-9]")
+                  .containsPattern("(?i)xengine_flushed_bytes.*} [1-9]")
+                  .containsIgnoringCase("xengine_compacted_bytes")
+                  .containsIgnoringCase("xengine_compaction_debt_bytes"));
+    }
+  }
+
+  @Test
   void checkReportsChunksThatADiskLacks() throws Exception {
     configure("");
     EmbeddedPolarJ.start(data).close();

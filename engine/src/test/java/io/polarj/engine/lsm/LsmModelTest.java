@@ -15,6 +15,7 @@ import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.page.PageId;
+import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
@@ -35,6 +36,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -294,6 +297,40 @@ class LsmModelTest {
           tree.throttle();
           assertThat(engine.status().counters().get("Xengine_throttled_time")).isPositive();
         });
+  }
+
+  @Test
+  void flushLeavesOnlyAFewPagesOfRedoAheadOfACommit() {
+    LongAccumulator longestWrite = new LongAccumulator(Math::max, 0);
+    engine
+        .diagnostics()
+        .withoutLsmMaintenance(() -> {
+          put(1, 800 << 10);
+          engine.kernel().flushAndCheckpoint();
+          AtomicLong durable = new AtomicLong(engine.kernel().durableLsn());
+          engine.kernel().onDurable(lsn -> longestWrite.accumulate(lsn - durable.getAndSet(lsn)));
+          engine.diagnostics().flushMemtables();
+          engine.kernel().waitDurable(engine.kernel().newestLsn());
+        });
+    assertThat(longestWrite.get()).isBetween(1L, 10L * PageLayout.PAGE_BYTES);
+  }
+
+  @Test
+  void filtersSpareMostReadsOfAbsentKeysAndTheCacheRepeatedOnes() {
+    IntStream.range(0, 1000).forEach(i -> put(3 * i, 50));
+    engine.diagnostics().compactLsmTrees();
+    long before = blockReads("hits") + blockReads("misses");
+    IntStream.range(0, 1000).forEach(i -> assertThat(tree.get(key(3 * i + 1))).isNull());
+    assertThat(blockReads("hits") + blockReads("misses") - before).isLessThan(50);
+
+    assertScan(null, null, false);
+    long misses = blockReads("misses");
+    model.forEach((key, value) -> assertThat(tree.get(key)).isEqualTo(value));
+    assertThat(blockReads("misses")).isEqualTo(misses);
+  }
+
+  private long blockReads(String outcome) {
+    return engine.status().counters().get("Xengine_block_cache_" + outcome);
   }
 
   @Test

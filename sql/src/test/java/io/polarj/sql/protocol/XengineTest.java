@@ -184,6 +184,28 @@ class XengineTest {
   }
 
   @Test
+  void plannerGivesUpRowLookupsSoonerInAnLsmTree() throws SQLException {
+    run("CREATE TABLE t (id INT PRIMARY KEY, k INT, v INT, KEY (k))");
+    run(
+        "INSERT INTO t WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 1000) SELECT i, i, i FROM n");
+    int btree = widestRangeThatUsesTheIndex();
+    run("ALTER TABLE t ENGINE = XENGINE");
+    assertThat(widestRangeThatUsesTheIndex()).isBetween(btree / 4, btree * 3 / 4).isPositive();
+  }
+
+  private int widestRangeThatUsesTheIndex() throws SQLException {
+    run("ANALYZE TABLE t");
+    int rows = 1000;
+    while (rows > 0
+        && !run("EXPLAIN FORMAT=TREE SELECT SUM(v) FROM t WHERE k <= " + rows)
+            .getFirst()
+            .contains("using k")) {
+      rows -= 50;
+    }
+    return rows;
+  }
+
+  @Test
   void tableThatAnEarlierReleaseCalledXengineStaysABtreeUntilItIsConverted() throws SQLException {
     run("CREATE TABLE other (id INT PRIMARY KEY)");
     server.engine.createTable(
@@ -206,7 +228,8 @@ class XengineTest {
     assertError(1210, "CREATE TABLE t (id INT) HOT_PARTITIONS = many" + PARTITIONS);
     assertError(1478, "CREATE TABLE t (id INT) COLD_STORAGE = 1");
     assertThatThrownBy(() -> run("CREATE TABLE t (id INT) ENGINE = XENGINE COLD_STORAGE = 1"))
-        .hasMessageContaining("cold.target");
+        .hasMessageContaining("cold.target")
+        .hasFieldOrPropertyWithValue("errorCode", 1030);
     run("CREATE TEMPORARY TABLE t (id INT) ENGINE = XENGINE");
     assertThat(run("SHOW WARNINGS")).containsExactly("Using storage engine InnoDB for table 't'");
   }
