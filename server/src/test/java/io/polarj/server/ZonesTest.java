@@ -1,5 +1,9 @@
 package io.polarj.server;
 
+import io.polarj.server.command.RemoteCtrl;
+import io.polarj.server.cluster.TopologyConnection;
+import io.polarj.server.role.CtrlLogDirectory;
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.server.cluster.Cluster;
@@ -29,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Six copies in three zones, on six hosts that run in this process on loopback addresses. */
+/** Hosts in three zones, which run in this process on loopback addresses. */
 @Tag("exclusive")
 final class ZonesTest {
   @TempDir Path root;
@@ -38,6 +42,7 @@ final class ZonesTest {
   private int port;
   private TransferLoad load;
   private StorageMode mode = StorageMode.POLARFS;
+  private int copies = 6;
 
   @BeforeEach
   void choosePorts() throws IOException {
@@ -66,20 +71,7 @@ final class ZonesTest {
   void writesOutliveAZoneAndNoneIsLostWithOneMoreHost(StorageMode storageMode) throws Exception {
     mode = storageMode;
     init("a", "a", "b", "b", "c", "c").done();
-    Path topology = root.resolve(TopologyFile.FILE);
-    Files.writeString(
-        topology,
-        Files.readString(topology).replaceAll("(?s)(\\[host h[2-6]].*?), database, proxy", "$1"));
-    Tool.run(new String[] {"init", "--dir", root.toString()}).done();
-    start(1, 2, 3, 4, 5, 6);
-    String url =
-        "jdbc:mariadb://127.0.0.1:"
-            + port
-            + "/?user=root&password="
-            + Settings.read(data(1)).users().get("root");
-    load = new TransferLoad(List.of(url));
-    load.awaitEveryWriter();
-
+    String url = startUnderLoad(1, 6);
     running.remove(5).close();
     running.remove(6).close();
     load.awaitEveryWriter();
@@ -99,6 +91,49 @@ final class ZonesTest {
         () -> Tool.run(new String[] {"host", "wait"}, "--data", data(1).toString()).code() == 0);
   }
 
+  @Test
+  void aDrainMovesTheLogMembersWithinTheirZone() throws Exception {
+    mode = StorageMode.LOG;
+    copies = 3;
+    init("a", "a", "b", "c").done();
+    String url = startUnderLoad(2, 4);
+    assertThat(host("drain", "h3").err()).contains("another storage host in zone b");
+    assertThat(host("drain", "h1").done().out()).contains("h1 is drained");
+    try (TopologyConnection ctrl = RemoteCtrl.topology(data(2))) {
+      CtrlLogDirectory log = new CtrlLogDirectory(ctrl.polarCtrl(), 0);
+      assertThat(log.membersOn("127.0.0.1")).isEmpty();
+      assertThat(log.membersOn("127.0.0.2")).hasSize(3);
+    }
+    running.remove(1).close();
+    host("wait").done();
+    load.awaitEveryWriter();
+    load.stop();
+    try (SqlSession sql = SqlSession.open(url)) {
+      assertThat(load.verify(sql)).isPositive();
+    }
+  }
+
+  private Tool host(String... words) {
+    List<String> line = new ArrayList<>(List.of("host"));
+    line.addAll(List.of(words));
+    return Tool.run(line.toArray(String[]::new), "--data", data(2).toString());
+  }
+
+  /** Starts all hosts, of which only one runs the database, and returns its URL. */
+  private String startUnderLoad(int database, int hosts) throws Exception {
+    Path topology = root.resolve(TopologyFile.FILE);
+    String section = "(?s)(\\[host h[^%d]][^\\[]*?), database, proxy".formatted(database);
+    Files.writeString(topology, Files.readString(topology).replaceAll(section, "$1"));
+    Tool.run(new String[] {"init", "--dir", root.toString()}).done();
+    start(IntStream.rangeClosed(1, hosts).toArray());
+    String url =
+        "jdbc:mariadb://127.0.0.%d:%d/?user=root&password=%s"
+            .formatted(database, port, Settings.read(data(database)).users().get("root"));
+    load = new TransferLoad(List.of(url));
+    load.awaitEveryWriter();
+    return url;
+  }
+
   private Tool init(String... zones) {
     List<String> line =
         new ArrayList<>(List.of("init", "--dir", root.toString(), "--port", "" + port));
@@ -109,7 +144,7 @@ final class ZonesTest {
         line.toArray(String[]::new),
         Tool.asOptions(
             Tool.SMALL.replace("chunk.size = 64M", "chunk.size = 128M")
-                + "storage.copies = 6\nloop.idle = block\nlognode.size = 64M\nlognode.loss = 5\nstorage.mode = "
+                + "storage.copies = " + copies + "\nloop.idle = block\nlognode.size = 64M\nlognode.loss = 5\nstorage.mode = "
                 + mode));
   }
 

@@ -25,7 +25,11 @@ public interface LogDirectory {
    */
   boolean replace(Optional<Grant> expected, Grant next) throws IOException;
 
+  /** Omits those on hosts that are being drained. */
   Spares spares() throws IOException;
+
+  /** Empty unless a host is being drained. */
+  Optional<Evacuation> evacuation() throws IOException;
 
   /** The running log nodes that a grant has named. */
   List<Member> memberLogNodes() throws IOException;

@@ -1,5 +1,6 @@
 package io.polarj.engine.logservice;
 
+import io.polarj.logstore.protocol.Ticker;
 import io.polarj.logstore.control.Directory;
 import io.polarj.logstore.control.Supervisor;
 import io.polarj.logstore.protocol.Grant;
@@ -14,21 +15,26 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Keeps the members of a log complete for one writer. It runs the {@link Supervisor}, stores its
- * decisions in the directory, and passes each new grant to the writer. Confined to the loop.
+ * Keeps the members of a log complete for one writer. It runs the {@link Supervisor} and any {@link
+ * Evacuation}, stores their decisions in the directory, and passes each new grant to the writer.
+ * Confined to the loop.
  */
 final class Membership implements Directory, AutoCloseable {
   private static final int GRANT_ATTEMPTS = 10;
+  private static final long EVACUATION_STEP_NANOS = 1_000_000_000L;
 
   private final LogConnection connection;
   private final QuorumWriter writer;
   private final long writerEpoch;
   private final Supervisor supervisor;
+  private final Ticker evacuationSteps;
   private final Map<Member, Member> spareByLost = new HashMap<>();
   private LogDirectory.Spares spares = new LogDirectory.Spares(List.of(), List.of());
   private Runnable unfollow = () -> {};
   private boolean updating;
   private boolean listing;
+  private boolean evacuating;
+  private boolean closed;
 
   Membership(LogConnection connection, QuorumWriter writer, long writerEpoch) {
     this.connection = connection;
@@ -37,6 +43,7 @@ final class Membership implements Directory, AutoCloseable {
     this.supervisor =
         new Supervisor(
             connection.loop, connection.network, connection.settings.loss().toNanos(), this);
+    this.evacuationSteps = new Ticker(connection.loop, EVACUATION_STEP_NANOS, this::evacuate);
   }
 
   /** Blocks. The previous writer may be changing the members meanwhile. */
@@ -55,6 +62,26 @@ final class Membership implements Directory, AutoCloseable {
     unfollow = connection.follow(writer::advance);
     writer.advance(connection.grant());
     supervisor.start();
+    evacuationSteps.start();
+  }
+
+  private void evacuate() {
+    if (evacuating) {
+      return;
+    }
+    evacuating = true;
+    Grant before = grant();
+    connection.submit(() -> {
+      try {
+        connection
+            .directory
+            .evacuation()
+            .flatMap(evacuation -> evacuation.next(before))
+            .ifPresent(next -> connection.loop.execute(() -> update(before, before.withLayout(next))));
+      } finally {
+        connection.loop.execute(() -> evacuating = false);
+      }
+    });
   }
 
   void renewGrant() {
@@ -68,7 +95,7 @@ final class Membership implements Directory, AutoCloseable {
 
   @Override
   public void update(Grant expected, Grant next) {
-    if (updating || expected.writerEpoch() != writerEpoch) {
+    if (closed || updating || expected.writerEpoch() != writerEpoch) {
       return;
     }
     updating = true;
@@ -123,7 +150,9 @@ final class Membership implements Directory, AutoCloseable {
 
   @Override
   public void close() {
+    closed = true;
     unfollow.run();
+    evacuationSteps.close();
     supervisor.close();
   }
 }

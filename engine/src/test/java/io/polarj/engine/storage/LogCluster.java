@@ -1,5 +1,6 @@
 package io.polarj.engine.storage;
 
+import io.polarj.engine.logservice.Evacuation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.engine.fault.FaultyFileSystem;
@@ -301,6 +302,11 @@ public final class LogCluster implements TestStorage, LogDirectory {
   @Override
   public List<Member> memberLogNodes() {
     return logNodes().stream().filter(host -> host.network != null).map(Host::member).toList();
+  }
+
+  @Override
+  public Optional<Evacuation> evacuation() {
+    return Optional.empty();
   }
 
   /** As after the loss of the control plane's store. */

@@ -159,7 +159,8 @@ public final class CtrlCodec implements MessageCodec {
         yield SERVICE_HEARTBEAT_REPLY;
       }
       case LogGrantReply m -> {
-        out.putString(m.grant()).putBoolean(m.replaced());
+        out.putString(m.grant()).putBoolean(m.replaced()).putInt(m.drainingNodes().size());
+        m.drainingNodes().forEach(out::putInt);
         yield LOG_GRANT_REPLY;
       }
       case StatusReply m -> {
@@ -207,7 +208,7 @@ public final class CtrlCodec implements MessageCodec {
       case READ_LOG_GRANT -> new ReadLogGrant(id, text(in));
       case REPLACE_LOG_GRANT ->
           new ReplaceLogGrant(id, text(in), in.getLong(), in.getString(), in.getString());
-      case LOG_GRANT_REPLY -> new LogGrantReply(id, in.getString(), in.getBoolean());
+      case LOG_GRANT_REPLY -> new LogGrantReply(id, in.getString(), in.getBoolean(), list(in, Integer.BYTES, MessageReader::getInt));
       case STATUS_REQUEST -> new StatusRequest(id);
       case STATUS_REPLY ->
           new StatusReply(

@@ -161,7 +161,7 @@ public final class ControlPlane {
     losses = new ChunkLoss(parts, plans, orphans, toNode);
     survivors = new SurvivorMerge(parts, losses, toNode);
     partial = new PartialChunks(parts, losses);
-    logGrants = new LogGrants(volumes, store);
+    logGrants = new LogGrants(volumes, nodes, store);
     operator =
         new Operator(
             parts, plans, mover, planner, views, snapshots, orders, deletion, losses, survivors,

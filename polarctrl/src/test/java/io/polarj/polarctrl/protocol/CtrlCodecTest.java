@@ -42,7 +42,7 @@ final class CtrlCodecTest {
         new StatusRequest(14),
         new ReadLogGrant(15, "db"),
         new ReplaceLogGrant(16, "db", 3, "", "g".repeat(3000)),
-        new LogGrantReply(17, "grant", true),
+        new LogGrantReply(17, "grant", true, List.of(101, 102)),
         new StatusReply(
             15,
             1,

@@ -232,12 +232,12 @@ final class ControlPlaneTest {
     ask(new ReplaceLogGrant(1, "db", deposed, "", "stale"));
     refused(CtrlStatus.STALE_EPOCH);
     ask(new ReplaceLogGrant(2, "db", epoch, "", "first"));
-    assertThat(onlyReply()).isEqualTo(new LogGrantReply(2, "first", true));
+    assertThat(onlyReply()).isEqualTo(new LogGrantReply(2, "first", true, List.of()));
     ask(new ReplaceLogGrant(2, "db", epoch, "", "first"));
-    assertThat(onlyReply()).isEqualTo(new LogGrantReply(2, "first", false));
+    assertThat(onlyReply()).isEqualTo(new LogGrantReply(2, "first", false, List.of()));
     restart();
     ask(new ReadLogGrant(3, "db"));
-    assertThat(onlyReply()).isEqualTo(new LogGrantReply(3, "first", false));
+    assertThat(onlyReply()).isEqualTo(new LogGrantReply(3, "first", false, List.of()));
   }
 
   private static ChunkReport leaderUnder(long volume, long epoch) {

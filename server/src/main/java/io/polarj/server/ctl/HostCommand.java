@@ -1,5 +1,6 @@
 package io.polarj.server.ctl;
 
+import io.polarj.server.role.CtrlLogDirectory;
 import io.polarj.polarctrl.client.BlockingPolarCtrl;
 import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.store.NodeAdmin;
@@ -124,9 +125,18 @@ public final class HostCommand {
         StorageAdmin storage = new StorageAdmin(data.path())) {
       Settings settings = Settings.read(data.path());
       requireSpareHosts(host, storage.nodes(), settings.copies());
+      if (cluster.usesLog() && !remainingLogMembers(host, topology).isEmpty()) {
+        requireSpareHostInZone(host, cluster, storage.nodes());
+      }
       removeNode(host.node(), topology, settings.get(Keys.DRAIN_TIMEOUT));
       disksOf(host, storage).forEach(disk -> storage.decommission(disk.node()));
-      waitFor(() -> remainingReplicas(host, storage), 1, seconds);
+      waitFor(
+          () -> {
+            String problem = remainingReplicas(host, storage);
+            return problem.isEmpty() && cluster.usesLog() ? remainingLogMembers(host, topology) : problem;
+          },
+          1,
+          seconds);
       leaveStore(name, storage);
       System.out.printf("%s is drained; stop it, and remove it from the topology%n", name);
     }
@@ -156,6 +166,34 @@ public final class HostCommand {
     }
   }
 
+  /** The volume's writer moves them, once it sees that the host's disks are decommissioned. */
+  private static String remainingLogMembers(Host host, TopologyConnection topology) {
+    try {
+      int left = new CtrlLogDirectory(topology.polarCtrl(), 0).membersOn(host.address()).size();
+      return left == 0
+          ? ""
+          : "%d log nodes or page servers are still on %s; see `polarj status`".formatted(left, host.name());
+    } catch (IOException e) {
+      return "PolarCtrl does not answer: " + e.getMessage();
+    }
+  }
+
+  private static void requireSpareHostInZone(Host host, ClusterIdentity cluster, List<NodeView> nodes) {
+    boolean found =
+        cluster.hosts().all().stream()
+            .filter(other -> !other.equals(host) && other.zone().equals(host.zone()))
+            .anyMatch(other -> nodes.stream().anyMatch(node -> other.ownsChunkServer(node.node()) && inService(node)));
+    if (!found) {
+      throw new StartException(
+          "the log members of %s need another storage host in zone %s; add one first"
+              .formatted(host.name(), host.zone()));
+    }
+  }
+
+  private static boolean inService(NodeView node) {
+    return node.state() == NodeState.UP && node.admin().equals(NodeAdmin.IN_SERVICE.name());
+  }
+
   private static List<NodeView> disksOf(Host host, StorageAdmin storage) {
     return storage.nodes().stream().filter(node -> host.ownsChunkServer(node.node())).toList();
   }
@@ -163,8 +201,7 @@ public final class HostCommand {
   private static void requireSpareHosts(Host host, List<NodeView> nodes, int copies) {
     long others =
         nodes.stream()
-            .filter(node -> !host.ownsChunkServer(node.node()) && node.state() == NodeState.UP)
-            .filter(node -> node.admin().equals(NodeAdmin.IN_SERVICE.name()))
+            .filter(node -> !host.ownsChunkServer(node.node()) && inService(node))
             .map(NodeView::failureDomain)
             .distinct()
             .count();

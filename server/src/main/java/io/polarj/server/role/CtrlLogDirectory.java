@@ -1,5 +1,10 @@
 package io.polarj.server.role;
 
+import io.polarj.polarctrl.protocol.StatusReply;
+import io.polarj.engine.logservice.Evacuation;
+import java.util.stream.Stream;
+import java.util.HashSet;
+import java.util.Set;
 import io.polarj.engine.logservice.LogDirectory;
 import io.polarj.engine.logservice.LogServiceSettings;
 import io.polarj.logstore.protocol.Grant;
@@ -26,7 +31,7 @@ import java.util.Optional;
  *
  * @param volumeEpoch the caller's epoch on the volume, or 0 if it only reads
  */
-record CtrlLogDirectory(PolarCtrlClient client, long volumeEpoch) implements LogDirectory {
+public record CtrlLogDirectory(PolarCtrlClient client, long volumeEpoch) implements LogDirectory {
   static LogServiceSettings settings(ClusterIdentity cluster, Settings settings) {
     return new LogServiceSettings(cluster.hosts().self().zone(), settings.get(Keys.LOG_NODE_LOSS));
   }
@@ -62,10 +67,46 @@ record CtrlLogDirectory(PolarCtrlClient client, long volumeEpoch) implements Log
 
   @Override
   public Spares spares() throws IOException {
-    List<ServiceStatus> services = new BlockingPolarCtrl(client).status().services();
-    return new Spares(
-        members(services, ServiceKind.LOG_NODE, ServiceInfo.SPARE),
-        members(services, ServiceKind.PAGE_SERVER, ServiceInfo.SPARE));
+    return survey(drainingNodes()).spares();
+  }
+
+  @Override
+  public Optional<Evacuation> evacuation() throws IOException {
+    List<Integer> draining = drainingNodes();
+    return draining.isEmpty() ? Optional.empty() : Optional.of(survey(draining));
+  }
+
+  private List<Integer> drainingNodes() throws IOException {
+    return new BlockingPolarCtrl(client).logGrant(ClusterIdentity.VOLUME).drainingNodes();
+  }
+
+  /** A host is being drained if all its ChunkServers are decommissioned. */
+  private Evacuation survey(List<Integer> drainingNodes) throws IOException {
+    StatusReply status = new BlockingPolarCtrl(client).status();
+    Set<String> hosts = new HashSet<>();
+    status.nodes().forEach(node -> hosts.add(node.address().host()));
+    status.nodes().stream()
+        .filter(node -> !drainingNodes.contains(node.node()))
+        .forEach(node -> hosts.remove(node.address().host()));
+    List<ServiceStatus> all = status.services();
+    List<ServiceStatus> staying =
+        all.stream().filter(other -> !hosts.contains(other.service().address().host())).toList();
+    return new Evacuation(
+        hosts,
+        new Spares(
+            members(staying, ServiceKind.LOG_NODE, ServiceInfo.SPARE),
+            members(staying, ServiceKind.PAGE_SERVER, ServiceInfo.SPARE)),
+        Stream.of(ServiceKind.LOG_NODE, ServiceKind.PAGE_SERVER)
+            .flatMap(kind -> members(all, kind, ServiceInfo.SERVING).stream())
+            .toList());
+  }
+
+  /** The log nodes and page servers that the log needs on the host with this address. */
+  public List<Member> membersOn(String host) throws IOException {
+    return grant().stream()
+        .flatMap(grant -> Stream.concat(grant.allNodes().stream(), grant.layout().pageServers().stream()))
+        .filter(member -> member.address().host().equals(host))
+        .toList();
   }
 
   @Override

@@ -1,5 +1,9 @@
 package io.polarj.polarctrl.state.volume;
 
+import io.polarj.polarctrl.store.NodeAdmin;
+import io.polarj.polarctrl.state.node.NodeTable;
+import java.util.ArrayList;
+import java.util.List;
 import io.polarj.polarctrl.protocol.CtrlReply;
 import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.polarctrl.protocol.LogGrantReply;
@@ -14,13 +18,15 @@ import java.util.Map;
  */
 public final class LogGrants {
   private final VolumeTable volumes;
+  private final NodeTable nodes;
   private final CtrlStore store;
 
   /** Null before the first use, and after a save whose outcome is unknown. */
   private Map<String, String> known;
 
-  public LogGrants(VolumeTable volumes, CtrlStore store) {
+  public LogGrants(VolumeTable volumes, NodeTable nodes, CtrlStore store) {
     this.volumes = volumes;
+    this.nodes = nodes;
     this.store = store;
   }
 
@@ -33,7 +39,7 @@ public final class LogGrants {
   }
 
   public CtrlReply read(ReadLogGrant request) {
-    return new LogGrantReply(request.requestId(), of(request.volume()), false);
+    return new LogGrantReply(request.requestId(), of(request.volume()), false, drainingNodes());
   }
 
   public CtrlReply replace(ReplaceLogGrant request) {
@@ -49,6 +55,16 @@ public final class LogGrants {
       known = null;
       store.saveLogGrant(request.volume(), request.next());
     }
-    return new LogGrantReply(request.requestId(), of(request.volume()), expected);
+    return new LogGrantReply(request.requestId(), of(request.volume()), expected, drainingNodes());
+  }
+
+  private List<Integer> drainingNodes() {
+    List<Integer> draining = new ArrayList<>();
+    for (NodeTable.Node node : nodes.all()) {
+      if (node.stored().admin() == NodeAdmin.DRAINING) {
+        draining.add(node.number());
+      }
+    }
+    return draining;
   }
 }
