@@ -1,5 +1,8 @@
 package io.polarj.server;
 
+import io.polarj.server.admin.CtlClient;
+import java.util.HashSet;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -34,6 +37,35 @@ class LogModeClusterTest {
   @Test
   void aBackupAndItsArchiveAreRestoredIntoLogMode() throws Exception {
     BackupClusterTest.restoreBeforeDrop(root, root.resolve("target").toString(), LOG_MODE);
+  }
+
+  @Test
+  void theProxyAndTheMonitoringWork() throws Exception {
+    Path data = root.resolve("data");
+    try (ProxiedCluster cluster = new ProxiedCluster(data, 1, false, LOG_MODE + "drain.timeout = 5m\n");
+        SqlSession session = cluster.open("mysql", "");
+        CtlClient admin = CtlClient.local(data)) {
+      String primary = session.run("/* FORCE_PRIMARY */ SELECT @@server_id");
+      session.run("CREATE TABLE x (id INT PRIMARY KEY) ENGINE = XENGINE");
+      Set<String> readers = new HashSet<>();
+      for (int id = 1; id <= 20; id++) {
+        session.run("INSERT INTO x VALUES (" + id + ")", id == 10 ? "OPTIMIZE TABLE x" : "DO 0");
+        String[] read = session.run("SELECT CONCAT(COUNT(*), ' ', @@server_id) FROM x").split(" ", -1);
+        assertThat(read[0]).isEqualTo(String.valueOf(id));
+        readers.add(read[1]);
+      }
+      assertThat(readers).anyMatch(reader -> !reader.equals(primary));
+      try (ProxiedLoad load = new ProxiedLoad(cluster)) {
+        load.awaitProgress();
+        cluster.tool("switchover").done();
+        load.awaitProgress();
+      }
+      assertThat(cluster.tool("host", "wait").done().out()).contains("healthy");
+      assertThat(admin.text("/metrics").lines())
+          .anyMatch(line -> line.startsWith("polarj_log_node_used_ratio{member=\"lognode-6\""))
+          .filteredOn(line -> line.matches("polarj_log_member_serving.* 1.0"))
+          .hasSize(9);
+    }
   }
 
   @Test
@@ -84,17 +116,32 @@ class LogModeClusterTest {
 
     Path restored = configure("restored", "");
     tool(restored, "restore", "--from", target).done();
+    String defaultTarget = root.resolve("default-target").toString();
     try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(restored)) {
       assertThat(onPort(cluster.port(), CHECKSUM)).isEqualTo(rows);
+      tool(restored, "backup", "create", "--to", defaultTarget).done();
     }
+    assertRestoresIntoLogMode(defaultTarget, rows);
     Directories.delete(data.resolve("polarctrl"));
     tool(data, "ctl", "recover", "--yes").done();
-    try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(data)) {
+    Files.writeString(data.resolve("lognode-6/member"), "damaged");
+    try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(data);
+        CtlClient admin = CtlClient.local(data)) {
       assertThat(onPort(cluster.port(), CHECKSUM)).startsWith("1025 ");
+      await().atMost(LIMIT).until(() -> admin.text("/v1/history").contains("lognode-6 does not serve"));
+      await().atMost(LIMIT).until(() -> tool(data, "host", "wait", "--timeout", "0").err().contains("of the 9 log nodes"));
     }
     Files.writeString(data.resolve(Settings.FILE), Tool.SMALL);
     assertThatThrownBy(() -> EmbeddedPolarJ.start(data))
         .hasMessageContaining("the cluster has storage.mode = log");
+  }
+
+  private void assertRestoresIntoLogMode(String target, String rows) throws Exception {
+    Path data = configure("back-in-log-mode", LOG_MODE);
+    tool(data, "restore", "--from", target).done();
+    try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(data)) {
+      assertThat(onPort(cluster.port(), CHECKSUM)).isEqualTo(rows);
+    }
   }
 
   private void assertStandbyFollows(EmbeddedPolarJ source, SqlSession sql) throws Exception {
