@@ -1,8 +1,5 @@
 package io.polarj.server;
 
-import io.polarj.server.admin.CtlClient;
-import java.util.HashSet;
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -10,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.polarj.platform.disk.Directories;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.net.Address;
+import io.polarj.server.admin.CtlClient;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.config.Settings;
@@ -20,8 +18,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,7 +42,8 @@ class LogModeClusterTest {
   @Test
   void theProxyAndTheMonitoringWork() throws Exception {
     Path data = root.resolve("data");
-    try (ProxiedCluster cluster = new ProxiedCluster(data, 1, false, LOG_MODE + "drain.timeout = 5m\n");
+    try (ProxiedCluster cluster =
+            new ProxiedCluster(data, 1, false, LOG_MODE + "drain.timeout = 5m\n");
         SqlSession session = cluster.open("mysql", "");
         CtlClient admin = CtlClient.local(data)) {
       String primary = session.run("/* FORCE_PRIMARY */ SELECT @@server_id");
@@ -50,7 +51,8 @@ class LogModeClusterTest {
       Set<String> readers = new HashSet<>();
       for (int id = 1; id <= 20; id++) {
         session.run("INSERT INTO x VALUES (" + id + ")", id == 10 ? "OPTIMIZE TABLE x" : "DO 0");
-        String[] read = session.run("SELECT CONCAT(COUNT(*), ' ', @@server_id) FROM x").split(" ", -1);
+        String[] read =
+            session.run("SELECT CONCAT(COUNT(*), ' ', @@server_id) FROM x").split(" ", -1);
         assertThat(read[0]).isEqualTo(String.valueOf(id));
         readers.add(read[1]);
       }
@@ -128,8 +130,13 @@ class LogModeClusterTest {
     try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(data);
         CtlClient admin = CtlClient.local(data)) {
       assertThat(onPort(cluster.port(), CHECKSUM)).startsWith("1025 ");
-      await().atMost(LIMIT).until(() -> admin.text("/v1/history").contains("lognode-6 does not serve"));
-      await().atMost(LIMIT).until(() -> tool(data, "host", "wait", "--timeout", "0").err().contains("of the 9 log nodes"));
+      await()
+          .atMost(LIMIT)
+          .until(() -> admin.text("/v1/history").contains("lognode-6 does not serve"));
+      await()
+          .atMost(LIMIT)
+          .until(() ->
+              tool(data, "host", "wait", "--timeout", "0").err().contains("of the 9 log nodes"));
     }
     Files.writeString(data.resolve(Settings.FILE), Tool.SMALL);
     assertThatThrownBy(() -> EmbeddedPolarJ.start(data))

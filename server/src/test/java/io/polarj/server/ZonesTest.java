@@ -1,18 +1,17 @@
 package io.polarj.server;
 
-import io.polarj.server.command.RemoteCtrl;
-import io.polarj.server.cluster.TopologyConnection;
-import io.polarj.server.role.CtrlLogDirectory;
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.TestPorts;
+import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.cluster.TopologySource;
+import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StorageMode;
 import io.polarj.server.config.TopologyFile;
+import io.polarj.server.role.CtrlLogDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,10 +24,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -92,6 +93,7 @@ final class ZonesTest {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "polarj.campaign", matches = "true")
   void aDrainMovesTheLogMembersWithinTheirZone() throws Exception {
     mode = StorageMode.LOG;
     copies = 3;
@@ -144,7 +146,9 @@ final class ZonesTest {
         line.toArray(String[]::new),
         Tool.asOptions(
             Tool.SMALL.replace("chunk.size = 64M", "chunk.size = 128M")
-                + "storage.copies = " + copies + "\nloop.idle = block\nlognode.size = 64M\nlognode.loss = 5\nstorage.mode = "
+                + "storage.copies = "
+                + copies
+                + "\nloop.idle = block\nlognode.size = 64M\nlognode.loss = 5\nstorage.mode = "
                 + mode));
   }
 

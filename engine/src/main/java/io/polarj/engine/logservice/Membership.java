@@ -1,11 +1,11 @@
 package io.polarj.engine.logservice;
 
-import io.polarj.logstore.protocol.Ticker;
 import io.polarj.logstore.control.Directory;
 import io.polarj.logstore.control.Supervisor;
 import io.polarj.logstore.protocol.Grant;
 import io.polarj.logstore.protocol.Layout;
 import io.polarj.logstore.protocol.Member;
+import io.polarj.logstore.protocol.Ticker;
 import io.polarj.logstore.writer.QuorumWriter;
 import java.io.IOException;
 import java.util.HashMap;
@@ -77,7 +77,8 @@ final class Membership implements Directory, AutoCloseable {
             .directory
             .evacuation()
             .flatMap(evacuation -> evacuation.next(before))
-            .ifPresent(next -> connection.loop.execute(() -> update(before, before.withLayout(next))));
+            .ifPresent(
+                next -> connection.loop.execute(() -> update(before, before.withLayout(next))));
       } finally {
         connection.loop.execute(() -> evacuating = false);
       }

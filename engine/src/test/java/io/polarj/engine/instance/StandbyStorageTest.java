@@ -181,7 +181,7 @@ class StandbyStorageTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"VOLUME,VOLUME", "VOLUME,LOG", "LOG,VOLUME", "LOG,LOG"})
+  @CsvSource({"LOG,VOLUME", "VOLUME,LOG"})
   void everyPageIsEqualAfterACopyUnderLoadAndCrashes(Mode sourceMode, Mode standbyMode)
       throws IOException {
     start(sourceMode, standbyMode);

@@ -16,11 +16,18 @@ import org.junit.jupiter.api.Test;
 /** Each host is named after its zone. Host {@code a1} is drained, and {@code a2} has spares. */
 class EvacuationTest {
   private final List<Member> nodes =
-      List.of(member(1, "a1"), member(2, "a2"), member(3, "b"), member(4, "b"), member(5, "c"), member(6, "c"));
+      List.of(
+          member(1, "a1"),
+          member(2, "a2"),
+          member(3, "b"),
+          member(4, "b"),
+          member(5, "c"),
+          member(6, "c"));
   private final List<Member> servers = List.of(member(7, "a1"), member(8, "b"), member(9, "c"));
   private final Member spareNode = member(10, "a2");
   private final Member spareServer = member(11, "a2");
-  private final List<Member> serving = new ArrayList<>(Stream.concat(nodes.stream(), servers.stream()).toList());
+  private final List<Member> serving =
+      new ArrayList<>(Stream.concat(nodes.stream(), servers.stream()).toList());
   private Grant grant = Grant.initial(0, new Layout(nodes, servers, List.of()));
 
   private static Member member(int id, String host) {

@@ -1,9 +1,9 @@
 package io.polarj.engine.storage;
 
-import io.polarj.engine.logservice.Evacuation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.engine.fault.FaultyFileSystem;
+import io.polarj.engine.logservice.Evacuation;
 import io.polarj.engine.logservice.FilePageStore;
 import io.polarj.engine.logservice.LogDirectory;
 import io.polarj.engine.logservice.LogServiceSettings;

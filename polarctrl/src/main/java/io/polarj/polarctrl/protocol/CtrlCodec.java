@@ -208,7 +208,9 @@ public final class CtrlCodec implements MessageCodec {
       case READ_LOG_GRANT -> new ReadLogGrant(id, text(in));
       case REPLACE_LOG_GRANT ->
           new ReplaceLogGrant(id, text(in), in.getLong(), in.getString(), in.getString());
-      case LOG_GRANT_REPLY -> new LogGrantReply(id, in.getString(), in.getBoolean(), list(in, Integer.BYTES, MessageReader::getInt));
+      case LOG_GRANT_REPLY ->
+          new LogGrantReply(
+              id, in.getString(), in.getBoolean(), list(in, Integer.BYTES, MessageReader::getInt));
       case STATUS_REQUEST -> new StatusRequest(id);
       case STATUS_REPLY ->
           new StatusReply(

@@ -8,4 +8,6 @@ import java.util.List;
  * @param replaced whether this request has stored it. A repeated request has not.
  * @param drainingNodes the ChunkServers that an operator has decommissioned
  */
-public record LogGrantReply(long requestId, String grant, boolean replaced, List<Integer> drainingNodes) implements CtrlReply {}
+public record LogGrantReply(
+    long requestId, String grant, boolean replaced, List<Integer> drainingNodes)
+    implements CtrlReply {}

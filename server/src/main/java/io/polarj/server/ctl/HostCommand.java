@@ -1,6 +1,5 @@
 package io.polarj.server.ctl;
 
-import io.polarj.server.role.CtrlLogDirectory;
 import io.polarj.polarctrl.client.BlockingPolarCtrl;
 import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.store.NodeAdmin;
@@ -21,6 +20,7 @@ import io.polarj.server.config.Keys;
 import io.polarj.server.config.LogMemberSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.role.CtrlLogDirectory;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -133,7 +133,9 @@ public final class HostCommand {
       waitFor(
           () -> {
             String problem = remainingReplicas(host, storage);
-            return problem.isEmpty() && cluster.usesLog() ? remainingLogMembers(host, topology) : problem;
+            return problem.isEmpty() && cluster.usesLog()
+                ? remainingLogMembers(host, topology)
+                : problem;
           },
           1,
           seconds);
@@ -172,17 +174,21 @@ public final class HostCommand {
       int left = new CtrlLogDirectory(topology.polarCtrl(), 0).membersOn(host.address()).size();
       return left == 0
           ? ""
-          : "%d log nodes or page servers are still on %s; see `polarj status`".formatted(left, host.name());
+          : "%d log nodes or page servers are still on %s; see `polarj status`"
+              .formatted(left, host.name());
     } catch (IOException e) {
       return "PolarCtrl does not answer: " + e.getMessage();
     }
   }
 
-  private static void requireSpareHostInZone(Host host, ClusterIdentity cluster, List<NodeView> nodes) {
+  private static void requireSpareHostInZone(
+      Host host, ClusterIdentity cluster, List<NodeView> nodes) {
     boolean found =
         cluster.hosts().all().stream()
             .filter(other -> !other.equals(host) && other.zone().equals(host.zone()))
-            .anyMatch(other -> nodes.stream().anyMatch(node -> other.ownsChunkServer(node.node()) && inService(node)));
+            .anyMatch(other ->
+                nodes.stream()
+                    .anyMatch(node -> other.ownsChunkServer(node.node()) && inService(node)));
     if (!found) {
       throw new StartException(
           "the log members of %s need another storage host in zone %s; add one first"

@@ -1,10 +1,6 @@
 package io.polarj.server.role;
 
-import io.polarj.polarctrl.protocol.StatusReply;
 import io.polarj.engine.logservice.Evacuation;
-import java.util.stream.Stream;
-import java.util.HashSet;
-import java.util.Set;
 import io.polarj.engine.logservice.LogDirectory;
 import io.polarj.engine.logservice.LogServiceSettings;
 import io.polarj.logstore.protocol.Grant;
@@ -17,14 +13,18 @@ import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.polarctrl.protocol.ServiceStatus;
+import io.polarj.polarctrl.protocol.StatusReply;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The cluster's log as PolarCtrl knows it: the stored grant, and the members that report to it.
@@ -104,7 +104,8 @@ public record CtrlLogDirectory(PolarCtrlClient client, long volumeEpoch) impleme
   /** The log nodes and page servers that the log needs on the host with this address. */
   public List<Member> membersOn(String host) throws IOException {
     return grant().stream()
-        .flatMap(grant -> Stream.concat(grant.allNodes().stream(), grant.layout().pageServers().stream()))
+        .flatMap(grant ->
+            Stream.concat(grant.allNodes().stream(), grant.layout().pageServers().stream()))
         .filter(member -> member.address().host().equals(host))
         .toList();
   }

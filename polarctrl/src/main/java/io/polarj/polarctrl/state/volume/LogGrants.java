@@ -1,16 +1,16 @@
 package io.polarj.polarctrl.state.volume;
 
-import io.polarj.polarctrl.store.NodeAdmin;
-import io.polarj.polarctrl.state.node.NodeTable;
-import java.util.ArrayList;
-import java.util.List;
 import io.polarj.polarctrl.protocol.CtrlReply;
 import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.polarctrl.protocol.LogGrantReply;
 import io.polarj.polarctrl.protocol.ReadLogGrant;
 import io.polarj.polarctrl.protocol.Refusal;
 import io.polarj.polarctrl.protocol.ReplaceLogGrant;
+import io.polarj.polarctrl.state.node.NodeTable;
 import io.polarj.polarctrl.store.CtrlStore;
+import io.polarj.polarctrl.store.NodeAdmin;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /**
