@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two embedded clusters, driven through their SQL ports and the command line. */
@@ -73,6 +74,10 @@ class StandbyClusterTest {
               .map(site ->
                   new StandbySetup(new Address("127.0.0.1", site.port), false, progress::add));
       cluster = new ClusterStart(data, readers, port, false, standby).run(progress::add);
+    }
+
+    String url() {
+      return "jdbc:mariadb://127.0.0.1:" + port + "/?user=root&password=" + PASSWORD;
     }
 
     SqlSession throughProxy() throws SQLException {
@@ -349,6 +354,49 @@ class StandbyClusterTest {
       assertFollows(east, west, 3);
       east.close();
       assertThat(east.tool("check").done().out()).contains("all is well");
+    }
+  }
+
+  /** The database is larger than a ring. The writers know the addresses of both sites. */
+  @Test
+  @EnabledIfSystemProperty(named = "polarj.campaign", matches = "true")
+  void aStandbyInLogModeLosesNoCommitUnderLoad(
+      @TempDir Path first, @TempDir Path second, @TempDir Path backups) throws Exception {
+    try (Site east = new Site(first);
+        Site west = new Site(second, StorageMode.LOG)) {
+      east.configure("");
+      east.up(0, null);
+      execute(east.port, "CREATE DATABASE app", "CREATE TABLE app.big (id SERIAL, v LONGBLOB)");
+      for (int i = 0; i < 20; i++) {
+        execute(east.port, "INSERT INTO app.big (v) VALUES (REPEAT(UUID(), 100000))");
+      }
+      west.port = TestPorts.freeBase();
+      TransferLoad load = new TransferLoad(List.of(east.url(), west.url()));
+      try {
+        load.awaitEveryWriter();
+        west.configure("standby.sync = on");
+        west.up(1, east);
+        east.awaitStatus("streaming, synchronous");
+        west.tool("switchover").done();
+        load.awaitEveryWriter();
+        west.tool("backup", "create", "--to", backups.toString()).done();
+        assertThat(west.tool("check").done().out()).contains("all is well");
+        for (Site standby : List.of(west, east)) {
+          standby.tool("standby", "switchover").done();
+          load.awaitEveryWriter();
+        }
+        east.awaitStatus("streaming, synchronous");
+      } finally {
+        load.stop();
+      }
+      west.close();
+      west.up(1, null);
+      east.close();
+      west.tool("standby", "promote").done();
+      try (SqlSession sql = SqlSession.open(west.url())) {
+        assertThat(load.verify(sql)).isPositive();
+        assertThat(sql.run("SELECT SUM(LENGTH(v)) FROM app.big")).isEqualTo("72000000");
+      }
     }
   }
 
