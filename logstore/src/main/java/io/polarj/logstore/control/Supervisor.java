@@ -179,10 +179,12 @@ public final class Supervisor implements AutoCloseable {
     return now() - byMemberId.get(member.id()).heardNanos < silentNanos;
   }
 
+  /** A server that is behind may have the only intact copy of a page that its peers have lost. */
   private boolean canSeed(Member server) {
     Health health = byMemberId.get(server.id());
     return answers(server)
         && health.server.storedLsn() != PageMessage.NO_LSN
+        && !health.server.damaged()
         && now() - health.usefulNanos < silentNanos;
   }
 

@@ -158,7 +158,8 @@ public final class PageServer implements MessageHandler, AutoCloseable {
         isSeeded() ? pending.storedLsn() : PageMessage.NO_LSN,
         isSeeded() ? pending.appliedLsn() : PageMessage.NO_LSN,
         seeder.copiedPages(),
-        pages.isOutOfSpace());
+        pages.isOutOfSpace(),
+        !builder.damagedPageIds().isEmpty());
   }
 
   /** The memory that unstored redo takes. */

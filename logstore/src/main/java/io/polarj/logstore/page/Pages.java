@@ -81,7 +81,7 @@ final class Pages {
       }
       if (refused.isEmpty()) {
         loop.reached(LogProbe.PAGE_SERVER_OUT_OF_SPACE);
-        LOG.error("A page server stores nothing until its disk has space: {}", error.getMessage());
+        LOG.warn("A page server stores nothing until its disk has space: {}", error.getMessage());
       }
       refused.add(new Change(request, done));
     });

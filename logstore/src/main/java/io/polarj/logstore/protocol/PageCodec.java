@@ -74,7 +74,8 @@ public final class PageCodec implements MessageCodec {
             .putLong(m.storedLsn())
             .putLong(m.appliedLsn())
             .putLong(m.seededPages())
-            .putBoolean(m.outOfSpace());
+            .putBoolean(m.outOfSpace())
+            .putBoolean(m.damaged());
         yield SERVER_STATUS;
       }
     };
@@ -98,7 +99,13 @@ public final class PageCodec implements MessageCodec {
               Wire.getList(in, from -> new Image(from.getLong(), from.getBytes())));
       case INQUIRE_SERVER -> new InquireServer(in.getLong());
       case SERVER_STATUS ->
-          new ServerStatus(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getBoolean());
+          new ServerStatus(
+              in.getLong(),
+              in.getLong(),
+              in.getLong(),
+              in.getLong(),
+              in.getBoolean(),
+              in.getBoolean());
       default -> throw new MalformedMessageException("unknown page message type " + typeId);
     };
   }

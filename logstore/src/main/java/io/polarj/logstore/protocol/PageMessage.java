@@ -68,8 +68,16 @@ public sealed interface PageMessage extends Message {
   /** Asks for a {@link ServerStatus}. */
   record InquireServer(long serverId) implements Request {}
 
-  /** Both LSNs are NO_LSN until the server is seeded. {@code seededPages} shows that progress. */
+  /**
+   * Both LSNs are NO_LSN until the server is seeded. {@code seededPages} shows that progress.
+   * {@code damaged} if it knows of a page that it has yet to repair.
+   */
   record ServerStatus(
-      long serverId, long storedLsn, long appliedLsn, long seededPages, boolean outOfSpace)
+      long serverId,
+      long storedLsn,
+      long appliedLsn,
+      long seededPages,
+      boolean outOfSpace,
+      boolean damaged)
       implements PageMessage {}
 }

@@ -64,7 +64,7 @@ class CodecTest {
         new CopyPages(1, 2, 3, 4, 5),
         new Copied(1, 2, 3, List.of(new Image(4, new byte[] {5}))),
         new InquireServer(1),
-        new ServerStatus(1, 2, 3, 4, true));
+        new ServerStatus(1, 2, 3, 4, true, false));
   }
 
   @Test

@@ -207,6 +207,29 @@ class PageServerTest {
   }
 
   @Test
+  void aStuckServerStaysWhileItsPeersHaveADamagedPage() {
+    runUntil(() -> world.oracle.pageIds().contains(1L));
+    world.directory.crash(false);
+    SimPageServer stuck = world.pageServers().getFirst();
+    List<SimPageServer> peers = world.pageServers().subList(1, 3);
+    world
+        .logNodes()
+        .forEach(node -> world.fabric.block(node.member.address(), stuck.member.address()));
+    runUntil(() -> peers.getFirst().status().storedLsn() > stuck.status().appliedLsn());
+    world.writing = false;
+    world.runFor(2000 * World.MILLIS);
+    peers.forEach(peer -> peer.store.damage(1));
+    assertThat(read(client(peers.stream().map(peer -> peer.member).toList()), 1))
+        .isEqualTo(Outcome.UNAVAILABLE);
+
+    world.directory.start();
+    world.runFor(5 * world.lossNanos);
+    assertThat(world.directory.refusedUpdates).isZero();
+    world.fabric.unblockAll();
+    runUntil(() -> world.pageServers().stream().allMatch(SimPageServer::isWholeCopy));
+  }
+
+  @Test
   void writesContinueWithoutAZoneAndItsMembersAreRebuiltWhenItReturns() {
     runUntil(() -> world.oracle.durableBatches() > 5);
     world.directory.zonesWithoutSpares.add("a");

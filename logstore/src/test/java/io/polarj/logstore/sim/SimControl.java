@@ -20,6 +20,7 @@ final class SimControl extends SimProcess implements Directory {
   private final Map<Member, Member> spares = new HashMap<>();
   private Grant grant;
   boolean hasSpareLogNodes = true;
+  int refusedUpdates;
   final Set<String> zonesWithoutSpares = new HashSet<>();
 
   SimControl(World world, Member member, Layout layout) {
@@ -57,6 +58,7 @@ final class SimControl extends SimProcess implements Directory {
           boolean keepsPages =
               next.layout().pageServers().stream()
                   .anyMatch(server -> ((SimPageServer) world.process(server)).isWholeCopy());
+          refusedUpdates += keepsPages ? 0 : 1;
           if (grant.equals(expected) && keepsPages) {
             grant = next;
             // Removed members keep running for a while, and stale writers may still reach them.

@@ -54,16 +54,19 @@ final class SimPageStore implements PageStore {
 
   void damageSomePage() {
     if (!current.isEmpty()) {
-      long pageId = List.copyOf(current.keySet()).get(random.nextInt(current.size()));
-      byte[] page = current.get(pageId).clone();
-      if (random.chance(0.3)) {
-        Arrays.fill(page, (byte) 0);
-      } else {
-        page[random.nextInt(page.length)]++;
-      }
-      current.put(pageId, page);
-      durable.put(pageId, page);
+      damage(List.copyOf(current.keySet()).get(random.nextInt(current.size())));
     }
+  }
+
+  void damage(long pageId) {
+    byte[] page = current.get(pageId).clone();
+    if (random.chance(0.3)) {
+      Arrays.fill(page, (byte) 0);
+    } else {
+      page[random.nextInt(page.length)]++;
+    }
+    current.put(pageId, page);
+    durable.put(pageId, page);
   }
 
   /** The pages that are damaged now, or could be after a crash. */
