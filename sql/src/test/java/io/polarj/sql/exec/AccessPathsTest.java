@@ -263,16 +263,18 @@ class AccessPathsTest {
         "SELECT state, score FROM ticket WHERE state BETWEEN 2 AND %d AND score < 3"
             + " ORDER BY score DESC, id LIMIT 4";
     String either = "SELECT note FROM ticket WHERE id = 7 OR note BETWEEN 9 AND %d";
-    String nested =
-        "SELECT note FROM ticket WHERE opened > '%s' AND id IN (SELECT q.id FROM ticket q"
-            + " WHERE q.team = 7 OR q.note BETWEEN 9 AND %d)";
+    // Only the plan without the second branch assumes something about the first.
+    String both =
+        "SELECT note FROM ticket WHERE team BETWEEN 7 AND %d OR note BETWEEN 9 AND %d"
+            + " ORDER BY id LIMIT 4";
     for (int round = 0; round < 2; round++) {
       examinedBy(ordered.formatted(2));
       examinedBy(ordered.formatted(3));
       assertThat(examinedBy(either.formatted(5))).isEqualTo(1);
       assertThat(examinedBy(either.formatted(10))).isEqualTo(ROWS);
-      examinedBy(nested.formatted("2020-04-14", 5));
-      examinedBy(nested.formatted("2000-01-01", 10));
+      examinedBy(both.formatted(7, 10));
+      assertThat(examinedBy(both.formatted(7, 5))).isEqualTo(4);
+      examinedBy(both.formatted(8, 5));
     }
   }
 
