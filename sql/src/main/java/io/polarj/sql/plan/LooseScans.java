@@ -97,8 +97,7 @@ final class LooseScans {
     AccessPath path = paths.path(ranges, plain, goal);
     double groups = sizes.groups(ranges, plain);
     boolean filtersGroups = filtersGroups(path, ranges);
-    // Without MIN, MAX and conditions within the group, the entry that finds it is the only one
-    // read.
+    // Without MIN, MAX and conditions within a group, the entry that finds it is enough.
     boolean probeSuffices =
         !lowest
             && !highest

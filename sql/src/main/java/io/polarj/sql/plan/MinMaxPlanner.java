@@ -146,8 +146,7 @@ final class MinMaxPlanner {
 
   /**
    * Without GROUP BY, each aggregate can read its own rows: the first matching one of an index or,
-   * if {@code skips} is set, those of a loose scan. The rows of the others do not change its
-   * result.
+   * if {@code skips} is set, those of a loose scan. Further rows do not change its result.
    */
   private Planned separateScans(boolean skips) {
     List<AggregateCall> calls = aggregate.getAggCallList();

@@ -153,15 +153,15 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
     if (value == null || (value instanceof Long number && holdsAsIs(number))) {
       return value;
     }
+    if (column.kind() == TypeKind.SET && value instanceof String text) {
+      String members = MemberMatch.of(value, column).value();
+      return CollationOrder.equal(column.collation(), members, text) ? members : null;
+    }
     if (enumerated()) {
       return allValues().stream()
           .filter(name -> compare(name, value) == 0)
           .findFirst()
           .orElse(null);
-    }
-    if (column.kind() == TypeKind.SET) {
-      String members = MemberMatch.of(value, column).value();
-      return CollationOrder.equal(column.collation(), members, (String) value) ? members : null;
     }
     if (comparison.domain() == ComparisonType.Domain.STRING) {
       return value;
