@@ -297,6 +297,14 @@ public final class BufferPool implements AutoCloseable {
   }
 
   /**
+   * Loads those of the pages that are not cached and can be read, on the calling thread. A page may
+   * be free, if no thread can allocate it meanwhile.
+   */
+  public void loadAll(long[] pageIds) {
+    readAhead.loadNow(pageIds);
+  }
+
+  /**
    * The cached B+tree pages without a change after that LSN, the most recently used first. Storage
    * or the redo has each of them after a crash, which is not true of new pages and undo pages.
    */

@@ -79,6 +79,11 @@ final class ReadAhead implements AutoCloseable {
     forEachRun(Arrays.copyOf(missing, count), run -> threads.execute(() -> load(run)));
   }
 
+  /** Loads the pages that are not cached, on the calling thread. */
+  void loadNow(long[] pageIds) {
+    forEachRun(pageIds.clone(), this::load);
+  }
+
   /** Loads any number of pages on one thread. It evicts nothing, and ends when the pool is full. */
   void preload(long[] pageIds) {
     threads.execute(() -> {

@@ -26,6 +26,9 @@ public interface Mtr {
   /** A hint that these existing pages will be fixed soon. Never blocks. */
   default void prefetch(long[] pageIds) {}
 
+  /** Loads the pages with few requests, and waits. A page that cannot be read is left out. */
+  default void loadAll(long[] pageIds) {}
+
   /** How many pages may be prefetched ahead of their use. */
   default int prefetchLimit() {
     return 0;

@@ -138,6 +138,11 @@ public final class PageMtr implements Mtr {
   }
 
   @Override
+  public void loadAll(long[] pageIds) {
+    pool.loadAll(pageIds);
+  }
+
+  @Override
   public int prefetchLimit() {
     return pool.prefetchLimit();
   }

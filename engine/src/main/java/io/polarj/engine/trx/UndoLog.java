@@ -17,6 +17,7 @@ import java.nio.ByteOrder;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 
 /**
  * Reads and writes undo records, in the format of {@link UndoLayout}. Any thread may read, on a
@@ -24,6 +25,8 @@ import java.util.function.LongConsumer;
  * tablespace header, directory page.
  */
 public final class UndoLog {
+  private static final int LOADED_TOGETHER = 62;
+
   private final int spaceId;
   private final MtrSource mtrs;
   private final LongUndoBodies longBodies = new LongUndoBodies(this);
@@ -332,6 +335,21 @@ public final class UndoLog {
   private void prefetch(Mtr mtr, int pageNo) {
     if (pageNo != PageLayout.NO_PAGE) {
       mtr.prefetch(new long[] {PageId.of(spaceId, pageNo)});
+    }
+  }
+
+  /**
+   * Loads some of the pages from {@code first} to {@code last}, which may be free, and returns the
+   * number of the page after them. No thread may be allocating undo pages.
+   */
+  int loadFrom(int first, int last) {
+    Mtr mtr = reading();
+    try {
+      int end = Math.min(last + 1, first + Math.min(LOADED_TOGETHER, mtr.prefetchLimit()));
+      mtr.loadAll(IntStream.range(first, end).mapToLong(no -> PageId.of(spaceId, no)).toArray());
+      return end;
+    } finally {
+      mtr.commit();
     }
   }
 

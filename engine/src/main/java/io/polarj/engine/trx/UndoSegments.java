@@ -28,6 +28,12 @@ public final class UndoSegments {
   /** A transaction that has ended and is not purged yet. */
   public record Ended(long trxId, long endLsn) {}
 
+  /**
+   * A stream names only its next page. If that is at most this far ahead, the stream probably
+   * continues nearby, and recovery reads the following pages of the file together.
+   */
+  private static final int MAX_DENSE_STEP = 4;
+
   private final UndoLog log;
   private final List<UndoSegment> segments = new ArrayList<>();
   private final ArrayDeque<UndoSegment> free = new ArrayDeque<>();
@@ -129,10 +135,16 @@ public final class UndoSegments {
     long maxTrxId = 0;
     long open = 0;
     int records = 0;
+    int loadedEnd = 0;
     for (UndoLog.Entry entry = log.forward(at, false);
         entry != null;
         entry = log.forward(at, false)) {
       maxTrxId = Math.max(maxTrxId, entry.trxId());
+      int page = UndoLayout.page(entry.next());
+      int step = page - UndoLayout.page(at);
+      if (step > 0 && step <= MAX_DENSE_STEP && page + 1 >= loadedEnd) {
+        loadedEnd = log.loadFrom(page + 1, segment.lastPage);
+      }
       at = entry.next();
       if (entry.isEnd()) {
         boolean undone = (entry.endFlags() & UndoLayout.END_UNDONE) != 0;

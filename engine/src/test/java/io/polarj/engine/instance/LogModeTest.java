@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.polarj.engine.CrashCampaign;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.buffer.BufferPool;
 import io.polarj.engine.buffer.Eviction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
@@ -14,11 +15,13 @@ import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.replay.BaseCopy;
 import io.polarj.engine.storage.LogCluster;
+import io.polarj.engine.trx.UndoSegments;
 import io.polarj.logstore.protocol.Grant;
 import io.polarj.logstore.protocol.Member;
 import io.polarj.platform.FormatLevel;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -93,6 +96,28 @@ class LogModeTest {
   @ValueSource(longs = {1, 4})
   void theCrashCampaignFindsNothing(long seed) throws Exception {
     CrashCampaign.run(seed, cluster);
+  }
+
+  @Test
+  void recoveryReadsTheUndoOfALargeTransactionWithFewRequests() {
+    create();
+    insert(1);
+    Transaction open = Fixture.begin(engine);
+    for (long n = 0; n < 40_000; n++) {
+      Fixture.setN(engine, open, n % rows, n);
+    }
+    insert(1);
+    BufferPool pool = engine.kernel().pool();
+    Eviction.evictAll(pool);
+    long before = pool.readRequests();
+    List<UndoSegments.Recovered> found = new ArrayList<>();
+    UndoSegments segments =
+        UndoSegments.open(engine.transactions().undoLog(), SystemPages.UNDO_DIRECTORY, found);
+    long requests = pool.readRequests() - before;
+    assertThat(found.getFirst().losers()).hasSize(1);
+    assertThat(requests).isLessThan(segments.pages().size() / 3);
+    restart();
+    assertThat(verifiedRows(engine)).isEqualTo(rows);
   }
 
   @Test
