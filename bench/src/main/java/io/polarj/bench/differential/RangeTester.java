@@ -142,8 +142,7 @@ final class RangeTester {
     }
     if (newShape) {
       compare(Check.PREPARED, query, scanned, subject.prepared(query, INDEXED));
-      String plan =
-          subject.text(new Query("EXPLAIN " + query.template()), INDEXED).rows().toString();
+      String plan = plan(query);
       if (partitioned
           && PARTITION_LIST
               .matcher(plan)
@@ -156,6 +155,10 @@ final class RangeTester {
           .findFirst()
           .ifPresent(path -> paths.merge(path.replace("|", ""), 1, Integer::sum));
     }
+  }
+
+  private String plan(Query query) throws SQLException {
+    return subject.text(new Query("EXPLAIN " + query.template()), INDEXED).rows().toString();
   }
 
   private static Query hinted(Query query, String hint) {
@@ -187,7 +190,7 @@ final class RangeTester {
               Check.ROWS_EXAMINED,
               reproduction(query),
               expected + " rows examined",
-              examined + " rows examined"));
+              examined + " rows examined by " + plan(query)));
     }
   }
 
