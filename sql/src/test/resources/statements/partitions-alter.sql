@@ -346,3 +346,27 @@ SELECT * FROM c PARTITION (p);
 = s
 = a
 = C
+# KEY hashes its columns in the table's order, so moving a column moves rows.
+CREATE TABLE hashed (a INT, b INT) PARTITION BY KEY (b, a) PARTITIONS 5;
+= rows 0
+INSERT INTO hashed VALUES (1, 107), (2, 114), (3, 121), (4, 128), (5, 135), (6, 142), (11, 177), (12, 184);
+= rows 8
+SELECT a FROM hashed PARTITION (p1) ORDER BY a;
+= a
+= 5
+= 12
+SELECT a FROM hashed WHERE b = 135 AND a = 5;
+= a
+= 5
+ALTER TABLE hashed MODIFY b INT FIRST;
+= rows 8
+SELECT a FROM hashed PARTITION (p1) ORDER BY a;
+= a
+= 2
+= 4
+= 5
+= 6
+= 11
+SELECT a FROM hashed WHERE b = 135 AND a = 5;
+= a
+= 5

@@ -7,6 +7,7 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexOptions;
+import io.polarj.engine.schema.Partitioning.Kind;
 import io.polarj.engine.schema.Partitioning.Method;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.TableExpressions;
@@ -36,7 +37,9 @@ public final class PartitionKeys {
   public PartitionKeys(TableDef table, Method method, SessionContext session) {
     if (method.expression() == null) {
       expression = null;
-      columns = columnsOf(table, method);
+      List<Integer> named = columnsOf(table, method);
+      // As in MySQL, KEY hashes its columns in the table's order.
+      columns = method.kind() == Kind.KEY ? named.stream().sorted().toList() : named;
       parts = columns.stream().map(table.columns()::get).toList();
     } else {
       RexNode bound = TableExpressions.bind(method.expression(), table, session);
@@ -71,10 +74,7 @@ public final class PartitionKeys {
             .whole();
   }
 
-  /**
-   * KEY () uses the primary key or else the first unique key without NULL. There may be none. Their
-   * columns are hashed in the table's order.
-   */
+  /** KEY () uses the primary key or else the first unique key without NULL. There may be none. */
   public static List<Integer> columnsOf(TableDef table, Method method) {
     if (!method.columns().isEmpty()) {
       return method.columns().stream().map(table::column).toList();
