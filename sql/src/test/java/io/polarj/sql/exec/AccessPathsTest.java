@@ -136,6 +136,7 @@ class AccessPathsTest {
           note = '1st' AND note = 2;                               0; Impossible WHERE
           team = 7 AND note < 5 AND note > 9;                      0; Impossible WHERE
           archived;                                                5; |range|archived|
+          (note = 3 AND 0 = 1) OR ((title = 'Title 7' OR score < 900) AND team = 7 AND note = 57); 100; |team|
           id = 77 OR opened = '2020-02-01';                        3; Using union(PRIMARY,opened)
           id = 7 OR team = 7 OR title = 'title 7';               102; |index_merge|
           1 = 0 OR id = 7 OR (note > 0 AND (team IS NULL OR archived)); 9; |index_merge|
