@@ -34,10 +34,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups and the redo archive of an engine on local files. */
+@Tag("slow")
 class BackupTest {
   private static final long AMPLE = 1 << 30;
   private static final RestorePoint LATEST = new RestorePoint.Latest();

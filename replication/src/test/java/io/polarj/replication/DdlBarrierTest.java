@@ -23,10 +23,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Once a DDL statement has returned, no replica serves the old definition (R6). */
+@Tag("slow")
 class DdlBarrierTest {
   private static final ReplicationSettings SETTINGS = ReplicationSettings.defaults();
   private static final ReplicationSettings SHORT_LEASE = SETTINGS.withLease(600, 100, 50);

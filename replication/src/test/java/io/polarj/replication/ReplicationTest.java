@@ -20,10 +20,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A primary and replicas over one directory. Commits stay visible across restarts of any node. */
+@Tag("slow")
 class ReplicationTest {
   private static final ReplicationSettings SETTINGS =
       ReplicationSettings.defaults().withLease(600, 100, 50);

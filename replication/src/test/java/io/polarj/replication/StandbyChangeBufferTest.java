@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The source's wide index is larger than its buffer pool, so random changes are buffered. */
+@Tag("slow")
 class StandbyChangeBufferTest {
   private static final int ROWS = 4000;
   private static final int WIDE = 2;

@@ -55,12 +55,14 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real engines, threads and files on both sides of redo shipping. */
+@Tag("slow")
 class StandbyTest {
   private static final int ACCOUNTS = 200;
   private static final long BALANCE = 100;

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.concurrent.FutureTask;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recovery from a replica's cached pages and redo. */
 @Timeout(120)
+@Tag("slow")
 final class WarmPromotionTest {
   private static final int ROWS = 2_000;
   private static final ReplicationSettings SETTINGS =

@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backup, restore and branches of embedded clusters, through SQL and the command line. */
+@Tag("slow")
 class BackupClusterTest {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final String SCHEDULER = "SELECT @@event_scheduler";

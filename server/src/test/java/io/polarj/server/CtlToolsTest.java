@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code polarj ctl} against a cluster: volume deletion, clones and refused disks. */
+@Tag("slow")
 final class CtlToolsTest {
   private static final String TEXT = "what the clone keeps\n";
   @TempDir Path data;

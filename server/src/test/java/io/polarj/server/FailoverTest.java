@@ -36,6 +36,7 @@ import java.util.function.IntFunction;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass(name = "processes={0}")
 @MethodSource("modes")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("slow")
 final class FailoverTest {
   private static final List<String> URLS =
       List.of(

@@ -9,10 +9,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Full-text searches in concurrent transactions, on the primary and on a replica. */
+@Tag("slow")
 class FullTextSearchTest {
   private static final int LOCK_WAIT_TIMEOUT = 1205;
   private static final int WRONG_ARGUMENTS = 1210;

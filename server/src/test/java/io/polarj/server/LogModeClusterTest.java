@@ -22,10 +22,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Embedded clusters with {@code storage.mode = log}, through SQL and the command line. */
+@Tag("slow")
 class LogModeClusterTest {
   private static final String LOG_MODE = "storage.mode = log\nlognode.size = 64M\n";
   private static final String CHECKSUM =

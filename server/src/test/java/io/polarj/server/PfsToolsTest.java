@@ -18,10 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the output and exit codes of {@code polarj pfs} against a running cluster. */
+@Tag("slow")
 final class PfsToolsTest {
   @TempDir Path data;
   @TempDir Path local;

@@ -31,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,7 @@ import org.mariadb.jdbc.message.client.ResetPacket;
 
 /** The proxy with real nodes and drivers: a session must behave as it does on one server. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("slow")
 final class ProxyTest {
   private static final String NODE = "SELECT @@server_id";
 

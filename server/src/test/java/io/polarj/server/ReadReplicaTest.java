@@ -19,12 +19,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** DDL barriers, purge coordination and read consistency as clients of a cluster see them. */
+@Tag("slow")
 class ReadReplicaTest {
   private static final int LOCK_WAIT_TIMEOUT = 1205;
   private static final int WRONG_VALUE = 1231;

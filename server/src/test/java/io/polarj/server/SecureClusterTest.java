@@ -30,12 +30,14 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An embedded cluster with certificates, and a certificate of another authority for clients. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class SecureClusterTest {
   private static final Duration YEAR = Duration.ofDays(365);
   private static final Duration LIMIT = Duration.ofMinutes(2);

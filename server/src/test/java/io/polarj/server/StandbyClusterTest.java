@@ -28,11 +28,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two embedded clusters, driven through their SQL ports and the command line. */
+@Tag("slow")
 class StandbyClusterTest {
   private static final String PASSWORD = "it's secret";
   private static final int PROXY_OFFSET = 99;

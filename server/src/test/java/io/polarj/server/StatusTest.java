@@ -17,10 +17,12 @@ import java.nio.file.StandardCopyOption;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tools and metrics report a cluster that is only partly healthy. */
+@Tag("slow")
 final class StatusTest {
   private static final Duration LIMIT = Duration.ofMinutes(2);
 

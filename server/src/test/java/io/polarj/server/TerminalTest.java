@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code polarj up} in a session of its own, as in a terminal. */
+@Tag("slow")
 final class TerminalTest {
   private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final int SESSION_FIELD = 3;

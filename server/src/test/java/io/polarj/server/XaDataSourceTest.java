@@ -18,12 +18,14 @@ import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mariadb.jdbc.MariaDbDataSource;
 
 /** Two-phase commit through both JDBC drivers, with a change of primary between the phases. */
+@Tag("slow")
 class XaDataSourceTest {
   private static final int LOCK_NOWAIT = 3572;
 

@@ -6,6 +6,7 @@ import io.polarj.storage.raft.InjectedBug;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks that simulation detects every injected bug in docs/internals/INJECTED_BUGS.md. The attempt
  * known to detect it is tried first.
  */
+@Tag("slow")
 class InjectedBugTest {
   private static final int MAX_RUNS = 200;
 

@@ -9,6 +9,7 @@ import io.polarj.engine.schema.IndexStructure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Runs the checks that need no MySQL. {@code -Dpolarj.seed=N} selects other queries. */
 @ParameterizedClass
 @EnumSource(IndexStructure.class)
+@Tag("slow")
 class DifferentialTest {
   private static final long SEED = Long.getLong("polarj.seed", 1);
   private static final int ROUNDS = Boolean.getBoolean("polarj.campaign") ? 10_000 : 200;

@@ -17,12 +17,14 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Loads, runs and checks a scaled-down database with foreign keys. */
+@Tag("slow")
 class TpccWorkloadTest {
   private static final Scale SCALE = new Scale(3, 200, 12);
   private static final TpccDataset DATASET = new TpccDataset(SCALE, true);

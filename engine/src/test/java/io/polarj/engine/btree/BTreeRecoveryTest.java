@@ -15,10 +15,12 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Trees on the real kernel, with a buffer pool much smaller than the tree. */
+@Tag("slow")
 class BTreeRecoveryTest {
   private static final int SPACE = 10;
   private static final long INDEX = 5;

@@ -11,8 +11,10 @@ import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class CollationOrderTest {
   private static void equal(Collation collation, String a, String b) {
     assertThat(CollationOrder.equal(collation, a, b)).as("%s: %s = %s", collation, a, b).isTrue();

@@ -28,9 +28,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The binary log has exactly the committed work, whatever happens to the engine. */
+@Tag("slow")
 class BinlogTest {
   private static final BinlogSettings SMALL_FILES = new BinlogSettings(0, Long.MAX_VALUE, 40_000);
   private static final int SEEDS = Integer.getInteger("polarj.seeds", 6);

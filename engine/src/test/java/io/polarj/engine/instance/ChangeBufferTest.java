@@ -39,9 +39,11 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The table has rows with {@code n = 1000 * id}, and a non-unique index on n of several leaves. */
+@Tag("slow")
 final class ChangeBufferTest {
   private static final EngineConfig OFF = EngineConfig.small();
   private static final EngineConfig ON = OFF.withChangeBufferBytes(1 << 20);

@@ -34,12 +34,14 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A table whose last level is in an object store. */
+@Tag("slow")
 class ColdTableTest {
   private static final long ROWS = 2000;
   private static final long CACHE_BYTES = 4 << 20;

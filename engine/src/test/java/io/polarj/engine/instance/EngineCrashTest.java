@@ -36,12 +36,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The power fails at a random write or sync (E2, E5). Afterwards every acknowledged commit is
  * present, no transaction is partly applied, and every index agrees with its table.
  */
+@Tag("slow")
 class EngineCrashTest {
   private static final EngineConfig CONFIG =
       new EngineConfig(2L << 20, 256 << 10, 4 << 20, 1 << 20, 50, 2);

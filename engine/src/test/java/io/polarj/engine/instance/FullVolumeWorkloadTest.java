@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Many writers with long values run into a full volume while a standby holds all redo files. They
  * must leave enough redo for the DROP that frees the space.
  */
+@Tag("slow")
 final class FullVolumeWorkloadTest {
   private static final EngineConfig CONFIG =
       new EngineConfig(64L << 20, 4 << 20, 4 << 20, 4 << 20, 50, 2);

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Power fails at every write of a flush, a compaction and a conversion. */
+@Tag("slow")
 class LsmCrashTest {
   /** Memtables of 128 KiB and extents of 64 KiB. */
   private static final EngineConfig CONFIG =

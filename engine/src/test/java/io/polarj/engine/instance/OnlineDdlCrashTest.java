@@ -10,10 +10,12 @@ import io.polarj.engine.instance.Ledger.Change;
 import java.io.IOException;
 import java.util.Random;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Power fails during an online build: the table is the old or the new one, with every commit. */
+@Tag("slow")
 class OnlineDdlCrashTest {
   private static final EngineConfig CONFIG =
       new EngineConfig(2L << 20, 256 << 10, 4 << 20, 1 << 20, 50, 2);

@@ -25,11 +25,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Rollback, purge, DROP and TRUNCATE when the volume or its disks are full. */
 @Timeout(180)
+@Tag("slow")
 final class OutOfSpaceRecoveryTest {
   private static final EngineConfig CONFIG =
       new EngineConfig(8L << 20, 2 << 20, 4 << 20, 4 << 20, 50, 2);

@@ -26,9 +26,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The engine on page servers whose disks are full or damaged. */
+@Tag("slow")
 class PageServerFaultTest {
   private static final EngineConfig CONFIG =
       new EngineConfig(16L << 20, 2 << 20, 64 << 20, 4 << 20, 50, 2);

@@ -34,11 +34,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each change of a partitioned table is atomic, for recovery and for a replica. */
+@Tag("slow")
 class PartitionDdlTest {
   private static final EngineConfig CONFIG =
       new EngineConfig(2L << 20, 256 << 10, 4 << 20, 1 << 20, 50, 2);

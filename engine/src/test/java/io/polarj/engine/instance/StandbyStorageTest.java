@@ -27,12 +27,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The contract of {@code StandbyStorage} in both modes. The test itself ships pages and redo. */
+@Tag("slow")
 class StandbyStorageTest {
   private static final EngineConfig CONFIG = EngineConfig.small();
   private static final Duration LIMIT = Duration.ofMinutes(1);

@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The undo file shrinks after purge, and small tables have small files. */
+@Tag("slow")
 final class UndoShrinkTest {
   private static final EngineConfig CONFIG =
       new EngineConfig(16L << 20, 2 << 20, 64 << 20, 4 << 20, 50, 2);

@@ -16,11 +16,13 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The power fails twice, at a random write or sync. The recovered pages are compared with the log.
  */
+@Tag("slow")
 final class CrashTest {
   private static final int SPACE = 10;
   private static final KernelSettings SETTINGS =

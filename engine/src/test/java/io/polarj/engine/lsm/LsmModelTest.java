@@ -44,12 +44,14 @@ import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An LSM tree equals a sorted map across flushes, compactions and restarts. */
+@Tag("slow")
 class LsmModelTest {
   /** Memtables and extents of 64 KiB. */
   private static final EngineConfig CONFIG = EngineConfig.small().withBufferPoolBytes(1 << 20);

@@ -32,6 +32,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What the engine expects of every {@link LogStore}. */
 @ParameterizedClass
 @EnumSource(TestStorage.Mode.class)
+@Tag("slow")
 class LogStoreContractTest {
   private final TestStorage storage;
   private final Checkpoint checkpoint;

@@ -24,9 +24,11 @@ import java.util.Set;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests request orders that the kernel produces only occasionally, without a kernel. */
+@Tag("slow")
 final class OperationsTest {
   private static final int LOOKUP = 1;
   private static final int FORGET = 2;

@@ -20,10 +20,12 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests mounts by programs outside the cluster. */
+@Tag("slow")
 final class RemoteVolumeTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 

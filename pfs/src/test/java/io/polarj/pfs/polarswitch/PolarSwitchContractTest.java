@@ -1,6 +1,9 @@
 package io.polarj.pfs.polarswitch;
 
+import org.junit.jupiter.api.Tag;
+
 /** Runs the contract against an in-process switch. */
+@Tag("slow")
 final class PolarSwitchContractTest extends FencedDeviceContract {
   @Override
   protected VolumeOpener opener() {

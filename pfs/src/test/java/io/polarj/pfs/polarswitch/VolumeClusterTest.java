@@ -38,12 +38,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** PolarSwitch over real ChunkServers and a real PolarCtrl in one JVM, on both transports. */
+@Tag("slow")
 final class VolumeClusterTest {
   private static final long CHUNK_BYTES = 2 << 20;
   private static final long EDGE = CHUNK_BYTES - 8192;

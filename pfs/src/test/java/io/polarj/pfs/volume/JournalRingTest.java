@@ -17,9 +17,11 @@ import io.polarj.pfs.volume.meta.Namespace;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the smallest journal, 16 sectors, with large batches and transactions. */
+@Tag("slow")
 final class JournalRingTest {
   private static final MkfsOptions SMALL = new MkfsOptions(16384, 64 << 10, 2048, false);
 

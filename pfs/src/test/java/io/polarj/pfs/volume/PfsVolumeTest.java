@@ -38,12 +38,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs the file system contract on a volume, and tests crashes, read-only mounts and block
  * management.
  */
+@Tag("slow")
 final class PfsVolumeTest implements FileSystemContract {
   private static final long SIZE = 48L << 20;
   private static final MkfsOptions OPTIONS = new MkfsOptions(16384, 256 << 10, 1024, false);

@@ -25,9 +25,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a file with more extents than one journal transaction can free. */
+@Tag("slow")
 final class ScatteredFileTest {
   private static final int BLOCK = 16384;
   private static final long VOLUME = 64 << 20;

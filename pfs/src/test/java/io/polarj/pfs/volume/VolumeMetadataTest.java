@@ -28,9 +28,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests metadata behavior beyond the contract: batching, space, growth and cost bounds. */
+@Tag("slow")
 final class VolumeMetadataTest {
   private static final MkfsOptions SMALL = new MkfsOptions(16384, 64 << 10, 1024, false);
   private static final long RING = 1 << 20;

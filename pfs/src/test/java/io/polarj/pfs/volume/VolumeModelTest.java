@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
  * remounts and a following read-only mount. Use {@code -Dpfs.seeds=N -Dpfs.seed=FIRST} for other
  * seeds.
  */
+@Tag("slow")
 final class VolumeModelTest {
   private static final MkfsOptions SMALL = new MkfsOptions(16384, 64 << 10, 512, false);
   private static final int OPERATIONS = 400;

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract on H2, the default for a single PolarCtrl. */
+@Tag("slow")
 final class JdbcCtrlStoreTest extends JdbcCtrlStoreContract {
   @TempDir Path directory;
 

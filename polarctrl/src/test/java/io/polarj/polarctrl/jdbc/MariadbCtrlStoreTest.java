@@ -15,10 +15,12 @@ import java.sql.Statement;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract on the installed MariaDB. Skipped, with a message, if there is none. */
+@Tag("slow")
 final class MariadbCtrlStoreTest extends JdbcCtrlStoreContract {
   @TempDir static Path directory;
   private static MariadbServer server;

@@ -21,9 +21,11 @@ import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Several instances on one database. Each has an account, so that a test can cut one off. */
+@Tag("slow")
 final class TakeoverTest {
   private static final StoredNode NODE = new StoredNode(1, new Address("h", 1), "r");
 

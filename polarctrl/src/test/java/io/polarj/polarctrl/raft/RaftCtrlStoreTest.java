@@ -5,6 +5,7 @@ import io.polarj.polarctrl.store.CtrlStoreContract;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * a slow machine causes no election. {@link ReplicatedStoreTest} covers several.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class RaftCtrlStoreTest extends CtrlStoreContract {
   private StoreCluster cluster;
   private StoreOwners owners;

@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Three instances under faults. Every test also checks that two never answer at once. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class ReplicatedStoreTest {
   private StoreCluster cluster;
   private StoreOwners owners;

@@ -38,6 +38,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Three instances, as their clients see them. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class CtrlInstanceTest {
   private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final List<String> HOSTS = List.of("a", "b", "c");

@@ -6,9 +6,11 @@ import io.polarj.polarctrl.view.PlanView;
 import io.polarj.storage.protocol.DiskState;
 import java.util.Comparator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Full, failing and slow disks are evacuated, and no replica moves back. */
+@Tag("slow")
 final class DiskEvacuationTest {
   private static final int CHUNKS = 20;
   private final MoveBench bench = new MoveBench(3);

@@ -11,6 +11,7 @@ import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.DiskState;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * are lost, delayed and duplicated, and operators reverse their commands. The invariants must hold
  * throughout, and every chunk must be healthy once the faults end.
  */
+@Tag("slow")
 final class MoveSimulationTest {
   private static final int NODES = 7;
   private static final int CHUNKS = 10;

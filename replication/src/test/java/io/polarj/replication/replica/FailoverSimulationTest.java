@@ -8,6 +8,7 @@ import io.polarj.platform.sim.SimNetworkFaults;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.Topology;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * primary, that node has every commit, no replica can read a future page, and no strict read is
  * stale.
  */
+@Tag("slow")
 final class FailoverSimulationTest {
   private static final int SEEDS =
       Integer.getInteger("failover.seeds", Boolean.getBoolean("polarj.campaign") ? 5_000 : 30);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.platform.sim.SimNetworkFaults;
 import io.polarj.replication.ReplicationSettings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
  * must hold after every event. When the faults end, every replica must serve and none may hold the
  * primary back.
  */
+@Tag("slow")
 class ProtocolSimulationTest {
   private static final int SEEDS = Integer.getInteger("replication.seeds", 40);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.sim.cluster.ClusterOptions.Trait;
 import io.polarj.storage.raft.InjectedBug;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Runs PolarCtrl, ChunkServers and PolarSwitches under seeded faults. Failures report their seed.
  */
+@Tag("slow")
 class ClusterScenarioTest {
   private static final ClusterOptions SNAPSHOTS =
       ClusterOptions.DEFAULT.with(Trait.SNAPSHOTS).singleWriter();

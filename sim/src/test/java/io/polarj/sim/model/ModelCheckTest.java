@@ -6,11 +6,13 @@ import io.polarj.sim.model.ModelCheck.Bounds;
 import io.polarj.sim.model.ModelCheck.Result;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Exhaustive, so there are no seeds. All searches together take seconds and less than 1 GB. */
+@Tag("slow")
 class ModelCheckTest {
   @Test
   void publishedRulesLetAGhostOverwriteANewerEntryInSeventeenSteps() {

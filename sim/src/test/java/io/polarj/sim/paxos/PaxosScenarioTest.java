@@ -3,9 +3,11 @@ package io.polarj.sim.paxos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.sim.fault.CrashPoint;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs hosts that compete for a volume under seeded faults. Failures report their seed. */
+@Tag("slow")
 class PaxosScenarioTest {
   private static final int SEEDS = 30;
 

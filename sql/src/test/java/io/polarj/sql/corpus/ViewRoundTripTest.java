@@ -9,12 +9,14 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A view stores a printed form of its query. Each query of the corpus must survive that printing.
  */
+@Tag("slow")
 class ViewRoundTripTest {
   private static final List<String> FILES =
       List.of(

@@ -14,12 +14,14 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Catalog queries read only the objects that they name, and DDL keeps other tables' plans. */
+@Tag("slow")
 class CatalogQueriesTest {
   private static final List<String> NAMES =
       List.of("t7", "T7", "t1", "t1_", "t_", "t1%", "%7", "tä", "TA", "t7 ", "v1", "fk7", "", "é");

@@ -19,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * limits. The work runs in a JVM of its own: 10 million rows in 384 MiB in a campaign, and a slice
  * otherwise.
  */
+@Tag("slow")
 class LargeSortTest {
   private static final boolean CAMPAIGN = Boolean.getBoolean("polarj.campaign");
   private static final int BATCH = 1000;

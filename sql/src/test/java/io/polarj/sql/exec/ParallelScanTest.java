@@ -17,12 +17,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A parallel scan gives the rows, warnings and counters of a serial one. */
+@Tag("slow")
 class ParallelScanTest {
   private static final String PARTS = "Polarj_parallel_parts";
   private static final MemoryPool POOL = new MemoryPool(200 << 20);

@@ -10,11 +10,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each file gets its own server, because these scenarios drop tables and detach transactions. */
+@Tag("slow")
 class DdlAndXaScenariosTest {
   @ParameterizedTest
   @CsvSource({"metadata.txt, BTREE", "xa.txt, BTREE", "metadata.txt, LSM", "xa.txt, LSM"})

@@ -15,6 +15,7 @@ import java.sql.Statement;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Locks and updates every row of a large table in one transaction. The work runs in a JVM of its
  * own with a limited heap: 10 million rows in 384 MiB in a campaign, and a slice otherwise.
  */
+@Tag("slow")
 class LargeTransactionTest {
   private static final boolean CAMPAIGN = Boolean.getBoolean("polarj.campaign");
   private static final int BATCH = 1000;

@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The dump commands packet by packet, and the statements that the binary log gets. */
+@Tag("slow")
 class BinlogDumpTest {
   private static final int DUMP = 0x12;
   private static final int DUMP_GTID = 0x1e;

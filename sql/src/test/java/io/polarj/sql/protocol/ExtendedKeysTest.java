@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Indexes on long strings, contractions and partial dates give the results of a table without
  * indexes.
  */
+@Tag("slow")
 class ExtendedKeysTest {
   private static final int ROUNDS = Boolean.getBoolean("polarj.campaign") ? 3000 : 70;
   private static final List<String> COLUMNS = List.of("s", "b", "d", "t");

@@ -12,12 +12,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Long and deeply nested statements either work or are refused with an error that names the limit.
  */
+@Tag("slow")
 class LargeStatementsTest {
   @TempDir static Path directory;
   private static ServerFixture server;

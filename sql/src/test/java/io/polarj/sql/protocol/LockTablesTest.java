@@ -13,10 +13,12 @@ import java.sql.Statement;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** LOCK TABLES, UNLOCK TABLES and statement timeouts, tested through a client. */
+@Tag("slow")
 class LockTablesTest {
   private static final int LOCK_WAIT_TIMEOUT = 1205;
   private static final int READ_LOCKED = 1099;

@@ -18,12 +18,14 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The choice of the authentication method, and require_secure_transport. */
+@Tag("slow")
 class LoginTest {
   private static final int AUTH_SWITCH = 0xfe;
   private static final int COM_CHANGE_USER = 0x11;

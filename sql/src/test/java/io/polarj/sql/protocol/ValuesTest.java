@@ -21,6 +21,7 @@ import java.time.LocalTime;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Values of every type through stock drivers, as text and in binary form, small and huge. */
+@Tag("slow")
 class ValuesTest {
   @TempDir static Path directory;
   private static ServerFixture server;

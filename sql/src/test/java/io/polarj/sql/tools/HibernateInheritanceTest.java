@@ -12,10 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.hibernate.SessionFactory;
 import org.hibernate.cfg.Configuration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hibernate runs bulk statements on a JOINED hierarchy through temporary tables. */
+@Tag("slow")
 class HibernateInheritanceTest {
   @Entity(name = "Vehicle")
   @Inheritance(strategy = InheritanceType.JOINED)

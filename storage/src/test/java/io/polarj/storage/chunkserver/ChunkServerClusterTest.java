@@ -11,10 +11,12 @@ import io.polarj.storage.protocol.WriteReply;
 import java.nio.file.Path;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three ChunkServers on real files: writes, reads, kills, restarts. */
+@Tag("slow")
 class ChunkServerClusterTest {
   private static final int PAGE = 16384;
   @TempDir Path directory;

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * replay (INV-WAL-1, INV-CKPT-1, INV-CKPT-2, INV-CKPT-4, S1, S3). Some entries are applied out of
  * order, and those that the last checkpoint lists are not reapplied.
  */
+@Tag("slow")
 class CrashPointTest {
   private static final long DEVICE_BYTES = 3 << 20;
   private static final int WRITES = 60;

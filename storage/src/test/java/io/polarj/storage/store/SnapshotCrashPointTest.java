@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * over the last checkpoint's block table. The current content and every live snapshot must match
  * the model, and no block may leak (INV-VER-1 to 3).
  */
+@Tag("slow")
 class SnapshotCrashPointTest {
   private static final long DEVICE_BYTES = 6 << 20;
   private static final int ENTRIES = 90;

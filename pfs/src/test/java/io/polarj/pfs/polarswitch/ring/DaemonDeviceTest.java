@@ -36,10 +36,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the daemon over a real socket and shared memory, with the client in the same JVM. */
+@Tag("slow")
 class DaemonDeviceTest extends FencedDeviceContract {
   private static final AtomicInteger NONCE = new AtomicInteger(1 << 20);
   static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.pfs.polarswitch.FakeChunkServers;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kills the daemon and the client at every step. */
+@Tag("slow")
 final class RingDeathTest {
   private static final int EDGE = FakeChunkServers.CHUNK_BYTES;
   private static final int VERSIONS = 3;

@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests the transport on DiSNI's classes over a software device: the contract of all networks, and
  * credits, fragments, device errors and resource leaks.
  */
+@Tag("slow")
 final class RdmaNetworkTest extends NetworkContract {
   private static final long CLUSTER = 77;
   private final CodecRegistry codecs = new CodecRegistry(new Ping.Codec());

@@ -21,6 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @ParameterizedClass
 @EnumSource(IndexStructure.class)
+@Tag("slow")
 class ForeignKeyHistoryTest {
   private static final long SEED = Long.getLong("polarj.seed", 1);
   private static final int TRANSACTIONS = Boolean.getBoolean("polarj.campaign") ? 5_000 : 80;
