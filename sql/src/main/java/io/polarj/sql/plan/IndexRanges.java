@@ -176,17 +176,13 @@ final class IndexRanges {
     return conditions.stream().filter(term -> !ensured.contains(term.origin())).toList();
   }
 
-  /**
-   * The conditions on this key column. Empty if one of them also has predicates on others, as the
-   * whole condition of a union's branch has.
-   */
+  /** The conditions on this key column. Empty if one of them also has predicates on others. */
   List<RexNode> onlyOn(int position) {
     List<Term> own =
         conditions.stream()
             .filter(term -> term.restriction().restricts(ordinal(position)))
             .toList();
-    return own.stream()
-            .allMatch(term -> References.of(term.origin(), Set.of()).fields().cardinality() == 1)
+    return own.stream().allMatch(term -> term.restriction().columns().cardinality() == 1)
         ? own.stream().map(Term::origin).toList()
         : List.of();
   }

@@ -141,7 +141,12 @@ final class RangeEstimates {
       List<RexNode> own = statistics.analyzed() ? skipping.onlyOn(position) : List.of();
       // The share of a list follows from the statistics, but that of an interval is only a guess.
       boolean guesses = own.isEmpty() || position < skipping.listedColumns();
-      rows *= Math.min(selectivity.applyAsDouble(own), guesses ? share(skipping, position) : 1);
+      double matching = selectivity.applyAsDouble(own);
+      // A condition on more columns, such as the whole OR of a union, rejects rows in the ranges.
+      rows *=
+          compilation.fields(own).cardinality() > 1
+              ? Math.max(matching, share(skipping, position))
+              : Math.min(matching, guesses ? share(skipping, position) : 1);
     }
     double groups = groups(skipping, plain);
     watchOneGroup(skipping, groups);
