@@ -103,6 +103,11 @@ final class QuorumAppender implements LogAppender {
 
   @Override
   public boolean append(LogBuffer buffer) {
+    return appendAsync(buffer);
+  }
+
+  @Override
+  public boolean appendAsync(LogBuffer buffer) {
     if (!hasRoom()) {
       return false;
     }

@@ -1,5 +1,6 @@
 package io.polarj.engine.redo;
 
+import io.polarj.platform.disk.IoCallback;
 import io.polarj.engine.background.BackgroundThreads;
 import io.polarj.pfs.file.PolarFile;
 import io.polarj.platform.Invariant;
@@ -12,14 +13,16 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * Packs redo into checksummed blocks, and writes and syncs them to the redo files on the calling
- * thread.
+ * Packs redo into checksummed blocks, and writes them to the redo files. {@link #append} writes and
+ * syncs on the calling thread. On a file system that writes through, {@link #appendAsync} leaves
+ * several writes in flight.
  *
  * <p>Invariants:
  *
  * <ul>
- *   <li>A write has at most {@link LogWriter#MAX_WRITE_BYTES} and stays within one file, which
- *       bounds what a crash can tear. It may therefore end inside a group.
+ *   <li>The writes in flight together span at most {@link LogWriter#MAX_WRITE_BYTES} of one file,
+ *       which bounds what a crash can tear. A write may therefore end inside a group.
+ *   <li>Writes in flight share no block (S7), so none follows one that ends in a partly filled block.
  *   <li>A partly filled last block is rewritten with its durable payload unchanged.
  *   <li>A write that was refused for lack of space is retried with the same bytes at the same
  *       offset.
@@ -34,87 +37,146 @@ final class BlockAppender implements LogAppender {
       ValueLayout.JAVA_LONG.withOrder(ByteOrder.LITTLE_ENDIAN);
   private static final int MAX_BLOCKS = LogWriter.MAX_WRITE_BYTES / RedoFormat.BLOCK_BYTES;
 
+  /** Commits that arrive while this many writes are in flight share the next. */
+  private static final int MAX_IN_FLIGHT = 4;
+
   private final RedoFiles files;
   private final long epoch;
   private final Arena arena = Arena.ofShared();
   private final MemorySegment staging =
       arena.allocate(LogWriter.MAX_WRITE_BYTES, RedoFormat.BLOCK_BYTES);
-  private long written; // A position.
-  private int staged; // The number of staged blocks not yet written.
-  private long stagedEnd;
-  private volatile long durableLsn;
+  private final WritesInFlight writes;
+  private long firstBlock; // The number of the block at the start of the staging area.
+  private long staged; // A position.
+  private volatile Runnable completion = () -> {};
 
   BlockAppender(RedoFiles files, long epoch, long startLsn, byte[] lastBlock) {
     this.files = files;
     this.epoch = epoch;
-    this.written = RedoFormat.position(startLsn);
-    this.durableLsn = startLsn;
+    this.staged = RedoFormat.position(startLsn);
+    this.firstBlock = blockOf(staged);
+    this.writes = new WritesInFlight(startLsn);
     MemorySegment.copy(
         lastBlock, 0, staging, ValueLayout.JAVA_BYTE, RedoFormat.BLOCK_HEADER, lastBlock.length);
   }
 
   @Override
   public boolean append(LogBuffer buffer) throws IOException {
-    long blockLsn = written / RedoFormat.PAYLOAD_BYTES * RedoFormat.BLOCK_BYTES;
-    long inFile = blockLsn % files.fileBytes();
-    if (staged == 0 && !stage(buffer, blockLsn, files.fileBytes() - inFile)) {
+    if (inFlight()) {
+      return appendAsync(buffer);
+    }
+    writes.throwFailure();
+    long from = RedoFormat.position(durableLsn());
+    if (from == staged) {
+      rewind();
+      stage(buffer, stageable(buffer));
+    }
+    if (from == staged) {
       return false;
     }
+    PolarFile file = files.writable(fileOf(from));
+    file.write(offsetOf(from), blocks(from));
+    file.sync();
+    writes.durableUpTo(RedoFormat.lsn(staged));
+    return true;
+  }
+
+  /** Writes only for a waiting thread. Other redo is cheaper to write later, in larger writes. */
+  @Override
+  public boolean appendAsync(LogBuffer buffer) {
+    long from = staged;
+    long awaitedLsn = buffer.awaitedLsn();
+    PolarFile file = files.ifOpen(fileOf(from));
+    if (awaitedLsn <= RedoFormat.lsn(from) || file == null || !file.writesThrough()) {
+      return false;
+    }
+    if (durableLsn() == RedoFormat.lsn(from)) {
+      rewind();
+    } else if (from % RedoFormat.PAYLOAD_BYTES != 0 || !writes.admits(MAX_IN_FLIGHT)) {
+      return false;
+    }
+    long end = stageable(buffer);
+    long wholeBlocks = end - end % RedoFormat.PAYLOAD_BYTES;
+    // A last block that no thread waits for is left out, so that the next write can overlap in time.
+    stage(buffer, awaitedLsn <= RedoFormat.lsn(wholeBlocks) ? wholeBlocks : end);
+    if (from == staged) {
+      return false;
+    }
+    IoCallback done = writes.add(RedoFormat.lsn(staged), completion);
+    try {
+      file.writeAsync(offsetOf(from), blocks(from), done);
+    } catch (RuntimeException e) {
+      done.completed(new IOException("a redo write could not be started", e));
+    }
+    return true;
+  }
+
+  /** Moves the last block to the start of the staging area. All staged redo must be durable. */
+  private void rewind() {
+    long block = blockOf(staged);
+    if (block != firstBlock && staged % RedoFormat.PAYLOAD_BYTES != 0) {
+      MemorySegment.copy(staging, stagingOffset(block), staging, 0, RedoFormat.BLOCK_BYTES);
+    }
+    firstBlock = block;
+  }
+
+  /** The end of the published redo that fits into the staging area and into its file. */
+  private long stageable(LogBuffer buffer) {
+    long blocksPerFile = files.fileBytes() / RedoFormat.BLOCK_BYTES;
+    long blocks = Math.min(MAX_BLOCKS, blocksPerFile - firstBlock % blocksPerFile);
+    return Math.min(buffer.published(), (firstBlock + blocks) * RedoFormat.PAYLOAD_BYTES);
+  }
+
+  private void stage(LogBuffer buffer, long end) {
     Invariant.check(
-        written < stagedEnd && stagedEnd <= buffer.reserved(),
+        staged <= end && end <= buffer.reserved(),
         "LogWriter",
         "the staged redo does not continue the log");
-    PolarFile file = files.writable(blockLsn / files.fileBytes());
-    file.write(inFile, staging.asSlice(0, (long) staged * RedoFormat.BLOCK_BYTES));
-    file.sync();
-    written = stagedEnd;
-    durableLsn = RedoFormat.lsn(written);
-    if (written % RedoFormat.PAYLOAD_BYTES != 0 && staged > 1) {
-      MemorySegment.copy(
-          staging,
-          (long) (staged - 1) * RedoFormat.BLOCK_BYTES,
-          staging,
-          0,
-          RedoFormat.BLOCK_BYTES);
+    while (staged < end) {
+      long block = blockOf(staged);
+      long base = stagingOffset(block);
+      int offset = (int) (staged % RedoFormat.PAYLOAD_BYTES);
+      int count = (int) Math.min(RedoFormat.PAYLOAD_BYTES - offset, end - staged);
+      buffer.copyOut(staged, staging, base + RedoFormat.BLOCK_HEADER + offset, count);
+      seal(block, RedoFormat.BLOCK_HEADER + offset + count);
+      staged += count;
     }
-    staged = 0;
-    return true;
+    buffer.take(end);
   }
 
-  /** Stages as much published redo as fits into one write. Returns false if there is none. */
-  private boolean stage(LogBuffer buffer, long blockLsn, long bytesLeft) {
-    long end = buffer.published();
-    if (end == written) {
-      return false;
-    }
-    long blocks = Math.min(MAX_BLOCKS, bytesLeft / RedoFormat.BLOCK_BYTES);
-    long first = written - written % RedoFormat.PAYLOAD_BYTES;
-    stagedEnd = Math.min(end, first + blocks * RedoFormat.PAYLOAD_BYTES);
-    staged = fillStaging(buffer, stagedEnd, blockLsn);
-    buffer.take(stagedEnd);
-    return true;
+  private void seal(long block, int used) {
+    long base = stagingOffset(block);
+    staging.asSlice(base + used, RedoFormat.BLOCK_BYTES - used).fill((byte) 0);
+    staging.set(INT, base + RedoFormat.BLOCK_MAGIC, RedoFormat.MAGIC_VALUE);
+    staging.set(LONG, base + RedoFormat.BLOCK_LSN, block * RedoFormat.BLOCK_BYTES);
+    staging.set(LONG, base + RedoFormat.BLOCK_EPOCH, epoch);
+    staging.set(INT, base + RedoFormat.BLOCK_USED, used);
+    staging.set(INT, base + RedoFormat.BLOCK_USED + 4, 0);
+    CRC32C crc = new CRC32C();
+    crc.update(staging.asSlice(base + 4, RedoFormat.BLOCK_BYTES - 4).asByteBuffer());
+    staging.set(INT, base + RedoFormat.BLOCK_CRC, (int) crc.getValue());
   }
 
-  private int fillStaging(LogBuffer buffer, long end, long firstBlockLsn) {
-    int blocks = 0;
-    for (long at = written; at < end; blocks++) {
-      long base = (long) blocks * RedoFormat.BLOCK_BYTES;
-      int offset = (int) (at % RedoFormat.PAYLOAD_BYTES);
-      int count = (int) Math.min(RedoFormat.PAYLOAD_BYTES - offset, end - at);
-      int used = RedoFormat.BLOCK_HEADER + offset + count;
-      buffer.copyOut(at, staging, base + RedoFormat.BLOCK_HEADER + offset, count);
-      staging.asSlice(base + used, RedoFormat.BLOCK_BYTES - used).fill((byte) 0);
-      staging.set(INT, base + RedoFormat.BLOCK_MAGIC, RedoFormat.MAGIC_VALUE);
-      staging.set(LONG, base + RedoFormat.BLOCK_LSN, firstBlockLsn + base);
-      staging.set(LONG, base + RedoFormat.BLOCK_EPOCH, epoch);
-      staging.set(INT, base + RedoFormat.BLOCK_USED, used);
-      staging.set(INT, base + RedoFormat.BLOCK_USED + 4, 0);
-      CRC32C crc = new CRC32C();
-      crc.update(staging.asSlice(base + 4, RedoFormat.BLOCK_BYTES - 4).asByteBuffer());
-      staging.set(INT, base + RedoFormat.BLOCK_CRC, (int) crc.getValue());
-      at += count;
-    }
-    return blocks;
+  /** The staged blocks, from the one that contains the position. */
+  private MemorySegment blocks(long position) {
+    long start = stagingOffset(blockOf(position));
+    return staging.asSlice(start, stagingOffset(blockOf(staged - 1) + 1) - start);
+  }
+
+  private long stagingOffset(long block) {
+    return (block - firstBlock) * RedoFormat.BLOCK_BYTES;
+  }
+
+  private long fileOf(long position) {
+    return blockOf(position) * RedoFormat.BLOCK_BYTES / files.fileBytes();
+  }
+
+  private long offsetOf(long position) {
+    return blockOf(position) * RedoFormat.BLOCK_BYTES % files.fileBytes();
+  }
+
+  private static long blockOf(long position) {
+    return position / RedoFormat.PAYLOAD_BYTES;
   }
 
   @Override
@@ -134,17 +196,17 @@ final class BlockAppender implements LogAppender {
 
   @Override
   public long durableLsn() {
-    return durableLsn;
+    return writes.durableLsn();
   }
 
   @Override
   public boolean inFlight() {
-    return false;
+    return writes.any();
   }
 
   @Override
   public void onCompletion(Runnable listener) {
-    // Every write completes within append.
+    completion = listener;
   }
 
   @Override
@@ -169,6 +231,7 @@ final class BlockAppender implements LogAppender {
 
   @Override
   public void close() {
+    writes.awaitAll();
     try (arena) {
       files.close();
     }

@@ -27,6 +27,12 @@ public interface LogAppender extends AutoCloseable {
    */
   boolean append(LogBuffer buffer) throws IOException;
 
+  /**
+   * Like {@link #append}, but never blocks, so the completion listener may call it. Also returns
+   * false if the next write needs a thread that may block.
+   */
+  boolean appendAsync(LogBuffer buffer);
+
   /** Whether a write is in flight, after which the completion listener will run. */
   boolean inFlight();
 
@@ -53,7 +59,7 @@ public interface LogAppender extends AutoCloseable {
    */
   void release(long retainedLsn, long checkpointLsn) throws IOException;
 
-  /** No append may be in progress. */
+  /** No append may be in progress. Waits until no write in flight uses the appender's memory. */
   @Override
   void close();
 }

@@ -23,6 +23,7 @@ public final class LogBuffer {
   private final MemorySegment ring;
   private final long capacity;
   private final AtomicLong reserved = new AtomicLong();
+  private final AtomicLong awaitedLsn = new AtomicLong();
   private volatile long taken;
   private long walked;
 
@@ -48,6 +49,17 @@ public final class LogBuffer {
 
   long taken() {
     return taken;
+  }
+
+  /** The highest LSN whose durability a thread has waited for. */
+  long awaitedLsn() {
+    return awaitedLsn.get();
+  }
+
+  void markAwaited(long lsn) {
+    if (lsn > awaitedLsn.get()) {
+      awaitedLsn.accumulateAndGet(lsn, Math::max);
+    }
   }
 
   /** Returns the position at which the group begins. */

@@ -32,9 +32,10 @@ import java.util.function.LongConsumer;
  *
  * <p>Group commit needs no dedicated thread. A thread that waits for an LSN while no write is in
  * flight takes {@code writing} and writes everything published, for all waiters. Other waiters
- * park. After each round, the writer wakes those whose LSN is durable and one more, which writes
- * next. A background thread writes the redo that no thread waits for. If the appender leaves writes
- * in flight, each completion begins the next write instead.
+ * park. If some still wait afterwards, it begins an asynchronous write for them, and from then on
+ * each completion begins the next write and wakes those whose LSN is durable. Only if the appender
+ * cannot continue without blocking is one more waiter woken, which writes next. A background thread
+ * writes the redo that no thread waits for.
  *
  * <p>The states of the log:
  *
@@ -56,7 +57,8 @@ import java.util.function.LongConsumer;
  */
 public final class LogWriter implements AutoCloseable {
   /**
-   * The largest single write. Recovery relies on it to distinguish a torn end from a damaged log.
+   * The largest extent of the writes in flight. Recovery relies on it to distinguish a torn end from
+   * a damaged log.
    */
   public static final int MAX_WRITE_BYTES = 1 << 20;
 
@@ -130,7 +132,7 @@ public final class LogWriter implements AutoCloseable {
     return appender.epoch();
   }
 
-  /** The number of writes, each followed by a sync. */
+  /** The number of writes, each of which is made durable. */
   public long writes() {
     return writes;
   }
@@ -192,6 +194,7 @@ public final class LogWriter implements AutoCloseable {
     if (lsn > newestLsn()) {
       throw new IllegalArgumentException("LSN " + lsn + " is not reserved yet");
     }
+    buffer.markAwaited(lsn);
     for (int spins = 0; durableLsn() < lsn; spins++) {
       requireNotFailed();
       if (writeSome()) {
@@ -238,29 +241,44 @@ public final class LogWriter implements AutoCloseable {
 
   /** Writes the published redo unless another thread is writing. Returns whether it wrote any. */
   private boolean writeSome() {
-    if (backingOff() || !writing.tryLock()) {
+    if (!tryLock()) {
       return false;
     }
     long before = durableLsn();
     boolean wrote;
     try {
-      wrote = writeRound();
+      wrote = writeRound(true);
+      if (wrote && !appender.inFlight()) {
+        writeRound(false);
+      }
     } finally {
       writing.unlock();
     }
-    if (!appender.inFlight()) {
+    boolean advanced = durableLsn() > before;
+    if (advanced || !appender.inFlight()) {
       wakeWaiters();
     }
-    if (durableLsn() > before) {
+    if (advanced) {
       notifyListeners();
     }
     return wrote;
   }
 
   private void writeCompleted() {
-    writeSome();
+    if (tryLock()) {
+      try {
+        writeRound(false);
+      } finally {
+        writing.unlock();
+      }
+    }
     wakeWaiters();
     notifyListeners();
+  }
+
+  /** A write may complete on the thread that begins it, which must not begin another then. */
+  private boolean tryLock() {
+    return !backingOff() && !writing.isHeldByCurrentThread() && writing.tryLock();
   }
 
   private void notifyListeners() {
@@ -306,9 +324,12 @@ public final class LogWriter implements AutoCloseable {
   }
 
   @SuppressWarnings("NonAtomicVolatileUpdate") // One thread writes at a time.
-  private boolean writeRound() {
+  private boolean writeRound(boolean mayBlock) {
+    if (closed || failure() != null) {
+      return false;
+    }
     try {
-      if (closed || failure() != null || !appender.append(buffer)) {
+      if (!(mayBlock ? appender.append(buffer) : appender.appendAsync(buffer))) {
         return false;
       }
     } catch (IOException | RuntimeException e) {
@@ -359,7 +380,7 @@ public final class LogWriter implements AutoCloseable {
   }
 
   /**
-   * Stops without writing the remaining redo. Waits for a write in flight, which may be that of a
+   * Stops without writing the remaining redo. Waits for a blocking write, which may be that of a
    * committing thread. The log must have failed or be unused, so that no other write begins.
    */
   @Override

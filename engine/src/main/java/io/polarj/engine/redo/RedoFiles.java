@@ -122,6 +122,11 @@ public final class RedoFiles implements AutoCloseable {
     return current;
   }
 
+  /** Like {@link #writable}, but returns null instead of opening the file. */
+  PolarFile ifOpen(long number) {
+    return currentNumber == number ? current : null;
+  }
+
   /**
    * Call it before writing more redo from this LSN on. Near the end of the prepared files it waits
    * until the next file is ready or is known to lack space. A full volume is therefore noticed

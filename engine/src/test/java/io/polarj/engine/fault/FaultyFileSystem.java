@@ -1,5 +1,6 @@
 package io.polarj.engine.fault;
 
+import java.util.function.Consumer;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.FileStat;
 import io.polarj.pfs.file.FileSystem;
@@ -41,6 +42,9 @@ public final class FaultyFileSystem implements FileSystem {
     void write(String path, long offset, byte[] bytes);
   }
 
+  /** An asynchronous write. It becomes durable, or fails, when {@code finish} is called. */
+  public record HeldWrite(String path, long offset, long length, IoCallback finish) {}
+
   private static final int SECTOR = 4096;
 
   private record Unsynced(int offset, byte[] bytes) {
@@ -72,6 +76,7 @@ public final class FaultyFileSystem implements FileSystem {
   private final AtomicInteger failingReads = new AtomicInteger();
   private boolean readOnly;
   private volatile WriteObserver observer = (_, _, _) -> {};
+  private volatile Consumer<HeldWrite> holder;
 
   public FaultyFileSystem() {
     files = new ConcurrentSkipListMap<>();
@@ -118,6 +123,11 @@ public final class FaultyFileSystem implements FileSystem {
 
   public void observe(WriteObserver writes) {
     observer = writes;
+  }
+
+  /** Makes files write through, as on PolarFS, and passes each asynchronous write to the test. */
+  public void holdAsyncWrites(Consumer<HeldWrite> newHolder) {
+    holder = newHolder;
   }
 
   /** A read-only mount of the same volume. */
@@ -333,13 +343,37 @@ public final class FaultyFileSystem implements FileSystem {
     }
 
     @Override
+    public boolean writesThrough() {
+      return holder != null;
+    }
+
+    @Override
     public void writeAsync(long offset, MemorySegment source, IoCallback done) {
+      if (holder == null) {
+        writeNow(offset, source, done);
+        return;
+      }
+      IoCallback finish =
+          error -> {
+            if (error == null) {
+              writeNow(offset, source, done);
+            } else {
+              done.completed(error);
+            }
+          };
+      holder.accept(new HeldWrite(path, offset, source.byteSize(), finish));
+    }
+
+    private void writeNow(long offset, MemorySegment source, IoCallback done) {
       IOException error = null;
       try {
         if (offset + source.byteSize() > size()) {
           throw new PfsException(Errno.EINVAL, path + ": outside the file");
         }
         write(offset, source);
+        if (writesThrough()) {
+          sync();
+        }
       } catch (IOException e) {
         error = e;
       }

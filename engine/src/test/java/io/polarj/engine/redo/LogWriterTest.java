@@ -1,5 +1,11 @@
 package io.polarj.engine.redo;
 
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import io.polarj.engine.fault.FaultyFileSystem.HeldWrite;
+import static org.awaitility.Awaitility.await;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,10 +50,52 @@ final class LogWriterTest {
     }
   }
 
+  @Test
+  void theWriterBeginsAnAsynchronousWriteForTheCommitsThatArrivedMeanwhile() throws Exception {
+    FaultyFileSystem volume = new FaultyFileSystem();
+    BlockingQueue<HeldWrite> held = new LinkedBlockingQueue<>();
+    volume.holdAsyncWrites(held::add);
+    Semaphore blockingWrites = new Semaphore(0);
+    volume.observe((path, _, _) -> {
+      if (path.equals(RedoFormat.fileName(0))) {
+        blockingWrites.acquireUninterruptibly();
+      }
+    });
+    try (LogAppender files =
+            new FileLog(volume, 256 << 10).append(1, RedoFormat.FIRST_LSN, new byte[0]);
+        LogWriter log = new LogWriter(files, 4 << 20)) {
+      Thread first = startCommit(log);
+      await().until(blockingWrites::hasQueuedThreads);
+      Thread second = parkedCommit(log);
+      blockingWrites.release(Integer.MAX_VALUE);
+      first.join();
+      Thread third = parkedCommit(log);
+      await().until(() -> !held.isEmpty());
+      held.remove().finish().completed(null);
+      second.join();
+      // If another thread held the writer's lock just then, that one or the waiter writes.
+      await().until(() -> !held.isEmpty() || !third.isAlive());
+      held.forEach(write -> write.finish().completed(null));
+      third.join();
+      assertThat(log.durableLsn()).isEqualTo(log.newestLsn());
+    }
+  }
+
+  private static Thread startCommit(LogWriter log) {
+    return Thread.ofPlatform().daemon().start(() -> commit(log));
+  }
+
+  private static Thread parkedCommit(LogWriter log) {
+    Thread thread = startCommit(log);
+    await().until(() -> LockSupport.getBlocker(thread) == log);
+    return thread;
+  }
+
   private static void commit(LogWriter log) {
     byte[] group = new byte[64];
     RedoGroup.seal(group, group.length);
-    log.publish(log.reserve(group.length), group, group.length);
-    log.waitDurable(log.newestLsn());
+    long position = log.reserve(group.length);
+    log.publish(position, group, group.length);
+    log.waitDurable(RedoFormat.lsn(position + group.length));
   }
 }

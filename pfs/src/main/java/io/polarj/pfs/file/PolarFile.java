@@ -77,6 +77,11 @@ public interface PolarFile extends AutoCloseable {
 
   void sync() throws IOException;
 
+  /** Whether every completed write is durable without {@link #sync}. */
+  default boolean writesThrough() {
+    return false;
+  }
+
   @Override
   void close() throws IOException;
 }

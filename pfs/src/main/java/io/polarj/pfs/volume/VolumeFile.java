@@ -379,6 +379,11 @@ final class VolumeFile implements PolarFile {
     startAsync(true, offset, source, done);
   }
 
+  @Override
+  public boolean writesThrough() {
+    return true;
+  }
+
   /** Wraps the callback of a read-only mount's read, to repeat the read if it finished too late. */
   private IoCallback checked(long offset, MemorySegment target, IoCallback done) {
     PfsVolume.JournalPoll poll = volume.lastPoll();
