@@ -62,22 +62,26 @@ public final class DatabaseImport {
             LogicalListener.NONE,
             FlushBound.NONE,
             RedoRetention.NONE);
-    try (Kernel kernel = Kernel.open(target, config.kernel(), environment, WarmStart.cold())) {
+    Kernel kernel = Kernel.open(target, config.kernel(), environment, WarmStart.cold());
+    try (kernel) {
       kernel.start();
       for (BaseCopy.DataFile file : BaseCopy.list(files)) {
         copy(files, file, kernel, progress);
       }
     }
+    kernel.requireHealthy();
   }
 
   /** Buffered changes are tied to the LSNs of their leaves, which the import does not keep. */
   private static void prepare(FileSystem files, EngineConfig config) throws IOException {
     if (PREPARED.read(files).isEmpty()) {
       ForkMarker.write(files);
-      try (PrimaryEngine engine = PrimaryEngine.open(files, config.withChangeBufferBytes(0))) {
+      PrimaryEngine engine = PrimaryEngine.open(files, config.withChangeBufferBytes(0));
+      try (engine) {
         engine.raiseFormatLevel(FormatLevel.NEWEST);
         engine.changeBuffer().mergeAll();
       }
+      engine.kernel().requireHealthy();
       PREPARED.write(files, new MessageWriter());
     }
   }

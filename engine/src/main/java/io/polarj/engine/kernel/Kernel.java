@@ -515,6 +515,18 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     return log.failure() == null;
   }
 
+  /**
+   * Throws if the engine has failed. {@link #close} leaves a failed engine to recovery without an
+   * error, so a caller that relies on its flush calls this afterwards.
+   */
+  public void requireHealthy() {
+    if (!healthy()) {
+      throw new EngineException.StorageFailure(
+          "the engine failed before all its changes were stored; retry when storage works again",
+          log.failure());
+    }
+  }
+
   /** Takes a checkpoint now; returns its LSN. */
   public long takeCheckpoint() {
     return checkpointer.take();

@@ -1,5 +1,7 @@
 package io.polarj.engine.instance;
 
+import java.util.function.LongConsumer;
+import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -295,6 +297,26 @@ class LogModeTest {
   }
 
   @Test
+  void anImportFailsIfItsLogIsLostWhileTheLastPagesAreBuffered() throws IOException {
+    FaultyFileSystem files = new FaultyFileSystem();
+    try (PrimaryEngine source = PrimaryEngine.create(files, CONFIG)) {
+      Fixture.createTable(source);
+    }
+    AtomicLong stepsLeft = new AtomicLong();
+    DatabaseImport.run(files, cluster.writer(), CONFIG, _ -> stepsLeft.incrementAndGet());
+    cluster.close();
+    cluster = new LogCluster();
+    LongConsumer progress =
+        _ -> {
+          if (stepsLeft.decrementAndGet() == 0) {
+            cluster.fenceWriter();
+          }
+        };
+    assertThatThrownBy(() -> DatabaseImport.run(files, cluster.writer(), CONFIG, progress))
+        .isInstanceOf(EngineException.StorageFailure.class);
+  }
+
+  @Test
   void aCrashedDatabaseWithBufferedChangesIsImportedEvenAfterAnInterruption() throws IOException {
     FaultyFileSystem files = new FaultyFileSystem();
     engine = PrimaryEngine.create(files, CONFIG.withChangeBufferBytes(1 << 20));
@@ -311,8 +333,7 @@ class LogModeTest {
         });
     assertThat(engine.changeBuffer().counters().get("Polarj_change_buffer_changes")).isPositive();
     engine.abandon();
-    cluster.failAfter(12);
-    assertThatThrownBy(() -> DatabaseImport.run(files, cluster.writer(), CONFIG, _ -> {}))
+    assertThatThrownBy(() -> DatabaseImport.run(files, cluster.writer(), CONFIG, _ -> cluster.failAfter(0)))
         .isInstanceOf(EngineException.class);
     cluster.restart(new Random(1));
     DatabaseImport.run(files, cluster.writer(), CONFIG, _ -> {});

@@ -54,6 +54,7 @@ public final class LogCluster implements TestStorage, LogDirectory {
   private final AtomicLong appendsLeft = new AtomicLong(Long.MAX_VALUE);
   private volatile FaultyFileSystem volume = new FaultyFileSystem();
   private volatile Grant grant;
+  private volatile Runnable fence;
 
   /** A cluster that replaces no member within a test's time. */
   public LogCluster() {
@@ -365,14 +366,17 @@ public final class LogCluster implements TestStorage, LogDirectory {
       return new Link() {
         @Override
         public void send(Message message) {
-          if (message instanceof LogMessage.Append append && appendsLeft.decrementAndGet() < 0) {
-            volume.failAt(volume.changes() + 1);
+          if (message instanceof LogMessage.Append append) {
             NodeStatus fenced =
                 new NodeStatus(append.nodeId(), Long.MAX_VALUE, 0, 0, 0, 0, 0, 0, 0);
-            loop.execute(() -> answers.onMessage(this, new LogMessage.Status(fenced)));
-          } else {
-            link.send(message);
+            fence = () -> answers.onMessage(this, new LogMessage.Status(fenced));
+            if (appendsLeft.decrementAndGet() < 0) {
+              volume.failAt(volume.changes() + 1);
+              loop.execute(fence);
+              return;
+            }
           }
+          link.send(message);
         }
 
         @Override
@@ -391,6 +395,11 @@ public final class LogCluster implements TestStorage, LogDirectory {
     public void close() {
       network.close();
     }
+  }
+
+  /** Returns once the latest writer has heard of a newer one. */
+  public void fenceWriter() {
+    CompletableFuture.runAsync(fence, loop::execute).join();
   }
 
   /** A write on the volume is a batch here, and each batch is sent to six nodes. */
