@@ -1,9 +1,9 @@
 package io.polarj.engine.redo;
 
-import io.polarj.platform.disk.IoCallback;
 import io.polarj.engine.background.BackgroundThreads;
 import io.polarj.pfs.file.PolarFile;
 import io.polarj.platform.Invariant;
+import io.polarj.platform.disk.IoCallback;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -22,7 +22,8 @@ import java.util.zip.CRC32C;
  * <ul>
  *   <li>The writes in flight together span at most {@link LogWriter#MAX_WRITE_BYTES} of one file,
  *       which bounds what a crash can tear. A write may therefore end inside a group.
- *   <li>Writes in flight share no block (S7), so none follows one that ends in a partly filled block.
+ *   <li>Writes in flight share no block (S7), so none follows one that ends in a partly filled
+ *       block.
  *   <li>A partly filled last block is rewritten with its durable payload unchanged.
  *   <li>A write that was refused for lack of space is retried with the same bytes at the same
  *       offset.
@@ -97,7 +98,8 @@ final class BlockAppender implements LogAppender {
     }
     long end = stageable(buffer);
     long wholeBlocks = end - end % RedoFormat.PAYLOAD_BYTES;
-    // A last block that no thread waits for is left out, so that the next write can overlap in time.
+    // A last block that no thread waits for is left out, so that the next write can overlap in
+    // time.
     stage(buffer, awaitedLsn <= RedoFormat.lsn(wholeBlocks) ? wholeBlocks : end);
     if (from == staged) {
       return false;

@@ -57,8 +57,8 @@ import java.util.function.LongConsumer;
  */
 public final class LogWriter implements AutoCloseable {
   /**
-   * The largest extent of the writes in flight. Recovery relies on it to distinguish a torn end from
-   * a damaged log.
+   * The largest extent of the writes in flight. Recovery relies on it to distinguish a torn end
+   * from a damaged log.
    */
   public static final int MAX_WRITE_BYTES = 1 << 20;
 

@@ -1,6 +1,5 @@
 package io.polarj.engine.fault;
 
-import java.util.function.Consumer;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.FileStat;
 import io.polarj.pfs.file.FileSystem;
@@ -23,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * An in-memory file system that can lose power. Thread-safe.

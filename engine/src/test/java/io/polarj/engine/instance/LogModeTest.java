@@ -1,7 +1,5 @@
 package io.polarj.engine.instance;
 
-import java.util.function.LongConsumer;
-import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -29,6 +27,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -333,7 +333,8 @@ class LogModeTest {
         });
     assertThat(engine.changeBuffer().counters().get("Polarj_change_buffer_changes")).isPositive();
     engine.abandon();
-    assertThatThrownBy(() -> DatabaseImport.run(files, cluster.writer(), CONFIG, _ -> cluster.failAfter(0)))
+    assertThatThrownBy(
+            () -> DatabaseImport.run(files, cluster.writer(), CONFIG, _ -> cluster.failAfter(0)))
         .isInstanceOf(EngineException.class);
     cluster.restart(new Random(1));
     DatabaseImport.run(files, cluster.writer(), CONFIG, _ -> {});

@@ -1,20 +1,20 @@
 package io.polarj.engine.redo;
 
-import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import io.polarj.engine.fault.FaultyFileSystem.HeldWrite;
-import static org.awaitility.Awaitility.await;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.polarj.engine.fault.FaultyFileSystem;
+import io.polarj.engine.fault.FaultyFileSystem.HeldWrite;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 final class LogWriterTest {

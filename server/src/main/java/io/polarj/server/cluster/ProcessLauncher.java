@@ -3,6 +3,7 @@ package io.polarj.server.cluster;
 import io.polarj.logstore.page.PageSettings;
 import io.polarj.pfs.polarswitch.ring.SwitchDaemon;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.LogMemberSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.role.Networks;
@@ -27,12 +28,14 @@ final class ProcessLauncher implements Launcher {
   private final Settings settings;
   private final Networks networks;
   private final Handoff handoff;
+  private final int logMembers;
 
   ProcessLauncher(Path data, ClusterIdentity cluster, Settings settings) {
     this.data = data;
     this.settings = settings;
     networks = Networks.separate(cluster, settings);
     handoff = new DescriptorHandoff(cluster.polarCtrl());
+    logMembers = LogMemberSpec.local(cluster).size();
     try {
       logs = Files.createDirectories(data.resolve("log"));
     } catch (IOException e) {
@@ -72,16 +75,30 @@ final class ProcessLauncher implements Launcher {
             : 0;
     long heap = settings.processHeap();
     List<String> options =
-        List.of(
-            "-Xmx" + ((heap + dataHeap) >> 20) + "m",
-            "-XX:MaxNewSize=" + ((heap / 3) >> 20) + "m", // the same for every role
-            "-XX:+UseSerialGC",
-            "-XX:MaxDirectMemorySize=" + ((poolBytes + heap + (512L << 20)) >> 20) + "m",
-            "-D" + Background.OWN_GROUP + "=true");
+        new ArrayList<>(
+            List.of(
+                "-Xmx" + ((heap + dataHeap) >> 20) + "m",
+                "-XX:MaxNewSize=" + ((heap / 3) >> 20) + "m", // the same for every role
+                "-XX:+UseSerialGC",
+                "-XX:MaxDirectMemorySize=" + ((poolBytes + heap + (512L << 20)) >> 20) + "m",
+                "-D" + Background.OWN_GROUP + "=true"));
+    if (spec instanceof RoleSpec.LogMember) {
+      options.addAll(compilerOptions(logMembers, Runtime.getRuntime().availableProcessors()));
+    }
     List<String> arguments = new ArrayList<>(List.of("role"));
     arguments.addAll(spec.arguments());
     arguments.addAll(List.of("--data", data.toString()));
     return JavaCommand.of(options, arguments);
+  }
+
+  /**
+   * Each log node and page server compiles the same code for itself. Where they far outnumber the
+   * processors, their optimizing compilers would delay commits and failovers for minutes.
+   */
+  static List<String> compilerOptions(int logMembers, int processors) {
+    return logMembers > 2 * processors
+        ? List.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=160m")
+        : List.of();
   }
 
   @Override
