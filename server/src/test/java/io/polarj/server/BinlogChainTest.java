@@ -6,11 +6,13 @@ import io.polarj.server.cluster.TestPorts;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A slice of {@code polarj bench binlog}, and all of it with {@code -Dpolarj.campaign=true}. */
 @Tag("system")
 @Tag("exclusive")
+@ExtendWith(JvmCaches.class)
 class BinlogChainTest {
   @Test
   void killsAndSwitchoversLoseAndRepeatNothing(@TempDir Path directory) throws Exception {

@@ -9,10 +9,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One round each of kill, freeze and switchover on real processes; 100 rounds in a campaign. */
 @Tag("exclusive")
+@ExtendWith(JvmCaches.class)
 final class FailoverHistoryTest {
   /** Full disks need root. The commit limit is wide, because a test must not depend on timing. */
   @Test

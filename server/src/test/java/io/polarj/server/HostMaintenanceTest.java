@@ -13,11 +13,13 @@ import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator's planned changes to a multi-host cluster, under verified load. */
 @Tag("system")
 @Tag("exclusive")
+@ExtendWith(JvmCaches.class)
 final class HostMaintenanceTest implements Sandbox.Scenario {
   private TestSite site;
   private TransferLoad load;

@@ -14,11 +14,13 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Orderly stops of nodes and of the proxy, as proxied clients see them. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("exclusive")
+@ExtendWith(JvmCaches.class)
 final class PlannedRestartTest {
   private static final String PATIENT =
       "drain.timeout = 5m\nproxy.primary.wait = 5m\nfailover.timeout = 0\nreplica.buffer.pool.size = 16M\n";

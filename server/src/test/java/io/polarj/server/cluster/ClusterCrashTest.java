@@ -2,6 +2,7 @@ package io.polarj.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.server.JvmCaches;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * E5 end to end.
  */
 @Tag("exclusive")
+@ExtendWith(JvmCaches.class)
 final class ClusterCrashTest {
   private static final int WRITERS = 8;
   private static final int ACKED_BEFORE_KILL = 40;

@@ -1,17 +1,20 @@
 package io.polarj.server.cluster;
 
 import io.polarj.platform.disk.Directories;
+import io.polarj.server.JvmCaches;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster in log mode loses processes and their data under verified load. It starts 17 JVMs. */
 @EnabledIfSystemProperty(named = "polarj.campaign", matches = "true")
 @Tag("exclusive")
+@ExtendWith(JvmCaches.class)
 class LogModeProcessTest {
   private static final List<String> ZONE = List.of("lognode-1", "lognode-2", "pageserver-1");
 

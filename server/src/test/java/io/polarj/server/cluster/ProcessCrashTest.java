@@ -2,12 +2,14 @@ package io.polarj.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.server.JvmCaches;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and the role restarts. Then storage is paused, and the database waits for it.
  */
 @Tag("exclusive")
+@ExtendWith(JvmCaches.class)
 final class ProcessCrashTest {
   @TempDir Path data;
 

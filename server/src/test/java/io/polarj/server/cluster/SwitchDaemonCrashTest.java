@@ -2,6 +2,7 @@ package io.polarj.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.server.JvmCaches;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileSystem;
@@ -14,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * replacement, see no error and lose no data.
  */
 @Tag("exclusive")
+@ExtendWith(JvmCaches.class)
 final class SwitchDaemonCrashTest {
   private static final int FILES = 10;
 

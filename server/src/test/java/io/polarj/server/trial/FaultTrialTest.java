@@ -3,6 +3,7 @@ package io.polarj.server.trial;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.server.JvmCaches;
 import io.polarj.server.cluster.TestPorts;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
@@ -11,10 +12,12 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a slice of {@code polarj bench faults}, and tests that its checker detects corruption. */
 @Tag("exclusive")
+@ExtendWith(JvmCaches.class)
 final class FaultTrialTest {
   private static final long ADDRESS = 48 << 10;
   @TempDir Path data;
