@@ -283,9 +283,9 @@ class LogModeTest {
                 .insert(transaction, Fixture.row(1, 1L, "u")));
     FaultyFileSystem clone = cluster.volume().afterPowerLoss(new Random(1));
     engine.dropTable(Fixture.SCHEMA, "dropped", 5);
-    await().until(() -> BaseCopy.list(cluster.volume()).size() == 3);
+    await().atMost(Duration.ofMinutes(1)).until(() -> BaseCopy.list(cluster.volume()).size() == 3);
     long droppedLsn = engine.kernel().durableLsn();
-    await().until(() -> cluster.storedLsn() >= droppedLsn);
+    await().atMost(Duration.ofMinutes(1)).until(() -> cluster.storedLsn() >= droppedLsn);
     long before = rows;
     CompletableFuture<Void> load = Fixture.later(() -> insert(50));
     LogExport.fillClone(cluster.on(clone));

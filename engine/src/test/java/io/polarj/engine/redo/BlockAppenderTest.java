@@ -9,6 +9,7 @@ import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.PfsException;
 import java.io.IOException;
 import java.lang.foreign.Arena;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -51,7 +52,9 @@ final class BlockAppenderTest {
     while (!held.isEmpty()) {
       finish(0, new IOException("crashed"));
     }
-    appender.close();
+    if (appender != null) {
+      appender.close();
+    }
   }
 
   private long publish(int length) {
@@ -128,6 +131,17 @@ final class BlockAppenderTest {
     assertThat(appender.durableLsn()).isEqualTo(before);
     assertThat(appender.append(buffer)).isTrue();
     assertThat(appender.durableLsn()).isEqualTo(published.get(2).endLsn());
+  }
+
+  @Test
+  void closeWaitsForTheWritesInFlight() throws Exception {
+    commit(64);
+    Thread closing = Thread.ofPlatform().daemon().start(appender::close);
+    assertThat(closing.join(Duration.ofMillis(300))).isFalse();
+    finish(0, null);
+    closing.join();
+    assertThat(appender.durableLsn()).isEqualTo(published.getLast().endLsn());
+    appender = null;
   }
 
   static LongStream seeds() {

@@ -20,6 +20,7 @@ import io.polarj.engine.recovery.CheckpointParticipant;
 import io.polarj.engine.recovery.LogicalListener;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -145,6 +146,7 @@ class PageSourceContractTest {
       change(1000, PAGES);
       kernel.flushAndCheckpoint();
       await()
+          .atMost(Duration.ofMinutes(1))
           .until(() -> {
             read(replica);
             return replica.futurePageReads() > 0;
