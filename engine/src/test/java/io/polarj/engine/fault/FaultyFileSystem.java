@@ -268,6 +268,10 @@ public final class FaultyFileSystem implements FileSystem {
   @Override
   public void close() {}
 
+  private interface Update {
+    void run() throws PfsException;
+  }
+
   private final class MemoryFile implements PolarFile {
     private final String path;
     private final Node node;
@@ -316,7 +320,7 @@ public final class FaultyFileSystem implements FileSystem {
     public void write(long offset, MemorySegment source) throws IOException {
       byte[] bytes = source.toArray(ValueLayout.JAVA_BYTE);
       observer.write(path, offset, bytes);
-      synchronized (node) {
+      update(() -> {
         int first = (int) (offset / SECTOR);
         int end = (int) Math.ceilDiv(offset + bytes.length, SECTOR);
         if (refusesNewDataBlocks
@@ -326,12 +330,21 @@ public final class FaultyFileSystem implements FileSystem {
         }
         node.writtenSectors.set(first, end);
         node.unsynced.add(new Unsynced((int) offset, bytes));
-      }
+      });
       requireSpace(path);
       change(path);
-      synchronized (node) {
+      update(() -> {
         grow((int) offset + bytes.length);
         System.arraycopy(bytes, 0, node.bytes, (int) offset, bytes.length);
+      });
+    }
+
+    /** Excludes {@link #afterPowerLoss}, which must see all files at one instant. */
+    private void update(Update update) throws PfsException {
+      synchronized (FaultyFileSystem.this) {
+        synchronized (node) {
+          update.run();
+        }
       }
     }
 
@@ -397,9 +410,7 @@ public final class FaultyFileSystem implements FileSystem {
     public void allocate(long offset, long length) throws IOException {
       requireSpace(path);
       change(path);
-      synchronized (node) {
-        grow((int) (offset + length));
-      }
+      update(() -> grow((int) (offset + length)));
     }
 
     @Override
@@ -411,11 +422,11 @@ public final class FaultyFileSystem implements FileSystem {
     @Override
     public void truncate(long size) throws IOException {
       change(path);
-      synchronized (node) {
+      update(() -> {
         node.bytes = Arrays.copyOf(node.bytes, (int) size);
         node.durable = Arrays.copyOf(node.durable, (int) size);
         node.unsynced.removeIf(write -> write.offset >= size);
-      }
+      });
     }
 
     @Override
@@ -425,12 +436,12 @@ public final class FaultyFileSystem implements FileSystem {
         now = List.copyOf(node.unsynced);
       }
       change(path);
-      synchronized (node) {
+      update(() -> {
         for (Unsynced write : now) {
           System.arraycopy(write.bytes, 0, node.durable, write.offset, write.bytes.length);
         }
         node.unsynced.removeIf(now::contains);
-      }
+      });
     }
 
     @Override
