@@ -1,6 +1,7 @@
 package io.polarj.engine.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.logservice.Evacuation;
@@ -397,8 +398,9 @@ public final class LogCluster implements TestStorage, LogDirectory {
     }
   }
 
-  /** Returns once the latest writer has heard of a newer one. */
+  /** Answers a writer's latest batch with a newer epoch. Waits for a batch if there was none. */
   public void fenceWriter() {
+    await().atMost(Duration.ofMinutes(1)).until(() -> fence != null);
     CompletableFuture.runAsync(fence, loop::execute).join();
   }
 
