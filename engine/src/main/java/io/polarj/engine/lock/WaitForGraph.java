@@ -81,12 +81,27 @@ public final class WaitForGraph {
         if (cycle.isEmpty()) {
           return;
         }
-        // The edges were read one at a time, so a member may have stopped waiting since.
-        if (cycle.stream().allMatch(Wait::pending)) {
+        if (isDeadlock(cycle)) {
           abortLightest(cycle);
         }
       }
     }
+  }
+
+  /**
+   * The search reads one edge at a time, so a blocker may have released its lock before it began
+   * the wait that the search then found. An owner's locks do not change while it waits: edges that
+   * are read again during the members' waits exist at the same time.
+   */
+  private static boolean isDeadlock(List<Wait> cycle) {
+    Wait blocked = cycle.getLast();
+    for (Wait blocker : cycle) {
+      if (!blocked.blockers().contains(blocker.owner)) {
+        return false;
+      }
+      blocked = blocker;
+    }
+    return cycle.stream().allMatch(Wait::pending);
   }
 
   private void abortLightest(List<Wait> cycle) {
