@@ -548,6 +548,11 @@ final class FakeChunkServers {
   private NodeHeartbeat heartbeat(Node node) {
     List<ChunkReport> reports = new ArrayList<>();
     node.replicas.forEach((chunk, replica) -> reports.add(report(node, chunk, replica)));
+    return heartbeat(node, reports);
+  }
+
+  /** A heartbeat with only these reports, as a node with many replicas sends it. */
+  NodeHeartbeat heartbeat(Node node, List<ChunkReport> reports) {
     node.beat++;
     return new NodeHeartbeat(
         CLUSTER,
@@ -560,7 +565,7 @@ final class FakeChunkServers {
         "",
         1000,
         node.freeBlocks,
-        reports.size(),
+        node.replicas.size(),
         reports);
   }
 

@@ -162,6 +162,14 @@ public final class NodeTable {
     return state(number, nowNanos) == NodeState.UP;
   }
 
+  /** Whether PolarCtrl started too recently to know if the node is running. */
+  public boolean awaited(int number, long nowNanos) {
+    Node node = nodes.get(number);
+    return state(number, nowNanos) == NodeState.SUSPECT
+        && node.beat == null
+        && nowNanos - node.heardNanos < timeoutNanos;
+  }
+
   /** The time since a known node last reported a working disk. */
   public long silentNanos(int number, long nowNanos) {
     return nowNanos - nodes.get(number).healthyNanos;

@@ -50,6 +50,8 @@ public final class SurvivorMerge {
       ChunkHealth.Assessment found = parts.volumes().assess(chunk, nowNanos);
       if (found.changeable()) {
         refusals.remove(chunk);
+      } else if (found.voters().stream().anyMatch(node -> reportIsDue(node, nowNanos))) {
+        pending.add(chunk);
       } else if (found.healthy().size() * 2 < found.voters().size()) {
         obstacles.add(
             "chunk %s has only %d of %d replicas, which may lack acknowledged writes; start the others, or see `polarj ctl accept-loss`"
@@ -69,6 +71,12 @@ public final class SurvivorMerge {
       throw new RefusedException(CtrlStatus.INVALID, obstacles.getFirst() + more);
     }
     return pending;
+  }
+
+  /** A replica that has had no time to report to a new PolarCtrl must not count as missing. */
+  private boolean reportIsDue(int node, long nowNanos) {
+    return parts.nodes().awaited(node, nowNanos)
+        || (parts.nodes().up(node, nowNanos) && !parts.reports().reportedAll(node));
   }
 
   private void ask(ChunkHealth.Assessment found) {
