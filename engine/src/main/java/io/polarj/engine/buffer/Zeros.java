@@ -7,7 +7,7 @@ import java.lang.foreign.MemorySegment;
 
 /** Claims space on the disks under a volume, which merely allocating a file's blocks does not. */
 public final class Zeros {
-  private static final MemorySegment BLOCK = Arena.global().allocate(256 << 10, 4096);
+  private static final MemorySegment BLOCK = Arena.global().allocate(1 << 20, 4096);
 
   private Zeros() {}
 

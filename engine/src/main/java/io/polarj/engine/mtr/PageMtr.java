@@ -32,6 +32,9 @@ import java.util.function.LongConsumer;
  * the page until it is reclaimed.
  */
 public final class PageMtr implements Mtr {
+  private static final int SECTION_HEADER_BYTES = 16;
+  private static final int STAMP_BYTES = 3;
+
   private final BufferPool pool;
   private final LogWriter log; // Null in a read-only mini-transaction.
   private final PageAllocator allocator;
@@ -376,6 +379,7 @@ public final class PageMtr implements Mtr {
   }
 
   private OpBuffer assemble() {
+    reserveSections();
     for (FixedPage page : pages) {
       if (!page.changed()) {
         continue;
@@ -393,6 +397,19 @@ public final class PageMtr implements Mtr {
       sections.padTo8();
     }
     return sections;
+  }
+
+  /** Sizes the group once. Growing it page by page would copy a large group several times. */
+  private void reserveSections() {
+    int bytes = 0;
+    for (FixedPage page : pages) {
+      if (page.changed()) {
+        bytes += SECTION_HEADER_BYTES + page.ops.length() + STAMP_BYTES * page.stampCount;
+      }
+    }
+    if (bytes > 0) {
+      sections().ensureCapacity(bytes + Long.BYTES);
+    }
   }
 
   private long reserve(int length, Object order, LongConsumer reserved) {

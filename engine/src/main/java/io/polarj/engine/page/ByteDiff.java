@@ -40,16 +40,25 @@ public final class ByteDiff {
   public static void ranges(byte[] source, byte[] target, int suffix, int minGap, Range ranges) {
     byte[] aligned = source.length == target.length ? source : aligned(source, target, suffix);
     int end = target.length;
-    for (int at = 0, equal; (equal = Arrays.mismatch(aligned, at, end, target, at, end)) >= 0; ) {
-      int from = at + equal;
-      int to = from;
-      for (at = from; at < end && at - to < minGap; at++) {
-        if (aligned[at] != target[at]) {
-          to = at + 1;
-        }
-      }
+    for (int to = 0, equal; (equal = Arrays.mismatch(aligned, to, end, target, to, end)) >= 0; ) {
+      int from = to + equal;
+      to = rangeEnd(aligned, target, from, minGap);
       ranges.accept(from, to);
     }
+  }
+
+  /** Looks at the far end of each possible gap first, which mostly skips the bytes before it. */
+  private static int rangeEnd(byte[] source, byte[] target, int from, int minGap) {
+    int to = from + 1;
+    for (int at = Math.min(target.length, to + minGap); at > to; ) {
+      if (source[at - 1] == target[at - 1]) {
+        at--;
+      } else {
+        to = at;
+        at = Math.min(target.length, to + minGap);
+      }
+    }
+    return to;
   }
 
   /** The source with its suffix moved. Bytes that it does not supply differ from the target's. */

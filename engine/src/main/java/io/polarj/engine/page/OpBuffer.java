@@ -75,7 +75,8 @@ public final class OpBuffer {
     }
   }
 
-  private void ensureCapacity(int count) {
+  /** Grows the buffer, if necessary, to take this many more bytes. */
+  public void ensureCapacity(int count) {
     if (length + count > bytes.length) {
       bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, length + count));
     }
