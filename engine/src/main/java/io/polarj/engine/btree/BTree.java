@@ -208,9 +208,23 @@ public final class BTree implements IndexStore {
   /** Ascending keys also get read-ahead. */
   @Override
   public int modifyAll(List<? extends KeyChange> changes) {
+    return batchOf(changes).modify(changes);
+  }
+
+  /** The steps share one batch, so that its read-ahead continues into the next step. */
+  @Override
+  public void modifyInSteps(List<? extends KeyChange> changes, int step, Runnable beforeStep) {
+    TreeBatch batch = batchOf(changes);
+    for (int from = 0; from < changes.size(); from += step) {
+      beforeStep.run();
+      batch.modify(changes.subList(0, Math.min(changes.size(), from + step)));
+    }
+  }
+
+  private TreeBatch batchOf(List<? extends KeyChange> changes) {
     List<byte[]> keys = changes.stream().map(KeyChange::key).toList();
     keys.forEach(BTree::checkKey);
-    return new TreeBatch(tree, search, keys).modify(changes);
+    return new TreeBatch(tree, search, keys);
   }
 
   @Override

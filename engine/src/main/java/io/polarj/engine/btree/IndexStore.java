@@ -77,6 +77,17 @@ public interface IndexStore {
   int modifyAll(List<? extends KeyChange> changes);
 
   /**
+   * Makes changes that never end a batch, {@code step} at a time. {@code beforeStep} runs without a
+   * latch and may wait.
+   */
+  default void modifyInSteps(List<? extends KeyChange> changes, int step, Runnable beforeStep) {
+    for (int from = 0; from < changes.size(); from += step) {
+      beforeStep.run();
+      modifyAll(changes.subList(from, Math.min(changes.size(), from + step)));
+    }
+  }
+
+  /**
    * Whether rollback and purge can skip the key, because it is absent, or live and seen by every
    * snapshot. A store may always return false.
    */

@@ -58,6 +58,7 @@ final class TreeBatch {
     }
   }
 
+  /** Continues with the first change that is not done. The list may be shorter than the keys. */
   int modify(List<? extends KeyChange> changes) {
     while (next < changes.size()) {
       if (!modifyLeaf(changes)) {
@@ -76,7 +77,7 @@ final class TreeBatch {
     Mtr mtr = tree.mtrs().begin();
     try {
       Leaf leaf = nextLeaf(mtr, Latch.EXCLUSIVE);
-      int end = next + MAX_CHANGES_PER_MTR;
+      int end = Math.min(changes.size(), next + MAX_CHANGES_PER_MTR);
       boolean fits;
       do {
         fits = modifyRecord(mtr, leaf.page(), changes.get(next));

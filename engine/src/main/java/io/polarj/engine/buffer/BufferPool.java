@@ -243,7 +243,14 @@ public final class BufferPool implements AutoCloseable {
    */
   public Frame fixNew(long pageId) {
     requests.increment();
-    return fix(pageId, pending.contains(pageId));
+    while (true) {
+      Frame frame = fix(pageId, pending.contains(pageId));
+      frame.latch.unlockRead(frame.latch.readLock()); // Waits for another thread's load.
+      if (frame.pageId == pageId) {
+        return frame;
+      }
+      frame.unfix(); // That load has failed, because the page was never written.
+    }
   }
 
   private Frame fix(long pageId, boolean read) {
@@ -298,7 +305,7 @@ public final class BufferPool implements AutoCloseable {
 
   /**
    * Loads those of the pages that are not cached and can be read, on the calling thread. A page may
-   * be free, if no thread can allocate it meanwhile.
+   * be free or unwritten.
    */
   public void loadAll(long[] pageIds) {
     readAhead.loadNow(pageIds);

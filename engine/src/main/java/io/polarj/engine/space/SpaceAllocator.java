@@ -13,6 +13,7 @@ import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.page.PageType;
 import java.io.IOException;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 /**
  * Page allocation. Page 0 of a tablespace is its header: the head of the list of free pages, which
@@ -31,6 +32,8 @@ public final class SpaceAllocator implements PageAllocator {
   static final int FREE_PAGES = PageLayout.BODY + 8;
   static final int HIGH_WATER = PageLayout.BODY + 12;
   static final int LOWERED_LSN = PageLayout.BODY + 64;
+
+  private static final int RUN_PAGES = 32;
 
   private final Tablespaces tablespaces;
   private final SpaceReserve reserve;
@@ -77,11 +80,31 @@ public final class SpaceAllocator implements PageAllocator {
         return PageId.of(spaceId, pageNo);
       }
       long pageId = PageId.of(spaceId, head);
-      unlink(mtr, header, 1, nextFree(mtr, pageId));
+      int next = nextFree(mtr, pageId);
+      if (Math.abs(next - head) == 1 && next != PageLayout.NO_PAGE) {
+        loadRun(mtr, header, PageId.of(spaceId, next), next - head);
+      }
+      unlink(mtr, header, 1, next);
       mtr.commit();
       return pageId;
     } finally {
       mtr.close();
+    }
+  }
+
+  /**
+   * A dropped index or a large transaction's undo leaves adjacent pages on the free list. One
+   * request then reads the pages that probably follow, instead of one request for each link.
+   */
+  private static void loadRun(Mtr mtr, PageRef header, long first, int direction) {
+    if (mtr.needsRead(first)) {
+      int pageNo = PageId.pageNo(first);
+      int inFile = direction < 0 ? pageNo : header.getInt(HIGH_WATER) - pageNo;
+      int limit = Math.min(RUN_PAGES, Math.min(header.getInt(FREE_PAGES) - 1, mtr.prefetchLimit()));
+      mtr.loadAll(
+          LongStream.iterate(first, pageId -> pageId + direction)
+              .limit(Math.clamp(inFile, 0, limit))
+              .toArray());
     }
   }
 

@@ -105,10 +105,7 @@ final class EntryQueue implements EntryGates.Queue {
   public synchronized void apply() {
     entries.forEach((index, queued) -> {
       queued.sort(null); // Stable: the last change wins.
-      for (int from = 0; from < queued.size(); from += STEP_ENTRIES) {
-        transactions.awaitSpace();
-        index.tree().modifyAll(queued.subList(from, Math.min(queued.size(), from + STEP_ENTRIES)));
-      }
+      index.tree().modifyInSteps(queued, STEP_ENTRIES, transactions::awaitSpace);
     });
     discard();
   }

@@ -340,7 +340,7 @@ public final class UndoLog {
 
   /**
    * Loads some of the pages from {@code first} to {@code last}, which may be free, and returns the
-   * number of the page after them. No thread may be allocating undo pages.
+   * number of the page after them.
    */
   int loadFrom(int first, int last) {
     Mtr mtr = reading();

@@ -8,15 +8,25 @@ import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.kernel.KernelSettings;
 import io.polarj.engine.kernel.ReplicaKernel;
+import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.page.PageId;
+import io.polarj.engine.page.PageType;
 import io.polarj.engine.recovery.LogicalListener;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReadAheadTest {
   private static final int SPACE = 10;
@@ -102,6 +112,74 @@ class ReadAheadTest {
     assertThat(cursor.next()).isFalse();
     pool.stopReadAhead();
     assertThat(pool.reads() - before + pool.pagesReadAhead()).isEqualTo(50 + 1);
+  }
+
+  private record Put(byte[] key, byte[] value) implements KeyChange {
+    @Override
+    public byte[] apply(byte[] current) {
+      return value;
+    }
+  }
+
+  @Test
+  void aBatchReadsAheadBeyondItsCurrentStep() {
+    BufferPool pool = restart();
+    List<Put> puts = IntStream.range(0, KEYS).mapToObj(i -> new Put(key(i), value(i + 1))).toList();
+    AtomicInteger steps = new AtomicInteger();
+    tree.modifyInSteps(
+        puts,
+        PER_LEAF + 1,
+        () -> {
+          int done = steps.getAndIncrement() * (PER_LEAF + 1);
+          assertThat(tree.get(key(done))).isEqualTo(value(done));
+          if (done > 0) {
+            await().pollDelay(Duration.ZERO).until(() -> pool.pagesReadAhead() >= LEAVES / 2);
+          }
+        });
+    assertThat(steps).hasValue(KEYS / (PER_LEAF + 1));
+    IntStream.range(0, KEYS).forEach(i -> assertThat(tree.get(key(i))).isEqualTo(value(i + 1)));
+  }
+
+  private long allocate() {
+    Mtr mtr = kernel.begin();
+    long pageId = mtr.allocate(SPACE, PageType.BTREE_LEAF).pageId();
+    mtr.commit();
+    return pageId;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void adjacentFreePagesAreReadTogether(boolean ascending) {
+    List<Long> pages = Stream.generate(this::allocate).limit(100).toList();
+    List<Long> freeList = ascending ? pages : pages.reversed();
+    for (long pageId : freeList.reversed()) {
+      Mtr mtr = kernel.begin();
+      mtr.free(mtr.fix(pageId, Latch.EXCLUSIVE));
+      mtr.commit();
+    }
+    BufferPool pool = restart();
+    long before = pool.readRequests();
+    assertThat(Stream.generate(this::allocate).limit(100)).isEqualTo(freeList);
+    assertThat(pool.readRequests() - before).isLessThan(10);
+  }
+
+  @Test
+  void aPageCanBeAllocatedWhileItsReadAheadFails() {
+    long unwritten = allocate() + 1;
+    kernel.flushAndCheckpoint();
+    FutureTask<Long> allocation = new FutureTask<>(this::allocate);
+    Thread allocator = new Thread(allocation);
+    CompletableFuture<Void> gate = new CompletableFuture<>();
+    volume.holdReads(gate);
+    try {
+      kernel.pool().prefetch(new long[] {unwritten});
+      await().until(() -> kernel.pool().isCached(unwritten));
+      allocator.start();
+      await().until(() -> allocator.getState() == Thread.State.WAITING);
+    } finally {
+      gate.complete(null);
+    }
+    assertThat(allocation).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(unwritten);
   }
 
   @Test

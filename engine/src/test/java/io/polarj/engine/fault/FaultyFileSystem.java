@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -74,6 +75,7 @@ public final class FaultyFileSystem implements FileSystem {
   private volatile boolean refusesRemovals;
   private volatile boolean refusesNewDataBlocks;
   private final AtomicInteger failingReads = new AtomicInteger();
+  private volatile CompletableFuture<?> readGate = CompletableFuture.completedFuture(null);
   private boolean readOnly;
   private volatile WriteObserver observer = (_, _, _) -> {};
   private volatile Consumer<HeldWrite> holder;
@@ -109,6 +111,11 @@ public final class FaultyFileSystem implements FileSystem {
   /** Makes the next {@code count} reads of data files fail. */
   public void failReads(int count) {
     failingReads.set(count);
+  }
+
+  /** Makes all reads wait until the gate completes. */
+  public void holdReads(CompletableFuture<?> gate) {
+    readGate = gate;
   }
 
   private void requireSpace(String path) throws PfsException {
@@ -300,6 +307,7 @@ public final class FaultyFileSystem implements FileSystem {
 
     @Override
     public int read(long offset, MemorySegment target) throws IOException {
+      readGate.join();
       if (path.startsWith("/data/") && failingReads.getAndUpdate(n -> Math.max(0, n - 1)) > 0) {
         throw new PfsException(Errno.EIO, path + ": the disk does not answer now");
       }
