@@ -116,6 +116,7 @@ public final class StatisticsStore implements Statistics {
     TableStatistics summary = sampler.statistics(SystemClock.INSTANCE.wallMillis());
     byte[] sample = StatisticsCodec.encodeSample(table.def().version(), sampler.sampleRows());
     own.changedRows().reset();
+    own.rowCount().correct(summary.rows());
     // Statistics can be computed again, so they do not wait for a synchronous standby.
     kernel.log().waitDurable(store(table.def().id(), summary, sample));
     return true;
@@ -130,6 +131,7 @@ public final class StatisticsStore implements Statistics {
       EngineTable leaf = table.leaf(i);
       TableSampler sampler = new TableSampler(leaf.data(), table.leafCount());
       TableStatistics summary = sampler.statistics(now);
+      leaf.rowCount().correct(summary.rows());
       TableStatistics reported = withIndexIds(summary, leaf.def(), table.def());
       TableStatistics stored = of(leaf.def());
       if (stored == null

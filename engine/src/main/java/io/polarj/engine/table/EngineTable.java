@@ -62,6 +62,10 @@ public final class EngineTable implements Table {
     return changedRows;
   }
 
+  public RowCount rowCount() {
+    return table.counters().rows;
+  }
+
   public TableData data() {
     return table;
   }
@@ -316,8 +320,8 @@ public final class EngineTable implements Table {
 
   @Override
   public long rowCountEstimate() {
-    return writable
-        ? Math.max(0, table.counters().rows.sum())
+    return writable && !rowCount().unreliable()
+        ? rowCount().get()
         : estimate(table.clustered(), null, null);
   }
 

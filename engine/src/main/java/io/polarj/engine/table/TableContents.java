@@ -20,7 +20,7 @@ public record TableContents(TableData table) implements TableChange.Contents {
 
   @Override
   public long rowCountEstimate() {
-    return table.counters().rows.sum();
+    return table.counters().rows.get();
   }
 
   @Override

@@ -9,7 +9,6 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TableStorage;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
@@ -29,7 +28,7 @@ public final class TableData {
 
   /** The state that all versions of a table share. */
   public static final class Counters {
-    final LongAdder rows = new LongAdder();
+    final RowCount rows = new RowCount();
     final AtomicLong nextRowId = new AtomicLong();
     final AutoIncrement autoIncrement;
     final ReentrantReadWriteLock pins = new ReentrantReadWriteLock();
@@ -58,7 +57,7 @@ public final class TableData {
 
   /** Initializes the row count and the next row id when the table is first opened. */
   public void initializeCounters() {
-    counters.rows.add(clustered.tree().estimate(null, null));
+    counters.rows.startFrom(clustered.tree().estimate(null, null));
     if (hiddenKey) {
       byte[] last = clustered.tree().highestKey();
       counters.nextRowId.set(last != null ? KeyCodec.rowId(last) + 1 : 1);

@@ -12,12 +12,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.KeyRange;
+import io.polarj.engine.api.Table;
 import io.polarj.engine.api.TableStatistics;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.pfs.local.LocalFileSystem;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -89,6 +93,32 @@ class StatisticsTest {
             assertThat(primary.statistics().sample(open(primary, t)))
                 .hasSizeBetween(500, 513)
                 .allMatch(row -> row.getLong(1) == row.getLong(0) % 7));
+  }
+
+  private long estimate(ToLongFunction<Table> estimate) {
+    long[] rows = new long[1];
+    run(primary, t -> rows[0] = estimate.applyAsLong(open(primary, t)));
+    return rows[0];
+  }
+
+  @Test
+  void deletingMoreRowsThanARestartEstimatedLeavesAUsableCount() throws Exception {
+    long rows = 4000;
+    load(0, rows, 7, 300);
+    // A last leaf with one row halves the estimate.
+    while (estimate(table -> table.rangeEstimate(table().primary(), KeyRange.ALL)) > rows * 0.55) {
+      assertThat(rows).isLessThan(4100);
+      load(rows, ++rows, 7, 300);
+    }
+    assertThat(analyze().rows()).isNotEqualTo(rows);
+    assertThat(estimate(Table::rowCountEstimate)).as("an exact count is kept").isEqualTo(rows);
+    primary.close();
+    primary = PrimaryEngine.open(new LocalFileSystem(directory, false), EngineConfig.small());
+    run(primary, t -> LongStream.range(0, 2500).forEach(id -> delete(primary, t, id)));
+    assertThat(estimate(Table::rowCountEstimate)).isGreaterThan(500);
+    primary.diagnostics().purgeNow();
+    analyze();
+    assertThat(estimate(Table::rowCountEstimate)).isCloseTo(rows - 2500, withinPercentage(10));
   }
 
   @Test
