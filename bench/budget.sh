@@ -4,7 +4,8 @@
 # totals otherwise.
 #   bench/budget.sh PID COMMAND...
 # PolarJ's threads are grouped by layer. Run the command once just before, so that its session
-# threads exist. Needs perf, with access to the kernel's tracepoints.
+# threads exist. The allocation of a thread that ends meanwhile is not counted. Needs perf, with
+# access to the kernel's tracepoints.
 set -euo pipefail
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 [ $# -ge 2 ] || { sed -n '2,/^set/{/^#/p}' "$0"; exit 2; }
