@@ -78,6 +78,10 @@ public final class ThreadLoop implements EventLoop, AutoCloseable {
     return thread.getName();
   }
 
+  public IdleMode idleMode() {
+    return idleMode;
+  }
+
   @Override
   public Clock clock() {
     return clock;

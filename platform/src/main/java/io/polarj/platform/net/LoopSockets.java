@@ -9,6 +9,7 @@ import io.netty.channel.epoll.EpollIoOps;
 import io.netty.channel.unix.FileDescriptor;
 import io.netty.util.concurrent.Future;
 import io.polarj.platform.loop.DescriptorPoller;
+import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.ThreadLoop;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -24,12 +25,24 @@ final class LoopSockets implements DescriptorPoller {
   /** The time for sockets in each iteration, before tasks and timers run again. */
   private static final long TURN_NANOS = 1_000_000;
 
+  /** Between two checks of the sockets, a loop that can sleep runs only their tasks. */
+  private static final long CHECK_INTERVAL_NANOS = 100_000;
+
   private final ThreadLoop loop;
   private final ManualIoEventLoop sockets;
+  private volatile boolean woken;
+  private long checkedNanos = System.nanoTime();
 
   private LoopSockets(ThreadLoop loop) {
     this.loop = loop;
-    this.sockets = new ManualIoEventLoop(Thread.currentThread(), EpollIoHandler.newFactory());
+    this.sockets =
+        new ManualIoEventLoop(Thread.currentThread(), EpollIoHandler.newFactory()) {
+          // Netty forgets a wake-up that arrives before the loop is asleep.
+          @Override
+          protected boolean canBlock() {
+            return !woken;
+          }
+        };
   }
 
   /** Returns the loop's sockets, creating them if necessary. Requires epoll. Thread-safe. */
@@ -81,14 +94,22 @@ final class LoopSockets implements DescriptorPoller {
     }
   }
 
+  /** A check is a system call, and the next sleep returns at once if a socket is ready. */
   @Override
   public int poll() {
+    long now = System.nanoTime();
+    if (now - checkedNanos < CHECK_INTERVAL_NANOS && loop.idleMode() != IdleMode.BUSY) {
+      return sockets.runNonBlockingTasks(TURN_NANOS);
+    }
+    checkedNanos = now;
     return sockets.runNow(TURN_NANOS);
   }
 
   @Override
   public void await(long timeoutNanos) {
     sockets.run(timeoutNanos, TURN_NANOS);
+    woken = false; // The loop looks for work before it sleeps again.
+    checkedNanos = System.nanoTime();
   }
 
   /** A peer may write at any time and wakes the loop, so spinning gains nothing. */
@@ -99,6 +120,7 @@ final class LoopSockets implements DescriptorPoller {
 
   @Override
   public void wakeup() {
+    woken = true;
     sockets.wakeup();
   }
 

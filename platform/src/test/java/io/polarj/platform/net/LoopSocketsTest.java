@@ -81,6 +81,21 @@ final class LoopSocketsTest {
   }
 
   @Test
+  void wakeUpJustBeforeTheSleepIsNotLost() throws Exception {
+    assumeTrue(Epoll.isAvailable());
+    try (ThreadLoop loop = ThreadLoop.start("own")) {
+      LoopSockets sockets = LoopSockets.of(loop);
+      Runnable sleep =
+          () -> {
+            CompletableFuture.runAsync(sockets::wakeup).join();
+            sockets.await(2 * LIMIT_NANOS);
+          };
+      assertThat(CompletableFuture.runAsync(sleep, loop::execute))
+          .succeedsWithin(LIMIT_NANOS, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  @Test
   void networkIsOpenedAndClosedOnItsOwnLoopToo() throws Exception {
     CompletableFuture<Address> where = new CompletableFuture<>();
     try (ThreadLoop loop = ThreadLoop.start("own")) {
