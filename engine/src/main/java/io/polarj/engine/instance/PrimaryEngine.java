@@ -162,7 +162,8 @@ public final class PrimaryEngine implements Engine {
 
   private void requireOpen() {
     if (closed) {
-      throw new IllegalStateException("the engine is closed");
+      throw new EngineException.StorageFailure(
+          "the engine has stopped; connect again when the node has restarted", null);
     }
   }
 

@@ -385,6 +385,15 @@ class MigrateTest {
   }
 
   @Test
+  void statementThatACrashCutsOffGetsAnErrorThatIsRetried() {
+    try (Client client = TestNode.connect(port)) {
+      node.stopDuringDdl();
+      assertThatThrownBy(() -> client.execute("CREATE DATABASE cut"))
+          .hasStackTraceContaining("Server shutdown in progress");
+    }
+  }
+
+  @Test
   void incompleteCopyIsResumedOrStartedAgain() throws IOException {
     try (Relay relay = new Relay(source)) {
       assertThat(

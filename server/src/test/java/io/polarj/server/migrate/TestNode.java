@@ -108,6 +108,15 @@ final class TestNode implements AutoCloseable {
             });
   }
 
+  /** The next DDL statement finds its connection ended and the engine's memory freed. */
+  void stopDuringDdl() {
+    aroundDdl =
+        _ -> {
+          CompletableFuture.runAsync(server::disconnect).join();
+          throw new IllegalStateException("Already closed");
+        };
+  }
+
   /** Crashes just before or just after the next DDL statement commits. */
   CompletableFuture<Void> crashAtDdl(boolean after) {
     CompletableFuture<Void> crashed = new CompletableFuture<>();

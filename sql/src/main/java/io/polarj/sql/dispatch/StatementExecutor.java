@@ -333,6 +333,12 @@ public final class StatementExecutor {
                 "connection {}: {} ran out of memory", session.connectionId(), shortened(sql), e);
             yield SqlError.OUT_OF_RESOURCES.with();
           }
+          // A node that stops abruptly ends its connections and then frees the engine's memory.
+          case IllegalStateException _ when session.killed() -> {
+            LOG.warn(
+                "connection {} was ended during {}", session.connectionId(), shortened(sql), e);
+            yield SqlError.SERVER_SHUTDOWN.with();
+          }
           default -> {
             LOG.error("connection {}: {} failed", session.connectionId(), shortened(sql), e);
             yield new SqlException(
