@@ -11,12 +11,17 @@ import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.local.LocalFileSystem;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.InProcessHub;
 import io.polarj.platform.net.InProcessNetwork;
+import io.polarj.platform.net.Link;
+import io.polarj.platform.net.MessageHandler;
+import io.polarj.platform.net.Network;
 import io.polarj.replication.primary.PrimaryReplication;
+import io.polarj.replication.protocol.ReplicationMessage.RedoCopy;
 import io.polarj.replication.replica.ReplicaLink;
 import io.polarj.replication.replica.ReplicaNode;
 import java.io.IOException;
@@ -24,7 +29,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** A primary and replicas in this JVM, all over one directory. */
 final class Cluster implements AutoCloseable {
@@ -80,11 +86,38 @@ final class Cluster implements AutoCloseable {
     }
   }
 
+  private record LosingCopies(Network inner) implements Network {
+    @Override
+    public void listen(Address address, MessageHandler handler) {
+      inner.listen(address, handler);
+    }
+
+    @Override
+    public Link connect(Address peer, MessageHandler answers) {
+      return inner.connect(
+          peer,
+          (from, message) -> {
+            if (!(message instanceof RedoCopy)) {
+              answers.onMessage(from, message);
+            }
+          });
+    }
+
+    @Override
+    public void close() {
+      inner.close();
+    }
+  }
+
   Cluster(Path directory, ReplicationSettings settings) throws IOException {
+    this(directory, settings, FormatLevel.NEWEST);
+  }
+
+  Cluster(Path directory, ReplicationSettings settings, FormatLevel level) throws IOException {
     this.directory = directory;
     this.settings = settings;
     files = new LocalFileSystem(directory, false);
-    startPrimary(PrimaryEngine.create(files, EngineConfig.small()), false);
+    startPrimary(PrimaryEngine.create(files, EngineConfig.small(), level), false);
   }
 
   private void startPrimary(PrimaryEngine started, boolean replicasMayExist) {
@@ -139,20 +172,30 @@ final class Cluster implements AutoCloseable {
     files.close();
   }
 
+  /** Adds a replica and waits until it serves. */
   Replica replica() throws Exception {
-    return replica(ReadOnlyGuard::new);
+    return replica(_ -> {});
   }
 
-  /** Adds a replica and waits until it serves. */
-  Replica replica(Function<LocalFileSystem, ReadOnlyGuard> mount) throws Exception {
+  /** {@code reads} receives the path of each read of storage, and may delay or fail it. */
+  Replica replica(Consumer<String> reads) throws Exception {
+    return replica(reads, UnaryOperator.identity());
+  }
+
+  /** Like {@link #replica(Consumer)}, but the replica reads all redo from storage. */
+  Replica replicaThatMissesCopies(Consumer<String> reads) throws Exception {
+    return replica(reads, LosingCopies::new);
+  }
+
+  private Replica replica(Consumer<String> reads, UnaryOperator<Network> faults) throws Exception {
     long id = ++nodeIds;
-    ReadOnlyGuard guard = mount.apply(new LocalFileSystem(directory, false));
+    ReadOnlyGuard guard = new ReadOnlyGuard(new LocalFileSystem(directory, false), reads);
     ThreadLoop own = ThreadLoop.start("replica-" + id, IdleMode.BLOCK);
     InProcessNetwork ownNetwork = new InProcessNetwork(hub, own);
     ReplicaNode node =
         ReplicaNode.start(
             DatabaseStorage.onVolume(guard),
-            ownNetwork,
+            faults.apply(ownNetwork),
             own,
             () -> PRIMARY,
             new ReplicaLink.Identity(id, "replica-" + id, "replica-" + id + ":3306"),

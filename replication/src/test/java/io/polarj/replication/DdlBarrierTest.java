@@ -67,7 +67,7 @@ class DdlBarrierTest {
   }
 
   private static Replica gated(Cluster cluster, Gate gate) throws Exception {
-    return cluster.replica(files -> new ReadOnlyGuard(files, gate));
+    return cluster.replicaThatMissesCopies(gate);
   }
 
   @Test

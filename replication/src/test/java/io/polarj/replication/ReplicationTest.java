@@ -207,14 +207,11 @@ class ReplicationTest {
     try (Cluster cluster = new Cluster(directory, SETTINGS)) {
       Accounts.create(cluster.primary(), 3, 100);
       Replica replica =
-          cluster.replica(files ->
-              new ReadOnlyGuard(
-                  files,
-                  path -> {
-                    if (path.startsWith("/redo/") && failNextRead.getAndSet(false)) {
-                      throw new OutOfMemoryError("while redo is read");
-                    }
-                  }));
+          cluster.replicaThatMissesCopies(path -> {
+            if (path.startsWith("/redo/") && failNextRead.getAndSet(false)) {
+              throw new OutOfMemoryError("while redo is read");
+            }
+          });
       cluster.catchUp(replica);
       failNextRead.set(true);
       put(cluster, 4, 7);

@@ -393,6 +393,11 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     return log.remote().durableLsn();
   }
 
+  /** See {@link LogAppender#recentRedo}. */
+  public byte[] recentRedo(long fromLsn, long toLsn) {
+    return appender.recentRedo(fromLsn, toLsn);
+  }
+
   public long checkpointLsn() {
     return checkpointer.current().lsn();
   }

@@ -19,6 +19,7 @@ import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;
 import io.polarj.engine.recovery.GroupApplier;
 import io.polarj.engine.recovery.LogicalListener;
+import io.polarj.engine.redo.RecentRedo;
 import io.polarj.engine.redo.RedoCursor;
 import io.polarj.engine.redo.RedoGroup;
 import io.polarj.engine.redo.Timelines;
@@ -47,6 +48,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
   private final TreeLatches treeLatches = new TreeLatches();
   private final PageHooks hooks = new PageHooks();
   private final PageVersions versions;
+  private final RecentRedo received = new RecentRedo();
   private final RedoCursor reader;
   private final GroupApplier applier;
   private final Checkpoint start;
@@ -79,7 +81,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
       throws IOException {
     this.fileSystem = storage.volume();
     this.start = checkpoint;
-    reader = storage.log(checkpoint).read(checkpoint.lsn());
+    reader = storage.log(checkpoint).read(checkpoint.lsn(), received);
     PageSource pages = storage.pages(true);
     tablespaces = pages.tablespaces();
     pending = settings.newPendingRedo();
@@ -146,6 +148,14 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
     } catch (IOException e) {
       throw new EngineException.StorageFailure("the checkpoint cannot be read", e);
     }
+  }
+
+  /**
+   * Durable redo from the primary, which {@link #applyTo} then does not read from storage. Clear it
+   * when the writer changes, because the new one may have replaced that redo.
+   */
+  public RecentRedo received() {
+    return received;
   }
 
   /** The checkpoint that this replica started from. */

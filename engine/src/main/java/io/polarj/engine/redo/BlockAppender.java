@@ -47,6 +47,7 @@ final class BlockAppender implements LogAppender {
   private final MemorySegment staging =
       arena.allocate(LogWriter.MAX_WRITE_BYTES, RedoFormat.BLOCK_BYTES);
   private final WritesInFlight writes;
+  private final RecentRedo recent = new RecentRedo();
   private long firstBlock; // The number of the block at the start of the staging area.
   private long staged; // A position.
   private volatile Runnable completion = () -> {};
@@ -141,6 +142,8 @@ final class BlockAppender implements LogAppender {
       int count = (int) Math.min(RedoFormat.PAYLOAD_BYTES - offset, end - staged);
       buffer.copyOut(staged, staging, base + RedoFormat.BLOCK_HEADER + offset, count);
       seal(block, RedoFormat.BLOCK_HEADER + offset + count);
+      recent.add(
+          RedoFormat.lsn(staged), staging.asSlice(base + RedoFormat.BLOCK_HEADER + offset, count));
       staged += count;
     }
     buffer.take(end);
@@ -199,6 +202,11 @@ final class BlockAppender implements LogAppender {
   @Override
   public long durableLsn() {
     return writes.durableLsn();
+  }
+
+  @Override
+  public byte[] recentRedo(long fromLsn, long toLsn) {
+    return recent.read(fromLsn, toLsn);
   }
 
   @Override

@@ -12,6 +12,11 @@ public record FileLog(FileSystem volume, long fileBytes) implements LogStore {
   }
 
   @Override
+  public RedoReader read(long fromLsn, RecentRedo recent) {
+    return new RedoReader(volume, fileBytes, fromLsn, recent::read);
+  }
+
+  @Override
   public boolean retains(long lsn) throws IOException {
     return RedoFiles.existing(volume).contains(lsn / fileBytes);
   }

@@ -33,6 +33,14 @@ public interface LogAppender extends AutoCloseable {
    */
   boolean appendAsync(LogBuffer buffer);
 
+  /**
+   * The durable redo between the LSNs, if the appender has it in memory, and otherwise no bytes. A
+   * store that streams redo to its readers keeps none.
+   */
+  default byte[] recentRedo(long fromLsn, long toLsn) {
+    return new byte[0];
+  }
+
   /** Whether a write is in flight, after which the completion listener will run. */
   boolean inFlight();
 

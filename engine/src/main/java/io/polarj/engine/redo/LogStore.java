@@ -25,6 +25,11 @@ public interface LogStore {
 
   RedoCursor read(long fromLsn);
 
+  /** Like {@link #read(long)}, but the cursor may take redo from memory instead of the store. */
+  default RedoCursor read(long fromLsn, RecentRedo recent) {
+    return read(fromLsn);
+  }
+
   /** Whether the redo from the LSN on has not been released yet. */
   boolean retains(long lsn) throws IOException;
 

@@ -33,6 +33,13 @@ public final class RedoReader implements RedoCursor {
   private static final ValueLayout.OfLong LONG =
       ValueLayout.JAVA_LONG.withOrder(ByteOrder.LITTLE_ENDIAN);
 
+  /** Redo that need not be read from the files. */
+  interface Memory {
+    /** All the redo between the LSNs, or no bytes. */
+    byte[] read(long fromLsn, long toLsn);
+  }
+
+  private final Memory memory;
   private final FileSystem fileSystem;
   private final long fileBytes;
   private final Arena arena = Arena.ofShared();
@@ -47,6 +54,11 @@ public final class RedoReader implements RedoCursor {
   private int windowEnd;
 
   public RedoReader(FileSystem fileSystem, long fileBytes, long startLsn) {
+    this(fileSystem, fileBytes, startLsn, (_, _) -> new byte[0]);
+  }
+
+  RedoReader(FileSystem fileSystem, long fileBytes, long startLsn, Memory memory) {
+    this.memory = memory;
     this.fileSystem = fileSystem;
     this.fileBytes = fileBytes;
     this.position = RedoFormat.position(startLsn);
@@ -138,9 +150,18 @@ public final class RedoReader implements RedoCursor {
 
   /** Extends the window. Returns false if no valid redo follows. */
   private boolean load(long limitLsn) throws IOException {
+    if (loadedLsn() >= limitLsn) {
+      return false;
+    }
+    byte[] recent = memory.read(loadedLsn(), limitLsn);
+    append(MemorySegment.ofArray(recent));
+    return recent.length > 0 || loadBlocks(limitLsn);
+  }
+
+  private boolean loadBlocks(long limitLsn) throws IOException {
     long at = position + windowEnd - windowStart;
     long blockLsn = at / RedoFormat.PAYLOAD_BYTES * RedoFormat.BLOCK_BYTES;
-    if (blockLsn >= limitLsn || !openFile(blockLsn / fileBytes)) {
+    if (!openFile(blockLsn / fileBytes)) {
       return false;
     }
     long inFile = blockLsn % fileBytes;
@@ -170,7 +191,7 @@ public final class RedoReader implements RedoCursor {
       if (to <= from) {
         break;
       }
-      append(base + from, to - from);
+      append(chunk.asSlice(base + from, to - from));
       epoch = blockEpoch;
       at += to - from;
       any = true;
@@ -209,7 +230,8 @@ public final class RedoReader implements RedoCursor {
     return (int) crc.getValue() == chunk.get(INT, base + RedoFormat.BLOCK_CRC);
   }
 
-  private void append(long offset, int length) {
+  private void append(MemorySegment redo) {
+    int length = (int) redo.byteSize();
     if (windowEnd + length > window.length) {
       int live = windowEnd - windowStart;
       byte[] target =
@@ -221,7 +243,7 @@ public final class RedoReader implements RedoCursor {
       windowStart = 0;
       windowEnd = live;
     }
-    MemorySegment.copy(chunk, ValueLayout.JAVA_BYTE, offset, window, windowEnd, length);
+    MemorySegment.copy(redo, ValueLayout.JAVA_BYTE, 0, window, windowEnd, length);
     windowEnd += length;
   }
 

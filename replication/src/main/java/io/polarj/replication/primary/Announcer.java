@@ -1,5 +1,6 @@
 package io.polarj.replication.primary;
 
+import io.polarj.engine.redo.RecentRedo;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.loop.Timer;
 import io.polarj.platform.net.Link;
@@ -16,6 +17,7 @@ import io.polarj.replication.protocol.ReplicationMessage.Detach;
 import io.polarj.replication.protocol.ReplicationMessage.NotAttached;
 import io.polarj.replication.protocol.ReplicationMessage.ReadPositionReply;
 import io.polarj.replication.protocol.ReplicationMessage.ReadPositionRequest;
+import io.polarj.replication.protocol.ReplicationMessage.RedoCopy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -30,7 +32,8 @@ import org.slf4j.LoggerFactory;
  * replica, and derives the bounds for flushing, purge and redo retention from them (R3, R5, E4).
  *
  * <p>Durable redo is announced immediately. While an announcement is unacknowledged, the next one
- * is delayed briefly, so that many commits share one under load.
+ * is delayed briefly, so that many commits share one under load. A replica that keeps up also gets
+ * a copy of the redo, which saves it a read from storage.
  *
  * <p>A replica is evicted only a safety margin after its lease has expired by its own clock (R7).
  * After startup, all bounds are held for as long as a lease granted by the previous primary may be
@@ -127,7 +130,12 @@ public final class Announcer {
           publishBounds();
         }
       }
-      case AttachReply _, AttachRefused _, Announce _, NotAttached _, ReadPositionReply _ ->
+      case AttachReply _,
+          AttachRefused _,
+          RedoCopy _,
+          Announce _,
+          NotAttached _,
+          ReadPositionReply _ ->
           LOG.warn("{} sent a message that only a primary may send: {}", from.remote(), message);
     }
   }
@@ -358,6 +366,7 @@ public final class Announcer {
 
   private void announce(Session session) {
     long durable = log.durableLsn();
+    copyRedo(session, durable);
     session.announcedDurableLsn = durable;
     session.announcedAtNanos = now();
     session.link.send(
@@ -369,6 +378,17 @@ public final class Announcer {
             log.commitLsn(),
             log.checkpointLsn(),
             session.grantNanos));
+  }
+
+  /** Sends no more than the replica can hold, which also bounds the queue to a stalled one. */
+  private void copyRedo(Session session, long durable) {
+    long from = session.announcedDurableLsn;
+    if (durable > from && durable - session.appliedLsn <= RecentRedo.CAPACITY) {
+      byte[] redo = log.recentRedo(from, durable);
+      if (redo.length > 0) {
+        session.link.send(new RedoCopy(log.epoch(), session.replicaId, from, redo));
+      }
+    }
   }
 
   /** The attached replicas. */

@@ -15,6 +15,11 @@ public interface PrimaryLog {
 
   long durableLsn();
 
+  /** The durable redo between the LSNs, or no bytes if replicas must read it from storage. */
+  default byte[] recentRedo(long fromLsn, long toLsn) {
+    return new byte[0];
+  }
+
   /** LSN of the newest durable commit. */
   long commitLsn();
 

@@ -4,6 +4,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.DdlBarrier;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.recovery.Checkpoint;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Network;
@@ -59,6 +60,13 @@ public final class PrimaryReplication implements AutoCloseable {
     }
 
     @Override
+    public byte[] recentRedo(long fromLsn, long toLsn) {
+      return engine.kernel().formatLevel().atLeast(FormatLevel.V0_3)
+          ? engine.kernel().recentRedo(fromLsn, toLsn)
+          : new byte[0];
+    }
+
+    @Override
     public long commitLsn() {
       return Math.max(0, engine.durableCommitLsn());
     }
@@ -72,6 +80,7 @@ public final class PrimaryReplication implements AutoCloseable {
   private PrimaryReplication(
       PrimaryEngine engine, EventLoop loop, ReplicationSettings settings, String sqlAddress) {
     this.loop = loop;
+    engine.kernel().formatLevel(); // The first call reads a page, which the loop must not do.
     announcer =
         new Announcer(
             loop,

@@ -15,6 +15,7 @@ import io.polarj.replication.protocol.ReplicationMessage.Detach;
 import io.polarj.replication.protocol.ReplicationMessage.NotAttached;
 import io.polarj.replication.protocol.ReplicationMessage.ReadPositionReply;
 import io.polarj.replication.protocol.ReplicationMessage.ReadPositionRequest;
+import io.polarj.replication.protocol.ReplicationMessage.RedoCopy;
 
 /** Encodes replication messages, with the fields in record order. Stateless. */
 public final class ReplicationCodec implements MessageCodec {
@@ -28,6 +29,7 @@ public final class ReplicationCodec implements MessageCodec {
   private static final int DETACH = TYPE_BASE + 7;
   private static final int READ_POSITION_REQUEST = TYPE_BASE + 8;
   private static final int READ_POSITION_REPLY = TYPE_BASE + 9;
+  private static final int REDO_COPY = TYPE_BASE + 10;
 
   @Override
   public boolean handles(Class<? extends Message> type) {
@@ -67,6 +69,10 @@ public final class ReplicationCodec implements MessageCodec {
         out.putLong(m.grantNanos());
         yield ANNOUNCE;
       }
+      case RedoCopy m -> {
+        out.putLong(m.epoch()).putLong(m.replicaId()).putLong(m.fromLsn()).putBytes(m.redo());
+        yield REDO_COPY;
+      }
       case Ack m -> {
         out.putLong(m.epoch()).putLong(m.replicaId()).putLong(m.sequence());
         out.putLong(m.announceSequence()).putLong(m.appliedLsn());
@@ -102,6 +108,7 @@ public final class ReplicationCodec implements MessageCodec {
       case ANNOUNCE ->
           new Announce(
               in.getLong(), in.getLong(), in.getLong(), lsn(in), lsn(in), lsn(in), in.getLong());
+      case REDO_COPY -> new RedoCopy(in.getLong(), in.getLong(), lsn(in), in.getBytes());
       case ACK ->
           new Ack(
               in.getLong(),

@@ -76,6 +76,14 @@ public sealed interface ReplicationMessage extends Message {
   record AttachRefused(long nodeId, int attempt, String reason) implements ReplicationMessage {}
 
   /**
+   * A copy of the durable redo from an LSN on, sent just before its announcement. A replica that
+   * misses it reads that redo from storage. Needs format level 0.3.
+   */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared or changed.
+  record RedoCopy(long epoch, long replicaId, long fromLsn, byte[] redo)
+      implements ReplicationMessage {}
+
+  /**
    * The primary's position.
    *
    * @param commitLsn the LSN of the newest durable commit

@@ -6,19 +6,23 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.ReplicaEngine;
 import io.polarj.engine.recovery.Checkpoint;
+import io.polarj.engine.redo.RecentRedo;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.platform.Invariant;
 import io.polarj.platform.clock.Clock;
 import io.polarj.replication.protocol.ReaderReport;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replica's apply thread. Reads redo from shared storage up to the announced durable LSN,
- * applies it in steps of {@code stepBytes} and reports the applied LSN after each step.
+ * The replica's apply thread. Applies redo up to the announced durable LSN in steps of {@code
+ * stepBytes}, and reports the applied LSN after each step. It reads the redo from shared storage,
+ * unless the primary has sent a copy.
  *
  * <p>The link hands over attachments and announcements under {@code lock}. Only the newest target
  * and one merged attachment are kept, so the link never waits for the applier.
@@ -44,7 +48,8 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  *   <li>Redo is applied only up to a durable LSN announced in the current attachment. A new
- *       primary's log can end below an LSN that its predecessor announced.
+ *       primary's log can end below an LSN that its predecessor announced, so an attachment also
+ *       discards the copies of redo.
  *   <li>The applied LSN is the end of a redo group and is published only after that group has been
  *       applied (R1). It never decreases while the engine is kept.
  *   <li>The gate becomes ready for a generation only when no stored page can be newer than the
@@ -122,6 +127,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
 
   @Override
   public void attached(Attachment attachment) {
+    received().ifPresent(RecentRedo::clear);
     lock.lock();
     try {
       pendingAttachment =
@@ -131,6 +137,15 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
     } finally {
       lock.unlock();
     }
+  }
+
+  @Override
+  public void redoCopied(long fromLsn, byte[] redo) {
+    received().ifPresent(received -> received.add(fromLsn, MemorySegment.ofArray(redo)));
+  }
+
+  private Optional<RecentRedo> received() {
+    return Optional.ofNullable(instance).map(now -> now.engine().kernel().received());
   }
 
   @Override

@@ -19,6 +19,7 @@ import io.polarj.replication.protocol.ReplicationMessage.Detach;
 import io.polarj.replication.protocol.ReplicationMessage.NotAttached;
 import io.polarj.replication.protocol.ReplicationMessage.ReadPositionReply;
 import io.polarj.replication.protocol.ReplicationMessage.ReadPositionRequest;
+import io.polarj.replication.protocol.ReplicationMessage.RedoCopy;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -213,6 +214,11 @@ public final class ReplicaLink {
     }
     switch (replication) {
       case AttachReply reply -> attached(reply);
+      case RedoCopy copy -> {
+        if (copy.epoch() == epoch && copy.replicaId() == replicaId) {
+          events.redoCopied(copy.fromLsn(), copy.redo());
+        }
+      }
       case Announce announce -> announced(announce);
       case ReadPositionReply reply -> {
         if (reply.epoch() == epoch && reply.replicaId() == replicaId) {

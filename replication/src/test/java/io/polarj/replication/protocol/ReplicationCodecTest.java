@@ -18,6 +18,7 @@ class ReplicationCodecTest {
           new ReplicationMessage.AttachReply(
               1, 2, 3, 4, 5, 6, Continuity.GRACE, 7, 8, 9, 10, -11, "p:3306"),
           new ReplicationMessage.AttachRefused(1, 2, "why"),
+          new ReplicationMessage.RedoCopy(1, 2, 3, new byte[] {4, 5}),
           new ReplicationMessage.Announce(1, 2, 3, 4, 5, 6, -7),
           new ReplicationMessage.Ack(
               1, 2, 3, 4, 5, 6, 7, -8, new ReaderReport(9, List.of(new Blocked(10, 11)))),
@@ -33,7 +34,10 @@ class ReplicationCodecTest {
     for (ReplicationMessage message : MESSAGES) {
       MessageWriter out = new MessageWriter();
       int type = codec.encode(message, out);
-      assertThat(codec.decode(type, new MessageReader(out.toByteArray()))).isEqualTo(message);
+      assertThat(codec.decode(type, new MessageReader(out.toByteArray())))
+          .usingRecursiveComparison()
+          .withStrictTypeChecking()
+          .isEqualTo(message);
     }
   }
 

@@ -3,6 +3,7 @@ package io.polarj.replication.replica;
 import static io.polarj.replication.replica.SimWorld.MILLI;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.engine.redo.RecentRedo;
 import io.polarj.platform.sim.SimNetworkFaults;
 import io.polarj.replication.ReplicationSettings;
 import io.polarj.replication.primary.AttachedReplica;
@@ -47,6 +48,20 @@ class LeaseProtocolTest {
     assertThat(replica.applied).isEqualTo(world.volume.durable);
     // 10 ms of commits every 10 microseconds; one round trip takes 0.1 to 0.4 ms.
     assertThat(replica.announced.size() - before).isBetween(5, 150);
+  }
+
+  @Test
+  void stalledReplicaGetsNoMoreRedoThanItCanHold() {
+    SimWorld world = serving(1);
+    SimReplica replica = world.replicas.getFirst();
+    replica.stuck = true;
+    replica.copiedBytes = 0;
+    for (int i = 0; i < 16; i++) {
+      world.primary.write(RecentRedo.CAPACITY / 8);
+      world.run(5 * MILLI);
+    }
+    assertThat(replica.announced.getLast()).isEqualTo(world.volume.durable);
+    assertThat(replica.copiedBytes).isEqualTo(RecentRedo.CAPACITY);
   }
 
   @Test

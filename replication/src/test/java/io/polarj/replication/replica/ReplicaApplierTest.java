@@ -94,6 +94,40 @@ final class ReplicaApplierTest {
   }
 
   @Test
+  void attachmentDiscardsTheRedoThatThePreviousPrimarySent() throws Exception {
+    long lsn;
+    try (LocalFileSystem files = new LocalFileSystem(directory, false)) {
+      PrimaryEngine primary = PrimaryEngine.create(files, EngineConfig.small());
+      primary.kernel().flushAndCheckpoint(); // Logs the transactions after the checkpoint.
+      lsn = primary.kernel().durableLsn();
+      primary.abandon();
+    }
+    Clock clock = SystemClock.INSTANCE;
+    SteppingListener listener = new SteppingListener();
+    try (LocalFileSystem files = new LocalFileSystem(directory, false);
+        ReplicaApplier applier =
+            new ReplicaApplier(
+                DatabaseStorage.onVolume(files),
+                EngineConfig.small(),
+                1 << 20,
+                new ServingGate(clock),
+                clock,
+                listener)) {
+      applier.attached(new Attachment(1, 1, 1, false, lsn, 0));
+      applier.start();
+      assertThat(listener.next()).as("the engine is open").isEqualTo("applied");
+      assertThat(listener.next()).as("nothing is announced").isEqualTo("applied");
+      long from = applier.appliedLsn();
+      applier.redoCopied(from, new byte[(int) (lsn - from)]); // Unlike the stored redo.
+      applier.attached(new Attachment(2, 1, 1, true, lsn, 0));
+      assertThat(listener.next()).as("the new attachment").isEqualTo("applied");
+      applier.announced(lsn, 0, 0);
+      assertThat(listener.next()).isEqualTo("applied");
+      assertThat(applier.appliedLsn()).isEqualTo(lsn);
+    }
+  }
+
+  @Test
   void continuousAttachmentDoesNotHideAnUnprocessedDiscontinuousOne() throws Exception {
     long lsn;
     try (LocalFileSystem files = new LocalFileSystem(directory, false)) {

@@ -8,6 +8,7 @@ import io.polarj.replication.ReplicationSettings;
 import io.polarj.replication.primary.Announcer;
 import io.polarj.replication.primary.PrimaryLog;
 import io.polarj.replication.primary.ReplicationBounds;
+import java.util.Arrays;
 
 /** One run of a primary: the production announcer over a modelled log. */
 final class SimPrimary {
@@ -52,6 +53,13 @@ final class SimPrimary {
               @Override
               public long durableLsn() {
                 return volume.durable;
+              }
+
+              @Override
+              public byte[] recentRedo(long fromLsn, long toLsn) {
+                byte[] redo = new byte[(int) (toLsn - fromLsn)];
+                Arrays.fill(redo, (byte) epoch);
+                return redo;
               }
 
               @Override

@@ -35,6 +35,7 @@ final class SimReplica implements ReplicaPosition, LinkEvents {
   long release;
   int generations;
   int rejoins;
+  long copiedBytes;
   int pendingStrictReads;
   private final List<Long> openStrictBatch = new ArrayList<>();
   private Attachment attachment;
@@ -144,6 +145,14 @@ final class SimReplica implements ReplicaPosition, LinkEvents {
       }
     }
     apply();
+  }
+
+  /** {@link SimPrimary} fills its redo with its epoch. */
+  @Override
+  public void redoCopied(long fromLsn, byte[] redo) {
+    assertThat(redo[0]).as("the writer of a copy").isEqualTo((byte) attachment.epoch());
+    assertThat(fromLsn + redo.length).as("a copy is durable").isLessThanOrEqualTo(volume.durable);
+    copiedBytes += redo.length;
   }
 
   @Override
