@@ -10,6 +10,7 @@ import io.polarj.engine.redo.RecentRedo;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.platform.Invariant;
 import io.polarj.platform.clock.Clock;
+import io.polarj.platform.linux.TimeSlice;
 import io.polarj.replication.protocol.ReaderReport;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -290,6 +291,9 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
 
   @SuppressWarnings("NonAtomicVolatileUpdate") // Only the apply thread updates it.
   private void adopt(Attachment attachment) {
+    if (current == null && !TimeSlice.shorten()) {
+      LOG.debug("the applier keeps the default time slice, so its lag is higher on a busy host");
+    }
     boolean newWriter = current != null && current.epoch() != attachment.epoch();
     current = attachment;
     boolean usable =
