@@ -15,15 +15,20 @@ final class TimeSliceTest {
 
   @Test
   void shortSliceAppliesToTheCallingThreadOnly() throws Exception {
-    assumeTrue(Files.exists(SCHED) && onNewThread(TimeSlice::shorten), "needs Linux 6.12");
+    assumeTrue(Files.exists(SCHED) && kernelHasCustomSlices());
     long usual = sliceNanos();
     long ofChild =
         onNewThread(() -> {
-          TimeSlice.shorten();
+          assertThat(TimeSlice.shorten()).isTrue();
           assertThat(sliceNanos()).isEqualTo(100_000).isLessThan(usual);
           return onNewThread(TimeSliceTest::sliceNanos);
         });
     assertThat(ofChild).isEqualTo(usual);
+  }
+
+  private static boolean kernelHasCustomSlices() {
+    String[] version = System.getProperty("os.version").split("\\D", -1);
+    return Integer.parseInt(version[0]) * 100 + Integer.parseInt(version[1]) >= 612;
   }
 
   private static long sliceNanos() throws IOException {
