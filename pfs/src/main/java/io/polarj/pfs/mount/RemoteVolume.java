@@ -263,7 +263,7 @@ public final class RemoteVolume implements AutoCloseable {
     try {
       Mkfs.formatted(device);
     } catch (PfsException e) {
-      throw e.errno() == Errno.ENOENT ? noSnapshot(snapshot) : e;
+      throw e.errno() == Errno.ENODEV ? noSnapshot(snapshot) : e;
     }
   }
 

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.pfs.device.DeviceIo;
 import io.polarj.pfs.file.Access;
+import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.FileStat;
+import io.polarj.pfs.file.OpenMode;
+import io.polarj.pfs.file.PfsException;
+import io.polarj.pfs.file.PolarFile;
 import io.polarj.pfs.polarswitch.VolumeCluster;
 import io.polarj.pfs.volume.format.Anchor;
 import io.polarj.pfs.volume.format.SuperBlock;
@@ -13,8 +17,10 @@ import io.polarj.pfs.volume.format.VolumeLayout;
 import io.polarj.pfs.volume.fsck.FsckReport;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
@@ -105,6 +111,31 @@ final class RemoteVolumeTest {
       assertThatThrownBy(
               () -> RemoteVolume.snapshot("v", cluster.clusterAddress(), cluster::network, none))
           .hasMessageContaining("volume v has no snapshot " + none + "; `polarj ctl snapshot list");
+    }
+  }
+
+  @Test
+  void deletedSnapshotDoesNotLookLikeADeletedFile() throws Exception {
+    MemorySegment data = MemorySegment.ofArray(new byte[1 << 16]).fill((byte) 1);
+    try (RemoteVolume writer = readWrite("v", "writer");
+        PolarFile file = writer.fileSystem().open("/f", Set.of(OpenMode.WRITE, OpenMode.CREATE))) {
+      file.write(0, data);
+    }
+    int number = cluster.operator(operator -> operator.createSnapshot("v", "")).number();
+    Awaitility.await()
+        .atMost(LIMIT)
+        .until(
+            () -> cluster.operator(operator -> operator.snapshots("v").getFirst().chunks() == 0));
+    try (RemoteVolume snapshot =
+            RemoteVolume.snapshot("v", cluster.clusterAddress(), cluster::network, number);
+        PolarFile file = snapshot.fileSystem().open("/f", Set.of(OpenMode.READ))) {
+      cluster.operator(operator -> operator.deleteSnapshot("v", number));
+      Awaitility.await()
+          .atMost(LIMIT)
+          .until(() -> cluster.operator(operator -> operator.snapshots("v").isEmpty()));
+      assertThatThrownBy(() -> file.read(0, data))
+          .isInstanceOfSatisfying(
+              PfsException.class, e -> assertThat(e.errno()).isEqualTo(Errno.ENODEV));
     }
   }
 

@@ -6,6 +6,8 @@ import io.polarj.backup.ColdUsers;
 import io.polarj.backup.Manifest;
 import io.polarj.backup.Repository;
 import io.polarj.engine.lsm.ColdRequests;
+import io.polarj.pfs.file.Errno;
+import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.mount.ClusterAddress;
 import io.polarj.pfs.mount.RemoteVolume;
 import io.polarj.polarctrl.view.SnapshotView;
@@ -28,7 +30,7 @@ import java.util.regex.Pattern;
 
 /** Backs up a running cluster from a temporary snapshot. */
 public final class SnapshotBackup {
-  private static final String LABEL = "temporary: backup by process ";
+  private static final String LABEL = SnapshotView.TEMPORARY + "backup by process ";
   private static final Pattern OWNER = Pattern.compile(LABEL + "(\\d{1,18}) on (.*)");
 
   private SnapshotBackup() {}
@@ -56,6 +58,14 @@ public final class SnapshotBackup {
           return new BackupWriter(repository, database.storage(), options, output)
               .write(millis, SourceSettings.of(settings, snapshot.sizeBytes()));
         }
+      } catch (IOException | RuntimeException e) {
+        if (isSnapshotGone(e)) {
+          throw new IOException(
+              "the backup's snapshot was deleted, which PolarCtrl does when full disks block writes;"
+                  + " check `polarj status`, free space and run the command again",
+              e);
+        }
+        throw e;
       } finally {
         if (onInterrupt.getState() == Thread.State.NEW) {
           Runtime.getRuntime().removeShutdownHook(onInterrupt);
@@ -63,6 +73,12 @@ public final class SnapshotBackup {
         }
       }
     }
+  }
+
+  private static boolean isSnapshotGone(Throwable error) {
+    return error != null
+        && ((error instanceof PfsException failed && failed.errno() == Errno.ENODEV)
+            || isSnapshotGone(error.getCause()));
   }
 
   static RemoteVolume mount(ClusterIdentity cluster, Settings settings, SnapshotView snapshot)
