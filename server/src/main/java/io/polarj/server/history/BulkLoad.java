@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -18,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class BulkLoad implements AutoCloseable {
   private static final int ROWS = 8192;
   private static final int SLICE = 2048;
-  private static final int OUT_OF_SPACE = 1114;
+  private static final Set<Integer> OUT_OF_SPACE = Set.of(1021, 1114);
   private static final Duration THINK_TIME = Duration.ofMillis(100);
 
   private final int port;
@@ -95,10 +96,10 @@ final class BulkLoad implements AutoCloseable {
 
   /** Adds a megabyte to a table of its own, and returns whether that ran out of space. */
   boolean insertIsRefused() {
-    return attempt(
+    return OUT_OF_SPACE.contains(
+        attempt(
             "CREATE TABLE IF NOT EXISTS trial.filler (b LONGBLOB)",
-            "INSERT INTO trial.filler VALUES (REPEAT('x', 1000000))")
-        == OUT_OF_SPACE;
+            "INSERT INTO trial.filler VALUES (REPEAT('x', 1000000))"));
   }
 
   /** Returns 0, the error's code, or -1 for an error without one. */
@@ -120,6 +121,7 @@ final class BulkLoad implements AutoCloseable {
   private void execute(String... sql) throws SQLException {
     try (Connection connection = ListAppendClients.connect(port);
         Statement statement = connection.createStatement()) {
+      connection.setNetworkTimeout(Runnable::run, (int) Waits.LIMIT.toMillis());
       for (String each : sql) {
         statement.execute(each);
       }
