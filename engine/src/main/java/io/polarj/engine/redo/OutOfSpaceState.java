@@ -123,6 +123,13 @@ public final class OutOfSpaceState {
     return refusals.containsKey(kind);
   }
 
+  /** Whether a write into existing files is refused, as on full disks under a snapshot. */
+  public synchronized boolean refusesOverwrites() {
+    return isRefused(WriteKind.REDO)
+        || isRefused(WriteKind.PAGES)
+        || isRefused(WriteKind.CHECKPOINT);
+  }
+
   /** Which write was refused and why, or null if there is space. */
   public String message() {
     return message;

@@ -34,6 +34,9 @@ public record ServiceInfo(
   /** The detail in which a volume's writer reports the code of its database's format level. */
   public static final String FORMAT_LEVEL = "format_level";
 
+  /** The detail of a writer whose redo, pages or checkpoint are refused for lack of space. */
+  public static final String OVERWRITES_REFUSED = "overwrites_refused";
+
   /** The state of a log node or page server that is a member of the log and works. */
   public static final String SERVING = "serving";
 

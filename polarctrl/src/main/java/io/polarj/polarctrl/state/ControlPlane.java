@@ -50,6 +50,7 @@ import io.polarj.polarctrl.state.volume.LogGrants;
 import io.polarj.polarctrl.state.volume.RouteWatchers;
 import io.polarj.polarctrl.state.volume.SnapshotNames;
 import io.polarj.polarctrl.state.volume.SnapshotTable;
+import io.polarj.polarctrl.state.volume.TemporarySnapshots;
 import io.polarj.polarctrl.state.volume.Volume;
 import io.polarj.polarctrl.state.volume.VolumeCreator;
 import io.polarj.polarctrl.state.volume.VolumeOrders;
@@ -100,6 +101,7 @@ public final class ControlPlane {
   private final WriterTable writers;
   private final SnapshotTable snapshots;
   private final SnapshotNames names;
+  private final TemporarySnapshots temporary;
   private final IoTable io = new IoTable();
   private final RouteWatchers watchers;
   private final OrphanTable orphans;
@@ -149,6 +151,7 @@ public final class ControlPlane {
     ControlParts parts =
         new ControlParts(settings, clock, store, nodes, reports, health, calls, volumes, creator);
     names = new SnapshotNames(parts, snapshots, toNode);
+    temporary = new TemporarySnapshots(parts, snapshots, services);
     orphans = new OrphanTable(parts, toNode);
     orders = new VolumeOrders(parts, toNode);
     plans = new PlanTable(store, settings.moves().maxMoves());
@@ -200,6 +203,7 @@ public final class ControlPlane {
     orphans.tick(now);
     orders.tick(now);
     names.tick(now);
+    temporary.tick(now);
     watchers.tick(volumes, now);
     coordinator.tick();
   }

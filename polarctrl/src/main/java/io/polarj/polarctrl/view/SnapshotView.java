@@ -17,4 +17,7 @@ public record SnapshotView(
     long createdMillis,
     int chunks,
     int chunksLeft,
-    String clones) {}
+    String clones) {
+  /** Begins the name of a snapshot that PolarCtrl may delete when the disks are full. */
+  public static final String TEMPORARY = "temporary: ";
+}

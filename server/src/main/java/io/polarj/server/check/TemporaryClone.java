@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * The next one on the same host deletes those of a command that was killed.
  */
 final class TemporaryClone implements AutoCloseable {
-  private static final String LABEL = "temporary: check by process ";
+  private static final String LABEL = SnapshotView.TEMPORARY + "check by process ";
   private static final Pattern OWNER = Pattern.compile(LABEL + "(\\d{1,18}) on (.*)");
 
   private final VolumeAdmin admin;

@@ -35,9 +35,16 @@ public record NodeRow(
   private static final String PRIMARY = "primary";
   private static final String STANDBY = "standby";
 
-  /** The state already shows the lag, and {@code polarj upgrade status} the levels. */
+  /**
+   * The state already shows the lag and refused writes, and {@code polarj upgrade status} the
+   * levels.
+   */
   private static final Set<String> JSON_ONLY =
-      Set.of("lag_millis", NodeReport.FORMAT_LEVEL, Reporter.MAX_FORMAT_LEVEL);
+      Set.of(
+          "lag_millis",
+          NodeReport.FORMAT_LEVEL,
+          Reporter.MAX_FORMAT_LEVEL,
+          ServiceInfo.OVERWRITES_REFUSED);
 
   /** Joins the topology with the nodes' reports. The primary comes first. */
   public static List<NodeRow> of(TopologyView view, List<ServiceStatus> services) {

@@ -9,6 +9,7 @@ import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.platform.FormatLevel;
+import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.replication.primary.PrimaryReplication;
 import io.polarj.replication.standby.RedoSource;
@@ -141,6 +142,9 @@ final class PrimaryService implements WriterService {
           "failing_threads", String.join(" ", new TreeMap<>(status.backgroundErrors()).keySet()));
     }
     details.put(NodeReport.FORMAT_LEVEL, String.valueOf(engine.formatLevel().code()));
+    if (engine.kernel().log().outOfSpaceState().refusesOverwrites()) {
+      details.put(ServiceInfo.OVERWRITES_REFUSED, "true");
+    }
     PurgeStatus purge = engine.purgeStatus().orElseThrow();
     details.put("purge_backlog", String.valueOf(purge.backlog()));
     if (!purge.holder().isEmpty()) {
