@@ -189,6 +189,12 @@ final class Site implements AutoCloseable {
     return replica.engine();
   }
 
+  /** Waits until the source knows of this standby's readers, which then hold back its purge. */
+  void awaitPurgeHold() {
+    long replies = standby.status().caughtUp();
+    await(status -> status.caughtUp() > replies + 1);
+  }
+
   /** Stops without flushing anything. */
   void crash() {
     shipper = Optional::empty;

@@ -254,6 +254,7 @@ class StandbyTest {
         });
     standby.follow(source);
     Engine reader = standby.readerAt(source.primary.durableCommitLsn());
+    standby.awaitPurgeHold();
     long replaced =
         Partitioning.tableIds(reader.catalog().table(Accounts.SCHEMA, "sales")).getFirst();
     Transaction query = reader.begin(IsolationLevel.READ_COMMITTED, true);
@@ -422,8 +423,7 @@ class StandbyTest {
   void aStandbyReaderHoldsBackPurgeOnTheSource() throws Exception {
     standby.follow(source);
     Engine reader = standby.readerAt(source.primary.durableCommitLsn());
-    long replies = standby.standby.status().caughtUp();
-    standby.await(status -> status.caughtUp() > replies + 1);
+    standby.awaitPurgeHold();
     Transaction old = Cluster.begin(reader);
     assertThat(Accounts.n(reader, old, 1)).isEqualTo(BALANCE);
     Accounts.run(source.primary, t -> Accounts.add(source.primary, t, 1, 5));
