@@ -32,11 +32,14 @@ public final class DeviceIo {
   }
 
   public void readAsync(long offset, MemorySegment target, IoCallback done) {
-    transfer(false, offset, target, error -> done.completed(asDeviceError(error)));
+    // Devices recognize an IoWait by its type, and it converts the error itself.
+    IoCallback converting =
+        done instanceof IoWait ? done : error -> done.completed(asDeviceError(error));
+    transfer(false, offset, target, converting);
   }
 
   /** A deleted snapshot must not look like a deleted file, which a copy would skip. */
-  private static IOException asDeviceError(IOException error) {
+  static IOException asDeviceError(IOException error) {
     return error instanceof PfsException failed && failed.errno() == Errno.ENOENT
         ? new PfsException(Errno.ENODEV, "the device no longer exists: " + error.getMessage())
         : error;

@@ -43,7 +43,7 @@ public final class IoWait implements IoCallback {
   /** Thread-safe and non-blocking. */
   @Override
   public void completed(IOException error) {
-    outcome = error == null ? OK : error;
+    outcome = error == null ? OK : DeviceIo.asDeviceError(error);
     if (parker == null) {
       LockSupport.unpark(thread);
     } else {
