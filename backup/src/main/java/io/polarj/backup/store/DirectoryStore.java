@@ -7,11 +7,15 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Stores each object as a file that only its owner can read. */
 record DirectoryStore(Path root) implements ObjectStore {
+  /** How long one request may take before the mount counts as hung. */
+  static final Duration DEADLINE = Duration.ofMinutes(2);
+
   private static final String PARTIAL = ".polarj-partial/";
 
   /**

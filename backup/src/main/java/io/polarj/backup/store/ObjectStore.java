@@ -27,7 +27,8 @@ public interface ObjectStore extends AutoCloseable {
       throw new IllegalArgumentException(
           "the backup target '" + target + "' is neither a directory nor s3://BUCKET/PREFIX");
     }
-    return new DirectoryStore(Path.of(target).toAbsolutePath().normalize());
+    Path directory = Path.of(target).toAbsolutePath().normalize();
+    return new DeadlineStore(new DirectoryStore(directory), DirectoryStore.DEADLINE);
   }
 
   /**
