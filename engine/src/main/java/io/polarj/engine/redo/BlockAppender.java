@@ -26,7 +26,7 @@ import java.util.zip.CRC32C;
  *       block.
  *   <li>A partly filled last block is rewritten with its durable payload unchanged.
  *   <li>A write that was refused for lack of space is retried with the same bytes at the same
- *       offset.
+ *       offset, in pieces if it is large ({@link EmergencyRedo}).
  *   <li>Every block carries its LSN and the writer's epoch, so recovery cannot mistake the remains
  *       of an earlier writer or a recycled file for the continuation of the log.
  * </ul>
@@ -47,6 +47,7 @@ final class BlockAppender implements LogAppender {
   private final MemorySegment staging =
       arena.allocate(LogWriter.MAX_WRITE_BYTES, RedoFormat.BLOCK_BYTES);
   private final WritesInFlight writes;
+  private final EmergencyRedo emergency;
   private final RecentRedo recent = new RecentRedo();
   private long firstBlock; // The number of the block at the start of the staging area.
   private long staged; // A position.
@@ -58,6 +59,7 @@ final class BlockAppender implements LogAppender {
     this.staged = RedoFormat.position(startLsn);
     this.firstBlock = blockOf(staged);
     this.writes = new WritesInFlight(startLsn);
+    this.emergency = new EmergencyRedo(files.outOfSpaceState(), files.fileBytes(), startLsn);
     MemorySegment.copy(
         lastBlock, 0, staging, ValueLayout.JAVA_BYTE, RedoFormat.BLOCK_HEADER, lastBlock.length);
   }
@@ -74,10 +76,13 @@ final class BlockAppender implements LogAppender {
       stage(buffer, stageable(buffer));
     }
     if (from == staged) {
+      if (emergency.active()) {
+        emergency.probe(files.writable(fileOf(from - 1)), blockLsn(from - 1));
+      }
       return false;
     }
     PolarFile file = files.writable(fileOf(from));
-    file.write(offsetOf(from), blocks(from));
+    emergency.write(file, blockLsn(from), blocks(from));
     file.sync();
     writes.durableUpTo(RedoFormat.lsn(staged));
     return true;
@@ -90,6 +95,9 @@ final class BlockAppender implements LogAppender {
     long awaitedLsn = buffer.awaitedLsn();
     PolarFile file = files.ifOpen(fileOf(from));
     if (awaitedLsn <= RedoFormat.lsn(from) || file == null || !file.writesThrough()) {
+      return false;
+    }
+    if (emergency.needsProbe(blockLsn(from))) {
       return false;
     }
     if (durableLsn() == RedoFormat.lsn(from)) {
@@ -106,8 +114,10 @@ final class BlockAppender implements LogAppender {
       return false;
     }
     IoCallback done = writes.add(RedoFormat.lsn(staged), completion);
+    MemorySegment blocks = blocks(from);
+    emergency.recordWrite(blockLsn(from), blocks.byteSize());
     try {
-      file.writeAsync(offsetOf(from), blocks(from), done);
+      file.writeAsync(blockLsn(from) % files.fileBytes(), blocks, done);
     } catch (RuntimeException e) {
       done.completed(new IOException("a redo write could not be started", e));
     }
@@ -173,11 +183,11 @@ final class BlockAppender implements LogAppender {
   }
 
   private long fileOf(long position) {
-    return blockOf(position) * RedoFormat.BLOCK_BYTES / files.fileBytes();
+    return blockLsn(position) / files.fileBytes();
   }
 
-  private long offsetOf(long position) {
-    return blockOf(position) * RedoFormat.BLOCK_BYTES % files.fileBytes();
+  private static long blockLsn(long position) {
+    return blockOf(position) * RedoFormat.BLOCK_BYTES;
   }
 
   private static long blockOf(long position) {
@@ -231,7 +241,7 @@ final class BlockAppender implements LogAppender {
 
   @Override
   public boolean nearlyUsedUp(long lsn) {
-    return files.nearlyUsedUp(lsn);
+    return files.nearlyUsedUp(lsn) || emergency.nearlyUsedUp(lsn);
   }
 
   @Override

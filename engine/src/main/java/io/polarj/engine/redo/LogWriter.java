@@ -352,7 +352,7 @@ public final class LogWriter implements AutoCloseable {
     if (newestLsn() == durableLsn()) {
       idle = true;
       if (newestLsn() == durableLsn() && !background.stopping()) {
-        LockSupport.park(this);
+        awaitRedo();
       }
       idle = false;
     }
@@ -361,6 +361,15 @@ public final class LogWriter implements AutoCloseable {
       Thread.onSpinWait();
     }
     return 0;
+  }
+
+  /** On full disks the wait is bounded, because an idle appender must probe them too. */
+  private void awaitRedo() {
+    if (outOfSpaceState().isRefused(WriteKind.EMERGENCY_REDO)) {
+      LockSupport.parkNanos(this, OutOfSpaceState.PAUSE_MILLIS * 1_000_000);
+    } else {
+      LockSupport.park(this);
+    }
   }
 
   private void requireNotFailed() {

@@ -27,6 +27,7 @@ public final class OutOfSpaceState {
   public enum WriteKind {
     NEXT_REDO_FILE("the next redo file"),
     REDO("redo"),
+    EMERGENCY_REDO("redo beyond the disks' emergency blocks"),
     PAGES("changed pages"),
     CHECKPOINT("the checkpoint"),
     LOG_NODES("redo on the log nodes");
@@ -126,6 +127,7 @@ public final class OutOfSpaceState {
   /** Whether a write into existing files is refused, as on full disks under a snapshot. */
   public synchronized boolean refusesOverwrites() {
     return isRefused(WriteKind.REDO)
+        || isRefused(WriteKind.EMERGENCY_REDO)
         || isRefused(WriteKind.PAGES)
         || isRefused(WriteKind.CHECKPOINT);
   }

@@ -74,6 +74,7 @@ public final class FaultyFileSystem implements FileSystem {
   private volatile boolean full;
   private volatile boolean refusesRemovals;
   private volatile boolean refusesNewDataBlocks;
+  private volatile FullSnapshot snapshot;
   private final AtomicInteger failingReads = new AtomicInteger();
   private volatile CompletableFuture<?> readGate = CompletableFuture.completedFuture(null);
   private boolean readOnly;
@@ -106,6 +107,11 @@ public final class FaultyFileSystem implements FileSystem {
   /** As on full disks under a sparse volume, data files can be allocated but only overwritten. */
   public void refuseNewDataBlocks() {
     refusesNewDataBlocks = true;
+  }
+
+  /** Subjects all writes to the snapshot's limits. Null ends that. */
+  public void underSnapshot(FullSnapshot now) {
+    snapshot = now;
   }
 
   /** Makes the next {@code count} reads of data files fail. */
@@ -328,6 +334,10 @@ public final class FaultyFileSystem implements FileSystem {
     public void write(long offset, MemorySegment source) throws IOException {
       byte[] bytes = source.toArray(ValueLayout.JAVA_BYTE);
       observer.write(path, offset, bytes);
+      FullSnapshot limits = snapshot;
+      if (limits != null) {
+        limits.write(path, offset, bytes.length);
+      }
       update(() -> {
         int first = (int) (offset / SECTOR);
         int end = (int) Math.ceilDiv(offset + bytes.length, SECTOR);

@@ -14,6 +14,7 @@ import io.polarj.engine.api.Xid;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
+import io.polarj.engine.fault.FullSnapshot;
 import io.polarj.engine.fault.SmallVolume;
 import io.polarj.engine.redo.RedoFormat;
 import io.polarj.engine.schema.TableDef;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
@@ -28,6 +30,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rollback, purge, DROP and TRUNCATE when the volume or its disks are full. */
 @Timeout(180)
@@ -35,6 +39,9 @@ import org.junit.jupiter.api.Timeout;
 final class OutOfSpaceRecoveryTest {
   private static final EngineConfig CONFIG =
       new EngineConfig(8L << 20, 2 << 20, 4 << 20, 4 << 20, 50, 2);
+
+  private static final EngineConfig LARGE_REDO =
+      new EngineConfig(32L << 20, 32 << 20, 4 << 20, 32 << 20, 50, 2);
 
   /** Longer than the fixed part of the reserve. */
   private static final int BLOB = 1_500_000;
@@ -252,6 +259,60 @@ final class OutOfSpaceRecoveryTest {
     transaction.commit();
     Blobs.shrinkUndo(engine);
     table.putAll(1, 3000, -1);
+  }
+
+  /** Small commits would get every emergency block, and large ones none. */
+  @ParameterizedTest
+  @ValueSource(ints = {1000, 200_000})
+  void dropAndTruncateCommitOnFullDisksUnderASnapshot(int rowBytes) {
+    FaultyFileSystem disks = new FaultyFileSystem();
+    engine = PrimaryEngine.create(disks, LARGE_REDO);
+    Blobs table = Blobs.create(engine, "t");
+    Blobs.create(engine, "dropped");
+    Blobs.create(engine, "truncated").putAll(5, 10, 1);
+    FullSnapshot snapshot = new FullSnapshot("/redo/", 48);
+    disks.underSnapshot(snapshot);
+    assertThatThrownBy(
+            () -> {
+              for (int i = 0; i < 5000; i++) {
+                long seed = i;
+                Fixture.run(engine, transaction -> table.put(transaction, 0, rowBytes, seed));
+              }
+            })
+        .isInstanceOf(EngineException.NoSpace.class)
+        .hasMessageContaining("emergency blocks");
+    assertThat(snapshot.emergencyBlocks()).isGreaterThan(24);
+    assertThat(engine.kernel().log().outOfSpaceState().refusesOverwrites()).isTrue();
+    Map<Long, Integer> committed = table.contents();
+    engine.dropTable(SCHEMA, "dropped", 2);
+    engine.truncateTable(SCHEMA, "truncated", 2);
+    try (PrimaryEngine again =
+        PrimaryEngine.open(disks.afterPowerLoss(new Random(1)), LARGE_REDO)) {
+      assertThat(again.catalog().table(SCHEMA, "dropped")).isNull();
+      assertThat(table.on(again).contents()).isEqualTo(committed);
+    }
+
+    disks.underSnapshot(null);
+    await(() -> engine.status().writeFailure().isEmpty());
+    table.putAll(2, rowBytes, 0);
+  }
+
+  @Test
+  void workInProgressLeavesEmergencyBlocksForDrop() {
+    FaultyFileSystem disks = new FaultyFileSystem();
+    engine = PrimaryEngine.create(disks, LARGE_REDO);
+    Blobs table = Blobs.create(engine, "t");
+    table.putAll(8, 1_000_000, 1);
+    Transaction transaction = table.begin();
+    table.putAll(transaction, 8, 10, 2);
+    engine.kernel().flushAndCheckpoint();
+    disks.underSnapshot(new FullSnapshot("/redo/", 100));
+    transaction.rollback();
+    assertThat(engine.transactions().backgroundRollbacks().idle()).isFalse();
+    engine.dropTable(SCHEMA, "t", 2);
+    disks.underSnapshot(null);
+    await(() -> engine.transactions().backgroundRollbacks().idle());
+    assertConsistent();
   }
 
   @Test

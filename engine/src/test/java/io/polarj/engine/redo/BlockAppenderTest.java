@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.fault.FaultyFileSystem.HeldWrite;
+import io.polarj.engine.fault.FullSnapshot;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.PfsException;
 import java.io.IOException;
@@ -131,6 +132,29 @@ final class BlockAppenderTest {
     assertThat(appender.durableLsn()).isEqualTo(before);
     assertThat(appender.append(buffer)).isTrue();
     assertThat(appender.durableLsn()).isEqualTo(published.get(2).endLsn());
+  }
+
+  @Test
+  void smallAsynchronousWritesStopForAProbeOfTheDisks() throws IOException {
+    while (commit(BLOCK)) {
+      finish(0, null);
+      assertThat(appender.durableLsn()).isLessThan(2L * EmergencyRedo.PROBE_INTERVAL_BYTES);
+    }
+    volume.underSnapshot(new FullSnapshot("/redo/", 1));
+    assertThat(appender.append(buffer)).isTrue();
+    assertThat(appender.outOfSpaceState().message()).contains("emergency blocks");
+    volume.underSnapshot(null);
+    assertThat(appender.append(buffer)).isFalse();
+    assertThat(appender.outOfSpaceState().message()).isNull();
+    assertThat(commit(BLOCK)).isTrue();
+  }
+
+  @Test
+  void largeWritesNeedNoProbe() {
+    for (int i = 0; i < 60; i++) {
+      assertThat(commit(5 * BLOCK)).isTrue();
+      finish(0, null);
+    }
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.polarj.pfs.file;
 
 import io.polarj.platform.disk.IoCallback;
+import io.polarj.storage.protocol.StorageLimits;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 
@@ -14,6 +15,9 @@ import java.lang.foreign.MemorySegment;
  * wherever it needs durability, which on PolarFS is free if nothing is pending.
  */
 public interface PolarFile extends AutoCloseable {
+  /** Full disks under PolarFS grant their emergency blocks to writes of up to this size. */
+  int MAX_EMERGENCY_WRITE_BYTES = StorageLimits.MAX_EMERGENCY_WRITE_BYTES;
+
   String path();
 
   long size() throws IOException;

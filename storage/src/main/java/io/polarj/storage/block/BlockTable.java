@@ -34,7 +34,9 @@ public final class BlockTable {
   /** The end era of the current version, which has no end yet. */
   static final int OPEN = 0;
 
-  private static final int MAX_EMERGENCY_BLOCKS = 256;
+  /** One leader's share holds a database's log buffer of 16 MiB, and the journal of a DROP. */
+  private static final int MAX_EMERGENCY_BLOCKS = 1280;
+
   private static final int MIN_BLOCKS_FOR_EMERGENCY = 1024;
 
   private static final short HOLLOW = 1;
