@@ -123,8 +123,10 @@ public final class FuseMount implements AutoCloseable {
       errno = ErrorNumbers.EIO;
     }
     long nanos = clock.nanoTime() - start;
-    send(opcode, reply.message(request.unique(), errno));
+    MemorySegment message = reply.message(request.unique(), errno);
+    // Counted first, because the caller may read the counters as soon as it has its reply.
     stats.ended(Call.of(request), nanos, errno != 0, reply.transferred());
+    send(opcode, message);
   }
 
   /** If the kernel rejects a reply, only that request fails, with EIO. */
