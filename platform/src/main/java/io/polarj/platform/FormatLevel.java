@@ -10,9 +10,10 @@ import java.util.Optional;
 public enum FormatLevel {
   /** The formats of release 0.2, which include those of 0.1. */
   V0_2(0, "0.2"),
-  V0_3(3, "0.3");
+  V0_3(3, "0.3"),
+  V0_4(4, "0.4");
 
-  public static final FormatLevel NEWEST = V0_3;
+  public static final FormatLevel NEWEST = V0_4;
 
   private final int code;
   private final String release;

@@ -48,7 +48,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "polarj",
     mixinStandardHelpOptions = true,
-    version = "PolarJ 0.3.0",
+    version = "PolarJ 0.4.0",
     description = "A shared-storage relational database that MySQL clients talk to.",
     subcommands = {
       InitCommand.class,
