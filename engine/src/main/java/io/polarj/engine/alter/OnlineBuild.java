@@ -91,8 +91,7 @@ public final class OnlineBuild implements AutoCloseable {
     progress.begin("reading rows", source.rowCountEstimate());
     long count = 0;
     try (RowCursor rows =
-        source.scan(
-            reader, source.def().primary(), KeyRange.ALL, false, false, ReadMode.SNAPSHOT)) {
+        source.scan(reader, target.sourceOrder(), KeyRange.ALL, false, false, ReadMode.SNAPSHOT)) {
       for (Row row = rows.next(); row != null; row = rows.next()) {
         target.records(row, sink);
         count++;

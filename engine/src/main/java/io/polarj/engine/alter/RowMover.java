@@ -2,9 +2,10 @@ package io.polarj.engine.alter;
 
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.RowBatch;
-import io.polarj.engine.api.TableChange;
+import io.polarj.engine.api.TableChange.OrderedConversion;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.table.EngineTable;
+import io.polarj.engine.table.TableContents;
 import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.Transactions;
 import java.util.HashMap;
@@ -40,13 +41,15 @@ public final class RowMover {
 
   /** Throws {@code DuplicateKey}. */
   public void move(
-      TableChange.Contents source, UnaryOperator<Object[]> conversion, BuildProgress progress) {
+      TableContents source, UnaryOperator<Object[]> conversion, BuildProgress progress) {
     progress.begin("moving rows", source.rowCountEstimate());
     try {
-      source.forEachRow(row -> {
-        insert(conversion.apply(row));
-        progress.step();
-      });
+      source.forEachRow(
+          OrderedConversion.orderOf(conversion, source.def()),
+          row -> {
+            insert(conversion.apply(row));
+            progress.step();
+          });
       commit();
     } finally {
       if (transaction != null && transaction.active()) {

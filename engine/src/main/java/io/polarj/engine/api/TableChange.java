@@ -54,6 +54,19 @@ public record TableChange(
    */
   public record Columns(List<Integer> sources, Map<Integer, Object> addedValues) {}
 
+  /** A conversion whose results can depend on the order in which it sees the rows. */
+  public interface OrderedConversion extends UnaryOperator<Object[]> {
+    /** The index through which the old table, or one of its partitions, must be read. */
+    IndexDef order(TableDef source);
+
+    /** The order for any conversion, or for null. */
+    static IndexDef orderOf(UnaryOperator<Object[]> conversion, TableDef source) {
+      return conversion instanceof OrderedConversion ordered
+          ? ordered.order(source)
+          : source.primary();
+    }
+  }
+
   /** The rows that a table will have after the change. Writers are locked out. */
   public interface Contents {
     TableDef def();

@@ -125,6 +125,25 @@ public record TableDef(
   }
 
   /**
+   * The index by which InnoDB would cluster the rows: the primary key, or else the first unique key
+   * of whole NOT NULL columns, or else the row id.
+   */
+  public IndexDef effectivePrimary() {
+    return hasPrimaryKey()
+        ? primary()
+        : indexes.stream()
+            .skip(1)
+            .filter(index -> index.unique() && index.columns().stream().allMatch(this::canCluster))
+            .findFirst()
+            .orElse(primary());
+  }
+
+  private boolean canCluster(IndexColumn part) {
+    ColumnDef column = columns.get(part.column());
+    return part.prefixLength() == 0 && !column.nullable() && !column.virtual();
+  }
+
+  /**
    * The columns that identify a row: the primary key or, without one, the row id. The row id is a
    * pseudo-column that follows the table's columns.
    */

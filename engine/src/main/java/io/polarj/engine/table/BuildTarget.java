@@ -3,9 +3,11 @@ package io.polarj.engine.table;
 import io.polarj.engine.api.EncodedKey;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
+import io.polarj.engine.api.TableChange.OrderedConversion;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.IndexColumn;
+import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +60,11 @@ public final class BuildTarget {
     return source;
   }
 
+  /** The index through which the source is read. */
+  public IndexDef sourceOrder() {
+    return OrderedConversion.orderOf(conversion, source.def());
+  }
+
   public List<IndexTree> trees() {
     return trees;
   }
@@ -70,6 +77,7 @@ public final class BuildTarget {
   /** Whether a scan of the source is likely to produce the keys of this tree in order. */
   public boolean followsSourceOrder(int tree) {
     return trees.get(tree).def().primary()
+        && sourceOrder().primary()
         && (target.data().hiddenKey() || keyNames(source.def()).equals(keyNames(target.def())));
   }
 

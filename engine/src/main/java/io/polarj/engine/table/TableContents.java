@@ -34,6 +34,22 @@ public record TableContents(TableData table) implements TableChange.Contents {
     }
   }
 
+  /** Passes on the rows in the order of an index that has one entry for each. */
+  public void forEachRow(IndexDef order, Consumer<Object[]> action) {
+    if (order.primary()) {
+      forEachRow(action);
+      return;
+    }
+    IndexTree index = table.index(order);
+    IndexCursor entries = index.tree().ascending(null, null);
+    while (entries.next()) {
+      if (!index.deleted(entries.value())) {
+        byte[] version = table.clustered().tree().get(index.codec().clusteredKey(entries.key()));
+        action.accept(table.rows().decode(Version.checked(version), Version.HEADER));
+      }
+    }
+  }
+
   @Override
   public boolean contains(IndexDef index, Object[] prefix) {
     return firstKey(table.index(index), KeyRange.prefix(prefix), false) != null;

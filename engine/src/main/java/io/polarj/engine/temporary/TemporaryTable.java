@@ -130,7 +130,11 @@ final class TemporaryTable implements Table, TableChange.Contents {
 
   @Override
   public void forEachRow(Consumer<Object[]> action) {
-    rows().values().forEach(row -> action.accept(row.toArray()));
+    forEachRow(def().primary(), action);
+  }
+
+  void forEachRow(IndexDef order, Consumer<Object[]> action) {
+    entries(order, KeyRange.ALL).values().forEach(row -> action.accept(row.toArray()));
   }
 
   @Override

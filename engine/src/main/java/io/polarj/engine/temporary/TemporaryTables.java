@@ -4,6 +4,7 @@ import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.TableChange;
+import io.polarj.engine.api.TableChange.OrderedConversion;
 import io.polarj.engine.api.TableStore;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.Collation;
@@ -213,6 +214,7 @@ public final class TemporaryTables implements TableStore, Catalog {
     TemporaryTable copy = newTable(change.definition(), old.def().id(), old.peekAutoIncrement());
     try {
       old.forEachRow(
+          OrderedConversion.orderOf(change.conversion(), old.def()),
           row -> copy.copy(change.conversion() == null ? row : change.conversion().apply(row)));
       verifier.verify(_ -> copy);
     } catch (RuntimeException | Error e) {

@@ -32,7 +32,7 @@ final class AlterPlan {
     VERIFY_FOREIGN_KEY(
         Algorithm.COPY, Lock.SHARED, "Adding foreign keys needs foreign_key_checks=OFF"),
     VERIFY_CHECK(Algorithm.COPY, Lock.SHARED, null),
-    /** Stored generated values, or replacements of NULL. MySQL copies the table for these. */
+    /** Stored generated values, replacements of NULL, and some ids. MySQL copies the table. */
     COMPUTE_VALUES(Algorithm.INPLACE, Lock.NONE, null),
     REBUILD(Algorithm.INPLACE, Lock.NONE, null),
     CHANGE_INDEXES(Algorithm.INPLACE, Lock.NONE, null),

@@ -1,6 +1,7 @@
 package io.polarj.sql.exec.ddl;
 
 import io.polarj.engine.api.CatalogEdit;
+import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Reference;
 import io.polarj.engine.api.TableChange;
@@ -79,7 +80,7 @@ final class AlterTableRun {
             work(alteration, columns, verified, partitions),
             method,
             old.schema() + "/" + old.name());
-    redefine(columns, partitions, plan);
+    redefine(columns, partitions, plan, counter(alteration, columns));
     if (plan.blocksWriters()) {
       store.blockWriters(affected, waitSeconds);
     }
@@ -131,7 +132,9 @@ final class AlterTableRun {
             case VERIFY_FOREIGN_KEY -> verified.stream().anyMatch(ForeignKey.class::isInstance);
             case VERIFY_CHECK -> verified.stream().anyMatch(CheckConstraint.class::isInstance);
             case COMPUTE_VALUES ->
-                columns.computesStoredColumn() || (columns.forbidsNull() && !session.strictMode());
+                columns.computesStoredColumn()
+                    || columns.numbersRowsByCopy()
+                    || (columns.forbidsNull() && !session.strictMode());
             case REBUILD ->
                 old.temporary()
                     || alteration.rebuildRequested()
@@ -148,12 +151,23 @@ final class AlterTableRun {
     return work;
   }
 
-  private void redefine(ColumnMapping columns, PartitionAlteration partitions, AlterPlan plan) {
+  /** The counter that the statement sets or inherits, or 0. */
+  private long counter(TableAlteration alteration, ColumnMapping columns) {
+    if (alteration.setsCounter()) {
+      return TableDefinition.firstAutoIncrement(columns.after().options());
+    }
+    return columns.inheritsCounter() && store instanceof Engine engine
+        ? engine.nextAutoIncrement(old).orElse(0L)
+        : 0;
+  }
+
+  private void redefine(
+      ColumnMapping columns, PartitionAlteration partitions, AlterPlan plan, long counter) {
     TableDef definition = partitions.definition();
     if (plan.rebuilds()) {
       edit.redefine(
           definition,
-          new RowConversion(columns, definition, plan.reportsRows(), session, defaults));
+          new RowConversion(columns, definition, plan.reportsRows(), counter, session, defaults));
     } else {
       edit.redefineInPlace(
           definition, new TableChange.Columns(columns.sources(), addedValues(columns)));

@@ -204,6 +204,20 @@ record ColumnMapping(
         && (sources.get(ordinal) < 0 || sources.get(ordinal) != before.autoIncrementColumn());
   }
 
+  /** Whether a new AUTO_INCREMENT column continues the counter of a column that stays. */
+  boolean inheritsCounter() {
+    int counted = before.autoIncrementColumn();
+    return addsAutoIncrement() && counted >= 0 && sources.contains(counted);
+  }
+
+  /** Whether MySQL cannot add the AUTO_INCREMENT column in place. */
+  boolean numbersRowsByCopy() {
+    boolean losesKey =
+        !before.effectivePrimary().columns().isEmpty()
+            && after.effectivePrimary().columns().isEmpty();
+    return inheritsCounter() || (addsAutoIncrement() && losesKey);
+  }
+
   /** Whether converting a column that is not dropped could change one of its values. */
   boolean mayChangeValues(String oldName, boolean strict) {
     ColumnDef old = before.columns().get(before.column(oldName));

@@ -1,7 +1,8 @@
 package io.polarj.sql.exec.ddl;
 
-import io.polarj.engine.schema.AutoIncrementSequence;
+import io.polarj.engine.api.TableChange;
 import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.bind.TableExpressions;
@@ -18,14 +19,12 @@ import io.polarj.sql.session.SessionContext;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /** Converts the rows of a table that ALTER TABLE rebuilds. Used by one thread. */
-final class RowConversion implements UnaryOperator<Object[]> {
+final class RowConversion implements TableChange.OrderedConversion {
   private final ColumnMapping columns;
   private final TableDef target;
   private final boolean validatesAll;
@@ -48,11 +47,13 @@ final class RowConversion implements UnaryOperator<Object[]> {
    * {@code target} is the new definition with its constraints. {@code validatesAll} is set where
    * MySQL copies the table, and so evaluates every generated column. Otherwise MySQL does not
    * evaluate a virtual column without an index, whose invalid values must not fail the statement.
+   * {@code counter} is the start of a {@link RowNumbering}.
    */
   RowConversion(
       ColumnMapping columns,
       TableDef target,
       boolean validatesAll,
+      long counter,
       SessionContext session,
       Defaults defaults) {
     this.columns = columns;
@@ -68,8 +69,16 @@ final class RowConversion implements UnaryOperator<Object[]> {
         values.add(columns.sources().get(i) < 0 ? added(i) : copied(i));
       }
     }
-    ids = columns.addsAutoIncrement() ? newIds() : null;
+    ids =
+        columns.addsAutoIncrement()
+            ? RowNumbering.of(target, counter, validatesAll, session)
+            : null;
     checks = defaults.checks(target, session);
+  }
+
+  @Override
+  public IndexDef order(TableDef source) {
+    return ids == null ? source.primary() : source.effectivePrimary();
   }
 
   @Override
@@ -155,16 +164,5 @@ final class RowConversion implements UnaryOperator<Object[]> {
     }
     session.warn(SqlError.WARN_DATA_TRUNCATED, column.name(), rowNumber);
     return ImplicitDefault.ofNull(column.type());
-  }
-
-  private GeneratedIds newIds() {
-    AtomicLong counter = new AtomicLong(TableDefinition.firstAutoIncrement(target.options()));
-    return new GeneratedIds(
-        target,
-        function ->
-            counter.getAndUpdate(
-                value -> AutoIncrementSequence.max(value, function.applyAsLong(value))),
-        session,
-        0);
   }
 }

@@ -69,6 +69,11 @@ final class TableAlteration {
         || indexes.needsRebuild();
   }
 
+  /** Whether the statement has an AUTO_INCREMENT option. */
+  boolean setsCounter() {
+    return writtenOptions.containsKey("AUTO_INCREMENT");
+  }
+
   /** The validated new definition. */
   ColumnMapping result(StorageOptions storage) {
     TableDef table = storage.altered(old, withCheckedDefaults(definition()), writtenOptions);

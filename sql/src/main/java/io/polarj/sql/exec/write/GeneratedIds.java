@@ -42,17 +42,30 @@ public final class GeneratedIds {
   private long firstGenerated;
 
   public GeneratedIds(TableDef table, Counter counter, SessionContext session, int expectedRows) {
+    this(
+        table,
+        counter,
+        AutoIncrementSequence.of(table)
+            .withStep(
+                session.variable(Variables.AUTO_INCREMENT_INCREMENT),
+                session.variable(Variables.AUTO_INCREMENT_OFFSET)),
+        session,
+        expectedRows);
+  }
+
+  public GeneratedIds(
+      TableDef table,
+      Counter counter,
+      AutoIncrementSequence sequence,
+      SessionContext session,
+      int expectedRows) {
     this.table = table;
     this.counter = counter;
     this.session = session;
     column = table.autoIncrementColumn();
     knowsRowCount = expectedRows > 0;
     batchSize = Math.max(1, expectedRows);
-    sequence =
-        AutoIncrementSequence.of(table)
-            .withStep(
-                session.variable(Variables.AUTO_INCREMENT_INCREMENT),
-                session.variable(Variables.AUTO_INCREMENT_OFFSET));
+    this.sequence = sequence;
   }
 
   /** Replaces NULL or 0 in the row's AUTO_INCREMENT column with the next value. */
