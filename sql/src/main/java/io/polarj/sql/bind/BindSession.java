@@ -11,8 +11,10 @@ import io.polarj.sql.validate.PolarTable;
 import io.polarj.sql.validate.TableLookup;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptPlanner;
@@ -38,10 +40,11 @@ final class BindSession {
   /** The first binding of each common table expression whose references share their rows. */
   final Map<SqlWithItem, RelNode> sharedTables = new HashMap<>();
 
-  boolean readsUserVariables;
+  /** The user variables that have been bound as unchanged, in lower case. */
+  final Set<String> unchangedVariables = new HashSet<>();
 
-  /** Unless this is set, the planner takes user variables as constants, for index ranges. */
-  boolean assignsUserVariables;
+  /** The user variables that the statement assigns, in lower case. Their reads are volatile. */
+  final Set<String> assignedVariables = new HashSet<>();
 
   private final List<ParameterType> parameterTypes;
   private final List<PolarTable> lockedTables = new ArrayList<>();

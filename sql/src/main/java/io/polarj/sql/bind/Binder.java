@@ -17,7 +17,9 @@ import io.polarj.sql.type.ParameterType;
 import io.polarj.sql.validate.TableLookup;
 import io.polarj.sql.variable.Variables;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
@@ -46,10 +48,11 @@ public final class Binder {
       Statement statement, SessionContext session, List<ParameterType> parameterTypes) {
     BindSession bind = new BindSession(tables, session, parameterTypes);
     BoundStatement bound = bind(statement, bind);
-    if (bind.readsUserVariables && bind.assignsUserVariables) {
-      // A read may have been bound before the assignment was found.
+    Set<String> assigned = bind.assignedVariables;
+    if (!Collections.disjoint(bind.unchangedVariables, assigned)) {
+      // A read was bound before the assignment was found.
       bind = new BindSession(tables, session, parameterTypes);
-      bind.assignsUserVariables = true;
+      bind.assignedVariables.addAll(assigned);
       bound = bind(statement, bind);
     }
     WritePrivileges.check(bound, session.privileges());

@@ -9,6 +9,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.SharedOperand;
 import io.polarj.sql.expr.builtin.FunctionLibrary;
 import io.polarj.sql.expr.function.MySqlFunction;
+import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.session.UserLocks;
 import io.polarj.sql.type.MySqlType;
@@ -20,6 +21,7 @@ import io.polarj.sql.validate.OuterExpression;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
@@ -188,7 +190,7 @@ final class ExpressionBinder {
               bind.validator.typeOf(e), MySqlFunction.COLLATE, List.of(bind(e.operand(0))));
       case "@" -> functions.userVariable(e);
       case "@:=" -> {
-        bind.assignsUserVariables = true;
+        bind.assignedVariables.add(Expressions.text(e.operand(0)).toLowerCase(Locale.ROOT));
         RexNode variable = bind.rex.constant(Expressions.text(e.operand(0)));
         yield bind.rex.call(
             bind.typeOf(e), FunctionLibrary.find(name), variable, bind(e.operand(1)));
@@ -309,7 +311,7 @@ final class ExpressionBinder {
       return expression.get();
     }
     RexNode value = bind(operand);
-    boolean varies = Nondeterminism.in(value);
+    boolean varies = Volatility.of(value) == Volatility.VOLATILE;
     RexNode use =
         varies ? bind.rex.makeCall(value.getType(), SharedOperand.READ, List.of(value)) : value;
     copies.forEach(copy -> sharedOperands.put(copy, use));

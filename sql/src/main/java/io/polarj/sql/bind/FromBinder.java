@@ -5,6 +5,7 @@ import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.LateralAlias;
+import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.rel.JsonTableRel;
 import io.polarj.sql.rel.LateralJoin;
 import io.polarj.sql.rel.Materialized;
@@ -113,7 +114,7 @@ final class FromBinder {
     }
     SqlWithItem common = bind.validator.commonTable(name);
     FromResult result = commonTable(common, (SqlCall) item, alias);
-    if (common instanceof ReusedWithItem && Nondeterminism.in(result.rel())) {
+    if (common instanceof ReusedWithItem && Volatility.of(result.rel()) == Volatility.VOLATILE) {
       // Any reference may be the one that computes the rows, so each keeps the ORDER BY.
       RelNode rows =
           new FromBinder(bind, queries, outer, select, true)

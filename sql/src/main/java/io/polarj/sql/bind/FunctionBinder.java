@@ -27,9 +27,12 @@ final class FunctionBinder {
 
   RexNode userVariable(SqlCall e) {
     bind.notCacheable();
-    bind.readsUserVariables = true;
-    String function = bind.assignsUserVariables ? "@" : MySqlFunction.UNCHANGED_VARIABLE;
-    return variable(e, function, Expressions.text(e.operand(0)));
+    String name = Expressions.text(e.operand(0)).toLowerCase(Locale.ROOT);
+    if (bind.assignedVariables.contains(name)) {
+      return variable(e, "@", name);
+    }
+    bind.unchangedVariables.add(name);
+    return variable(e, MySqlFunction.UNCHANGED_VARIABLE, name);
   }
 
   /** The name may be prefixed with a scope and a dot. */

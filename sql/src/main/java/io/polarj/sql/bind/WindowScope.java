@@ -7,7 +7,7 @@ import io.polarj.sql.ast.WindowFrame;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.aggregate.MySqlAggregate;
 import io.polarj.sql.expr.builtin.FunctionLibrary;
-import io.polarj.sql.expr.function.Operands;
+import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.rel.WindowRel;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.Expressions;
@@ -81,7 +81,7 @@ final class WindowScope implements ExpressionBinder.Hook {
                     input.bind(
                         Expressions.isInterval(offset) ? ((SqlCall) offset).operand(0) : offset))
                 .toList());
-    if (!call.offsets.stream().allMatch(Operands::constantForStatement)) {
+    if (!call.offsets.stream().allMatch(Volatility::isConstant)) {
       throw SqlError.WINDOW_BOUND_NOT_CONSTANT.with(window.label());
     }
     if (call.offsets.stream().anyMatch(RexLiteral::isNullLiteral)) {
@@ -99,7 +99,7 @@ final class WindowScope implements ExpressionBinder.Hook {
           case "LAG", "LEAD", "NTH_VALUE" -> 1;
           default -> arguments.size();
         };
-    if (count < arguments.size() && !Operands.constantForStatement(arguments.get(count))) {
+    if (count < arguments.size() && !Volatility.isConstant(arguments.get(count))) {
       throw SqlError.WRONG_ARGUMENTS.with(window.function().toLowerCase(Locale.ROOT));
     }
     if (arguments.size() == 3) { // LAG or LEAD with a default

@@ -39,6 +39,11 @@ public class EvalContext {
     memory = parent.memory().fork(workerSettings);
   }
 
+  /** The context that runs the statement's subqueries and receives its warnings. */
+  public EvalContext statement() {
+    return this;
+  }
+
   /** Called before using state that spans rows. It fails on a worker of a parallel scan. */
   public void requireSessionThread() {}
 

@@ -13,6 +13,11 @@ public final class TrialContext extends EvalContext {
   }
 
   @Override
+  public EvalContext statement() {
+    return statement.statement();
+  }
+
+  @Override
   public Object parameter(int index) {
     return statement.parameter(index);
   }

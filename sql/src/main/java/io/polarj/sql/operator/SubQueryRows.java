@@ -20,7 +20,7 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read, boo
 
   /** Applies {@code reduce} to the subquery's rows for this row. Null results are also cached. */
   Object value(Object[] row, EvalContext context, Function<RowSource, Object> reduce) {
-    Execution execution = (Execution) context;
+    Execution execution = (Execution) context.statement();
     for (int id : own) {
       execution.outerRow(id, row);
     }
@@ -65,7 +65,7 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read, boo
                 return null;
               }
               if (rows.next() != null) {
-                context.failUnlessIgnored(SqlError.SUBQUERY_NO_1_ROW);
+                context.statement().failUnlessIgnored(SqlError.SUBQUERY_NO_1_ROW);
                 return null;
               }
               return first[0];

@@ -38,11 +38,17 @@ public final class LevelPruning {
   private final ColumnType firstType;
   private final boolean nullable;
   private final boolean monotonic;
+  private final boolean readsTables;
 
-  /** {@code ranges} are those of an index on the function's columns; null for all rows. */
-  public LevelPruning(TableDef table, PartitionFunction function, KeyPlan ranges) {
+  /**
+   * {@code ranges} are those of an index on the function's columns; null for all rows. {@code
+   * readsTables} is set if their operands run a subquery or a stored function.
+   */
+  public LevelPruning(
+      TableDef table, PartitionFunction function, KeyPlan ranges, boolean readsTables) {
     this.function = function;
     this.ranges = ranges;
+    this.readsTables = readsTables;
     width = table.columns().size();
     firstType = table.columns().get(function.columns().getFirst()).type();
     nullable = table.columns().get(function.columns().getFirst()).nullable();
@@ -62,7 +68,10 @@ public final class LevelPruning {
       for (KeyRange range : narrowed ? ranges.ranges(outer, context) : List.<KeyRange>of()) {
         narrowed = narrowed && add(range, partitions, context);
       }
-    } catch (SqlException _) {
+    } catch (SqlException e) {
+      if (readsTables) {
+        throw e; // A deadlock or a lock timeout would not occur again in the filter.
+      }
       narrowed = false;
     }
     if (!narrowed) {

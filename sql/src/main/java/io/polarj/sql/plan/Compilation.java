@@ -16,6 +16,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 /** Compiles the expressions of one query level, and tracks the enclosing levels. */
 final class Compilation {
   private final RexCompiler compiler;
+  private final RexCompiler conditions;
   private final SubQueries subQueries;
   private final Set<Integer> outer;
   private final IdentityHashMap<RexNode, References> references = new IdentityHashMap<>();
@@ -25,6 +26,7 @@ final class Compilation {
     this.outer = Set.copyOf(outer);
     this.subQueries = new SubQueries(context, this.outer);
     this.compiler = new RexCompiler(subQueries);
+    this.conditions = compiler.forConditions();
   }
 
   Set<Integer> outer() {
@@ -38,12 +40,12 @@ final class Compilation {
   /** Compiles a condition that may return false instead of NULL. */
   Expr filter(RexNode condition) {
     return condition instanceof RexSubQuery in && in.getKind() == SqlKind.IN
-        ? subQueries.in(in, compiler.operands(in), false)
-        : compile(condition);
+        ? subQueries.in(in, conditions.operands(in), false)
+        : conditions.compile(condition);
   }
 
   Expr comparand(RexNode node, Converter converter) {
-    return compiler.comparand(node, converter);
+    return conditions.comparand(node, converter);
   }
 
   Expr toStore(RexNode node) {

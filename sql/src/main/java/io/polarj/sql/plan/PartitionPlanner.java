@@ -5,14 +5,21 @@ import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.KeyPlan;
 import io.polarj.sql.operator.PartitionPlan;
 import io.polarj.sql.partition.LevelPruning;
+import io.polarj.sql.partition.PartitionFunction;
 import io.polarj.sql.partition.Partitioner;
 import io.polarj.sql.partition.Pruning;
+import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.range.KeyCondition;
 import io.polarj.sql.range.KeyLayout;
 import io.polarj.sql.range.RangePlan;
+import io.polarj.sql.rel.StoredCalls;
 import io.polarj.sql.validate.PolarTable;
 import java.util.BitSet;
 import java.util.List;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /** Compiles the conditions on partitioning columns. The scan still checks each of them. */
@@ -27,12 +34,7 @@ final class PartitionPlanner {
     if (partitioner == null) {
       return null;
     }
-    // A subquery would be planned and run a second time.
-    List<Term> terms =
-        path.terms().stream()
-            .filter(term -> !compilation.references(term.origin()).hasSubQuery())
-            .filter(term -> !compilation.references(term.origin()).callsStoredFunction())
-            .toList();
+    List<Term> terms = path.terms().stream().map(PartitionPlanner::withRepeatableValues).toList();
     List<Term> known =
         terms.stream()
             .filter(term -> context.parametersKnown() && term.peekable(compilation))
@@ -48,23 +50,50 @@ final class PartitionPlanner {
             levels(def, partitioner, known, compilation), named, Execution.NO_ROW, context.peek()));
   }
 
+  private static Term withRepeatableValues(Term term) {
+    return new Term(
+        term.origin(),
+        term.restriction()
+            .map(part ->
+                part.operands().stream().allMatch(PartitionPlanner::isRepeatable)
+                    ? part
+                    : Restriction.unknown()));
+  }
+
+  /** Whether pruning can evaluate it without running a subquery or function a second time. */
+  private static boolean isRepeatable(RexNode value) {
+    return switch (value) {
+      case RexSubQuery query -> query.isA(SqlKind.SCALAR_QUERY) && !StoredCalls.in(query);
+      case RexCall call when call.getOperator() instanceof ProgramOperator.FunctionCall function ->
+          function.isCached();
+      case RexCall call -> call.getOperands().stream().allMatch(PartitionPlanner::isRepeatable);
+      default -> true;
+    };
+  }
+
   private static List<LevelPruning> levels(
       TableDef table, Partitioner partitioner, List<Term> terms, Compilation compilation) {
     return partitioner.functions().stream()
-        .map(function ->
-            new LevelPruning(
-                table, function, ranges(table, function.columns(), terms, compilation)))
+        .map(function -> level(table, function, terms, compilation))
         .toList();
   }
 
-  private static KeyPlan ranges(
-      TableDef table, List<Integer> columns, List<Term> terms, Compilation compilation) {
+  private static LevelPruning level(
+      TableDef table, PartitionFunction function, List<Term> terms, Compilation compilation) {
+    List<Integer> columns = function.columns();
     Restriction restriction = Term.conjunction(terms).on(ImmutableBitSet.of(columns));
     if (restriction.columns().isEmpty()) {
-      return null;
+      return new LevelPruning(table, function, null, false);
     }
     KeyLayout layout = KeyLayout.of(table, columns);
     KeyCondition condition = new RestrictionCompiler(layout, compilation).condition(restriction);
-    return new RangePlan(layout, KeyCondition.ALWAYS, condition, RangePlan.MAX_RANGES, 0);
+    KeyPlan ranges = new RangePlan(layout, KeyCondition.ALWAYS, condition, RangePlan.MAX_RANGES, 0);
+    boolean readsTables =
+        restriction
+            .leaves()
+            .flatMap(leaf -> leaf.operands().stream())
+            .map(compilation::references)
+            .anyMatch(value -> value.hasSubQuery() || value.callsStoredFunction());
+    return new LevelPruning(table, function, ranges, readsTables);
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.sql.plan;
 
+import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.rel.LateralJoin;
 import io.polarj.sql.rel.StoredCalls;
@@ -24,23 +25,6 @@ import org.apache.calcite.util.ImmutableBitSet;
 
 /** The fields of its row that an expression reads, directly or from subqueries. */
 final class References {
-  /** Functions whose value or effect depends on when and how often they are called. */
-  private static final Set<String> VOLATILE =
-      Set.of(
-          "RAND",
-          "RANDOM_BYTES",
-          "BENCHMARK",
-          "RELEASE_ALL_LOCKS",
-          "UUID",
-          "UUID_SHORT",
-          "SLEEP",
-          "WAIT_FOR_EXECUTED_GTID_SET",
-          "LAST_INSERT_ID",
-          "ROW_COUNT",
-          "@",
-          "@:=",
-          "GET_LOCK",
-          "RELEASE_LOCK");
 
   private ImmutableBitSet fields = ImmutableBitSet.of();
   private List<RexSubQuery> subQueries = List.of();
@@ -139,9 +123,13 @@ final class References {
 
     @Override
     public Void visitCall(RexCall call) {
-      volatileBuiltIn |= VOLATILE.contains(call.getOperator().getName());
-      volatileFunction |= ProgramOperator.isVolatile(call.getOperator());
-      storedFunction |= call.getOperator() instanceof ProgramOperator.FunctionCall;
+      boolean isVolatile = Volatility.ofCall(call) == Volatility.VOLATILE;
+      if (call.getOperator() instanceof ProgramOperator.FunctionCall) {
+        storedFunction = true;
+        volatileFunction |= isVolatile;
+      } else {
+        volatileBuiltIn |= isVolatile;
+      }
       return super.visitCall(call);
     }
 

@@ -41,7 +41,7 @@ final class RestrictionCompiler {
     return switch (restriction) {
       case Restriction.Unknown _, Restriction.InSubQuery _ -> KeyCondition.ALWAYS;
       case Restriction.Constant(RexNode condition) ->
-          KeyCondition.constant(compilation.compile(condition));
+          KeyCondition.constant(compilation.filter(condition));
       case Restriction.And(List<Restriction> parts) ->
           KeyCondition.and(parts.stream().map(this::condition).toList());
       case Restriction.Or(List<Restriction> branches) ->

@@ -4,6 +4,7 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.expr.compare.ComparisonType;
 import io.polarj.sql.expr.function.MySqlFunction;
+import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.range.KeyConversion;
 import io.polarj.sql.type.MySqlTypeFactory;
 import io.polarj.sql.type.MySqlTypes;
@@ -277,7 +278,12 @@ final class RestrictionFinder {
     return column >= 0 && column < table.columns().size() ? column : -1;
   }
 
+  /** Assigning a fixed value has the same effect once as for each row. */
   private boolean isValue(RexNode node) {
+    RexNode assigned = Volatility.assignedValue(node);
+    if (assigned != null) {
+      return compilation.references(assigned).fields().isEmpty() && isValue(assigned);
+    }
     References references = compilation.references(node);
     return references.movable() && known.contains(references.fields());
   }

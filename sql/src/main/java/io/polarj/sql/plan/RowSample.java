@@ -6,6 +6,7 @@ import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.TrialContext;
 import io.polarj.sql.expr.function.MySqlFunction;
+import io.polarj.sql.expr.function.Volatility;
 import java.util.BitSet;
 import java.util.EnumSet;
 import java.util.IdentityHashMap;
@@ -62,8 +63,6 @@ final class RowSample {
           "DATE",
           "DATE_ADD",
           "DATE_SUB",
-          "NOW",
-          "CURDATE",
           "YEAR",
           "MONTH",
           "SUBSTR",
@@ -104,7 +103,7 @@ final class RowSample {
                   && ImmutableBitSet.range(offset, offset + columns).contains(fields)
                   && nodes(condition) <= MAX_NODES;
           return testable
-              ? evaluate(compilation.compile(condition), fields, offset)
+              ? evaluate(compilation.filter(condition), fields, offset)
               : Optional.empty();
         });
   }
@@ -123,6 +122,7 @@ final class RowSample {
   private static boolean isCheap(RexCall call) {
     return call.getOperator() instanceof MySqlFunction function
         ? CHEAP_FUNCTIONS.contains(function.getName())
+            || (function.isDynamicFunction() && Volatility.isConstant(call))
         : !(call instanceof RexSubQuery) && CHEAP_OPERATORS.contains(call.getKind());
   }
 

@@ -12,6 +12,7 @@ import io.polarj.sql.operator.SubQueryRows;
 import io.polarj.sql.rel.StoredCalls;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,6 +31,9 @@ final class SubQueries implements SubQueryCompiler {
   private final PlanContext context;
   private final Set<Integer> outer;
 
+  /** A subquery that serves as a key and in a filter is planned once, and runs once. */
+  private final IdentityHashMap<RexSubQuery, Expr> scalars = new IdentityHashMap<>(0);
+
   SubQueries(PlanContext context, Set<Integer> outer) {
     this.context = context;
     this.outer = outer;
@@ -42,7 +46,9 @@ final class SubQueries implements SubQueryCompiler {
   @Override
   public Expr compile(RexSubQuery subQuery, List<Expr> values) {
     return switch (subQuery.getKind()) {
-      case SCALAR_QUERY -> rows(subQuery.rel, explained(subQuery, 2)).scalar();
+      case SCALAR_QUERY ->
+          scalars.computeIfAbsent(
+              subQuery, _ -> rows(subQuery.rel, explained(subQuery, 2)).scalar());
       case EXISTS -> new Membership(context, this, subQuery, List.of(), false).compile();
       case IN -> in(subQuery, values, true);
       case SOME, ALL ->

@@ -28,11 +28,6 @@ public abstract sealed class ProgramOperator extends SqlOperator {
     return SqlSyntax.FUNCTION;
   }
 
-  /** Whether the operator calls a function that must run once per row. */
-  public static boolean isVolatile(SqlOperator operator) {
-    return operator instanceof FunctionCall && !operator.isDeterministic();
-  }
-
   /** Reads a variable of the running program. */
   public static final class Read extends ProgramOperator {
     private final int slot;

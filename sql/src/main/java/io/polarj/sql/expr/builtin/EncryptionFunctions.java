@@ -1,9 +1,10 @@
 package io.polarj.sql.expr.builtin;
 
 import static io.polarj.sql.expr.function.FunctionRegistry.always;
-import static io.polarj.sql.expr.function.FunctionRegistry.unstable;
+import static io.polarj.sql.expr.function.FunctionRegistry.dynamic;
 import static io.polarj.sql.expr.function.StringFunction.Parameter.BYTES;
 import static io.polarj.sql.expr.function.StringFunction.define;
+import static io.polarj.sql.expr.function.Volatility.VOLATILE;
 
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Values;
@@ -40,8 +41,9 @@ public final class EncryptionFunctions {
         StringFunction.Result.INTEGER,
         List.of(BYTES),
         a -> (long) uncompressedLength(a.bytes(0)));
-    unstable(
+    dynamic(
         "RANDOM_BYTES",
+        VOLATILE,
         1,
         1,
         always(MySqlTypes.binary(1024)),

@@ -1,9 +1,10 @@
 package io.polarj.sql.expr.builtin;
 
 import static io.polarj.sql.expr.function.FunctionRegistry.always;
+import static io.polarj.sql.expr.function.FunctionRegistry.dynamic;
 import static io.polarj.sql.expr.function.FunctionRegistry.strict;
 import static io.polarj.sql.expr.function.FunctionRegistry.text;
-import static io.polarj.sql.expr.function.FunctionRegistry.unstable;
+import static io.polarj.sql.expr.function.Volatility.VOLATILE;
 
 import io.polarj.sql.binlog.GtidSet;
 import io.polarj.sql.error.ReplicationError;
@@ -34,7 +35,13 @@ final class GtidFunctions {
         });
     strict(
         "GTID_SUBTRACT", 2, 2, text(1 << 24), (a, c) -> gtids(a[0]).minus(gtids(a[1])).toString());
-    unstable("WAIT_FOR_EXECUTED_GTID_SET", 1, 2, always(MySqlTypes.BIGINT), GtidFunctions::await);
+    dynamic(
+        "WAIT_FOR_EXECUTED_GTID_SET",
+        VOLATILE,
+        1,
+        2,
+        always(MySqlTypes.BIGINT),
+        GtidFunctions::await);
   }
 
   /** Returns 0 once this node has the transactions, or 1 at the timeout. A timeout of 0 is none. */

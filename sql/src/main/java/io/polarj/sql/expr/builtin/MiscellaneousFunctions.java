@@ -1,5 +1,7 @@
 package io.polarj.sql.expr.builtin;
 
+import static io.polarj.sql.expr.function.Volatility.VOLATILE;
+
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.Truth;
 import io.polarj.sql.expr.Values;
@@ -31,14 +33,16 @@ public final class MiscellaneousFunctions {
   private MiscellaneousFunctions() {}
 
   public static void register() {
-    FunctionRegistry.unstable(
+    FunctionRegistry.dynamic(
         "BENCHMARK",
+        VOLATILE,
         2,
         2,
         FunctionRegistry.always(MySqlTypes.BIGINT),
         (CallCompiler) MiscellaneousFunctions::benchmark);
-    FunctionRegistry.unstable(
+    FunctionRegistry.dynamic(
         "UUID_SHORT",
+        VOLATILE,
         0,
         0,
         FunctionRegistry.always(MySqlTypes.UNSIGNED_BIGINT),

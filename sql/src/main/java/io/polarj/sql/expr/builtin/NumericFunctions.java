@@ -8,9 +8,10 @@ import static io.polarj.sql.expr.function.CallCompiler.define;
 import static io.polarj.sql.expr.function.CallCompiler.defineOptional;
 import static io.polarj.sql.expr.function.FunctionRegistry.alias;
 import static io.polarj.sql.expr.function.FunctionRegistry.always;
+import static io.polarj.sql.expr.function.FunctionRegistry.dynamic;
 import static io.polarj.sql.expr.function.FunctionRegistry.strict;
 import static io.polarj.sql.expr.function.FunctionRegistry.text;
-import static io.polarj.sql.expr.function.FunctionRegistry.unstable;
+import static io.polarj.sql.expr.function.Volatility.VOLATILE;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
@@ -24,7 +25,7 @@ import io.polarj.sql.expr.convert.Coercion;
 import io.polarj.sql.expr.function.CallCompiler;
 import io.polarj.sql.expr.function.FunctionDef;
 import io.polarj.sql.expr.function.Numbers;
-import io.polarj.sql.expr.function.Operands;
+import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.type.NumericTypes;
 import java.math.BigDecimal;
@@ -54,7 +55,7 @@ public final class NumericFunctions {
         always(MySqlTypes.TRUTH),
         List.of(NUMBER, NUMBER),
         (a, c) -> Truth.of(Truth.isTrue(a[0]) != Truth.isTrue(a[1])));
-    unstable("RAND", 0, 1, REAL, (CallCompiler) NumericFunctions::random);
+    dynamic("RAND", VOLATILE, 0, 1, REAL, (CallCompiler) NumericFunctions::random);
     define(
         "INET_ATON",
         always(MySqlTypes.UNSIGNED_BIGINT),
@@ -247,7 +248,7 @@ public final class NumericFunctions {
     if (operands.isEmpty()) {
       return (row, context) -> ThreadLocalRandom.current().nextDouble();
     }
-    boolean constant = Operands.constantForStatement(call.getOperands().getFirst());
+    boolean constant = Volatility.isConstant(call.getOperands().getFirst());
     Expr seed = Coercion.BITS.apply(call.getOperands().getFirst(), operands.getFirst());
     return (row, context) -> {
       context.requireSessionThread();

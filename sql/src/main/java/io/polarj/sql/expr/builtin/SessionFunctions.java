@@ -2,8 +2,11 @@ package io.polarj.sql.expr.builtin;
 
 import static io.polarj.sql.expr.function.FunctionRegistry.alias;
 import static io.polarj.sql.expr.function.FunctionRegistry.always;
+import static io.polarj.sql.expr.function.FunctionRegistry.dynamic;
 import static io.polarj.sql.expr.function.FunctionRegistry.text;
-import static io.polarj.sql.expr.function.FunctionRegistry.unstable;
+import static io.polarj.sql.expr.function.Volatility.STABLE;
+import static io.polarj.sql.expr.function.Volatility.STABLE_IN_CONDITIONS;
+import static io.polarj.sql.expr.function.Volatility.VOLATILE;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.account.AccountName;
@@ -31,32 +34,46 @@ public final class SessionFunctions {
   private SessionFunctions() {}
 
   public static void register() {
-    unstable("@", 1, 1, text(255), (a, c) -> c.session().userVariable((String) a[0]));
-    unstable(
+    dynamic("@", VOLATILE, 1, 1, text(255), (a, c) -> c.session().userVariable((String) a[0]));
+    dynamic(
         MySqlFunction.UNCHANGED_VARIABLE,
+        STABLE_IN_CONDITIONS,
         1,
         1,
         text(255),
         (a, c) -> c.session().userVariable((String) a[0]));
-    unstable("@:=", 2, 2, a -> a.get(1), (CallCompiler) SessionFunctions::assignment);
-    unstable("@@", 1, 1, text(255), (a, c) -> c.session().systemVariable((String) a[0]));
-    unstable("DATABASE", 0, 0, text(64), (a, c) -> c.session().currentSchema());
+    dynamic("@:=", VOLATILE, 2, 2, a -> a.get(1), (CallCompiler) SessionFunctions::assignment);
+    dynamic(
+        "@@",
+        STABLE_IN_CONDITIONS,
+        1,
+        1,
+        text(255),
+        (a, c) -> c.session().systemVariable((String) a[0]));
+    dynamic("DATABASE", STABLE, 0, 0, text(64), (a, c) -> c.session().currentSchema());
     alias("SCHEMA", "DATABASE");
-    unstable("USER", 0, 0, text(288), (a, c) -> c.session().user());
-    unstable(
-        "CURRENT_USER", 0, 0, text(288), (a, c) -> c.session().privileges().account().toString());
+    dynamic("USER", STABLE, 0, 0, text(288), (a, c) -> c.session().user());
+    dynamic(
+        "CURRENT_USER",
+        STABLE,
+        0,
+        0,
+        text(288),
+        (a, c) -> c.session().privileges().account().toString());
     alias("SESSION_USER", "USER");
     alias("SYSTEM_USER", "USER");
-    unstable("CURRENT_ROLE", 0, 0, text(1024), (a, c) -> currentRole(c.session()));
-    unstable("VERSION", 0, 0, text(64), (a, c) -> c.settings().variable(Variables.VERSION));
-    unstable(
+    dynamic("CURRENT_ROLE", STABLE, 0, 0, text(1024), (a, c) -> currentRole(c.session()));
+    dynamic("VERSION", STABLE, 0, 0, text(64), (a, c) -> c.settings().variable(Variables.VERSION));
+    dynamic(
         "CONNECTION_ID",
+        STABLE,
         0,
         0,
         always(MySqlTypes.UNSIGNED_BIGINT),
         (a, c) -> c.settings().variable(Variables.PSEUDO_THREAD_ID));
-    unstable(
+    dynamic(
         "LAST_INSERT_ID",
+        STABLE_IN_CONDITIONS,
         0,
         1,
         always(MySqlTypes.UNSIGNED_BIGINT),
@@ -68,11 +85,13 @@ public final class SessionFunctions {
           return Values.unsigned(c.session().lastInsertId());
         });
     locks();
-    unstable("ROW_COUNT", 0, 0, always(MySqlTypes.BIGINT), (a, c) -> c.session().rowCount());
-    unstable("FOUND_ROWS", 0, 0, always(MySqlTypes.BIGINT), (a, c) -> c.session().foundRows());
-    unstable("UUID", 0, 0, text(36), (a, c) -> UUID.randomUUID().toString());
-    unstable(
+    dynamic("ROW_COUNT", STABLE, 0, 0, always(MySqlTypes.BIGINT), (a, c) -> c.session().rowCount());
+    dynamic(
+        "FOUND_ROWS", STABLE, 0, 0, always(MySqlTypes.BIGINT), (a, c) -> c.session().foundRows());
+    dynamic("UUID", VOLATILE, 0, 0, text(36), (a, c) -> UUID.randomUUID().toString());
+    dynamic(
         "SLEEP",
+        VOLATILE,
         1,
         1,
         always(MySqlTypes.BIGINT),
@@ -91,8 +110,9 @@ public final class SessionFunctions {
   }
 
   private static void locks() {
-    unstable(
+    dynamic(
         "GET_LOCK",
+        VOLATILE,
         2,
         2,
         always(MySqlTypes.BIGINT),
@@ -103,8 +123,9 @@ public final class SessionFunctions {
                     c.session()
                         .userLocks()
                         .lock(Values.toText(a[0]), Values.toDouble(a[1]), c.session())));
-    unstable(
+    dynamic(
         "RELEASE_LOCK",
+        VOLATILE,
         1,
         1,
         always(MySqlTypes.BIGINT),
@@ -117,21 +138,24 @@ public final class SessionFunctions {
                       .release(Values.toText(a[0]), c.session().connectionId());
           return own == null ? null : Truth.of(own);
         });
-    unstable(
+    dynamic(
         "RELEASE_ALL_LOCKS",
+        VOLATILE,
         0,
         0,
         always(MySqlTypes.BIGINT),
         (a, c) -> (long) c.session().userLocks().releaseAll(c.session().connectionId()));
-    unstable(
+    dynamic(
         "IS_USED_LOCK",
+        STABLE_IN_CONDITIONS,
         1,
         1,
         always(MySqlTypes.BIGINT),
         (a, c) ->
             a[0] == null ? null : c.session().userLocks().holder(Values.toText(a[0]), c.session()));
-    unstable(
+    dynamic(
         "IS_FREE_LOCK",
+        STABLE_IN_CONDITIONS,
         1,
         1,
         always(MySqlTypes.BIGINT),

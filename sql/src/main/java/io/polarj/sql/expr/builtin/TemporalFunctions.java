@@ -11,9 +11,11 @@ import static io.polarj.sql.expr.function.CallCompiler.define;
 import static io.polarj.sql.expr.function.CallCompiler.defineOptional;
 import static io.polarj.sql.expr.function.FunctionRegistry.alias;
 import static io.polarj.sql.expr.function.FunctionRegistry.always;
+import static io.polarj.sql.expr.function.FunctionRegistry.dynamic;
 import static io.polarj.sql.expr.function.FunctionRegistry.strict;
 import static io.polarj.sql.expr.function.FunctionRegistry.text;
-import static io.polarj.sql.expr.function.FunctionRegistry.unstable;
+import static io.polarj.sql.expr.function.Volatility.STABLE;
+import static io.polarj.sql.expr.function.Volatility.VOLATILE;
 
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
@@ -25,6 +27,7 @@ import io.polarj.sql.expr.function.CallCompiler;
 import io.polarj.sql.expr.function.FunctionDef;
 import io.polarj.sql.expr.function.Operands;
 import io.polarj.sql.expr.function.TemporalTypes;
+import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.session.EvalSettings;
 import io.polarj.sql.temporal.DateFields;
 import io.polarj.sql.temporal.DateFormatParser;
@@ -62,24 +65,29 @@ public final class TemporalFunctions {
   }
 
   private static void clocks() {
-    FunctionDef.NOW_NAMES.forEach(name -> clock(name, TypeKind.DATETIME, Temporals::now));
-    clock("CURDATE", TypeKind.DATE, Temporals::now);
-    clock("CURTIME", TypeKind.TIME, Temporals::now);
+    FunctionDef.NOW_NAMES.forEach(name -> clock(name, STABLE, TypeKind.DATETIME, Temporals::now));
+    clock("CURDATE", STABLE, TypeKind.DATE, Temporals::now);
+    clock("CURTIME", STABLE, TypeKind.TIME, Temporals::now);
     alias("CURRENT_DATE", "CURDATE");
     alias("CURRENT_TIME", "CURTIME");
-    clock("UTC_TIMESTAMP", TypeKind.DATETIME, Temporals::utcNow);
-    clock("UTC_DATE", TypeKind.DATE, Temporals::utcNow);
-    clock("UTC_TIME", TypeKind.TIME, Temporals::utcNow);
+    clock("UTC_TIMESTAMP", STABLE, TypeKind.DATETIME, Temporals::utcNow);
+    clock("UTC_DATE", STABLE, TypeKind.DATE, Temporals::utcNow);
+    clock("UTC_TIME", STABLE, TypeKind.TIME, Temporals::utcNow);
     clock(
         "SYSDATE",
+        VOLATILE,
         TypeKind.DATETIME,
         (c, digits) -> Temporals.truncated(LocalDateTime.now(c.settings().timeZone()), digits));
   }
 
   private static void clock(
-      String name, TypeKind kind, BiFunction<EvalContext, Integer, LocalDateTime> clock) {
-    unstable(
+      String name,
+      Volatility volatility,
+      TypeKind kind,
+      BiFunction<EvalContext, Integer, LocalDateTime> clock) {
+    dynamic(
         name,
+        volatility,
         0,
         kind == TypeKind.DATE ? 0 : 1,
         TemporalTypes.ofPrecision(kind, name),
@@ -194,8 +202,13 @@ public final class TemporalFunctions {
                         call,
                         List.of(
                             Operands.instant(call.getOperands().getFirst(), operands.getFirst())));
-    unstable(
-        "UNIX_TIMESTAMP", 0, 1, (FunctionDef.ValueRule) TemporalTypes::ofUnixTimestamp, unixTime);
+    dynamic(
+        "UNIX_TIMESTAMP",
+        STABLE,
+        0,
+        1,
+        (FunctionDef.ValueRule) TemporalTypes::ofUnixTimestamp,
+        unixTime);
     defineOptional(
         "FROM_UNIXTIME",
         a ->

@@ -10,7 +10,7 @@ import io.polarj.sql.expr.Temporals;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.expr.convert.Coercion;
 import io.polarj.sql.expr.convert.TemporalConversion;
-import io.polarj.sql.expr.function.Operands;
+import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.temporal.DateFields;
 import io.polarj.sql.temporal.TemporalParser;
 import io.polarj.sql.type.MySqlTypes;
@@ -31,12 +31,12 @@ final class ComparedConstants {
   static Converter toColumn(RexNode column, RexNode constant) {
     ColumnType target = MySqlTypes.columnType(column.getType());
     ColumnType source = MySqlTypes.columnType(constant.getType());
-    if (source.kind() == TypeKind.JSON || !Operands.constantForStatement(constant)) {
+    if (source.kind() == TypeKind.JSON || !Volatility.isConstant(constant)) {
       return null;
     }
     boolean string = MySqlTypes.isString(source) && !Coercion.isHexLiteral(constant);
     Converter decimal = Coercion.DECIMAL.from(constant);
-    if (target.kind() == TypeKind.DECIMAL && string && !Operands.constantForStatement(column)) {
+    if (target.kind() == TypeKind.DECIMAL && string && !Volatility.isConstant(column)) {
       return decimal;
     }
     if (!(column instanceof RexInputRef || column instanceof RexFieldAccess)) {

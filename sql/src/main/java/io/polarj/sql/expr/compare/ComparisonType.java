@@ -11,7 +11,7 @@ import io.polarj.sql.expr.Values;
 import io.polarj.sql.expr.convert.Coercion;
 import io.polarj.sql.expr.convert.StringConversion;
 import io.polarj.sql.expr.convert.TemporalConversion;
-import io.polarj.sql.expr.function.Operands;
+import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.temporal.DateFields;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.type.NumericTypes;
@@ -119,7 +119,7 @@ public record ComparisonType(
           case DATETIME ->
               dateTime(
                   !lenient
-                      && Operands.constantForStatement(node)
+                      && Volatility.isConstant(node)
                       && !(node instanceof RexCall call && call.getOperator().isDynamicFunction()));
           case TIME -> Converter.IDENTITY;
           case JSON -> Coercion.JSON.from(node);

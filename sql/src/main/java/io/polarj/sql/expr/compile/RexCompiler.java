@@ -25,6 +25,8 @@ import io.polarj.sql.expr.function.MySqlFunction;
 import io.polarj.sql.expr.function.Numbers;
 import io.polarj.sql.expr.function.Operands;
 import io.polarj.sql.expr.function.ProgramCalls;
+import io.polarj.sql.expr.function.StatementConstant;
+import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.type.MySqlTypes;
 import java.math.BigDecimal;
@@ -51,10 +53,21 @@ import org.apache.calcite.util.NlsString;
  */
 public final class RexCompiler {
   private final SubQueryCompiler subQueries;
+  private final boolean inCondition;
 
   /** {@code subQueries} compiles each {@code RexSubQuery}, and may be null if there are none. */
   public RexCompiler(SubQueryCompiler subQueries) {
+    this(subQueries, false);
+  }
+
+  private RexCompiler(SubQueryCompiler subQueries, boolean inCondition) {
     this.subQueries = subQueries;
+    this.inCondition = inCondition;
+  }
+
+  /** A compiler for filters and keys. See {@link Volatility#STABLE_IN_CONDITIONS}. */
+  public RexCompiler forConditions() {
+    return new RexCompiler(subQueries, true);
   }
 
   /** Compiles an expression whose results have the Java class of its column type. */
@@ -132,15 +145,20 @@ public final class RexCompiler {
       case RexFieldAccess access -> input(Operands.outer(access), access.getType());
       case RexSubQuery subQuery -> subQuery(subQuery);
       case RexCall call when call.getOperator() instanceof ProgramOperator operator ->
-          input(
-              ProgramCalls.compile(
-                  operator, call.getOperands().stream().map(this::toStore).toList()),
-              call.getType());
+          input(programCall(call, operator), call.getType());
       case RexCall call when call.getOperator() instanceof SharedOperand ->
           SharedOperand.compile(call, this::value);
       case RexCall call -> call(call);
       default -> throw SqlError.INTERNAL.with("cannot compile " + node);
     };
+  }
+
+  private Expr programCall(RexCall call, ProgramOperator operator) {
+    Expr expr =
+        ProgramCalls.compile(operator, call.getOperands().stream().map(this::toStore).toList());
+    return operator instanceof ProgramOperator.FunctionCall function && function.isCached()
+        ? StatementConstant.shared(call, expr)
+        : expr;
   }
 
   private Expr subQuery(RexSubQuery subQuery) {
@@ -206,11 +224,13 @@ public final class RexCompiler {
   private Expr call(RexCall call) {
     List<Expr> operands = operands(call);
     Expr expr = uncached(call, operands);
-    boolean foldable =
-        call.getOperands().stream().allMatch(RexLiteral.class::isInstance)
-            && call.getOperator().isDeterministic()
-            && !(call.getOperator() instanceof MySqlFunction f && !f.def().stable());
-    return foldable ? folded(expr) : expr;
+    return switch (Volatility.ofCall(call)) {
+      case IMMUTABLE ->
+          call.getOperands().stream().allMatch(RexLiteral.class::isInstance) ? folded(expr) : expr;
+      case STABLE_IN_CONDITIONS ->
+          inCondition && Volatility.isConstant(call) ? StatementConstant.shared(call, expr) : expr;
+      case STABLE, VOLATILE -> expr;
+    };
   }
 
   /** Folds an expression of literals to a constant, unless it fails or needs the session. */

@@ -7,8 +7,7 @@ import java.util.List;
 
 /**
  * A scalar function. A {@code maxArguments} of -1 means no limit. A {@code strict} function returns
- * NULL without being called if any argument is NULL. A {@code stable} function always returns the
- * same result for the same arguments.
+ * NULL without being called if any argument is NULL.
  */
 public record FunctionDef(
     String name,
@@ -16,7 +15,7 @@ public record FunctionDef(
     int maxArguments,
     TypeRule type,
     boolean strict,
-    boolean stable,
+    Volatility volatility,
     Body implementation) {
 
   /** NOW and its synonyms. */

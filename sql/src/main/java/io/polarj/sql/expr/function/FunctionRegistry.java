@@ -32,7 +32,7 @@ public final class FunctionRegistry {
   /** Registers a deterministic function that returns NULL if any argument is NULL. */
   public static void strict(
       String name, int min, int max, FunctionDef.TypeRule type, FunctionDef.Body body) {
-    ALL.put(name, new FunctionDef(name, min, max, type, true, true, body));
+    ALL.put(name, new FunctionDef(name, min, max, type, true, Volatility.IMMUTABLE, body));
   }
 
   public static void strict(
@@ -43,7 +43,7 @@ public final class FunctionRegistry {
   /** Registers a deterministic function that accepts NULL arguments. */
   public static void lenient(
       String name, int min, int max, FunctionDef.TypeRule type, FunctionDef.Body body) {
-    ALL.put(name, new FunctionDef(name, min, max, type, false, true, body));
+    ALL.put(name, new FunctionDef(name, min, max, type, false, Volatility.IMMUTABLE, body));
   }
 
   public static void lenient(
@@ -55,14 +55,24 @@ public final class FunctionRegistry {
    * Registers a function that depends on the time, the session or randomness. It accepts NULL
    * arguments.
    */
-  public static void unstable(
-      String name, int min, int max, FunctionDef.TypeRule type, FunctionDef.Body body) {
-    ALL.put(name, new FunctionDef(name, min, max, type, false, false, body));
+  public static void dynamic(
+      String name,
+      Volatility volatility,
+      int min,
+      int max,
+      FunctionDef.TypeRule type,
+      FunctionDef.Body body) {
+    ALL.put(name, new FunctionDef(name, min, max, type, false, volatility, body));
   }
 
-  public static void unstable(
-      String name, int min, int max, FunctionDef.TypeRule type, FunctionDef.Implementation body) {
-    unstable(name, min, max, type, (FunctionDef.Body) body);
+  public static void dynamic(
+      String name,
+      Volatility volatility,
+      int min,
+      int max,
+      FunctionDef.TypeRule type,
+      FunctionDef.Implementation body) {
+    dynamic(name, volatility, min, max, type, (FunctionDef.Body) body);
   }
 
   public static void alias(String name, String other) {
@@ -75,7 +85,7 @@ public final class FunctionRegistry {
             def.maxArguments(),
             def.type(),
             def.strict(),
-            def.stable(),
+            def.volatility(),
             def.implementation()));
   }
 

@@ -34,7 +34,7 @@ public final class MySqlFunction extends SqlFunction {
   /** The name of the function that applies the n of CAST(... AS CHAR(n)) and BINARY(n). */
   public static final String CAST_LENGTH = "$CAST";
 
-  /** The name of the function that reads a user variable in a statement that assigns none. */
+  /** The name of the function that reads a user variable which its statement does not assign. */
   public static final String UNCHANGED_VARIABLE = "$@";
 
   /** The name of JSON_VALUE with RETURNING, ON EMPTY or ON ERROR. */
@@ -59,7 +59,9 @@ public final class MySqlFunction extends SqlFunction {
   }
 
   private static MySqlFunction internal(String name) {
-    return of(new FunctionDef(name, 1, -1, arguments -> arguments.get(0), false, true, null));
+    return of(
+        new FunctionDef(
+            name, 1, -1, arguments -> arguments.get(0), false, Volatility.IMMUTABLE, null));
   }
 
   public static MySqlFunction of(FunctionDef def) {
@@ -72,11 +74,11 @@ public final class MySqlFunction extends SqlFunction {
 
   @Override
   public boolean isDeterministic() {
-    return def.stable();
+    return def.volatility() == Volatility.IMMUTABLE;
   }
 
   @Override
   public boolean isDynamicFunction() {
-    return !def.stable();
+    return !isDeterministic();
   }
 }

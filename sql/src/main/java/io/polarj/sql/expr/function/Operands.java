@@ -14,53 +14,10 @@ import org.apache.calcite.rex.RexCorrelVariable;
 import org.apache.calcite.rex.RexFieldAccess;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexSubQuery;
-import org.apache.calcite.rex.RexVisitorImpl;
 
 /** Inspects the operands of calls, and compiles those that read a row. */
 public final class Operands {
   private Operands() {}
-
-  /**
-   * Whether the expression reads neither the current row nor an outer one. It may read parameters
-   * and session values.
-   */
-  public static boolean constantForStatement(RexNode node) {
-    boolean[] constant = {true};
-    node.accept(
-        new RexVisitorImpl<Void>(true) {
-          @Override
-          public Void visitInputRef(RexInputRef reference) {
-            constant[0] = false;
-            return null;
-          }
-
-          @Override
-          public Void visitCorrelVariable(RexCorrelVariable variable) {
-            constant[0] = false;
-            return null;
-          }
-
-          @Override
-          public Void visitSubQuery(RexSubQuery subQuery) {
-            constant[0] = false;
-            return null;
-          }
-
-          @Override
-          public Void visitCall(RexCall call) {
-            String name = call.getOperator().getName();
-            if (ProgramOperator.isVolatile(call.getOperator())
-                || name.equals("RAND")
-                || name.equals("UUID")
-                || name.equals("SLEEP")) {
-              constant[0] = false;
-            }
-            return super.visitCall(call);
-          }
-        });
-    return constant[0];
-  }
 
   public static Expr column(RexInputRef reference) {
     int index = reference.getIndex();

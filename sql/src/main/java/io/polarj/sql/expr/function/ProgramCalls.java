@@ -14,8 +14,7 @@ public final class ProgramCalls {
     return switch (operator) {
       case ProgramOperator.Read read ->
           (_, context) -> context.session().programs().read(read.slot());
-      case ProgramOperator.FunctionCall call ->
-          call.isCached() ? new StatementConstant(call(call, arguments)) : call(call, arguments);
+      case ProgramOperator.FunctionCall call -> call(call, arguments);
     };
   }
 

@@ -2,14 +2,9 @@ package io.polarj.sql.expr.function;
 
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Expr;
-import io.polarj.sql.expr.MatchFunction;
-import io.polarj.sql.program.ProgramOperator;
 import java.util.Objects;
 import org.apache.calcite.rex.RexCall;
-import org.apache.calcite.rex.RexDynamicParam;
-import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexSubQuery;
 
 /**
  * An expression over literals and parameters, such as {@code ? - INTERVAL ? DAY}. It is evaluated
@@ -20,38 +15,34 @@ public final class StatementConstant implements Expr {
 
   private final Expr expr;
 
-  StatementConstant(Expr expr) {
+  private StatementConstant(Expr expr) {
     this.expr = expr;
   }
 
   /** Returns {@code expr}, which computes or converts {@code node}, with its value cached. */
   public static Expr cacheIfConstant(RexNode node, Expr expr) {
-    return node instanceof RexCall && isConstant(node) ? new StatementConstant(expr) : expr;
+    return node instanceof RexCall && Volatility.isConstant(node, Volatility.STABLE)
+        ? new StatementConstant(expr)
+        : expr;
   }
 
-  private static boolean isConstant(RexNode node) {
-    return switch (node) {
-      case RexLiteral _, RexDynamicParam _ -> true;
-      case RexSubQuery _ -> false;
-      case RexCall call ->
-          isStable(call) && call.getOperands().stream().allMatch(StatementConstant::isConstant);
-      default -> false;
-    };
-  }
-
-  private static boolean isStable(RexCall call) {
-    return switch (call.getOperator()) {
-      case MySqlFunction function -> function.def().stable() || function.def().isNow();
-      case MatchFunction _, ProgramOperator _ -> false;
-      default -> call.getOperator().isDeterministic();
-    };
+  /**
+   * Evaluates {@code call} once per execution, however often it has been compiled. Index ranges,
+   * partition pruning and filters then agree on its value.
+   */
+  public static Expr shared(RexCall call, Expr expr) {
+    return (row, context) -> cached(call, expr, row, context.statement());
   }
 
   @Override
   public Object eval(Object[] row, EvalContext context) {
+    return cached(this, expr, row, context);
+  }
+
+  private static Object cached(Object key, Expr expr, Object[] row, EvalContext context) {
     Object value =
         context.state(
-            this, Object.class, () -> Objects.requireNonNullElse(expr.eval(row, context), NULL));
+            key, Object.class, () -> Objects.requireNonNullElse(expr.eval(row, context), NULL));
     return value == NULL ? null : value;
   }
 }
