@@ -48,6 +48,7 @@ final class Applier {
   private final Batch batch;
   private final RowApplier rows;
   private final DdlApplier ddl;
+  private final StatementFilter filter;
   private final Map<Long, TableMap> tables = new HashMap<>();
   private final StreamPosition stream;
   private Group group;
@@ -64,7 +65,9 @@ final class Applier {
     batch = new Batch(session, store, progress, start);
     batch.advance(start.withServer(progress.server().identity()), 0);
     rows = new RowApplier(engine, session);
-    ddl = new DdlApplier(engine, session, channel, progress.server());
+    SourceCatalog sourceCatalog = new SourceCatalog(channel, session.services().clock());
+    filter = new StatementFilter(engine.engine(), channel, progress.server(), sourceCatalog);
+    ddl = new DdlApplier(engine, session, filter, progress.server(), sourceCatalog);
     stream = new StreamPosition(start);
   }
 
@@ -142,12 +145,7 @@ final class Applier {
       case TABLE_MAP, ROWS -> change(event);
       case COMMIT -> end();
       case XA_PREPARE -> prepare(event.onePhase());
-      case ROTATE, HEARTBEAT, INFORMATION -> {}
-      case STATEMENT_CONTEXT -> {
-        if (group == null || !group.alreadyApplied) {
-          throw DdlApplier.notRowFormat();
-        }
-      }
+      case ROTATE, HEARTBEAT, INFORMATION, STATEMENT_CONTEXT -> {}
       case INCIDENT -> throw ReplicationError.REPLICA_INCIDENT.with();
       case UNKNOWN ->
           throw ReplicationError.CORRUPT_EVENT.with("event type " + event.type() + " is unknown");
@@ -221,7 +219,7 @@ final class Applier {
     if (map == null && !event.isEmpty()) {
       throw ReplicationError.CORRUPT_EVENT.with("a row event has no table map");
     }
-    if (!event.isEmpty() && channel.follows(map.name().schema())) {
+    if (!event.isEmpty() && filter.follows(map.name().schema())) {
       subject = map.name();
       progress.changed();
       rows.apply(batch.transaction(), map, event);
@@ -235,7 +233,7 @@ final class Applier {
       return;
     }
     subject = Passwords.redact(query.sql());
-    LoggedStatement statement = new LoggedStatement(query);
+    LoggedStatement statement = LoggedStatement.of(query, progress.server());
     boolean savepoint = statement.verb().equals("SAVEPOINT") || statement.word(1).equals("TO");
     if (statement.verb().equals("XA")) {
       xa(statement.word(1), statement.textFrom(2), event);
@@ -249,8 +247,8 @@ final class Applier {
         change(event);
       } else if (savepoint) {
         savepoint(statement);
-      } else if (ddl.concerns(statement)) {
-        runDdl(query, statement);
+      } else if (filter.concerns(statement)) {
+        runDdl(query, ddl.withStoredNames(statement));
       }
     }
     if (group != null && !group.explicit) {

@@ -41,8 +41,8 @@ final class ChangeScan {
 
   private final Catalog catalog;
   private final Session session;
-  private final Channel channel;
-  private final DdlApplier ddl;
+  private final SourceConnection.Server source;
+  private final StatementFilter filter;
   private final ChangedKeys changed = new ChangedKeys(MAX_RANGES);
   private final Map<Long, TableMap> tables = new HashMap<>();
   private final Set<String> preparedXids = new HashSet<>();
@@ -51,9 +51,14 @@ final class ChangeScan {
 
   ChangeScan(SqlEngine engine, Session session, Channel channel, SourceConnection.Server source) {
     this.session = session;
-    this.channel = channel;
+    this.source = source;
     catalog = engine.engine().catalog();
-    ddl = new DdlApplier(engine, session, channel, source);
+    filter =
+        new StatementFilter(
+            engine.engine(),
+            channel,
+            source,
+            new SourceCatalog(channel, session.services().clock()));
   }
 
   /** Fails with an {@link SqlException} if no set of keys describes the changes, as after DDL. */
@@ -77,14 +82,13 @@ final class ChangeScan {
     switch (event.kind()) {
       case GTID -> begin(GtidEvent.of(event));
       case PAYLOAD -> PayloadEvents.forEach(event, this::handle);
-      case QUERY -> query(new LoggedStatement(new QueryEvent(event)));
+      case QUERY -> query(LoggedStatement.of(new QueryEvent(event), source));
       case TABLE_MAP -> {
         TableMap map = new TableMap(event);
         tables.put(map.id(), map);
       }
       case ROWS -> rows(new RowsEvent(event));
-      case COMMIT, XA_PREPARE, ROTATE, HEARTBEAT, INFORMATION -> {}
-      case STATEMENT_CONTEXT -> throw DdlApplier.notRowFormat();
+      case COMMIT, XA_PREPARE, ROTATE, HEARTBEAT, INFORMATION, STATEMENT_CONTEXT -> {}
       case INCIDENT -> throw ReplicationError.REPLICA_INCIDENT.with();
       case UNKNOWN ->
           throw ReplicationError.CORRUPT_EVENT.with("event type " + event.type() + " is unknown");
@@ -108,7 +112,7 @@ final class ChangeScan {
             "XA transaction " + xid + " was prepared before the copy began");
       }
     } else if (!Set.of("BEGIN", "COMMIT", "ROLLBACK", "SAVEPOINT").contains(statement.verb())
-        && ddl.concerns(statement)) {
+        && filter.concerns(statement)) {
       throw ReplicationError.REPLICA_FATAL_ERROR.with("a definition has changed on the source");
     }
   }
@@ -121,7 +125,7 @@ final class ChangeScan {
     if (map == null) {
       throw ReplicationError.CORRUPT_EVENT.with("a row event has no table map");
     }
-    if (!channel.follows(map.name().schema())) {
+    if (!filter.follows(map.name().schema())) {
       return;
     }
     TableDef table = catalog.table(map.name().schema(), map.name().table());

@@ -1,19 +1,21 @@
 package io.polarj.sql.follow;
 
+import com.google.common.collect.Lists;
+import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.schema.Collation;
-import io.polarj.sql.catalog.TypeText;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.ast.Statement;
 import io.polarj.sql.dispatch.StatementExecutor;
 import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.follow.event.QueryEvent;
+import io.polarj.sql.parse.MySqlParser;
+import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.RowCollector;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.type.Collations;
 import io.polarj.sql.variable.CharsetVariables;
-import io.polarj.sql.variable.SqlMode;
-import io.polarj.sql.variable.SqlModes;
-import io.polarj.sql.variable.VariableValues;
 import io.polarj.sql.variable.Variables;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,50 +25,34 @@ import java.util.stream.Collectors;
 
 /** Runs the source's DDL and account statements. Used by the applier's thread only. */
 final class DdlApplier {
-  /** The flags of sql_mode that PolarJ has. MariaDB's bits differ from MySQL's from 32 on. */
-  private static final long KNOWN_MODES =
-      SqlModes.of(SqlMode.values()).bits()
-          & ~SqlModes.of(SqlMode.ALLOW_INVALID_DATES, SqlMode.PAD_CHAR_TO_FULL_LENGTH).bits();
-
-  private static final long MARIADB_MODES = 0xffff_ffffL;
+  private static final String REMEDY =
+      "; copy the data again, or make the same change by hand and skip the transaction";
 
   private final SqlEngine engine;
   private final Session session;
   private final StatementExecutor executor;
-  private final Channel channel;
+  private final StatementFilter filter;
+  private final SourceCatalog sourceCatalog;
   private final SourceConnection.Server source;
 
-  DdlApplier(SqlEngine engine, Session session, Channel channel, SourceConnection.Server source) {
+  DdlApplier(
+      SqlEngine engine,
+      Session session,
+      StatementFilter filter,
+      SourceConnection.Server source,
+      SourceCatalog sourceCatalog) {
     this.engine = engine;
     this.session = session;
-    this.channel = channel;
+    this.filter = filter;
+    this.sourceCatalog = sourceCatalog;
     this.source = source;
     executor = new StatementExecutor(engine, session);
   }
 
-  /** Whether the statement concerns this replica. Fails for one that cannot be applied. */
-  boolean concerns(LoggedStatement statement) {
-    if (statement.isWithoutEffect()) {
-      return false;
-    }
-    if (statement.changesAccounts()) {
-      return channel.databases().isEmpty();
-    }
-    if (!statement.isDdl()) {
-      throw notRowFormat();
-    }
-    List<LoggedStatement.Name> targets = statement.targets();
-    long followed = targets.stream().filter(name -> channel.follows(name.schema())).count();
-    if (followed > 0 && followed < targets.size() && !statement.verb().equals("DROP")) {
-      throw ReplicationError.REPLICA_FATAL_ERROR.with(
-          "the statement moves a table between a followed database and another one");
-    }
-    return followed > 0 || channel.databases().isEmpty();
-  }
-
-  static SqlException notRowFormat() {
-    return ReplicationError.REPLICA_FATAL_ERROR.with(
-        "the source has logged a change as a statement; it needs binlog_format = ROW in all sessions");
+  LoggedStatement withStoredNames(LoggedStatement statement) {
+    return source.lowerCaseTableNames() == 1 && statement.isDdl() && !statement.targets().isEmpty()
+        ? NameCase.lowered(statement)
+        : statement;
   }
 
   String intent(LoggedStatement statement) {
@@ -80,37 +66,102 @@ final class DdlApplier {
   }
 
   void run(QueryEvent event, LoggedStatement statement) {
-    if (event.errorCode() != 0) {
-      throw ReplicationError.REPLICA_FATAL_ERROR.with(
-          "the statement has failed halfway on the source, with error " + event.errorCode());
+    try {
+      if (event.errorCode() != 0) {
+        throw ReplicationError.REPLICA_FATAL_ERROR.with(
+            "the statement has failed halfway on the source, with error " + event.errorCode());
+      }
+      requireReadable(event);
+      if (source.lowerCaseTableNames() != 0
+          && (statement.has("EXISTS") || isRepeatable(statement))) {
+        NameCase.requireStoredCase(statement, engine.engine().catalog());
+      }
+      session
+          .variables()
+          .withValues(session.variables().values(), List.of(), () -> apply(event, statement));
+    } catch (SqlException e) {
+      throw Failure.isTemporary(e)
+          ? e
+          : new SqlException(
+              e.error(), e.sqlState(), e.getMessage().replaceFirst("\\.$", "") + REMEDY, e);
     }
-    VariableValues own = session.variables().values();
-    session
-        .variables()
-        .withValues(
-            own,
-            List.of(),
-            () -> {
-              session.clearSchema();
-              if (engine.engine().catalog().schemaExists(statement.schema())) {
-                session.currentSchema(statement.schema());
-              }
-              execute(settings(event, statement));
-              session.variables().set(CharsetVariables.CHARACTER_SET_CLIENT, event.characterSet());
-              long modes = event.sqlMode() & KNOWN_MODES & (source.mariadb() ? MARIADB_MODES : -1);
-              session.variables().set(Variables.SQL_MODE, new SqlModes(modes));
-              execute(text(event, statement));
-            });
   }
 
-  private String settings(QueryEvent event, LoggedStatement statement) {
-    Map<String, Object> variables = new LinkedHashMap<>(event.variables());
-    variables.computeIfPresent(
-        "time_zone",
-        (_, zone) -> TypeText.quote(zone.equals("SYSTEM") ? source.systemZone() : (String) zone));
-    if (statement.tokens().stream().noneMatch(token -> token.is("TIMESTAMP"))) {
-      variables.remove("explicit_defaults_for_timestamp");
+  /** The text of a client with an unknown collation has been read as UTF-8. */
+  private void requireReadable(QueryEvent event) {
+    if (Collations.byId(event.clientCollationId()) == null
+        && event.sql().chars().anyMatch(c -> c > Byte.MAX_VALUE)) {
+      String characterSet = sourceCatalog.characterSet(event.clientCollationId());
+      if (!characterSet.startsWith("utf8")) {
+        throw ReplicationError.REPLICA_FATAL_ERROR.with(
+            "the client has written it in a collation of " + characterSet + " that PolarJ lacks");
+      }
     }
+  }
+
+  private void apply(QueryEvent event, LoggedStatement statement) {
+    SourceModes modes = new SourceModes(event.sqlMode(), source.mariadb());
+    session.clearSchema();
+    if (engine.engine().catalog().schemaExists(statement.schema())) {
+      session.currentSchema(statement.schema());
+    }
+    execute(settings(event, statement));
+    session.variables().set(CharsetVariables.CHARACTER_SET_CLIENT, event.characterSet());
+    session
+        .variables()
+        .set(
+            Variables.SQL_MODE,
+            statement.object().equals("TABLE") ? modes.forValues() : modes.local());
+    if (!statement.changesAccounts() && Set.of("CREATE", "ALTER").contains(statement.verb())) {
+      define(event, statement, modes);
+    } else {
+      execute(text(event, statement));
+    }
+  }
+
+  /** Runs CREATE or ALTER, unless its result could differ from the source's. */
+  private void define(QueryEvent event, LoggedStatement logged, SourceModes modes) {
+    boolean ofTable = logged.object().equals("TABLE");
+    TableDef old = ofTable && logged.verb().equals("ALTER") ? table(logged) : null;
+    SourceZone zone = zone(event, old);
+    session.variables().set(Variables.TIME_ZONE, zone.local());
+    LoggedStatement statement =
+        ofTable && source.mariadb() ? MariadbTables.translate(logged, old) : logged;
+    String sql = text(event, statement);
+    Statement parsed =
+        ofTable ? MySqlParser.parse(sql, ParserOptions.of(session)).statement() : null;
+    DefinitionChecks checks = new DefinitionChecks(statement, old);
+    checks.checkModes(modes);
+    checks.checkTimes(zone);
+    checks.checkEngine(parsed);
+    if (!event.explicitTimestamps(source.mariadb())) {
+      checks.checkImplicitTimestamps();
+    }
+    if (old != null && parsed instanceof Statement.AlterTable alter) {
+      new ComputedValues(alter, old, modes, zone, session)
+          .check(engine.engine(), statement.has("ORDER"), event.timeZone() != null);
+    }
+    execute(sql);
+  }
+
+  /** Without a zone in the log, only stored columns matter, which PolarJ may compute again. */
+  private SourceZone zone(QueryEvent event, TableDef old) {
+    if (event.timeZone() != null) {
+      return sourceCatalog.zone(event.timeZone());
+    }
+    return old != null
+            && old.columns().stream().anyMatch(column -> column.generated() && !column.virtual())
+        ? sourceCatalog.zone(source.zone())
+        : SourceZone.of(session.variable(Variables.TIME_ZONE));
+  }
+
+  private TableDef table(LoggedStatement statement) {
+    ObjectName name = statement.objectName(statement.targets().getFirst());
+    return engine.engine().catalog().table(name.schema(), name.table());
+  }
+
+  private static String settings(QueryEvent event, LoggedStatement statement) {
+    Map<String, Object> variables = new LinkedHashMap<>(event.variables());
     // A client's unusual collation must not stop replication. It affects only comparisons of
     // literals.
     variables.computeIfPresent(
@@ -126,9 +177,15 @@ final class DdlApplier {
   private String text(QueryEvent event, LoggedStatement statement) {
     if (isRepeatable(statement)) {
       return statement.targets().stream()
-          .filter(name -> channel.follows(name.schema()))
+          .filter(name -> filter.follows(name.schema()))
           .map(statement::text)
           .collect(Collectors.joining(", ", "DROP " + statement.object() + " IF EXISTS ", ""));
+    }
+    if (statement.verb().equals("RENAME") && !statement.changesAccounts()) {
+      return Lists.partition(statement.targets(), 2).stream()
+          .filter(pair -> filter.follows(pair.getFirst().schema()))
+          .map(pair -> statement.text(pair.getFirst()) + " TO " + statement.text(pair.getLast()))
+          .collect(Collectors.joining(", ", "RENAME TABLE ", ""));
     }
     Collation utf8mb4 =
         source.mariadb()

@@ -80,6 +80,15 @@ final class Failure extends RuntimeException {
   /** {@code context} says what the applier was doing. Waits for locks or space are temporary. */
   static Failure ofApplier(String context, String table, Throwable cause) {
     SqlException e = translated(cause, table);
+    return new Failure(
+        e.code(),
+        context + ": " + Passwords.redact(e.getMessage()),
+        false,
+        isTemporary(cause),
+        cause);
+  }
+
+  static boolean isTemporary(Throwable cause) {
     boolean temporary = false;
     for (Throwable each = cause; each != null; each = each.getCause()) {
       temporary |=
@@ -89,8 +98,7 @@ final class Failure extends RuntimeException {
               || each instanceof EngineException.NoSpace
               || each instanceof EngineException.NotServing;
     }
-    return new Failure(
-        e.code(), context + ": " + Passwords.redact(e.getMessage()), false, temporary, cause);
+    return temporary;
   }
 
   private static SqlException translated(Throwable cause, String table) {

@@ -195,8 +195,8 @@ public final class Follower implements ReplicaControl {
       SourceConnection.Server source = connection.logIn(services.clock());
       source.requireUsable(channel, from);
       return new ChangeScan(engine, session, channel, source).run(connection, from, reached);
-    } catch (IOException e) {
-      Failure failure = Failure.ofSource(channel, true, e);
+    } catch (IOException | Failure e) {
+      Failure failure = e instanceof Failure known ? known : Failure.ofSource(channel, true, e);
       throw (failure.temporary()
               ? ReplicationError.CONNECT_TO_SOURCE
               : ReplicationError.SOURCE_FATAL_ERROR_READING_BINLOG)

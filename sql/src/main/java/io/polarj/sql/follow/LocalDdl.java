@@ -5,7 +5,6 @@ import io.polarj.sql.account.AccountName;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -42,7 +41,7 @@ final class LocalDdl {
       case "USER" -> ddl.nameInvoker(invoker);
       default -> {}
     }
-    return ddl.text();
+    return statement.textWith(ddl.replaced);
   }
 
   /** ALGORITHM and LOCK name what the source could do, which need not be what PolarJ can. */
@@ -122,16 +121,5 @@ final class LocalDdl {
         }
       }
     }
-  }
-
-  private String text() {
-    StringBuilder text = new StringBuilder();
-    int copied = 0;
-    for (Map.Entry<Integer, String> entry : replaced.entrySet()) {
-      Token token = tokens.get(entry.getKey());
-      text.append(statement.sql(), copied, token.start()).append(entry.getValue());
-      copied = token.end();
-    }
-    return text.append(statement.sql().substring(copied)).toString();
   }
 }

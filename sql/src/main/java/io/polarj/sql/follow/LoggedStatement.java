@@ -1,9 +1,9 @@
 package io.polarj.sql.follow;
 
+import io.polarj.engine.api.ObjectName;
 import io.polarj.sql.charset.ConnectionCharsets;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.follow.event.QueryEvent;
-import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
@@ -11,7 +11,10 @@ import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.SqlModes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -44,22 +47,15 @@ final class LoggedStatement {
   private final String sql;
   private final String schema;
   private final List<Token> tokens;
+  private final LexerOptions options;
   private final int objectAt;
 
-  LoggedStatement(QueryEvent event) {
-    SqlModes modes = new SqlModes(event.sqlMode());
-    sql = event.sql();
-    schema = event.schema();
-    tokens =
-        Lexer.tokens(
-                sql,
-                new LexerOptions(
-                    modes.has(SqlMode.ANSI_QUOTES),
-                    modes.has(SqlMode.NO_BACKSLASH_ESCAPES),
-                    ConnectionCharsets.UTF8))
-            .stream()
-            .filter(token -> token.kind() != TokenKind.END)
-            .toList();
+  LoggedStatement(String schema, String logged, LexerOptions options, boolean mariadb) {
+    LoggedText text = LoggedText.of(logged, options, mariadb);
+    this.schema = schema;
+    this.options = options;
+    sql = text.sql();
+    tokens = text.tokens();
     objectAt =
         IntStream.range(1, tokens.size())
             .filter(i ->
@@ -67,6 +63,47 @@ final class LoggedStatement {
                     && (SCHEMA_OBJECTS.contains(word(i)) || SERVER_OBJECTS.contains(word(i))))
             .findFirst()
             .orElse(0);
+  }
+
+  static LoggedStatement of(QueryEvent event, SourceConnection.Server source) {
+    SqlModes modes = new SqlModes(event.sqlMode());
+    LexerOptions options =
+        new LexerOptions(
+            modes.has(SqlMode.ANSI_QUOTES),
+            modes.has(SqlMode.NO_BACKSLASH_ESCAPES),
+            ConnectionCharsets.UTF8);
+    return new LoggedStatement(event.schema(), event.sql(), options, source.mariadb())
+        .withoutSettings();
+  }
+
+  /** Removes MariaDB's SET STATEMENT ... FOR. The event has the settings that were in effect. */
+  private LoggedStatement withoutSettings() {
+    if (!verb().equals("SET") || !word(1).equals("STATEMENT")) {
+      return this;
+    }
+    int end = 2;
+    while (!token(end).is("FOR")) {
+      end = next(end);
+    }
+    SortedMap<Integer, String> removed = new TreeMap<>();
+    IntStream.rangeClosed(0, end).forEach(i -> removed.put(i, ""));
+    return rewritten(schema, textWith(removed)).withoutSettings();
+  }
+
+  LoggedStatement rewritten(String newSchema, String newSql) {
+    return new LoggedStatement(newSchema, newSql, options, false);
+  }
+
+  /** The text in which the tokens with the given indexes are replaced. */
+  String textWith(SortedMap<Integer, String> replaced) {
+    StringBuilder text = new StringBuilder();
+    int copied = 0;
+    for (Map.Entry<Integer, String> entry : replaced.entrySet()) {
+      Token token = tokens.get(entry.getKey());
+      text.append(sql, copied, token.start()).append(entry.getValue());
+      copied = token.end();
+    }
+    return text.append(sql.substring(copied)).toString();
   }
 
   String sql() {
@@ -82,11 +119,35 @@ final class LoggedStatement {
     return tokens;
   }
 
-  /** The unquoted word at the index in upper case, or empty. */
+  /** The word at the index in upper case, or empty if it is quoted, qualified or no word. */
   String word(int index) {
-    return index >= 0 && index < tokens.size() && tokens.get(index).kind() == TokenKind.WORD
+    return index >= 0
+            && index < tokens.size()
+            && tokens.get(index).kind() == TokenKind.WORD
+            && !isSymbol(index - 1, ".")
         ? tokens.get(index).upper()
         : "";
+  }
+
+  boolean has(String keyword) {
+    return IntStream.range(0, tokens.size()).anyMatch(i -> word(i).equals(keyword));
+  }
+
+  /** Includes the reserved words, because the source may reserve others. */
+  boolean isIdentifier(int index) {
+    return index < tokens.size()
+        && (tokens.get(index).kind() == TokenKind.WORD || tokens.get(index).isName());
+  }
+
+  /** The index after a token or, if that opens parentheses, after their end. */
+  int next(int index) {
+    int at = index;
+    int depth = 0;
+    do {
+      depth += isSymbol(at, "(") ? 1 : isSymbol(at, ")") ? -1 : 0;
+      at++;
+    } while (depth > 0 && at < tokens.size());
+    return at;
   }
 
   boolean isSymbol(int index, String symbol) {
@@ -105,7 +166,15 @@ final class LoggedStatement {
   }
 
   String text(Name name) {
-    return sql.substring(tokens.get(name.from()).start(), tokens.get(name.to()).end());
+    return text(name.from(), name.to());
+  }
+
+  String text(int first, int last) {
+    return sql.substring(token(first).start(), token(last).end());
+  }
+
+  ObjectName objectName(Name name) {
+    return new ObjectName(name.schema(), token(name.to()).text());
   }
 
   /** The word that names the kind of object, such as TABLE, or empty. */
@@ -117,6 +186,16 @@ final class LoggedStatement {
     return Set.of("CREATE", "ALTER", "DROP", "RENAME", "TRUNCATE").contains(verb());
   }
 
+  /** In row format, a source logs the definition and the rows instead. */
+  boolean createsTableFromQuery() {
+    return verb().equals("CREATE")
+        && object().equals("TABLE")
+        && IntStream.range(objectAt + 1, tokens.size())
+            .anyMatch(i ->
+                Set.of("SELECT", "TABLE").contains(word(i))
+                    || (word(i).equals("VALUES") && !Set.of("IN", "LESS").contains(word(i + 1))));
+  }
+
   boolean changesAccounts() {
     return Set.of("GRANT", "REVOKE").contains(verb())
         || (verb().equals("SET") && Set.of("PASSWORD", "DEFAULT").contains(word(1)))
@@ -125,14 +204,16 @@ final class LoggedStatement {
 
   /** Whether it changes neither data nor definitions. Row events never name temporary tables. */
   boolean isWithoutEffect() {
-    return Set.of("FLUSH", "ANALYZE", "OPTIMIZE", "REPAIR").contains(verb())
+    return Set.of("FLUSH", "OPTIMIZE", "REPAIR").contains(verb())
+        || (verb().equals("ANALYZE") && object().startsWith("TABLE"))
         || tokens.isEmpty()
         || (isDdl() && (word(objectAt - 1).equals("TEMPORARY") || object().equals("INSTANCE")));
   }
 
   /** The objects in databases that a DDL statement creates, changes or drops. */
   List<Name> targets() {
-    if (!SCHEMA_OBJECTS.contains(object())) {
+    boolean loadable = object().equals("FUNCTION") && word(tokens.size() - 2).equals("SONAME");
+    if (!SCHEMA_OBJECTS.contains(object()) || loadable) {
       return List.of();
     }
     int first = verb().equals("TRUNCATE") ? (word(1).equals("TABLE") ? 2 : 1) : objectAt + 1;
@@ -142,8 +223,9 @@ final class LoggedStatement {
     if (Set.of("DATABASE", "SCHEMA").contains(object())) {
       boolean unnamed =
           verb().equals("ALTER")
-              && Set.of("DEFAULT", "CHARACTER", "CHARSET", "COLLATE", "READ", "ENCRYPTION")
-                  .contains(word(first));
+              && (Set.of("DEFAULT", "CHARACTER", "CHARSET", "COLLATE", "READ", "ENCRYPTION")
+                      .contains(word(first))
+                  || !isIdentifier(first + 1));
       return List.of(new Name(unnamed ? schema : token(first).text(), first, first));
     }
     while (object().equals("INDEX") && first < tokens.size() && !word(first - 1).equals("ON")) {
@@ -152,6 +234,7 @@ final class LoggedStatement {
     List<Name> names = new ArrayList<>(List.of(name(first)));
     if (verb().equals("ALTER")) {
       IntStream.range(first, tokens.size())
+          .takeWhile(i -> !(object().equals("EVENT") && word(i).equals("DO")))
           .filter(this::beginsOtherTable)
           .forEach(i -> names.add(name(i)));
     } else if (!verb().equals("CREATE") && !object().equals("INDEX")) {
@@ -162,21 +245,22 @@ final class LoggedStatement {
     return names;
   }
 
-  /** In ALTER: the name after RENAME [TO | AS], or after EXCHANGE PARTITION p WITH TABLE. */
+  /** In ALTER: the name after RENAME [TO | AS], or the TABLE that a partition clause names. */
   private boolean beginsOtherTable(int i) {
     if (word(i - 1).equals("RENAME")) {
       return !Set.of("TO", "AS", "COLUMN", "INDEX", "KEY").contains(word(i));
     }
-    return Set.of("RENAME TO", "RENAME AS", "WITH TABLE").contains(word(i - 2) + " " + word(i - 1));
+    return Set.of("RENAME TO", "RENAME AS", "WITH TABLE", "TO TABLE", "CONVERT TABLE")
+        .contains(word(i - 2) + " " + word(i - 1));
   }
 
-  private Name name(int at) {
+  Name name(int at) {
     return isSymbol(at + 1, ".") && at + 2 < tokens.size()
         ? new Name(token(at).text(), at, at + 2)
         : new Name(schema, at, at);
   }
 
-  private Token token(int index) {
+  Token token(int index) {
     if (index >= tokens.size()) {
       throw SqlError.syntax(sql, sql.length());
     }

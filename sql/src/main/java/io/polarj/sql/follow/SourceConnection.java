@@ -27,13 +27,14 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
- * One binlog dump, on the packet layer of the binlog library. The library's own client is not used,
- * because it verifies no checksums and continues after an event that it cannot read. Every read has
- * a deadline. Only {@link #close} is thread-safe.
+ * One binlog dump or a few queries, on the packet layer of the binlog library. The library's own
+ * client is not used, because it verifies no checksums and continues after an event that it cannot
+ * read. Every read has a deadline. Only {@link #close} is thread-safe.
  */
 final class SourceConnection implements AutoCloseable {
   /**
@@ -41,9 +42,15 @@ final class SourceConnection implements AutoCloseable {
    *
    * @param uuid empty for MariaDB
    * @param clockAheadMillis the difference between its clock and this node's
-   * @param systemZone the offset of its time zone SYSTEM
+   * @param zone its global time_zone
    */
-  record Server(long id, String uuid, boolean mariadb, long clockAheadMillis, String systemZone) {
+  record Server(
+      long id,
+      String uuid,
+      boolean mariadb,
+      long clockAheadMillis,
+      String zone,
+      int lowerCaseTableNames) {
     void requireOtherThan(Session session) {
       if (uuid.equals(session.systemVariable("server_uuid"))) {
         throw ReplicationError.REPLICA_FATAL_ERROR.with("the source is this database itself");
@@ -105,6 +112,7 @@ final class SourceConnection implements AutoCloseable {
               greeting, packets, null, channel.text(Option.USER), channel.text(Option.PASSWORD))
           .authenticate();
       packets.authenticationComplete();
+      execute("SET NAMES utf8mb4, sql_mode = '', time_zone = '+00:00'");
       return describe(greeting.getServerVersion().contains("MariaDB"), clock);
     } catch (IndexOutOfBoundsException | IllegalArgumentException | NegativeArraySizeException e) {
       throw new IOException("the server does not answer like MySQL", e);
@@ -127,19 +135,18 @@ final class SourceConnection implements AutoCloseable {
   }
 
   private Server describe(boolean mariadb, Clock clock) throws IOException {
-    execute("SET time_zone = 'SYSTEM'");
     String[] row =
         row(
             "SELECT @@server_id, "
                 + (mariadb ? "''" : "@@server_uuid")
-                + ", ROUND(UNIX_TIMESTAMP(NOW(3)) * 1000), TIMESTAMPDIFF(MINUTE, UTC_TIMESTAMP(), NOW())");
-    ZoneOffset zone = ZoneOffset.ofTotalSeconds(60 * Integer.parseInt(row[3]));
+                + ", ROUND(UNIX_TIMESTAMP(NOW(3)) * 1000), @@global.time_zone, @@lower_case_table_names");
     return new Server(
         Long.parseLong(row[0]),
         row[1],
         mariadb,
         Long.parseLong(row[2]) - clock.wallMillis(),
-        zone.equals(ZoneOffset.UTC) ? "+00:00" : zone.getId());
+        row[3],
+        Integer.parseInt(row[4]));
   }
 
   /** Asks for the transactions after the position. A {@code finite} dump ends with the log. */
@@ -222,18 +229,25 @@ final class SourceConnection implements AutoCloseable {
     return bytes;
   }
 
-  private void execute(String sql) throws IOException {
+  void execute(String sql) throws IOException {
     packets.write(new QueryCommand(sql));
     checked(packets.read());
   }
 
   /** Runs a query that returns one row without NULLs. */
-  private String[] row(String query) throws IOException {
+  String[] row(String query) throws IOException {
+    return rows(query).get(0);
+  }
+
+  /** Runs a query that returns no NULLs. */
+  List<String[]> rows(String query) throws IOException {
     execute(query);
     skipToEnd(); // the columns
-    String[] values = new ResultSetRowPacket(checked(packets.read())).getValues();
-    skipToEnd();
-    return values;
+    List<String[]> rows = new ArrayList<>();
+    for (byte[] row = checked(packets.read()); row[0] != END; row = checked(packets.read())) {
+      rows.add(new ResultSetRowPacket(row).getValues());
+    }
+    return rows;
   }
 
   private void skipToEnd() throws IOException {

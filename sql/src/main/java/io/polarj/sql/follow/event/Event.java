@@ -81,7 +81,7 @@ public final class Event {
   public Kind kind() {
     return switch (type()) {
       case 33, 34, 42, 162 -> Kind.GTID;
-      case 2, 165 -> Kind.QUERY;
+      case 2, 18, 165 -> Kind.QUERY;
       case 19 -> Kind.TABLE_MAP;
       case 23, 24, 25, 30, 31, 32, 39, 166, 167, 168, 169, 170, 171 -> Kind.ROWS;
       case 16 -> Kind.COMMIT;
@@ -90,7 +90,7 @@ public final class Event {
       case 4 -> Kind.ROTATE;
       case 27 -> Kind.HEARTBEAT;
       case 26 -> Kind.INCIDENT;
-      case 5, 9, 11, 13, 14, 17, 18 -> Kind.STATEMENT_CONTEXT;
+      case 5, 9, 11, 13, 14, 17 -> Kind.STATEMENT_CONTEXT;
       case 3, 15, 28, 29, 35, 36, 37, 160, 161, 163, 164 -> Kind.INFORMATION;
       default -> (header(FLAGS_OFFSET, 2) & IGNORABLE) != 0 ? Kind.INFORMATION : Kind.UNKNOWN;
     };

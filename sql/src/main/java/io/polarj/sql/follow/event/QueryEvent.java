@@ -14,6 +14,9 @@ import java.util.Map;
 
 /** A statement in the binlog, with the settings of the session that ran it. Immutable. */
 public final class QueryEvent {
+  private static final int LOAD_DATA = 18;
+  private static final int LOAD_DATA_HEADER_BYTES = 13;
+  private static final long MARIADB_EXPLICIT_TIMESTAMPS = 1 << 24;
   private static final int MARIADB_COMPRESSED = 165;
   private static final long NO_FOREIGN_KEY_CHECKS = 1 << 26;
   private static final int TOO_MANY_DATABASES = 254;
@@ -23,6 +26,9 @@ public final class QueryEvent {
   private final int errorCode;
   private final Map<String, Object> variables = new LinkedHashMap<>();
   private long sqlMode;
+  private long options;
+  private boolean explicitTimestamps = true;
+  private String timeZone;
   private int clientCollationId = Collation.DEFAULT.id();
   private int utf8mb4CollationId;
   private long micros;
@@ -33,11 +39,16 @@ public final class QueryEvent {
     in.skip(8); // thread and duration
     int schemaLength = in.u8();
     errorCode = in.u16();
-    EventReader status = in.slice(in.u16());
+    int statusLength = in.u16();
+    in.skip(event.type() == LOAD_DATA ? LOAD_DATA_HEADER_BYTES : 0);
+    EventReader status = in.slice(statusLength);
     schema = in.text(schemaLength);
     in.skip(1);
     EventReader rest = event.type() == MARIADB_COMPRESSED ? in.inflated() : in;
     text = rest.bytes(rest.remaining());
+    // A source omits these values, which need not be this server's global ones.
+    variables.putAll(
+        Map.of("auto_increment_increment", 1, "auto_increment_offset", 1, "lc_time_names", 0));
     while (status.remaining() > 0) {
       readStatus(status);
     }
@@ -48,9 +59,10 @@ public final class QueryEvent {
   /** A field has no length, so an unknown one hides the rest. Servers write the newest last. */
   private void readStatus(EventReader in) {
     switch (in.u8()) {
-      case 0 ->
-          variables.put(
-              "foreign_key_checks", (in.unsigned(4) & NO_FOREIGN_KEY_CHECKS) == 0 ? 1 : 0);
+      case 0 -> {
+        options = in.unsigned(4);
+        variables.put("foreign_key_checks", (options & NO_FOREIGN_KEY_CHECKS) == 0 ? 1 : 0);
+      }
       case 1 -> sqlMode = in.unsigned(8);
       case 3 -> {
         variables.put("auto_increment_increment", in.u16());
@@ -61,14 +73,15 @@ public final class QueryEvent {
         variables.put("collation_connection", in.u16());
         variables.put("collation_server", in.u16());
       }
-      case 5 -> variables.put("time_zone", in.text(in.u8()));
+      case 5 -> timeZone = in.text(in.u8());
       case 6 -> in.skip(in.u8()); // catalog
-      case 7, 8 -> in.skip(2); // locale, collation of the database
+      case 7 -> variables.put("lc_time_names", in.u16());
+      case 8 -> in.skip(2); // collation of the database
       case 9, 17, 129 -> in.skip(8); // tables of an UPDATE, transaction ids
       case 11 -> invoker = new AccountName(in.text(in.u8()), in.text(in.u8()));
       case 12 -> skipDatabases(in);
       case 13, 128 -> micros = in.unsigned(3);
-      case 16 -> variables.put("explicit_defaults_for_timestamp", in.u8());
+      case 16 -> explicitTimestamps = in.u8() != 0;
       case 18 -> utf8mb4CollationId = in.u16();
       case 19, 20 -> in.skip(1); // requirements that the source has enforced
       default -> in.skip(in.remaining());
@@ -107,7 +120,21 @@ public final class QueryEvent {
     return sqlMode;
   }
 
-  /** The session variables that the event records, by name. Collations are numbers. */
+  public int clientCollationId() {
+    return clientCollationId;
+  }
+
+  /** Null if the statement has not used its time zone. */
+  public String timeZone() {
+    return timeZone;
+  }
+
+  /** The value of explicit_defaults_for_timestamp, which each product logs in its own way. */
+  public boolean explicitTimestamps(boolean mariadb) {
+    return mariadb ? (options & MARIADB_EXPLICIT_TIMESTAMPS) != 0 : explicitTimestamps;
+  }
+
+  /** The other session variables that the event records, by name. Collations are numbers. */
   public Map<String, Object> variables() {
     return Collections.unmodifiableMap(variables);
   }

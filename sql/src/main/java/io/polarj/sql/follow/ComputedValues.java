@@ -1,0 +1,298 @@
+package io.polarj.sql.follow;
+
+import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.IsolationLevel;
+import io.polarj.engine.api.KeyRange;
+import io.polarj.engine.api.ReadMode;
+import io.polarj.engine.api.Row;
+import io.polarj.engine.api.RowCursor;
+import io.polarj.engine.api.Transaction;
+import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.ast.AlterMethod;
+import io.polarj.sql.ast.PartitionAction;
+import io.polarj.sql.ast.Statement;
+import io.polarj.sql.ast.Statement.AlterAction;
+import io.polarj.sql.ast.Statement.AlterAction.PutColumn;
+import io.polarj.sql.catalog.TypeText;
+import io.polarj.sql.error.ReplicationError;
+import io.polarj.sql.exec.write.GeneratedColumns;
+import io.polarj.sql.expr.EvalContext;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.variable.SqlMode;
+import io.polarj.sql.variable.Variables;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Refuses an ALTER TABLE whose values PolarJ cannot be sure to repeat. The log has only the
+ * statement, so each server computes the values itself. Most doubts concern particular values: the
+ * table is scanned once for them, and the statement passes if no row has one. Single use.
+ */
+final class ComputedValues {
+  /** {@code rows} tests the rows before the statement. */
+  private record Doubt(String column, String cause, Predicate<Object[]> rows) {}
+
+  private final Statement.AlterTable alter;
+  private final TableDef table;
+  private final SourceModes modes;
+  private final SourceZone zone;
+  private final Session session;
+  private final List<Doubt> doubts = new ArrayList<>();
+  private long scannedRows;
+
+  /** The session has the settings under which the statement will run. */
+  ComputedValues(
+      Statement.AlterTable alter,
+      TableDef table,
+      SourceModes modes,
+      SourceZone zone,
+      Session session) {
+    this.alter = alter;
+    this.table = table;
+    this.modes = modes;
+    this.zone = zone;
+    this.session = session;
+  }
+
+  static boolean isClustered(String engine) {
+    return Stream.of("InnoDB", "XENGINE").anyMatch(engine::equalsIgnoreCase);
+  }
+
+  /**
+   * {@code ordered} is set for ORDER BY, and {@code usedZone} if the source has logged its zone.
+   */
+  void check(Engine engine, boolean ordered, boolean usedZone) {
+    for (AlterAction action : alter.actions()) {
+      if (action instanceof PutColumn put) {
+        examine(put, ordered);
+      }
+    }
+    examineStoredColumns(usedZone);
+    if (!doubts.isEmpty()) {
+      scan(engine);
+    }
+  }
+
+  private void examine(PutColumn put, boolean ordered) {
+    ColumnDef column = put.column();
+    int source = source(put);
+    if (column.autoIncrement() && (source < 0 || source != table.autoIncrementColumn())) {
+      examineIds(column, source, ordered);
+    }
+    if (column.generated()) {
+      examineExpression(column, column.generation().sql());
+    } else if (source >= 0) {
+      examineConversion(column, source);
+    } else if (column.defaultSql() != null
+        && (column.hasExpressionDefault() || column.type().kind() == TypeKind.DATETIME)) {
+      examineExpression(column, column.defaultSql());
+    }
+  }
+
+  private int source(PutColumn put) {
+    return put.replaced() == null ? -1 : table.column(put.replaced());
+  }
+
+  private void examineIds(ColumnDef column, int source, boolean ordered) {
+    Predicate<Object[]> numbered =
+        row ->
+            source < 0
+                || row[source] == null
+                || (!modes.has(SqlMode.NO_AUTO_VALUE_ON_ZERO) && mayBeZero(row[source]));
+    if (ordered
+        || table.effectivePrimary().columns().isEmpty()
+        || !isClustered(table.options().getOrDefault("ENGINE", "InnoDB"))) {
+      doubt(
+          column,
+          "no primary key fixes the order in which the source has numbered the rows",
+          row -> source < 0 ? scannedRows > 1 : numbered.test(row));
+    }
+    if (source < 0
+        && alter.method().algorithm() != AlterMethod.Algorithm.COPY
+        && session.variable(Variables.AUTO_INCREMENT_INCREMENT) > 1) {
+      doubt(
+          column,
+          "with auto_increment_increment, the ids depend on the algorithm that the source has chosen",
+          numbered);
+    }
+    int counted = table.autoIncrementColumn();
+    if (counted >= 0
+        && alter.actions().stream()
+            .anyMatch(action -> action instanceof PutColumn put && source(put) == counted)) {
+      doubt(
+          column,
+          "the ids continue the source's AUTO_INCREMENT counter, which is not in the log",
+          numbered);
+    }
+  }
+
+  private static boolean mayBeZero(Object value) {
+    return value instanceof Number number
+        ? number.longValue() == 0
+        : !(value instanceof String text && text.matches("0*[1-9]\\d*"));
+  }
+
+  private void examineExpression(ColumnDef column, String sql) {
+    DdlExpression expression = new DdlExpression(sql);
+    expression
+        .unloggedInput()
+        .ifPresent(input ->
+            doubt(column, "they depend on " + input + ", which is not in the log", _ -> true));
+    if (modes.mariadb()) {
+      expression
+          .specificToProduct()
+          .ifPresent(
+              part -> doubt(column, "MariaDB may have another result for " + part, _ -> true));
+    }
+    if (modes.has(SqlMode.PAD_CHAR_TO_FULL_LENGTH) && expression.reads(table, TypeKind.CHAR)) {
+      doubtMode(column, SqlMode.PAD_CHAR_TO_FULL_LENGTH, _ -> true);
+    }
+    if (!zone.exact() && expression.dependsOnZone(table)) {
+      doubt(column, zone.disagreement(), _ -> true);
+    }
+    if (column.type().kind() == TypeKind.TIMESTAMP || expression.calls("UNIX_TIMESTAMP")) {
+      expression.inputs(table).forEach(input -> examineLocalTimes(column, input));
+    }
+  }
+
+  private void examineConversion(ColumnDef column, int source) {
+    ColumnType from = table.columns().get(source).type();
+    ColumnType to = column.type();
+    if (from.kind() == to.kind()) {
+      return;
+    }
+    if (to.kind() == TypeKind.TIMESTAMP) {
+      examineLocalTimes(column, source);
+    } else if (from.kind() == TypeKind.TIMESTAMP && !zone.exact()) {
+      doubt(column, zone.disagreement(), row -> row[source] != null);
+    }
+    if (modes.has(SqlMode.PAD_CHAR_TO_FULL_LENGTH) && from.kind() == TypeKind.CHAR) {
+      doubtMode(column, SqlMode.PAD_CHAR_TO_FULL_LENGTH, row -> row[source] != null);
+    }
+    if (modes.has(SqlMode.ALLOW_INVALID_DATES)
+        && MySqlTypes.hasDate(to)
+        && !MySqlTypes.isTemporal(from)) {
+      doubtMode(column, SqlMode.ALLOW_INVALID_DATES, row -> row[source] != null);
+    }
+    if (modes.mariadb()) {
+      MariadbConversions.disputed(from, to)
+          .ifPresent(disputed ->
+              doubt(
+                  column,
+                  "MariaDB has its own rules for converting %s to %s"
+                      .formatted(TypeText.name(from), TypeText.name(to)),
+                  row -> row[source] != null && disputed.test(row[source])));
+    }
+  }
+
+  private void examineLocalTimes(ColumnDef column, int input) {
+    if (!zone.agreesAlways() && table.columns().get(input).type().kind() != TypeKind.TIMESTAMP) {
+      doubt(column, zone.disagreement(), row -> !zone.agreesOn(row[input]));
+    }
+  }
+
+  /**
+   * A server that copies the table computes its stored columns again, and the two servers can
+   * choose differently. That matters for a value that this session would not compute, such as one
+   * written in another time zone.
+   */
+  private void examineStoredColumns(boolean usedZone) {
+    boolean copies =
+        alter.method().algorithm() == AlterMethod.Algorithm.COPY
+            || alter.actions().stream().anyMatch(this::changesKind);
+    if (copies && !modes.mariadb() && zone.exact()) {
+      return;
+    }
+    if (!copies && alter.actions().stream().noneMatch(action -> mayCopy(action, usedZone))) {
+      return;
+    }
+    GeneratedColumns generated = new GeneratedColumns(table, session);
+    EvalContext context = new EvalContext(null, session);
+    for (ColumnDef column : table.columns()) {
+      int ordinal = table.column(column.name());
+      if (column.generated() && !column.virtual() && !isDropped(column)) {
+        doubt(
+            column,
+            "the stored values differ from those that the statement's session computes here, and the log does not say which the source has now",
+            row -> {
+              Object[] computed = row.clone();
+              generated.compute(computed, context, 1, true);
+              return !Objects.deepEquals(computed[ordinal], row[ordinal]);
+            });
+      }
+    }
+  }
+
+  private boolean isDropped(ColumnDef column) {
+    return alter.actions().stream()
+        .anyMatch(action ->
+            action instanceof AlterAction.DropColumn drop
+                && drop.name().equalsIgnoreCase(column.name()));
+  }
+
+  /** Both servers copy the table for such a change. */
+  private boolean changesKind(AlterAction action) {
+    return action instanceof PutColumn put
+        && source(put) >= 0
+        && MySqlTypes.isNumeric(put.column().type())
+        && put.column().type().kind() != table.columns().get(source(put)).type().kind();
+  }
+
+  /** Includes the actions that only the source may copy for, if it has used its time zone. */
+  private static boolean mayCopy(AlterAction action, boolean usedZone) {
+    return switch (action) {
+      case PutColumn put ->
+          put.replaced() != null
+              || put.column().generated()
+              || put.column().hasExpressionDefault()
+              || put.column().autoIncrement();
+      case AlterAction.DropIndex drop -> drop.name().equals("PRIMARY");
+      case AlterAction.AddIndex add -> add.index().primary();
+      case AlterAction.Partitions clause -> clause.action() instanceof PartitionAction.Repartition;
+      case AlterAction.Convert _, AlterAction.AddConstraint _, AlterAction.EnforceCheck _ -> true;
+      case AlterAction.Rebuild _, AlterAction.Options _ -> usedZone;
+      default -> false;
+    };
+  }
+
+  private void doubtMode(ColumnDef column, SqlMode mode, Predicate<Object[]> rows) {
+    doubt(column, "they depend on the sql_mode " + mode, rows);
+  }
+
+  private void doubt(ColumnDef column, String cause, Predicate<Object[]> rows) {
+    doubts.add(new Doubt(column.name(), cause, rows));
+  }
+
+  private void scan(Engine engine) {
+    Transaction reader = engine.begin(IsolationLevel.REPEATABLE_READ, true);
+    reader.beginStatement();
+    try (RowCursor rows =
+        engine
+            .openTable(reader, table.schema(), table.name())
+            .scan(reader, table.primary(), KeyRange.ALL, false, false, ReadMode.SNAPSHOT)) {
+      for (Row row = rows.next(); row != null; row = rows.next()) {
+        session.checkInterrupted();
+        scannedRows++;
+        Object[] values = row.toArray();
+        for (Doubt doubt : doubts) {
+          if (doubt.rows().test(values)) {
+            throw ReplicationError.REPLICA_FATAL_ERROR.with(
+                "column "
+                    + doubt.column()
+                    + " could get other values than on the source: "
+                    + doubt.cause());
+          }
+        }
+      }
+    } finally {
+      reader.rollback();
+    }
+  }
+}
