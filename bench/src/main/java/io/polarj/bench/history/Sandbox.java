@@ -32,14 +32,14 @@ final class Sandbox implements AutoCloseable {
   private static final String SHARED_PREFIX = "case_";
   private static final String ACCOUNTS = "case_u, case_c, case_d, case_admin, case_role";
   private static final String SESSION_SETTINGS =
-      "SET NAMES utf8mb4 COLLATE utf8mb4_0900_ai_ci, time_zone = '+00:00', sql_mode = DEFAULT,"
-          + " timestamp = 1700000000, innodb_lock_wait_timeout = 1";
+      "timestamp = 1700000000, innodb_lock_wait_timeout = 1";
   private static final int STATEMENT_TIMEOUT_MILLIS = 120_000;
   private static final Set<String> DML = Set.of("INSERT", "REPLACE", "UPDATE", "DELETE");
   private static final Pattern ACCOUNT_STATEMENT =
       Pattern.compile("GRANT|REVOKE|(CREATE|ALTER|DROP|RENAME|SET DEFAULT) (USER|ROLE)");
 
   private final String url;
+  private final Variant variant;
   private final String prefix = "history" + UUID.randomUUID().toString().substring(0, 8);
   private final String password = UUID.randomUUID().toString();
   private final Map<Client, Connection> clients = new EnumMap<>(Client.class);
@@ -47,13 +47,22 @@ final class Sandbox implements AutoCloseable {
   private boolean hasAccounts;
 
   Sandbox(String url) {
+    this(url, Variant.REFERENCE);
+  }
+
+  Sandbox(String url, Variant variant) {
+    this.variant = variant;
     this.url = url.replaceFirst("^jdbc:mysql:", "jdbc:mariadb:");
+  }
+
+  String database() {
+    return localized("case_db");
   }
 
   /** Discards the previous history and creates an empty database. */
   void reset() throws SQLException {
     clear();
-    execute(owner, "CREATE DATABASE case_db COLLATE utf8mb4_0900_ai_ci");
+    execute(owner, "CREATE DATABASE case_db COLLATE " + variant.collation());
   }
 
   /** Runs a step. Throws only if the connection fails. */
@@ -67,7 +76,7 @@ final class Sandbox implements AutoCloseable {
     }
     try (Statement statement = connection(step.client()).createStatement()) {
       statement.setEscapeProcessing(false);
-      if (statement.execute(localized(step.sql()))) {
+      if (statement.execute(localized(variant.spelling().apply(step.sql())))) {
         return rows(statement.getResultSet(), step.sql());
       }
       return new Outcome.Done(DML.contains(step.verb()) ? statement.getUpdateCount() : 0);
@@ -96,7 +105,7 @@ final class Sandbox implements AutoCloseable {
       Connection connection = connect(client == Client.U ? url + login : url);
       try {
         execute(connection, "USE case_db");
-        execute(connection, SESSION_SETTINGS);
+        execute(connection, "SET " + variant.settings() + ", " + SESSION_SETTINGS);
       } catch (SQLException e) {
         connection.close();
         throw e;

@@ -10,17 +10,30 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** A disposable MariaDB with a binlog, on loopback. Its root has no password. */
 final class PrivateMariadb implements AutoCloseable {
   private static final Path SERVER = Path.of("/usr/sbin/mariadbd");
 
+  private final Map<String, String> environment;
   private final Process process;
   private final int port;
 
   /** {@code certificates} has the files that MySQL generates for TLS. */
   PrivateMariadb(Path directory, Path certificates) throws IOException, InterruptedException {
+    this(
+        directory,
+        Map.of(),
+        "--ssl-cert=" + certificates.resolve("server-cert.pem"),
+        "--ssl-key=" + certificates.resolve("server-key.pem"));
+  }
+
+  /** The variables and the options are added to the server's environment and command line. */
+  PrivateMariadb(Path directory, Map<String, String> environment, String... options)
+      throws IOException, InterruptedException {
+    this.environment = environment;
     assumeTrue(Files.isExecutable(SERVER), "mariadbd is not installed");
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = free.getLocalPort();
@@ -50,7 +63,7 @@ final class PrivateMariadb implements AutoCloseable {
         start(
             log,
             SERVER.toString(),
-            common,
+            Stream.concat(common.stream(), Stream.of(options)).toList(),
             "--port=" + port,
             "--bind-address=127.0.0.1",
             "--socket=s",
@@ -58,21 +71,18 @@ final class PrivateMariadb implements AutoCloseable {
             "--log-bin=binlog",
             "--binlog-format=ROW",
             "--server-id=1",
-            "--ssl-cert=" + certificates.resolve("server-cert.pem"),
-            "--ssl-key=" + certificates.resolve("server-key.pem"),
             "--character-set-server=utf8mb4");
     Servers.await(() -> read(log).contains("ready for connections") || !process.isAlive());
     assertThat(process.isAlive()).as(() -> read(log)).isTrue();
   }
 
-  private static Process start(Path log, String program, List<String> common, String... more)
+  private Process start(Path log, String program, List<String> common, String... more)
       throws IOException {
     List<String> command =
         Stream.of(List.of(program), common, List.of(more)).flatMap(List::stream).toList();
-    return new ProcessBuilder(command)
-        .redirectErrorStream(true)
-        .redirectOutput(log.toFile())
-        .start();
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().putAll(environment);
+    return builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
   }
 
   private static String read(Path log) {

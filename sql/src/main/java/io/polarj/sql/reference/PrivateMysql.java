@@ -13,7 +13,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -43,16 +45,19 @@ public final class PrivateMysql implements AutoCloseable {
           "--innodb-flush-method=nosync",
           "--innodb-use-native-aio=OFF");
 
-  /** Initialized and never started. Its files remain until the JVM exits. */
-  private static PrivateMysql emptyServer;
+  /** Initialized and never started, by their options. Their files remain until the JVM exits. */
+  private static final Map<List<String>, PrivateMysql> EMPTY_SERVERS = new HashMap<>();
 
   private final int port;
   private final List<String> extraOptions;
+  private final Map<String, String> environment;
   private final Path directory;
   private final Thread exitHook = new Thread(this::destroy, "private-mysql-exit");
   private volatile Process process;
 
-  private PrivateMysql(int port, List<String> extraOptions) throws IOException {
+  private PrivateMysql(int port, List<String> extraOptions, Map<String, String> environment)
+      throws IOException {
+    this.environment = environment;
     this.port = port;
     this.extraOptions = extraOptions;
     directory = Files.createTempDirectory("polarj-mysql");
@@ -66,6 +71,12 @@ public final class PrivateMysql implements AutoCloseable {
 
   /** Starts a server that writes a binary log with GTIDs, as a source or a replica. */
   public static PrivateMysql startWithBinlog(int serverId, String... options) throws IOException {
+    return startWithBinlog(serverId, Map.of(), options);
+  }
+
+  /** The variables, such as TZ, are added to mysqld's environment. */
+  public static PrivateMysql startWithBinlog(
+      int serverId, Map<String, String> environment, String... options) throws IOException {
     Stream<String> binlog =
         Stream.of(
             "--log-bin=binlog",
@@ -73,12 +84,17 @@ public final class PrivateMysql implements AutoCloseable {
             "--server-id=" + serverId,
             "--gtid-mode=ON",
             "--enforce-gtid-consistency=ON");
-    return start(Stream.concat(binlog, Stream.of(options)).toArray(String[]::new));
+    return started(
+        new PrivateMysql(
+            freePort(), Stream.concat(binlog, Stream.of(options)).toList(), environment));
   }
 
   /** Starts a server on the given port, and returns when it accepts connections. */
   public static PrivateMysql startOn(int port, String... options) throws IOException {
-    PrivateMysql server = new PrivateMysql(port, List.of(options));
+    return started(new PrivateMysql(port, List.of(options), Map.of()));
+  }
+
+  private static PrivateMysql started(PrivateMysql server) throws IOException {
     try {
       server.restart();
       return server;
@@ -117,7 +133,11 @@ public final class PrivateMysql implements AutoCloseable {
   public void restart() throws IOException {
     kill();
     deleteRecursively(directory.resolve("data"));
-    Path empty = emptyServer().directory;
+    List<String> fixedAtCreation =
+        extraOptions.stream()
+            .filter(option -> option.startsWith("--lower-case-table-names"))
+            .toList();
+    Path empty = emptyServer(fixedAtCreation).directory;
     try (Stream<Path> paths = Files.walk(empty.resolve("data"))) {
       for (Path path : paths.toList()) {
         Files.copy(path, directory.resolve(empty.relativize(path)));
@@ -127,15 +147,15 @@ public final class PrivateMysql implements AutoCloseable {
   }
 
   /** Initializing takes several times as long as starting, so all servers copy one's files. */
-  private static synchronized PrivateMysql emptyServer() throws IOException {
-    if (emptyServer == null) {
-      PrivateMysql server = new PrivateMysql(0, List.of());
+  private static synchronized PrivateMysql emptyServer(List<String> options) throws IOException {
+    if (!EMPTY_SERVERS.containsKey(options)) {
+      PrivateMysql server = new PrivateMysql(0, options, Map.of());
       server.launch("--initialize-insecure");
       server.await(() -> !server.process.isAlive() && server.process.exitValue() == 0);
       Files.delete(server.directory.resolve("data/auto.cnf")); // Each copy needs its own UUID.
-      emptyServer = server;
+      EMPTY_SERVERS.put(options, server);
     }
-    return emptyServer;
+    return EMPTY_SERVERS.get(options);
   }
 
   /** Shuts the server down, and starts it again with its data. */
@@ -159,9 +179,11 @@ public final class PrivateMysql implements AutoCloseable {
     command.add("--tmpdir=" + directory);
     command.addAll(OPTIONS);
     command.addAll(extraOptions);
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().putAll(environment);
     try {
       process =
-          new ProcessBuilder(command)
+          builder
               .directory(directory.toFile())
               .redirectErrorStream(true)
               .redirectOutput(Redirect.appendTo(logFile().toFile()))
