@@ -27,7 +27,8 @@ final class UnionScan implements RowSource {
     this.outer = outer;
     this.repeatsRows = access.repeatsRows();
     this.branches = (repeatsRows ? List.of(access) : access.union()).iterator();
-    this.keyColumns = access.def().rowKeyColumns();
+    // In multi-table DML, the access has a definition that lists the row id as a column.
+    this.keyColumns = execution.table(access.table()).def().rowKeyColumns();
     this.opened = access.savepoint(execution);
     this.returned = new KeyTable(execution.memory());
   }
