@@ -77,7 +77,8 @@ final class DmlBinder {
     }
     List<List<RexNode>> rows = null;
     RelNode source = null;
-    InsertSource input = new InsertSource(statement, route.visibleDefinition(), targets.size());
+    InsertSource input =
+        new InsertSource(statement, route.visibleDefinition(), targets.size(), bind.validator);
     if (statement.getSource().getKind() == SqlKind.VALUES) {
       rows = rows(statement, columns.isEmpty(), target, targets);
     } else {
@@ -312,6 +313,7 @@ final class DmlBinder {
           }
           return defaults.bind(expression);
         };
+    scope.hook(hook);
     List<SqlNode> written = new ArrayList<>(statement.duplicateTargets());
     written.addAll(input.updateValues());
     return assignments(

@@ -24,6 +24,7 @@ final class RowScope {
   private final SqlSelect query;
   private final FromResult from;
   private final AggregateScope grouping;
+  private ExpressionBinder.Hook hook;
   private CorrelationId correlation;
 
   /** The scope that declares the correlation variable of this row. */
@@ -40,11 +41,17 @@ final class RowScope {
     this.query = query;
     this.from = from;
     this.grouping = grouping;
+    this.hook = grouping;
   }
 
   /** The rows of a DML statement. */
   static RowScope over(BindSession bind, RowScope outer, FromResult from) {
     return new RowScope(bind, outer, null, from, null);
+  }
+
+  /** Sets the hook for the expressions that subqueries read from this row. */
+  void hook(ExpressionBinder.Hook outerExpressions) {
+    hook = outerExpressions;
   }
 
   RelDataType rowType() {
@@ -78,7 +85,7 @@ final class RowScope {
       owner = owner.outer;
     }
     RexNode value =
-        new ExpressionBinder(bind, new QueryBinder(bind), owner, owner.grouping)
+        new ExpressionBinder(bind, new QueryBinder(bind), owner, owner.hook)
             .bind(reference.expression());
     return owner == this ? value : owner.root.correlated(value);
   }

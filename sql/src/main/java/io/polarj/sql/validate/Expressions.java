@@ -1,6 +1,7 @@
 package io.polarj.sql.validate;
 
 import io.polarj.sql.ast.MySqlOperators;
+import io.polarj.sql.ast.TableReference;
 import io.polarj.sql.ast.WindowCall;
 import io.polarj.sql.type.NumericTypes;
 import java.math.BigDecimal;
@@ -15,6 +16,8 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** Inspects unbound expressions. */
 public final class Expressions {
@@ -149,6 +152,12 @@ public final class Expressions {
 
   public static String text(SqlNode literal) {
     return (String) constant((SqlLiteral) literal);
+  }
+
+  /** The SELECT for which {@code TABLE name} stands. */
+  public static SqlSelect selectAll(SqlCall table) {
+    return Rewriter.select(
+        SqlParserPos.ZERO, SqlNodeList.SINGLETON_STAR, new TableReference(table.operand(0)));
   }
 
   /** Whether the expression contains {@code @name := value}. */

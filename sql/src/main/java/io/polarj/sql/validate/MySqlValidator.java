@@ -79,6 +79,10 @@ public final class MySqlValidator extends SqlValidatorImpl {
   private final Set<SqlNode> mergeCandidates = Collections.newSetFromMap(new IdentityHashMap<>(0));
   private SelectValidation current;
   private boolean definesView;
+
+  /** Collects unknown columns during {@link #freeNames}, and is otherwise null. */
+  private Set<SqlParserPos> freeNames;
+
   private List<SqlNode> commonTables = List.of();
 
   /** {@code parameterTypes}: as many as are known. */
@@ -132,6 +136,25 @@ public final class MySqlValidator extends SqlValidatorImpl {
     return select.getSelectList().stream()
         .map(item -> ((SqlCall) item).<SqlNode>operand(0))
         .toList();
+  }
+
+  /** The positions of the column names that neither a subquery nor {@code from} defines. */
+  public Set<SqlParserPos> freeNames(SqlNode subQuery, SqlNode from) {
+    freeNames = new HashSet<>();
+    try {
+      expressions(List.of(subQuery), from);
+      return freeNames;
+    } finally {
+      freeNames = null;
+    }
+  }
+
+  SqlNode unresolved(SqlIdentifier name, Clause clause) {
+    if (freeNames == null) {
+      throw SqlError.BAD_FIELD.with(ColumnName.of(name), clause);
+    }
+    freeNames.add(name.getParserPosition());
+    return new OuterExpression(null, name);
   }
 
   private SqlSelect feed(

@@ -54,6 +54,9 @@ final class NameExpander extends SqlShuttle {
         && validator.resolveDefault(call, scope.from)) {
       return call;
     }
+    if (call.getOperator().equals(MySqlOperators.INSERTED_VALUE) && !scope.isFeed()) {
+      return scope.insertedValue(call);
+    }
     if (call.getOperator().equals(MySqlOperators.INSERTED_VALUE)
         || call.getOperator().equals(MySqlOperators.DEFAULT_OF)) {
       validator.typeAsTargetColumn(call, scope.from);

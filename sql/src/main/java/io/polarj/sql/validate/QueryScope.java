@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.validate.SqlValidatorScope;
@@ -86,6 +87,26 @@ final class QueryScope {
     }
     if (select instanceof OrderedRows && name.table() != null) {
       throw SqlError.TABLENAME_NOT_ALLOWED_HERE.with(name.table());
+    }
+    return validator.unresolved(id, clause);
+  }
+
+  boolean isFeed() {
+    return validator.isFeed(select);
+  }
+
+  /** VALUES(column) in a query. As in MySQL, it is NULL if the name is a column of a query. */
+  SqlNode insertedValue(SqlCall call) {
+    ColumnName name = ColumnName.of(call.operand(0));
+    for (QueryScope owner = this; owner != null; owner = owner.enclosing) {
+      if (owner.column(name, clause) == null) {
+        continue;
+      }
+      if (!owner.isFeed()) {
+        return SqlLiteral.createNull(call.getParserPosition());
+      }
+      validator.typeAsTargetColumn(call, owner.from);
+      return reference(owner, call);
     }
     throw SqlError.BAD_FIELD.with(name, clause);
   }

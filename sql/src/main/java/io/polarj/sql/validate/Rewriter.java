@@ -77,12 +77,7 @@ final class Rewriter extends SqlShuttle {
         switch (call.getKind()) {
           case AND, OR, UNION -> chain(call);
           case WITH -> commonTables.rewrite((SqlWith) call, this);
-          case EXPLICIT_TABLE ->
-              copy(
-                  select(
-                      SqlParserPos.ZERO,
-                      SqlNodeList.SINGLETON_STAR,
-                      new TableReference(call.operand(0))));
+          case EXPLICIT_TABLE -> copy(Expressions.selectAll(call));
           default -> copy(call);
         };
     height--;
