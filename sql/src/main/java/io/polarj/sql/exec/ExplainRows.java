@@ -12,6 +12,7 @@ import io.polarj.sql.operator.FilterNode;
 import io.polarj.sql.operator.FirstRowsNode;
 import io.polarj.sql.operator.HashJoinNode;
 import io.polarj.sql.operator.IndexJoinNode;
+import io.polarj.sql.operator.JoinKind;
 import io.polarj.sql.operator.KeyUse;
 import io.polarj.sql.operator.LooseScanNode;
 import io.polarj.sql.operator.PlaceNode;
@@ -138,11 +139,13 @@ final class ExplainRows {
       case IndexJoinNode join -> {
         tables(join.inputs().get(0), sorted);
         access(join.access(), false);
+        noteAntiJoin(join.kind());
       }
       case HashJoinNode join -> {
         tables(join.left(), sorted);
         int before = block.rows.size();
         tables(join.right(), false);
+        noteAntiJoin(join.kind());
         addExtra(block, before, "Using join buffer (hash join)");
       }
       case AggregateNode groups when groups.groupFields().length > 0 -> {
@@ -155,6 +158,7 @@ final class ExplainRows {
       case DependentJoinNode join -> {
         tables(join.inputs().get(0), sorted);
         nested(join.inputs().get(1), false);
+        noteAntiJoin(join.kind());
       }
       case SetOperationNode operation -> setOperation(operation, sorted);
       case RecursiveNode recursion -> {
@@ -165,6 +169,12 @@ final class ExplainRows {
       case VirtualScanNode virtual ->
           row(virtual.table(), virtual.names().isEmpty() ? "ALL" : "ref", null);
       default -> node.inputs().forEach(input -> tables(input, sorted || node instanceof SortNode));
+    }
+  }
+
+  private void noteAntiJoin(JoinKind kind) {
+    if (kind == JoinKind.ANTI) {
+      addExtra(block, block.rows.size() - 1, "Not exists");
     }
   }
 

@@ -7,12 +7,12 @@ import java.util.List;
  * left rows have the join's full width, and the right rows are copied into them at {@code offset}.
  */
 public record DependentJoinNode(
-    PlanNode left, PlanNode right, int variable, int offset, boolean outer, double estimatedRows)
+    PlanNode left, PlanNode right, int variable, int offset, JoinKind kind, double estimatedRows)
     implements PlanNode {
 
   @Override
   public RowSource open(Execution execution) {
-    return new NestedLoop(left.open(execution), row -> matches(row, execution), outer);
+    return new NestedLoop(left.open(execution), row -> matches(row, execution), kind);
   }
 
   private RowSource matches(Object[] leftRow, Execution execution) {
@@ -39,7 +39,7 @@ public record DependentJoinNode(
 
   @Override
   public String label() {
-    return "Nested loop " + (outer ? "left" : "inner") + " join";
+    return kind.nestedLoopLabel();
   }
 
   @Override

@@ -20,7 +20,7 @@ public record HashJoinNode(
     ValueOrder[] orders,
     Segments segments,
     Expr condition,
-    boolean outer,
+    JoinKind kind,
     double estimatedRows)
     implements PlanNode {
   @Override
@@ -57,7 +57,12 @@ public record HashJoinNode(
 
   @Override
   public String label() {
-    return (outer ? "Left " : "Inner ") + (leftKeys.length > 0 ? "hash join" : "nested loop join");
+    String method = leftKeys.length > 0 ? "hash join" : "nested loop join";
+    return switch (kind) {
+      case INNER -> "Inner " + method;
+      case LEFT -> "Left " + method;
+      case ANTI -> leftKeys.length > 0 ? "Hash antijoin" : kind.nestedLoopLabel();
+    };
   }
 
   @Override
@@ -135,10 +140,13 @@ public record HashJoinNode(
           candidate = table.next(candidate);
           if (condition == null || condition.holds(joined, execution)) {
             matched = true;
-            return joined;
+            if (kind != JoinKind.ANTI) {
+              return joined;
+            }
+            candidate = RowMultimap.END;
           }
         }
-        if (outer && !matched) {
+        if (kind.keepsUnmatched() && !matched) {
           matched = true;
           return leftRow;
         }

@@ -3,15 +3,12 @@ package io.polarj.sql.operator;
 import io.polarj.engine.api.LockMode;
 import java.util.List;
 
-/**
- * An index nested-loop join. Both sides have the join's full width. With {@code outer}, an input
- * row without a match is padded with NULLs.
- */
-public record IndexJoinNode(PlanNode input, TableAccess access, boolean outer, double estimatedRows)
+/** An index nested-loop join. Both sides have the join's full width. */
+public record IndexJoinNode(PlanNode input, TableAccess access, JoinKind kind, double estimatedRows)
     implements RowWiseNode {
   @Override
   public RowSource over(RowSource left, Execution execution) {
-    return new NestedLoop(left, row -> access.open(execution, row), outer);
+    return new NestedLoop(left, row -> access.open(execution, row), kind);
   }
 
   /** Only the session's thread may lock rows or read a temporary table. */
@@ -22,7 +19,7 @@ public record IndexJoinNode(PlanNode input, TableAccess access, boolean outer, d
 
   @Override
   public String label() {
-    return "Nested loop " + (outer ? "left" : "inner") + " join: " + access.label();
+    return kind.nestedLoopLabel() + ": " + access.label();
   }
 
   @Override

@@ -2,31 +2,28 @@ package io.polarj.sql.operator;
 
 import java.util.function.Function;
 
-/**
- * Looks up the joined rows of each left row, in the order of the left rows. With {@code outer}, a
- * left row without a match is kept, with NULLs in the right side's fields.
- */
+/** Looks up the joined rows of each left row, in the order of the left rows. */
 final class NestedLoop implements RowSource {
   private final RowSource left;
   private final Function<Object[], RowSource> lookup;
-  private final boolean outer;
+  private final JoinKind kind;
   private RowSource right = RowSource.EMPTY;
   private Object[] unmatched;
 
-  NestedLoop(RowSource left, Function<Object[], RowSource> lookup, boolean outer) {
+  NestedLoop(RowSource left, Function<Object[], RowSource> lookup, JoinKind kind) {
     this.left = left;
     this.lookup = lookup;
-    this.outer = outer;
+    this.kind = kind;
   }
 
   @Override
   public Object[] next() {
     while (true) {
       Object[] row = right.next();
-      if (row == null) {
+      if (row == null || kind == JoinKind.ANTI) {
         right.close();
         right = RowSource.EMPTY;
-        row = unmatched;
+        row = row == null ? unmatched : null;
       }
       unmatched = null;
       if (row != null) {
@@ -36,7 +33,7 @@ final class NestedLoop implements RowSource {
       if (leftRow == null) {
         return null;
       }
-      unmatched = outer ? leftRow : null;
+      unmatched = kind.keepsUnmatched() ? leftRow : null;
       right = lookup.apply(leftRow);
     }
   }

@@ -4,17 +4,17 @@ import java.util.List;
 
 /** Joins each input row with the rows of a virtual table that its values select. */
 public record VirtualJoinNode(
-    PlanNode input, VirtualScanNode table, boolean outer, double estimatedRows)
+    PlanNode input, VirtualScanNode table, JoinKind kind, double estimatedRows)
     implements PlanNode {
 
   @Override
   public RowSource open(Execution execution) {
-    return new NestedLoop(input.open(execution), table.newLookup(execution), outer);
+    return new NestedLoop(input.open(execution), table.newLookup(execution), kind);
   }
 
   @Override
   public String label() {
-    return "Nested loop " + (outer ? "left" : "inner") + " join";
+    return kind.nestedLoopLabel();
   }
 
   @Override

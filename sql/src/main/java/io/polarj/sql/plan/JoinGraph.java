@@ -125,7 +125,7 @@ final class JoinGraph {
   }
 
   /** Whether the condition cannot hold for a row in which these fields are NULL. */
-  private static boolean rejectsNulls(RexNode condition, ImmutableBitSet fields) {
+  static boolean rejectsNulls(RexNode condition, ImmutableBitSet fields) {
     if (!(condition instanceof RexCall call) || call.getOperands().isEmpty()) {
       return false;
     }

@@ -6,6 +6,7 @@ import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.DependentJoinNode;
 import io.polarj.sql.operator.HashJoinNode;
 import io.polarj.sql.operator.IndexJoinNode;
+import io.polarj.sql.operator.JoinKind;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.Segments;
 import io.polarj.sql.operator.ValueOrder;
@@ -57,6 +58,7 @@ final class JoinStep {
   /** The conditions on an optional input that apply after its NULLs have been added. */
   private final List<RexNode> afterwards;
 
+  private final JoinKind kind;
   private final TableHints.JoinMethod hinted;
   private final int position;
   private final Lookup lookup;
@@ -75,6 +77,7 @@ final class JoinStep {
     List<RexNode> where = graph.newConditions(joined, position);
     this.conditions = input.optional() ? input.on() : where;
     this.afterwards = input.optional() ? where : List.of();
+    this.kind = input.kind(afterwards);
     conditions.stream().filter(c -> !joins.readsOnly(c, input.fields())).forEach(shared::add);
     this.hinted =
         input.hints().map(TableHints::joinMethod).filter(Objects::nonNull).findFirst().orElse(null);
@@ -100,7 +103,7 @@ final class JoinStep {
 
   private Lookup findLookup() {
     if (input.table() != null) {
-      return indexLookup(List.of(), Double.POSITIVE_INFINITY);
+      return indexLookup(List.of(), kind == JoinKind.ANTI ? 1 : Double.POSITIVE_INFINITY);
     }
     return input.virtualTable() != null ? nameLookup() : nestedLookup();
   }
@@ -119,16 +122,17 @@ final class JoinStep {
     if (order.isEmpty() ? !path.keyed() : !path.ordered()) {
       return null;
     }
+    double cost = kind == JoinKind.ANTI ? AccessPaths.total(path, order, 1) : path.cost();
     return new Lookup(
-        path.cost(),
+        cost,
         path.rows(),
         path.point(),
-        paths.locks() && path.cost() < own().cost(),
+        paths.locks() && cost < own().cost(),
         (left, rows) ->
             new IndexJoinNode(
                 left,
                 planner.access(table, paths, path, input.offset(), joins.width(), joins.needs()),
-                input.optional(),
+                kind,
                 rows));
   }
 
@@ -143,8 +147,7 @@ final class JoinStep {
         Math.max(1, access.rows()),
         false,
         false,
-        (left, rows) ->
-            new VirtualJoinNode(left, access.node(joins.width()), input.optional(), rows));
+        (left, rows) -> new VirtualJoinNode(left, access.node(joins.width()), kind, rows));
   }
 
   /** Plans a nested join or a merged view with the known fields as constants. */
@@ -166,19 +169,15 @@ final class JoinStep {
     if (nested.cost() >= own().cost()) {
       return null;
     }
+    double cost = nested.cost() / (kind == JoinKind.ANTI ? Math.max(1, nested.rows()) : 1);
     return new Lookup(
-        nested.cost() + NESTED_PLAN_COST,
+        cost + NESTED_PLAN_COST,
         nested.rows(),
         false,
         false,
         (left, rows) ->
             new DependentJoinNode(
-                left,
-                nested.node(),
-                correlation.variable(),
-                input.offset(),
-                input.optional(),
-                rows));
+                left, nested.node(), correlation.variable(), input.offset(), kind, rows));
   }
 
   private double estimateMatches(boolean hashed) {
@@ -198,7 +197,7 @@ final class JoinStep {
   }
 
   private double joinedRows(double leftRows) {
-    double matches = joinsSingleRows(leftRows) ? 1 : hashing().matches();
+    double matches = kind == JoinKind.ANTI || joinsSingleRows(leftRows) ? 1 : hashing().matches();
     return Math.max(input.optional() ? leftRows : 0.1, leftRows * matches);
   }
 
@@ -257,7 +256,7 @@ final class JoinStep {
         keys.stream().map(EqualityKey::order).toArray(ValueOrder[]::new),
         new Segments(new int[] {input.offset(), input.width()}),
         planner.conjunction(rest),
-        input.optional(),
+        kind,
         rows);
   }
 
