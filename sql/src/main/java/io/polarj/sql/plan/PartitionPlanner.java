@@ -8,18 +8,12 @@ import io.polarj.sql.partition.LevelPruning;
 import io.polarj.sql.partition.PartitionFunction;
 import io.polarj.sql.partition.Partitioner;
 import io.polarj.sql.partition.Pruning;
-import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.range.KeyCondition;
 import io.polarj.sql.range.KeyLayout;
 import io.polarj.sql.range.RangePlan;
-import io.polarj.sql.rel.StoredCalls;
 import io.polarj.sql.validate.PolarTable;
 import java.util.BitSet;
 import java.util.List;
-import org.apache.calcite.rex.RexCall;
-import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexSubQuery;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /** Compiles the conditions on partitioning columns. The scan still checks each of them. */
@@ -55,20 +49,9 @@ final class PartitionPlanner {
         term.origin(),
         term.restriction()
             .map(part ->
-                part.operands().stream().allMatch(PartitionPlanner::isRepeatable)
+                part.operands().stream().allMatch(References::canBeRepeated)
                     ? part
                     : Restriction.unknown()));
-  }
-
-  /** Whether pruning can evaluate it without running a subquery or function a second time. */
-  private static boolean isRepeatable(RexNode value) {
-    return switch (value) {
-      case RexSubQuery query -> query.isA(SqlKind.SCALAR_QUERY) && !StoredCalls.in(query);
-      case RexCall call when call.getOperator() instanceof ProgramOperator.FunctionCall function ->
-          function.isCached();
-      case RexCall call -> call.getOperands().stream().allMatch(PartitionPlanner::isRepeatable);
-      default -> true;
-    };
   }
 
   private static List<LevelPruning> levels(

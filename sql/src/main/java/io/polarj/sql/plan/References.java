@@ -21,6 +21,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexVisitorImpl;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /** The fields of its row that an expression reads, directly or from subqueries. */
@@ -50,6 +51,17 @@ final class References {
     return node instanceof RexCall call
         && (call.getOperator().getName().equals("@:=")
             || call.getOperands().stream().anyMatch(References::assigns));
+  }
+
+  /** Whether it can be compiled and evaluated twice without repeating a subquery or function. */
+  static boolean canBeRepeated(RexNode node) {
+    return switch (node) {
+      case RexSubQuery query -> query.isA(SqlKind.SCALAR_QUERY) && !StoredCalls.in(query);
+      case RexCall call when call.getOperator() instanceof ProgramOperator.FunctionCall function ->
+          function.isCached();
+      case RexCall call -> call.getOperands().stream().allMatch(References::canBeRepeated);
+      default -> true;
+    };
   }
 
   static ImmutableBitSet fields(Iterable<? extends RexNode> nodes, Set<Integer> outer) {

@@ -54,13 +54,12 @@ final class RestrictionFinder {
     return terms;
   }
 
-  /** A subquery within a condition would be planned twice, for the ranges and for the filter. */
+  /** A part of a condition is evaluated twice, for the ranges and for the filter. */
   private boolean isConstant(RexNode node, boolean allowSubQuery) {
     References references = compilation.references(node);
     return references.movable()
         && known.contains(references.fields())
-        && !references.callsStoredFunction()
-        && (allowSubQuery || !references.hasSubQuery());
+        && ((allowSubQuery && !references.callsStoredFunction()) || References.canBeRepeated(node));
   }
 
   /** The rows for which the condition is true, or with {@code negated} false; never NULL. */

@@ -1,0 +1,94 @@
+# Values that are fixed for a statement, as keys and in filters.
+CREATE TABLE t (id INT AUTO_INCREMENT PRIMARY KEY, n INT);
+= rows 0
+INSERT INTO t (n) VALUES (1), (2), (3), (4);
+= rows 4, key 1
+SELECT n FROM t WHERE id = LAST_INSERT_ID();
+= n
+= 1
+INSERT INTO t (n) SELECT n + 4 FROM t WHERE id BETWEEN LAST_INSERT_ID() AND LAST_INSERT_ID() + 1;
+= rows 2, key 5
+SELECT n FROM t WHERE id = ROW_COUNT();
+= n
+= 2
+SELECT n FROM t WHERE id = LAST_INSERT_ID();
+= n
+= 5
+# A condition keeps the first value, with or without an index. The select list sees each change.
+DO LAST_INSERT_ID(1);
+= rows 0
+SELECT id, LAST_INSERT_ID(id + 1) a, LAST_INSERT_ID() b FROM t WHERE id = LAST_INSERT_ID();
+= id | a | b
+= 1 | 2 | 2
+SELECT id, LAST_INSERT_ID(id + 1) a, LAST_INSERT_ID() b FROM t WHERE n = LAST_INSERT_ID();
+= id | a | b
+= 2 | 3 | 3
+SELECT id, LAST_INSERT_ID(id + 1) a FROM t WHERE n IN (LAST_INSERT_ID(), 77);
+= id | a
+= 3 | 4
+SELECT id = LAST_INSERT_ID() a, LAST_INSERT_ID(id + 1) b FROM t WHERE id < 4;
+= a | b
+= 0 | 2
+= 1 | 3
+= 1 | 4
+CREATE FUNCTION bump() RETURNS INT RETURN @v := @v + 1;
+= rows 0
+SET @v = 1;
+= rows 0
+SELECT id, bump() b, @v FROM t WHERE n = @v;
+= id | b | @v
+= 1 | 2 | 2
+# A variable that the statement assigns is read for each row, in any letter case.
+SET @v = 4;
+= rows 0
+SELECT id, @V := id + 1 a FROM t WHERE id = @v;
+= id | a
+= 4 | 5
+= 5 | 6
+= 6 | 7
+SET @v = 3;
+= rows 0
+UPDATE t SET n = (@next := n + 10) WHERE id = @v;
+= rows 1
+SELECT @next;
+= @next
+= 13
+# An assignment as a key takes effect even if no row matches.
+UPDATE t SET n = 0 WHERE id = (@missing := 99);
+= rows 0
+SELECT n FROM t WHERE id = (@lowest := (SELECT MIN(id) FROM t));
+= n
+= 1
+SELECT @missing, @lowest;
+= @missing | @lowest
+= 99 | 1
+CREATE TABLE p (id INT) PARTITION BY HASH (id) PARTITIONS 4;
+= rows 0
+INSERT INTO p SELECT id FROM t;
+= rows 6
+SELECT id FROM p WHERE id = (SELECT MAX(id) FROM t) OR id = @v ORDER BY id;
+= id
+= 3
+= 6
+SELECT id FROM p WHERE id = (SELECT id FROM t);
+= error 1242 21000: Subquery returns more than 1 row
+SELECT id FROM p WHERE id = (SELECT id FROM t WHERE id < 0);
+= id
+SELECT id FROM p WHERE id IN (SELECT n FROM t) AND id < (SELECT 3) ORDER BY id;
+= id
+= 1
+= 2
+SELECT id FROM t WHERE EXISTS (SELECT 1 FROM p WHERE p.id = (SELECT t.n + 4)) ORDER BY id;
+= id
+= 1
+= 2
+SELECT id FROM t WHERE (SELECT MIN(id) FROM p) = 1 OR id = 2 ORDER BY id;
+= id
+= 1
+= 2
+= 3
+= 4
+= 5
+= 6
+SELECT id FROM t WHERE id > 0 OR (SELECT id FROM p) = 1 ORDER BY id;
+= error 1242 21000: Subquery returns more than 1 row
