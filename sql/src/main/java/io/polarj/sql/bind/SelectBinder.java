@@ -3,6 +3,7 @@ package io.polarj.sql.bind;
 import com.google.common.collect.ImmutableSet;
 import io.polarj.sql.ast.MySqlOperators;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.rel.StoredCalls;
 import io.polarj.sql.validate.ColumnName;
 import io.polarj.sql.validate.Expressions;
@@ -95,6 +96,10 @@ final class SelectBinder {
       rel = early.afterGrouping(grouping.rel(rel), grouping.keys(), output.correlations());
     }
     rel = having == null ? rel : filter(rel, having, output);
+    if (windows.followsInputOrder() && canSortBeforeWindows(orderBy, order)) {
+      rel = sortInput(rel, order, null, null);
+      order.clear();
+    }
     rel = windows.rel(rel, output.correlations(), projected);
     if (assignsAfterSorting(orderBy)) {
       return new QueryResult(sortThenProject(rel, order, ordering), fields);
@@ -137,13 +142,26 @@ final class SelectBinder {
         && grouping == null
         && !select.isDistinct()
         && Expressions.assignsVariable(select.getSelectList())
-        && keys.stream()
-            .map(key ->
-                key.ordinal() < 0 ? key.expression() : select.getSelectList().get(key.ordinal()))
-            .noneMatch(Expressions::assignsVariable);
+        && keys.stream().map(this::expression).noneMatch(Expressions::assignsVariable);
   }
 
-  private RelNode sortThenProject(RelNode rel, List<RelFieldCollation> order, Ordering ordering) {
+  private SqlNode expression(Ordering.Key key) {
+    return key.ordinal() < 0 ? key.expression() : select.getSelectList().get(key.ordinal());
+  }
+
+  /** As in MySQL, {@code ROW_NUMBER() OVER ()} then numbers the rows in their sorted order. */
+  private boolean canSortBeforeWindows(List<Ordering.Key> keys, List<RelFieldCollation> order) {
+    return !order.isEmpty()
+        && grouping == null
+        && !select.isDistinct()
+        && keys.stream().map(this::expression).noneMatch(Expressions::hasWindow)
+        && order.stream()
+            .allMatch(key -> Volatility.of(projected.get(key.getFieldIndex())).isFixed());
+  }
+
+  /** Sorts the rows that the select list reads, with the sort keys appended. */
+  private RelNode sortInput(
+      RelNode rel, List<RelFieldCollation> order, SqlNode limit, SqlNode offset) {
     List<RexNode> rowAndKeys = new ArrayList<>(bind.rex.identityProjects(rel.getRowType()));
     List<RelFieldCollation> keys = new ArrayList<>();
     for (RelFieldCollation key : order) {
@@ -153,14 +171,18 @@ final class SelectBinder {
     RelNode keyed =
         LogicalProject.create(
             rel, List.of(), rowAndKeys, (List<String>) null, output.correlations());
+    return queries.sort(keyed, keys, limit, offset);
+  }
+
+  private RelNode sortThenProject(RelNode rel, List<RelFieldCollation> order, Ordering ordering) {
     // SQL_CALC_FOUND_ROWS needs the limit at the root of the tree.
     return select.getHints().stream().anyMatch(MySqlOperators::isCalcFoundRows)
         ? queries.sort(
-            project(queries.sort(keyed, keys, null, null)),
+            project(sortInput(rel, order, null, null)),
             List.of(),
             ordering.limit(),
             ordering.offset())
-        : project(queries.sort(keyed, keys, ordering.limit(), ordering.offset()));
+        : project(sortInput(rel, order, ordering.limit(), ordering.offset()));
   }
 
   private boolean computedFromSelectList(RexNode key) {

@@ -168,6 +168,16 @@ final class WindowScope implements ExpressionBinder.Hook {
     return result;
   }
 
+  /** Whether no window sorts the rows, although their order decides a result. */
+  boolean followsInputOrder() {
+    return pending.stream().allMatch(call -> call.partition.isEmpty() && call.order.isEmpty())
+        && pending.stream()
+            .map(call -> call.window)
+            .anyMatch(call ->
+                Expressions.WINDOW_FUNCTIONS.contains(call.function())
+                    || (call.frame() != null && call.frame().rows()));
+  }
+
   private List<RelFieldCollation> collations(List<Key> keys) {
     return keys.stream()
         .map(key -> QueryBinder.collation(field(key.value), key.descending))

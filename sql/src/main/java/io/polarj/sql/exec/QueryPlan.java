@@ -26,10 +26,10 @@ record QueryPlan(
     CountedLimits counted)
     implements StatementPlan {
   /**
-   * Limits that are applied while all rows are counted. {@code selectList} is null, or it calls
-   * stored functions and is evaluated only for the rows that are sent.
+   * Limits that are applied while all rows are counted. The projections, innermost first, are
+   * evaluated only for the rows that are sent.
    */
-  record CountedLimits(Limits limits, ProjectNode selectList) {}
+  record CountedLimits(Limits limits, List<ProjectNode> projections) {}
 
   @Override
   public void run(Execution execution, ResultSink client) {
@@ -77,7 +77,11 @@ record QueryPlan(
     long sent = 0;
     for (Object[] row = first; row != null; row = rows.next()) {
       if (count++ >= skipped && sent < limit) {
-        sink.row(counted.selectList() == null ? row : counted.selectList().project(row, execution));
+        Object[] result = row;
+        for (ProjectNode projection : counted.projections()) {
+          result = projection.project(result, execution);
+        }
+        sink.row(result);
         sent++;
       }
     }

@@ -22,6 +22,7 @@ import io.polarj.sql.exec.write.RowChecks;
 import io.polarj.sql.exec.write.WriteTarget;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.convert.ImplicitDefault;
+import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.operator.AccessType;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.IndexJoinNode;
@@ -154,9 +155,15 @@ final class StatementPlanner {
     int width = query.columns().size();
     // FOUND_ROWS() includes the rows that OFFSET skips, so the plan's root skips them.
     boolean skips = counted == null && rel instanceof Sort root && root.offset != null;
-    ProjectNode selectList = null;
-    if ((skips || counted != null) && node instanceof ProjectNode list && StoredCalls.in(rel)) {
-      selectList = list.firstFields(width);
+    boolean projectsSentRows =
+        skips
+            || (counted != null
+                && (StoredCalls.in(rel) || Volatility.of(rel) != Volatility.VOLATILE));
+    List<ProjectNode> selectLists = new ArrayList<>();
+    while (projectsSentRows
+        && node instanceof ProjectNode list
+        && (skips || selectLists.isEmpty())) {
+      selectLists.addFirst(selectLists.isEmpty() ? list.firstFields(width) : list);
       node = list.input();
     }
     if (skips && node instanceof LimitNode limit) {
@@ -166,7 +173,7 @@ final class StatementPlanner {
       counted = sort.limits();
       node = new SortNode(sort.input(), sort.order(), counted.includingSkipped());
     }
-    if (selectList == null && rel.getRowType().getFieldCount() > width) {
+    if (selectLists.isEmpty() && rel.getRowType().getFieldCount() > width) {
       node = new ProjectNode(node, IntStream.range(0, width).toArray(), new Expr[width]);
     }
     QueryPlan plan =
@@ -176,7 +183,7 @@ final class StatementPlanner {
             query.columns(),
             query.hasLockingClause(),
             limited,
-            counted == null ? null : new QueryPlan.CountedLimits(counted, selectList));
+            counted == null ? null : new QueryPlan.CountedLimits(counted, selectLists));
     if (query.targets().isEmpty()) {
       return plan;
     }

@@ -10,10 +10,10 @@ final class FrameEdge {
   private final WindowNode.Frame frame;
   private final boolean end;
   private final RowOrder order;
-  private final RowBuffer rows;
+  private final WindowPartition rows;
   private int position;
 
-  FrameEdge(WindowNode.Frame frame, boolean end, RowOrder order, RowBuffer rows) {
+  FrameEdge(WindowNode.Frame frame, boolean end, RowOrder order, WindowPartition rows) {
     this.frame = frame;
     this.end = end;
     this.order = order;
@@ -36,7 +36,7 @@ final class FrameEdge {
   }
 
   private int atRow(long row) {
-    return Math.clamp(end ? row + 1 : row, 0, rows.size());
+    return rows.clamp(end ? row + 1 : row);
   }
 
   private int atOffset(int current, int direction) {
@@ -46,7 +46,7 @@ final class FrameEdge {
       if (!(bound instanceof Long offset) || offset < 0) {
         throw SqlError.WINDOW_FRAME_ILLEGAL.with(frame.window());
       }
-      return atRow(current + direction * Math.min(offset, rows.size()));
+      return atRow(current + direction * Math.min(offset, Integer.MAX_VALUE));
     }
     int key = frame.rangeKey().fields()[0];
     if (bound == null && row[key] != null) { // beyond the range of dates
@@ -66,7 +66,7 @@ final class FrameEdge {
     while (position > 0 && by.compare(rows.get(position - 1), probe) >= threshold) {
       position--;
     }
-    while (position < rows.size() && by.compare(rows.get(position), probe) < threshold) {
+    while (rows.has(position) && by.compare(rows.get(position), probe) < threshold) {
       position++;
     }
     return position;

@@ -3,8 +3,8 @@ package io.polarj.sql.operator;
 import java.util.List;
 
 /**
- * GROUP BY over rows that are sorted by the group fields, of which there is at least one. It keeps
- * one group at a time. A result row has the group fields and then the aggregates.
+ * GROUP BY over rows whose groups are adjacent. There is at least one group field. It keeps one
+ * group at a time. A result row has the group fields and then the aggregates.
  */
 public record OrderedAggregateNode(
     PlanNode input,

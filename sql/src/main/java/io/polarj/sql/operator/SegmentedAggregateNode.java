@@ -3,8 +3,9 @@ package io.polarj.sql.operator;
 import java.util.List;
 
 /**
- * GROUP BY over rows that are sorted by some of the group fields. Each run of rows that are equal
- * in those fields is aggregated by hash, and its groups are returned before the next run is read.
+ * GROUP BY over rows that are sorted by fields that have one value in each group. Each run of rows
+ * that are equal in those fields is aggregated by hash, and its groups are returned before the next
+ * run is read.
  */
 public record SegmentedAggregateNode(
     PlanNode input,

@@ -7,7 +7,7 @@ import java.util.Locale;
 /** Computes one window function for the rows of one partition, which are visited in order. */
 final class WindowEvaluator {
   private final WindowNode.Call call;
-  private final RowBuffer rows;
+  private final WindowPartition rows;
   private final Execution execution;
   private final FrameEdge start;
   private final FrameEdge end;
@@ -20,7 +20,7 @@ final class WindowEvaluator {
   private int next;
   private Object aggregated;
 
-  WindowEvaluator(WindowNode.Call call, RowOrder order, RowBuffer rows, Execution execution) {
+  WindowEvaluator(WindowNode.Call call, RowOrder order, WindowPartition rows, Execution execution) {
     this.call = call;
     this.rows = rows;
     this.execution = execution;
@@ -65,7 +65,7 @@ final class WindowEvaluator {
 
   private Object shifted(int row, int direction) {
     long target = row + direction * (call.arguments().size() > 1 ? count(row, 1, 0) : 1);
-    if (target >= 0 && target < rows.size()) {
+    if (target >= 0 && rows.has(target)) {
       return argument(target, 0);
     }
     return call.arguments().size() > 2 ? argument(row, 2) : null;

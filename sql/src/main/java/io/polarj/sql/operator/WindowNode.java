@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /**
  * Appends the results of window functions to rows that are sorted by partition and window order. It
- * buffers one partition at a time.
+ * buffers at most one partition at a time.
  */
 public record WindowNode(PlanNode input, RowOrder partition, RowOrder order, List<Call> calls)
     implements PlanNode {
@@ -31,21 +31,19 @@ public record WindowNode(PlanNode input, RowOrder partition, RowOrder order, Lis
 
   private final class Partitions implements RowSource {
     private final Execution execution;
-    private final RowSource source;
-    private final RowBuffer rows;
+    private final WindowPartition rows;
     private List<WindowEvaluator> evaluators;
-    private Object[] lookahead;
     private int position;
 
     Partitions(Execution execution) {
       this.execution = execution;
-      this.rows = new RowBuffer(execution);
-      this.source = input.open(execution);
+      this.rows = new WindowPartition(input.open(execution), partition, execution);
+      this.evaluators = newEvaluators();
     }
 
     @Override
     public Object[] next() {
-      if (position == rows.size() && !readPartition()) {
+      if (!rows.has(position) && !nextPartition()) {
         return null;
       }
       execution.tick();
@@ -58,33 +56,21 @@ public record WindowNode(PlanNode input, RowOrder partition, RowOrder order, Lis
       return result;
     }
 
-    private boolean readPartition() {
-      if (evaluators == null) {
-        lookahead = source.next();
-      }
-      releasePartition();
+    private boolean nextPartition() {
+      evaluators.forEach(WindowEvaluator::release);
+      evaluators = newEvaluators();
       position = 0;
-      Object[] first = lookahead;
-      while (lookahead != null && partition.compare(first, lookahead) == 0) {
-        rows.add(lookahead);
-        lookahead = source.next();
-      }
-      evaluators =
-          calls.stream().map(call -> new WindowEvaluator(call, order, rows, execution)).toList();
-      return first != null;
+      return rows.advance();
     }
 
-    private void releasePartition() {
-      rows.clear();
-      if (evaluators != null) {
-        evaluators.forEach(WindowEvaluator::release);
-      }
+    private List<WindowEvaluator> newEvaluators() {
+      return calls.stream().map(call -> new WindowEvaluator(call, order, rows, execution)).toList();
     }
 
     @Override
     public void close() {
-      releasePartition();
-      source.close();
+      evaluators.forEach(WindowEvaluator::release);
+      rows.close();
     }
   }
 

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;
@@ -17,7 +16,6 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalProject;
-import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
@@ -148,20 +146,7 @@ final class FunctionTiming {
         || !comeFromOneTable(fields(keys), list.getInput())) {
       return sort.copy(sort.getTraitSet(), List.of(input));
     }
-    RexBuilder rex = sort.getCluster().getRexBuilder();
-    List<RexNode> row = new ArrayList<>(rex.identityProjects(list.getInput().getRowType()));
-    List<RexNode> items = new ArrayList<>(list.getProjects());
-    List<RelFieldCollation> moved = new ArrayList<>();
-    for (int i = 0; i < keys.size(); i++) {
-      moved.add(order.get(i).withFieldIndex(row.size()));
-      items.set(order.get(i).getFieldIndex(), new RexInputRef(row.size(), keys.get(i).getType()));
-      row.add(keys.get(i));
-    }
-    RelNode keyed =
-        LogicalProject.create(
-            list.getInput(), List.of(), row, (List<String>) null, list.getVariablesSet());
-    RelNode sorted = LogicalSort.create(keyed, RelCollations.of(moved), sort.offset, sort.fetch);
-    return list.copy(list.getTraitSet(), sorted, items, list.getRowType());
+    return LateSelectList.above(sort, list);
   }
 
   /** Whether the fields belong to one table that could come first in the join order. */

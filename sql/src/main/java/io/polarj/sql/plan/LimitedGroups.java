@@ -6,14 +6,19 @@ import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowOrder;
 import io.polarj.sql.operator.SegmentedAggregateNode;
 import io.polarj.sql.operator.StreamingDistinctNode;
+import io.polarj.sql.operator.ValueOrder;
 import io.polarj.sql.validate.PolarTable;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.util.ImmutableBitSet;
 
@@ -23,10 +28,14 @@ final class LimitedGroups {
   private final Aggregate aggregate;
   private final ImmutableBitSet keys;
 
+  /** Whether each input row is a group of its own. */
+  private final boolean rowsAreGroups;
+
   LimitedGroups(QueryPlanner planner, Aggregate aggregate) {
     this.planner = planner;
     this.aggregate = aggregate;
     this.keys = aggregate.getGroupSet();
+    this.rowsAreGroups = UniqueKeys.areUnique(aggregate.getInput(), keys);
   }
 
   /**
@@ -40,17 +49,15 @@ final class LimitedGroups {
     if (Double.isFinite(groupsRead)) {
       planner.context().values().hasRival();
     }
-    if (groupsRead >= all.rows()
-        || request.order().stream().anyMatch(key -> key.field() >= keys.cardinality())
-        || !Subtree.allowsChoice(aggregate.getInput())) {
+    List<Request.FieldOrder> order = inputOrder(request.order());
+    if (groupsRead >= all.rows() || order == null || !Subtree.allowsChoice(aggregate.getInput())) {
       return null;
     }
-    double counted = distinctKeys();
+    double counted = rowsAreGroups ? all.rows() : distinctKeys();
     double groups = counted > 0 ? Math.min(all.rows(), counted) : guessedGroups;
     if (groupsRead >= groups) {
       return null;
     }
-    List<Request.FieldOrder> order = inputOrder(request.order());
     Planned input =
         planner.plan(
             aggregate.getInput(),
@@ -69,24 +76,52 @@ final class LimitedGroups {
         !request.order().isEmpty());
   }
 
-  /** Without ORDER BY, aggregates need an order on any one key, and DISTINCT needs none. */
+  /**
+   * Without ORDER BY, aggregates need an order on any one key, and DISTINCT needs none. Returns
+   * null if no order of the input gives the requested one.
+   */
   private List<Request.FieldOrder> inputOrder(List<Request.FieldOrder> requested) {
-    if (requested.isEmpty() && !aggregate.getAggCallList().isEmpty()) {
+    if (requested.isEmpty() && !rowsAreGroups && !aggregate.getAggCallList().isEmpty()) {
       return List.of(new Request.FieldOrder(keys.nth(0), false));
     }
-    return requested.stream()
-        .map(key -> new Request.FieldOrder(keys.nth(key.field()), key.descending()))
-        .toList();
+    List<Request.FieldOrder> order =
+        requested.stream()
+            .map(key -> new Request.FieldOrder(inputField(key.field()), key.descending()))
+            .toList();
+    return order.stream().anyMatch(key -> key.field() < 0)
+        ? null
+        : UniqueKeys.shorten(aggregate.getInput(), order);
+  }
+
+  /** The input field that has a result field's value in all rows of the group, or -1. */
+  private int inputField(int field) {
+    if (field < keys.cardinality()) {
+      return keys.nth(field);
+    }
+    AggregateCall call = aggregate.getAggCallList().get(field - keys.cardinality());
+    return call.getAggregation().getName().equals("ANY_VALUE")
+            && UniqueKeys.determine(aggregate.getInput(), keys, call.getArgList().getFirst())
+        ? call.getArgList().getFirst()
+        : -1;
   }
 
   private PlanNode operator(PlanNode input, List<Request.FieldOrder> order, double groups) {
     AggregateNode hash = AggregatePlanner.aggregateNode(aggregate, keys, input, groups);
-    if (order.stream().map(Request.FieldOrder::field).distinct().count() == keys.cardinality()) {
+    if (rowsAreGroups
+        || ImmutableBitSet.of(order.stream().map(Request.FieldOrder::field).toList())
+            .contains(keys)) {
       return new OrderedAggregateNode(
           input, hash.groupFields(), hash.orders(), hash.calls(), groups);
     }
-    if (hash.calls().isEmpty()) {
-      return new StreamingDistinctNode(input, hash.groupFields(), hash.orders(), groups);
+    int[] fields =
+        IntStream.range(0, aggregate.getRowType().getFieldCount()).map(this::inputField).toArray();
+    if (Arrays.stream(fields).allMatch(field -> field >= 0)) {
+      RelDataType type = aggregate.getInput().getRowType();
+      ValueOrder[] orders =
+          Arrays.stream(fields)
+              .mapToObj(field -> QueryPlanner.valueOrder(type, field))
+              .toArray(ValueOrder[]::new);
+      return new StreamingDistinctNode(input, fields, orders, groups);
     }
     RowOrder sorted = QueryPlanner.rowOrder(aggregate.getInput().getRowType(), order);
     return new SegmentedAggregateNode(

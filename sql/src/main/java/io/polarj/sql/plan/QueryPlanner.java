@@ -4,17 +4,15 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.operator.ConstantFilterNode;
 import io.polarj.sql.operator.FilterNode;
-import io.polarj.sql.operator.LimitNode;
-import io.polarj.sql.operator.Limits;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.ProjectNode;
 import io.polarj.sql.operator.RowOrder;
 import io.polarj.sql.operator.RowReader;
 import io.polarj.sql.operator.ScanNode;
 import io.polarj.sql.operator.SetOperationNode;
-import io.polarj.sql.operator.SortNode;
 import io.polarj.sql.operator.TableAccess;
 import io.polarj.sql.operator.ValueOrder;
 import io.polarj.sql.operator.ValuesNode;
@@ -36,7 +34,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Filter;
@@ -149,7 +146,7 @@ public final class QueryPlanner {
       case Project project -> project(project, request);
       case TableScan scan -> scan(scan, 0, width(scan), request);
       case Join join -> new JoinPlanner(this, join, request).plan();
-      case Sort sort -> sort(sort, request);
+      case Sort sort -> new SortPlanner(this).plan(sort, request);
       case WindowRel window -> WindowPlanner.plan(this, window, request);
       case LateralJoin join -> new DependentTables(this).lateral(join, request);
       case SharedRows rows -> new DependentTables(this).shared(rows, request);
@@ -268,11 +265,13 @@ public final class QueryPlanner {
     if (handle) {
       from[projects.size()] = width(project.getInput());
     }
+    List<Request.FieldOrder> order =
+        request.order().stream().filter(key -> !isConstant(project, key.field())).toList();
     Request below =
         new Request(
             new RequiredFields(evaluated.build(), passed.build()),
             List.of(),
-            orderBelow(projects, request.order()),
+            orderBelow(projects, order),
             kept.isEmpty() ? request.rowsRead() : Double.POSITIVE_INFINITY);
     Planned input = plan(project.getInput(), below);
     for (int i = 0; i < projects.size(); i++) {
@@ -287,9 +286,16 @@ public final class QueryPlanner {
         identity(from, width(project.getInput()) + (handle ? 1 : 0))
             ? input.node()
             : new ProjectNode(input.node(), from, expressions);
-    boolean ordered = input.ordered() && below.order().size() == request.order().size();
+    boolean onlyConstantKeys = order.isEmpty() && !request.order().isEmpty();
+    boolean ordered = onlyConstantKeys || (input.ordered() && below.order().size() == order.size());
     Planned planned = new Planned(node, input.rows(), input.cost(), ordered);
     return filtered(planned, kept);
+  }
+
+  /** Whether all rows have the same value in the field, so that it orders nothing. */
+  private boolean isConstant(Project project, int field) {
+    RexNode item = project.getProjects().get(field);
+    return readsNoRow(item) && (Volatility.of(item).isFixed() || Subtree.hasNoEffects(project));
   }
 
   private static boolean identity(int[] from, int inputWidth) {
@@ -380,42 +386,6 @@ public final class QueryPlanner {
     };
   }
 
-  private Planned sort(Sort sort, Request request) {
-    boolean limited = sort.fetch != null || sort.offset != null;
-    List<RexNode> kept = request.conditions();
-    List<RelFieldCollation> collations = sort.getCollation().getFieldCollations();
-    List<Request.FieldOrder> order =
-        collations.isEmpty() && !limited
-            ? request.order()
-            : collations.stream()
-                .map(c -> new Request.FieldOrder(c.getFieldIndex(), c.direction.isDescending()))
-                .toList();
-    ImmutableBitSet keys =
-        ImmutableBitSet.of(collations.stream().map(c -> c.getFieldIndex()).toList());
-    double rowsRead = limited ? limit(sort) : Double.POSITIVE_INFINITY;
-    Planned input =
-        plan(
-            sort.getInput(),
-            new Request(request.needs().plus(keys).plus(fields(kept)), List.of(), order, rowsRead));
-    Limits limits = new Limits(constant(sort.fetch), constant(sort.offset));
-    double rows = Math.min(input.rows(), rowsRead);
-    boolean asAsked = begins(order, request.order());
-    Planned planned;
-    if (!collations.isEmpty() && !input.ordered()) {
-      double cost = sortCost(input.rows(), input.rows());
-      planned =
-          new Planned(
-              new SortNode(input.node(), rowOrder(sort.getInput().getRowType(), order), limits),
-              rows,
-              input.cost() + cost,
-              asAsked);
-    } else {
-      PlanNode node = limited ? new LimitNode(input.node(), limits, rows) : input.node();
-      planned = new Planned(node, rows, input.cost(), input.ordered() && asAsked);
-    }
-    return filtered(planned, kept);
-  }
-
   /** The cost of a sort that keeps only its first {@code kept} rows. */
   static double sortCost(double rows, double kept) {
     return SORT_COST * rows * (1 + Math.log(Math.max(2, kept)));
@@ -424,26 +394,6 @@ public final class QueryPlanner {
   /** Whether rows sorted in the first order are also sorted in the second. */
   static boolean begins(List<Request.FieldOrder> order, List<Request.FieldOrder> asked) {
     return order.size() >= asked.size() && order.subList(0, asked.size()).equals(asked);
-  }
-
-  /** The number of input rows that will be read, if it is known at planning time. */
-  private double limit(Sort sort) {
-    double fetch = peek(sort.fetch, Double.POSITIVE_INFINITY);
-    return fetch + peek(sort.offset, 0);
-  }
-
-  private double peek(RexNode node, double absent) {
-    if (node == null) {
-      return absent;
-    }
-    if (!(node instanceof RexLiteral) && !context.parametersKnown()) {
-      return 100;
-    }
-    return context.values().limit(node, compilation.compile(node));
-  }
-
-  private Expr constant(RexNode node) {
-    return node == null ? null : compilation.compile(node);
   }
 
   static RowOrder rowOrder(RelDataType type, List<Request.FieldOrder> order) {

@@ -1,6 +1,8 @@
 package io.polarj.sql.plan;
 
+import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.rel.LateralJoin;
+import io.polarj.sql.rel.StoredCalls;
 import io.polarj.sql.validate.PolarTable;
 import java.util.List;
 import java.util.Set;
@@ -53,6 +55,11 @@ final class Subtree {
   /** Whether the tree may be planned several times, and run once instead of for each outer row. */
   static boolean allowsMaterialization(RelNode rel) {
     return all(rel, MAX_LEVELS_WITH_CHOICE, references -> !references.callsStoredFunction());
+  }
+
+  /** Whether it makes no difference when, and for which rows, the tree's expressions run. */
+  static boolean hasNoEffects(RelNode rel) {
+    return Volatility.of(rel) != Volatility.VOLATILE && !StoredCalls.in(rel);
   }
 
   private static boolean isRepeatable(References references) {

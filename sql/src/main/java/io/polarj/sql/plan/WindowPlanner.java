@@ -1,5 +1,6 @@
 package io.polarj.sql.plan;
 
+import io.polarj.sql.ast.WindowFrame;
 import io.polarj.sql.expr.aggregate.Aggregates;
 import io.polarj.sql.operator.Limits;
 import io.polarj.sql.operator.PlanNode;
@@ -49,8 +50,13 @@ final class WindowPlanner {
             .plus(planner.fields(above))
             .slice(0, type.getFieldCount())
             .plus(fieldsRead(window, sort));
-    Planned input =
-        planner.plan(window.getInput(), new Request(needs, below, sort, Double.POSITIVE_INFINITY));
+    boolean ordered = QueryPlanner.begins(sort, request.order());
+    boolean streams =
+        !partition.isEmpty()
+            || window.calls().stream().noneMatch(call -> readsWholePartition(call, window));
+    double rowsRead =
+        ordered && streams && above.isEmpty() ? request.rowsRead() : Double.POSITIVE_INFINITY;
+    Planned input = planner.plan(window.getInput(), new Request(needs, below, sort, rowsRead));
     PlanNode sorted =
         sort.isEmpty() || input.ordered()
             ? input.node()
@@ -62,12 +68,17 @@ final class WindowPlanner {
             QueryPlanner.rowOrder(type, order),
             window.calls().stream().map(call -> call(call, window)).toList());
     return planner.filtered(
-        new Planned(
-            node,
-            input.rows(),
-            input.cost() + 2 * input.rows(),
-            QueryPlanner.begins(sort, request.order())),
-        above);
+        new Planned(node, input.rows(), input.cost() + 2 * input.rows(), ordered), above);
+  }
+
+  private static boolean readsWholePartition(WindowRel.Call call, WindowRel window) {
+    return switch (call.function().getAggregation().getName()) {
+      case "ROW_NUMBER", "RANK", "DENSE_RANK", "LAG", "LEAD" -> false;
+      case "PERCENT_RANK", "CUME_DIST", "NTILE" -> true;
+      default ->
+          call.frame().end() == WindowFrame.Bound.UNBOUNDED_FOLLOWING
+              || (!call.frame().rows() && window.order().isEmpty());
+    };
   }
 
   private static List<Request.FieldOrder> order(List<RelFieldCollation> keys) {

@@ -96,14 +96,25 @@ final class JoinGenerator {
     for (int i = random.nextInt(3); i > 0; i--) {
       where.add(random.nextBoolean() ? filter(aliases) : subQuery(aliases, 1));
     }
+    if (random.nextInt(6) == 0) {
+      where.add(number(List.of(aliases.getLast())) + " IS NULL");
+    }
     String first = number(aliases);
     String second = number(aliases);
     String select =
-        switch (random.nextInt(6)) {
+        switch (random.nextInt(9)) {
           case 0 -> "DISTINCT %s, %s %%s".formatted(first, second);
           case 1 -> "%s, %s, COUNT(*) %%s GROUP BY 1, 2".formatted(first, second);
           case 2 -> "%s, COUNT(%s) %%s GROUP BY 1".formatted(first, second);
           case 3 -> "%s, %s %%s".formatted(first, subQuery(aliases, 1));
+          case 4 ->
+              "%1$s.k, %1$s.id, COUNT(%2$s) %%s GROUP BY %1$s.id"
+                  .formatted(aliases.getFirst(), second);
+          case 5 -> "%s, %s %%s".formatted(pick("7", "(SELECT 1)"), first);
+          case 6 ->
+              "%1$s, %2$s OVER (%3$s BY %1$s) %%s"
+                  .formatted(
+                      first, pick("RANK()", "SUM(" + second + ")"), pick("ORDER", "PARTITION"));
           default -> "%s, %s, %s.id %%s".formatted(first, second, aliases.getLast());
         };
     int orderColumns = random.nextInt(3);

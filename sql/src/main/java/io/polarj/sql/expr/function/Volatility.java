@@ -32,6 +32,11 @@ public enum Volatility {
   /** Each call can have another value or an effect, like RAND() and SLEEP(). */
   VOLATILE;
 
+  /** Whether the value is the same wherever and whenever a statement evaluates it. */
+  public boolean isFixed() {
+    return this == IMMUTABLE || this == STABLE;
+  }
+
   /** The class of the call itself, whatever its operands are. */
   public static Volatility ofCall(RexCall call) {
     return switch (call.getOperator()) {
