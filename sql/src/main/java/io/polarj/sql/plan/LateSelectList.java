@@ -1,11 +1,13 @@
 package io.polarj.sql.plan;
 
+import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
@@ -14,6 +16,7 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
+import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
@@ -25,17 +28,32 @@ final class LateSelectList {
 
   /** Returns null unless that can save work, and has no other effect. */
   static Project ifCheaper(Sort sort) {
+    if (!(withoutRedundantDistinct(sort.getInput()) instanceof Project list)) {
+      return null;
+    }
     List<Integer> keys = sort.getCollation().getKeys();
     boolean discardsRows = sort.offset != null || (sort.fetch != null && !keys.isEmpty());
+    boolean defersCalls = discardsRows && (keys.isEmpty() || !computesFromLargeValues(list));
     // A subquery is worth deferring even for a LIMIT further up, of which this sort knows nothing.
     Predicate<RexNode> costly =
-        item ->
-            discardsRows ? item instanceof RexCall : References.of(item, Set.of()).hasSubQuery();
-    return withoutRedundantDistinct(sort.getInput()) instanceof Project list
-            && canDefer(list, keys, costly)
-            && Subtree.hasNoEffects(list)
-        ? above(sort, list)
-        : null;
+        item -> defersCalls ? item instanceof RexCall : References.of(item, Set.of()).hasSubQuery();
+    return canDefer(list, keys, costly) && Subtree.hasNoEffects(list) ? above(sort, list) : null;
+  }
+
+  /** Sorting such values could take far more space than sorting the results. */
+  private static boolean computesFromLargeValues(Project list) {
+    List<RexNode> calls = list.getProjects().stream().filter(RexCall.class::isInstance).toList();
+    return RelOptUtil.InputFinder.bits(calls, null).asList().stream()
+            .map(list.getInput().getRowType().getFieldList()::get)
+            .anyMatch(LateSelectList::isLarge)
+        || (list.getInput() instanceof Project inner && computesFromLargeValues(inner));
+  }
+
+  private static boolean isLarge(RelDataTypeField field) {
+    return switch (MySqlTypes.columnType(field.getType()).kind()) {
+      case TEXT, MEDIUMTEXT, LONGTEXT, BLOB, MEDIUMBLOB, LONGBLOB, JSON -> true;
+      default -> false;
+    };
   }
 
   private static RelNode withoutRedundantDistinct(RelNode rel) {

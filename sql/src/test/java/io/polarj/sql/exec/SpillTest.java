@@ -255,7 +255,7 @@ class SpillTest {
             client.run(
                 "INSERT INTO copy SELECT 0, 0, '' UNION ALL ("
                     + LARGE
-                    + " ORDER BY a.id + b.id LIMIT 99999)"))
+                    + " ORDER BY a.id + b.id, s LIMIT 99999)"))
         .isInstanceOfSatisfying(
             SQLException.class, e -> assertThat(e.getErrorCode()).isEqualTo(1878))
         .hasMessageContaining("raise spill.limit");
@@ -279,7 +279,7 @@ class SpillTest {
               client.rows(
                   "SELECT SLEEP(600) FROM ("
                       + LARGE
-                      + " WHERE a.id < 3 ORDER BY x LIMIT 99999) x"));
+                      + " WHERE a.id < 3 ORDER BY x, s LIMIT 99999) x"));
       while (space.openFiles() == 0 && !query.isDone()) {
         other.run("DO 0");
       }
