@@ -55,6 +55,7 @@ class HistoriesReplicateTest {
       follow(end, middle);
       long comparedRows = 0;
       long lsmIndexes = 0;
+      int stops = 0;
       for (long seed = FIRST_SEED; seed < FIRST_SEED + HISTORIES; seed++) {
         if (seed == FIRST_SEED + HISTORIES / 2) {
           server.using(IndexStructure.LSM);
@@ -78,7 +79,17 @@ class HistoriesReplicateTest {
                 + "\n"
                 + history.steps().stream().map(Step::toString).collect(Collectors.joining("\n"));
         List<String> expected = contents(first);
-        catchUp(middle, first, name);
+        if (!catchUp(middle, first, name)) {
+          assertThat(++stops).as("stops").isLessThanOrEqualTo(1 + HISTORIES / 50);
+          rows(middle, "STOP REPLICA");
+          rows(
+              middle,
+              "SET GLOBAL gtid_purged = '"
+                  + rows(first, "SELECT @@gtid_executed").getFirst()
+                  + "'");
+          rows(middle, "START REPLICA");
+          continue;
+        }
         assertThat(contents(middle)).as("PolarJ after " + name).isEqualTo(expected);
         catchUp(end, middle, name);
         assertThat(contents(end)).as("the second MySQL after " + name).isEqualTo(expected);
@@ -99,7 +110,8 @@ class HistoriesReplicateTest {
     rows(replica, "START REPLICA");
   }
 
-  private static void catchUp(Connection replica, Connection source, String history)
+  /** Returns false if PolarJ has stopped at DDL whose values it cannot be sure to repeat. */
+  private static boolean catchUp(Connection replica, Connection source, String history)
       throws SQLException {
     GtidSet wanted = GtidSet.parse(rows(source, "SELECT @@gtid_executed").getFirst());
     while (true) {
@@ -107,7 +119,10 @@ class HistoriesReplicateTest {
           ResultSet status = statement.executeQuery("SHOW REPLICA STATUS")) {
         assertThat(status.next()).isTrue();
         if (GtidSet.parse(status.getString("Executed_Gtid_Set")).containsAll(wanted)) {
-          return;
+          return true;
+        }
+        if (status.getString("Last_SQL_Error").contains("could get other values")) {
+          return false;
         }
         assertThat(status.getString("Last_IO_Error") + status.getString("Last_SQL_Error"))
             .as("%s after %s", replica.getMetaData().getURL(), history)

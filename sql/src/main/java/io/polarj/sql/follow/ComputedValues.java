@@ -181,15 +181,13 @@ final class ComputedValues {
         && !MySqlTypes.isTemporal(from)) {
       doubtMode(column, SqlMode.ALLOW_INVALID_DATES, row -> row[source] != null);
     }
-    if (modes.mariadb()) {
-      MariadbConversions.disputed(from, to)
-          .ifPresent(disputed ->
-              doubt(
-                  column,
-                  "MariaDB has its own rules for converting %s to %s"
-                      .formatted(TypeText.name(from), TypeText.name(to)),
-                  row -> row[source] != null && disputed.test(row[source])));
-    }
+    DisputedConversions.of(from, to, modes.mariadb())
+        .ifPresent(disputed ->
+            doubt(
+                column,
+                "the source has its own rules for converting %s to %s"
+                    .formatted(TypeText.name(from), TypeText.name(to)),
+                row -> row[source] != null && disputed.test(row[source])));
   }
 
   private void examineLocalTimes(ColumnDef column, int input) {
