@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** MySQL 8.4, its client programs and Debezium consume the binary log of a cluster. */
+/** MySQL 8.4, its client programs, Debezium and ZongJi consume the binary log of a cluster. */
 @Tag("system")
 class ChangeCaptureTest {
   @TempDir static Path root;
@@ -114,6 +114,29 @@ class ChangeCaptureTest {
     assertThat(rowsAndMetadata(cluster.proxyPort()))
         .hasSizeGreaterThan(600)
         .isEqualTo(rowsAndMetadata(replica.mysql().port()));
+  }
+
+  @Test
+  void zongjiReadsTheSameRowsAsFromMysql() throws Exception {
+    assertThat(rowsOfZongji(cluster.proxyPort()))
+        .hasSize(40)
+        .contains("writerows renamed {\"new_name\":2}")
+        .isEqualTo(rowsOfZongji(replica.mysql().port()));
+  }
+
+  /** NODE_PATH names the directory with the packages of {@code .ci/zongji}. */
+  private static List<String> rowsOfZongji(int port) throws Exception {
+    runScript(port, script("column-types.sql"));
+    Program.run(
+        client(
+            "mysql",
+            port,
+            "types",
+            "-e",
+            "CREATE TABLE last (a INT); CREATE TABLE renamed (old_name INT); INSERT INTO renamed VALUES (1)"));
+    return Program.run("node", script("print-rows.js").toString(), String.valueOf(port))
+        .lines()
+        .toList();
   }
 
   @Test

@@ -60,10 +60,10 @@ final class BinlogDump {
     request =
         byGtid
             ? new DumpRequest(
-                text(in.readBytes(in.readInt())),
+                fileName(in.readBytes(in.readInt())),
                 in.readLong(),
                 GtidSet.decode(in.readBytes(in.readInt())))
-            : new DumpRequest(text(in.readRest()), offset, null);
+            : new DumpRequest(fileName(in.readRest()), offset, null);
   }
 
   /** COM_REGISTER_SLAVE: lists the client in SHOW REPLICAS. */
@@ -76,6 +76,11 @@ final class BinlogDump {
     in.readBytes(in.readByte()); // password
     String uuid = setting(session, "replica_uuid", "slave_uuid").orElse("");
     session.binlog().register(new SessionBinlog.Replica(serverId, host, in.readShort(), uuid));
+  }
+
+  /** Some clients end the name with a zero byte. */
+  private static String fileName(byte[] bytes) {
+    return text(bytes).split("\0", 2)[0];
   }
 
   private static String text(byte[] bytes) {

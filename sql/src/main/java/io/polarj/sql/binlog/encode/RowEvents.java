@@ -56,7 +56,8 @@ public final class RowEvents {
 
   /** An event without rows. Its extra data is empty apart from its length. */
   private static BinlogEvent header(int type, TableDef table, int columns) {
-    EventBody out = new EventBody().littleEndian(table.id(), TableMapEvent.TABLE_ID_BYTES);
+    EventBody out =
+        new EventBody().littleEndian(TableMapEvent.tableId(table), TableMapEvent.TABLE_ID_BYTES);
     out.littleEndian(END_OF_STATEMENT | NO_FOREIGN_KEY_CHECKS, 2)
         .littleEndian(2, 2)
         .packed(columns);

@@ -47,7 +47,7 @@ final class TableMapEvent {
   }
 
   BinlogEvent build() {
-    out.littleEndian(table.id(), TABLE_ID_BYTES).littleEndian(EXACT_BIT_LENGTHS, 2);
+    out.littleEndian(tableId(table), TABLE_ID_BYTES).littleEndian(EXACT_BIT_LENGTHS, 2);
     out.shortText(table.schema()).u8(0).shortText(table.name()).u8(0).packed(columns.size());
     EventBody metadata = new EventBody();
     for (ColumnFormat format : formats) {
@@ -153,5 +153,10 @@ final class TableMapEvent {
     TextCodec codec = TextCodec.of(column.type().collation());
     field.packed(column.type().members().size());
     column.type().members().forEach(member -> field.counted(codec.encode(member)));
+  }
+
+  /** Changes with the definition, because consumers cache a table's columns under this number. */
+  static long tableId(TableDef table) {
+    return table.id() + (table.version() << Integer.SIZE);
   }
 }
