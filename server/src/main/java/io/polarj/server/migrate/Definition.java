@@ -1,5 +1,7 @@
 package io.polarj.server.migrate;
 
+import io.polarj.sql.lex.EncryptionOption;
+import io.polarj.sql.lex.LexerOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -98,10 +100,15 @@ record Definition(Kind kind, String database, String name, String sql, List<Stri
   /** The statement for PolarJ. An event stays disabled there until the migration is finished. */
   String localSql() {
     return switch (kind) {
+      case DATABASE, TABLE -> EncryptionOption.turnOff(sql, LexerOptions.DEFAULT);
       case TRIGGER -> TRIGGER_ORDER.matcher(sql).replaceFirst("$1");
       case EVENT -> EVENT_ENABLED.matcher(sql).replaceFirst("$1 DISABLE ON SLAVE");
       default -> sql;
     };
+  }
+
+  boolean losesEncryption() {
+    return (kind == Kind.DATABASE || kind == Kind.TABLE) && !localSql().equals(sql);
   }
 
   /** This definition without what DML changes. */

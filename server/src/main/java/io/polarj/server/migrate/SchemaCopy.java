@@ -34,6 +34,10 @@ final class SchemaCopy {
           refused.keySet().stream().filter(each -> each.kind() == Definition.Kind.VIEW).toList();
     }
     refused.forEach((definition, reason) -> findings.problem(definition + ": " + reason));
+    created.stream()
+        .filter(Definition::losesEncryption)
+        .forEach(each ->
+            findings.warning(each + ": ENCRYPTION is removed; encrypt PolarJ's disks instead"));
     return created;
   }
 

@@ -102,6 +102,19 @@ class MigrateTest {
   }
 
   @Test
+  void encryptionIsRemovedWithAWarning() {
+    run(source, "CREATE DATABASE vault DEFAULT ENCRYPTION = 'Y'");
+    assertThat(migrate(port, from(source, "vault", "--no-accounts")).done())
+        .contains("ENCRYPTION is removed");
+    run(
+        source,
+        "ALTER DATABASE vault ENCRYPTION 'y'",
+        "CREATE TABLE vault.t (a INT PRIMARY KEY) ENCRYPTION = 'N'",
+        "INSERT INTO vault.t VALUES (1), (2)");
+    assertThat(migrate(port, "verify").done()).contains("equal: 2 rows");
+  }
+
+  @Test
   void movesFromMariadb() throws Exception {
     Path certificates = Path.of(value(source, "SELECT @@datadir"));
     try (PrivateMariadb mariadb = new PrivateMariadb(directory.resolve("mariadb"), certificates);

@@ -10,6 +10,7 @@ import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.follow.event.QueryEvent;
+import io.polarj.sql.lex.EncryptionOption;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.RowCollector;
@@ -22,9 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs the source's DDL and account statements. Used by the applier's thread only. */
 final class DdlApplier {
+  private static final Logger LOG = LoggerFactory.getLogger(DdlApplier.class);
   private static final String REMEDY =
       "; copy the data again, or make the same change by hand and skip the transaction";
 
@@ -127,7 +131,7 @@ final class DdlApplier {
     session.variables().set(Variables.TIME_ZONE, zone.local());
     LoggedStatement statement =
         ofTable && source.mariadb() ? MariadbTables.translate(logged, old) : logged;
-    String sql = text(event, statement);
+    String sql = withoutEncryption(text(event, statement), statement);
     Statement parsed =
         ofTable ? MySqlParser.parse(sql, ParserOptions.of(session)).statement() : null;
     DefinitionChecks checks = new DefinitionChecks(statement, old);
@@ -142,6 +146,17 @@ final class DdlApplier {
           .check(engine.engine(), statement.has("ORDER"), event.timeZone() != null);
     }
     execute(sql);
+  }
+
+  private String withoutEncryption(String sql, LoggedStatement statement) {
+    if (!Set.of("TABLE", "DATABASE", "SCHEMA").contains(statement.object())) {
+      return sql;
+    }
+    String plain = EncryptionOption.turnOff(sql, ParserOptions.of(session).lexer());
+    if (!plain.equals(sql)) {
+      LOG.warn("PolarJ does not encrypt data; applying the source's DDL as: {}", plain);
+    }
+    return plain;
   }
 
   /** Without a zone in the log, only stored columns matter, which PolarJ may compute again. */
