@@ -17,11 +17,12 @@ SqlNode SqlInsert() :
 {
     (
         <INSERT> { s = span(); }
-        [ <LOW_PRIORITY> | <DELAYED> | <HIGH_PRIORITY> ]
+        // pt-online-schema-change copies with LOW_PRIORITY, and would stop at a warning.
+        [ <LOW_PRIORITY> | <DELAYED> { option(SqlOption.DELAYED, token); } | <HIGH_PRIORITY> { option(SqlOption.PRIORITY, token); } ]
         [ <IGNORE> { mode = Statement.InsertMode.IGNORE; } ]
     |
         <REPLACE> { s = span(); mode = Statement.InsertMode.REPLACE; }
-        [ <LOW_PRIORITY> | <DELAYED> ]
+        [ <LOW_PRIORITY> { option(SqlOption.PRIORITY, token); } | <DELAYED> { option(SqlOption.DELAYED, token); } ]
     )
     [ <INTO> ]
     table = CompoundTableIdentifier()
@@ -146,7 +147,7 @@ SqlNode SqlUpdate() :
 }
 {
     <UPDATE> { s = span(); }
-    [ <LOW_PRIORITY> ]
+    [ <LOW_PRIORITY> { option(SqlOption.PRIORITY, token); } ]
     [ <IGNORE> { ignore = true; } ]
     table = FromClause()
     <SET> Assignments(targets, values)
@@ -168,8 +169,8 @@ SqlNode SqlDelete() :
 }
 {
     <DELETE> { s = span(); }
-    [ <LOW_PRIORITY> ]
-    [ <QUICK> ]
+    [ <LOW_PRIORITY> { option(SqlOption.PRIORITY, token); } ]
+    [ <QUICK> { option(SqlOption.DELETE_QUICK, token); } ]
     [ <IGNORE> { ignore = true; } ]
     (
         LOOKAHEAD(<FROM> DeleteTargets() <USING>)

@@ -53,7 +53,7 @@ Statement CreateStatement() :
 {
     <CREATE>
     (
-        ( <DATABASE> | <SCHEMA> ) ifNotExists = IfNotExists() name = Name() ( TableOption(options) )*
+        ( <DATABASE> | <SCHEMA> ) ifNotExists = IfNotExists() name = Name() ( TableOption(options, true) )*
         { return new Statement.CreateDatabase(name, ifNotExists, options); }
     |
         [ <TEMPORARY> { temporary = true; } ] <TABLE> created = CreateTable(temporary) { return created; }
@@ -80,7 +80,7 @@ Statement CreateTable(boolean temporary) :
         <LPAREN> <LIKE> like = TableName() <RPAREN> { return new Statement.CreateTableLike(table, like, ifNotExists, temporary); }
     |
         [ LOOKAHEAD({ getToken(1).kind == LPAREN && getToken(2).kind != SELECT && getToken(2).kind != WITH && getToken(2).kind != LPAREN }) TableElements(elements) ]
-        ( LOOKAHEAD(1) [ <COMMA> ] TableOption(options) )*
+        ( LOOKAHEAD(1) [ <COMMA> ] TableOption(options, false) )*
         [ LOOKAHEAD({ getToken(1).kind != EOF }) rows = RowsOfQuery() ]
         { return Statement.CreateTable.of(table, ifNotExists, temporary, elements, options, rows); }
     )
@@ -100,32 +100,37 @@ Statement.Rows RowsOfQuery() :
 }
 
 /** ENGINE=InnoDB, DEFAULT CHARSET=utf8mb4 and so on. */
-void TableOption(Map<String, String> options) :
+void TableOption(Map<String, String> options, boolean ofDatabase) :
 {
+    final Token first = getToken(1);
     final String name;
     final String value;
 }
 {
     [ <DEFAULT_> ]
     (
-        CharacterSetWords() [ <EQ> ] value = Word() { Collations.ofCharset(value); options.put("CHARSET", value); }
+        CharacterSetWords() [ <EQ> ] value = Word() { Collations.ofCharset(value); name = "CHARSET"; }
     |
-        <COLLATE> [ <EQ> ] value = Word() { Collations.byName(value); options.put("COLLATE", value); }
+        <COLLATE> [ <EQ> ] value = Word() { Collations.byName(value); name = "COLLATE"; }
     |
         ( <TABLE_OPTION> | <AUTO_INCREMENT> | <COMMENT> | <KEY_BLOCK_SIZE> ) { name = token.image.toUpperCase(Locale.ROOT); }
         [ <EQ> ] ( <UNSIGNED_INTEGER_LITERAL> { value = token.image; } | value = Word() )
-        { options.put(name, name.equals("ENGINE") && value.equalsIgnoreCase("InnoDB") ? "InnoDB" : value); }
     )
+    {
+        options.put(name, name.equals("ENGINE") && value.equalsIgnoreCase("InnoDB") ? "InnoDB" : value);
+        option(ofDatabase ? SqlOption.valueOf(name).ofDatabase() : SqlOption.valueOf(name), first);
+    }
 }
 
 AlterMethod MethodClause(AlterMethod method) :
 {
+    final Token first = getToken(1);
     final String name;
 }
 {
-    <ALGORITHM> [ <EQ> ] name = Word() { return method.withAlgorithm(name); }
+    <ALGORITHM> [ <EQ> ] name = Word() { clause(Outline.Kind.METHOD, first); return method.withAlgorithm(name); }
 |
-    <LOCK> [ <EQ> ] name = Word() { return method.withLock(name); }
+    <LOCK> [ <EQ> ] name = Word() { clause(Outline.Kind.METHOD, first); return method.withLock(name); }
 }
 
 AlterMethod MethodClauses() :
@@ -156,6 +161,7 @@ void TableElement(List<AlterAction> elements) :
 /** An index or a constraint of a table. */
 void TableKey(List<AlterAction> elements) :
 {
+    final Token first = getToken(1);
     String name = null;
     String index = null;
     final List<Statement.IndexPart> columns;
@@ -173,10 +179,10 @@ void TableKey(List<AlterAction> elements) :
     |
         <UNIQUE> [ <INDEX> | <KEY> ] Index(elements, name, false, true, IndexKind.BTREE)
     |
-        <FOREIGN> <KEY> [ LOOKAHEAD({ lexed(1).isName() }) index = Name() ] columns = IndexParts() references = References()
+        <FOREIGN> <KEY> [ LOOKAHEAD({ lexed(1).isName() }) index = Name() ] columns = KeyParts(true) references = References()
         { elements.addAll(references.actions(name, index, columns)); }
     |
-        Check(elements, name)
+        Check(elements, name) { clause(Outline.Kind.CHECK, first); }
     )
 }
 
@@ -197,7 +203,7 @@ void Index(List<AlterAction> elements, String constraint, boolean primary, boole
     final List<Statement.IndexPart> parts;
 }
 {
-    [ LOOKAHEAD({ lexed(1).isName() }) name = Name() ] [ options = IndexType(options) ] parts = IndexParts() options = MoreIndexOptions(options)
+    [ LOOKAHEAD({ lexed(1).isName() }) name = Name() ] [ options = IndexType(options) ] parts = KeyParts(!kind.isSearch()) options = MoreIndexOptions(options)
     { elements.add(new AlterAction.AddIndex(new Statement.IndexSpec(primary ? "PRIMARY" : name, primary, unique, parts, options))); }
 }
 
@@ -211,10 +217,11 @@ IndexKind SearchIndexKind() :
 /** As in InnoDB, USING HASH also creates a B+tree. */
 IndexOptions IndexType(IndexOptions options) :
 {
+    final Token first = getToken(1);
 }
 {
     ( <USING> | <TYPE> ) { require(options.kind() == IndexKind.BTREE); }
-    ( <BTREE> { return options.withUsingBtree(); } | <HASH> { return options; } )
+    ( <BTREE> { return options.withUsingBtree(); } | <HASH> { option(SqlOption.USING_HASH, first); return options; } )
 }
 
 boolean Visibility() :
@@ -226,6 +233,7 @@ boolean Visibility() :
 
 IndexOptions MoreIndexOptions(IndexOptions options) :
 {
+    Token first;
     boolean visible;
     String parser;
 }
@@ -233,9 +241,9 @@ IndexOptions MoreIndexOptions(IndexOptions options) :
     (
         options = IndexType(options)
     |
-        <COMMENT> <MYSQL_STRING> { options = options.withComment(token.image); }
+        first = <COMMENT> <MYSQL_STRING> { clause(Outline.Kind.COMMENT, first); options = options.withComment(token.image); }
     |
-        <KEY_BLOCK_SIZE> [ <EQ> ] Size()
+        first = <KEY_BLOCK_SIZE> [ <EQ> ] Size() { option(SqlOption.KEY_BLOCK_SIZE, first); }
     |
         <WITH> { require(options.kind() == IndexKind.FULLTEXT && lexed(1).is("PARSER")); getNextToken(); }
         parser = Name() { options = Statement.IndexSpec.withParser(options, parser); }
@@ -245,12 +253,19 @@ IndexOptions MoreIndexOptions(IndexOptions options) :
     { return options; }
 }
 
-List<Statement.IndexPart> IndexParts() :
+List<Statement.IndexPart> KeyParts(boolean ordered) :
 {
+    final Token first = getToken(1);
     final List<Statement.IndexPart> parts = new ArrayList<Statement.IndexPart>();
 }
 {
-    <LPAREN> IndexPart(parts) ( <COMMA> IndexPart(parts) )* <RPAREN> { return parts; }
+    <LPAREN> IndexPart(parts) ( <COMMA> IndexPart(parts) )* <RPAREN>
+    {
+        if (!ordered) {
+            clause(Outline.Kind.UNORDERED_KEY, first);
+        }
+        return parts;
+    }
 }
 
 void IndexPart(List<Statement.IndexPart> parts) :
@@ -261,9 +276,24 @@ void IndexPart(List<Statement.IndexPart> parts) :
     boolean descending = false;
 }
 {
-    ( column = ParenthesizedText() { functional = true; } | column = Name() [ <LPAREN> length = Size() <RPAREN> ] )
+    ( column = ParenthesizedText() { functional = true; } | column = Name() [ length = PrefixLength() ] )
     [ <ASC> | <DESC> { descending = true; } ]
     { parts.add(new Statement.IndexPart(column, length, descending, functional)); }
+}
+
+int PrefixLength() :
+{
+    final Token first;
+    final int length;
+}
+{
+    first = <LPAREN> length = Size() <RPAREN>
+    {
+        if (length == 0) {
+            option(SqlOption.EMPTY_PREFIX, first);
+        }
+        return length;
+    }
 }
 
 Statement CreateIndex(boolean unique, IndexKind kind) :
@@ -275,49 +305,51 @@ Statement CreateIndex(boolean unique, IndexKind kind) :
     final AlterMethod method;
 }
 {
-    name = Name() [ options = IndexType(options) ] <ON> table = TableName() parts = IndexParts()
+    name = Name() [ options = IndexType(options) ] <ON> table = TableName() parts = KeyParts(!kind.isSearch())
     options = MoreIndexOptions(options) method = MethodClauses()
     { return new Statement.CreateIndex(table, new Statement.IndexSpec(name, false, unique, parts, options), method); }
 }
 
 ForeignKeyBuilder References() :
 {
+    final Token first = getToken(1);
     final TableName table;
     final ForeignKeyBuilder key;
     final List<Statement.IndexPart> columns;
 }
 {
     <REFERENCES> table = TableName() { key = new ForeignKeyBuilder(table); }
-    [ columns = IndexParts() { key.parentColumns(columns); } ]
+    [ columns = KeyParts(false) { key.parentColumns(columns); } ]
     ( LOOKAHEAD(1) ReferenceOption(key) )*
-    { return key; }
+    { clause(Outline.Kind.REFERENCES, first); return key; }
 }
 
 void ReferenceOption(ForeignKeyBuilder key) :
 {
+    final Token first = getToken(1);
     final ForeignKey.Action action;
 }
 {
     <ON>
     (
-        <DELETE> action = ReferentialAction() { key.onDelete(action); }
+        <DELETE> action = ReferentialAction() { key.onDelete(action); clause(Outline.Kind.ON_DELETE_ACTION, first); }
     |
-        <UPDATE> action = ReferentialAction() { key.onUpdate(action); }
+        <UPDATE> action = ReferentialAction() { key.onUpdate(action); clause(Outline.Kind.ON_UPDATE_ACTION, first); }
     )
 |
-    // InnoDB always applies MATCH SIMPLE.
-    <MATCH> Word()
+    <MATCH> Word() { option(SqlOption.MATCH, first); }
 }
 
 ForeignKey.Action ReferentialAction() :
 {
+    final Token first = getToken(1);
 }
 {
     <CASCADE> { return ForeignKey.Action.CASCADE; }
 |
     <RESTRICT> { return ForeignKey.Action.RESTRICT; }
 |
-    <SET> ( <NULL> { return ForeignKey.Action.SET_NULL; } | <DEFAULT_> { return ForeignKey.Action.SET_DEFAULT; } )
+    <SET> ( <NULL> { return ForeignKey.Action.SET_NULL; } | <DEFAULT_> { option(SqlOption.SET_DEFAULT_ACTION, first); return ForeignKey.Action.SET_DEFAULT; } )
 |
     <NO> <ACTION> { return ForeignKey.Action.NO_ACTION; }
 }
@@ -356,7 +388,7 @@ String ParenthesizedText() :
     final Token first;
 }
 {
-    <LPAREN> { first = token; } Expression(ExprContext.ACCEPT_SUB_QUERY) <RPAREN> { return portableFrom(first); }
+    <LPAREN> { first = token; } Expression(ExprContext.ACCEPT_SUB_QUERY) <RPAREN> { clause(Outline.Kind.EXPRESSION, first); return portableFrom(first); }
 }
 
 JAVACODE String portableFrom(Token first)
@@ -375,46 +407,72 @@ JAVACODE String portableFrom(Token first)
 /** Adds the column's inline keys and constraints to {@code elements}. */
 ColumnBuilder Column(List<AlterAction> elements) :
 {
+    final Token first = getToken(1);
     final String name;
     final WrittenType type;
     final ColumnBuilder column;
 }
 {
-    name = Name() type = MySqlDataType() { column = new ColumnBuilder(name, type); }
-    ( <UNSIGNED> { column.unsigned(); } | <ZEROFILL> { column.zerofill(); } | <SIGNED> )*
+    name = Name() type = MySqlDataType() { column = new ColumnBuilder(name, type); clause(Outline.Kind.TYPE, first.next); }
+    (
+        ( <UNSIGNED> { column.unsigned(); } | <ZEROFILL> { column.zerofill(); } | <SIGNED> )
+        { typeAttribute(Outline.Kind.SIGN, column.takesSign(), token); }
+    )*
     ( CharacterSet(column) )*
     ( ColumnAttribute(column, elements) )*
-    { return column; }
+    { outline().add(Outline.Kind.COLUMN, name, spanFrom(first)); return column; }
+}
+
+JAVACODE void typeAttribute(Outline.Kind kind, boolean applies, Token first)
+{
+    if (applies) {
+        clause(kind, first);
+    } else {
+        option(SqlOption.TYPE_ATTRIBUTE, first);
+    }
 }
 
 void CharacterSet(ColumnBuilder column) :
 {
+    final Token first = getToken(1);
     final String charset;
 }
 {
-    CharacterSetWords() charset = Word() { column.charset(charset); }
-|
-    <ASCII> { column.charset("latin1"); }
-|
-    <UNICODE> { column.charset("ucs2"); }
-|
-    <BINARY> { column.binary(); }
+    (
+        CharacterSetWords() charset = Word() { column.charset(charset); }
+    |
+        <ASCII> { column.charset("latin1"); }
+    |
+        <UNICODE> { column.charset("ucs2"); }
+    |
+        <BINARY> { column.binary(); }
+    )
+    { typeAttribute(Outline.Kind.CHARSET, column.takesCollation(), first); }
 }
 
 void ColumnAttribute(ColumnBuilder column, List<AlterAction> elements) :
 {
+    final Token first = getToken(1);
     String text = null;
     final int srid;
+    final int precision;
     final boolean visible;
 }
 {
     <NOT> <NULL> { column.nullable(false); }
 |
-    <NULL> { column.nullable(true); }
+    <NULL> { column.nullable(true); clause(Outline.Kind.NULL, first); }
 |
-    <DEFAULT_> text = DefaultText() { column.defaultValue(text); }
+    <DEFAULT_> text = DefaultText() { column.defaultValue(text); clause(Outline.Kind.DEFAULT, first); }
 |
-    <ON> <UPDATE> CurrentTime() { column.updatedNow(); }
+    <ON> <UPDATE> precision = CurrentTime()
+    {
+        column.updatedNow();
+        clause(Outline.Kind.ON_UPDATE, first);
+        if (precision != column.scale()) {
+            outline().add(SqlOption.ON_UPDATE_PRECISION, String.valueOf(precision), spanFrom(first));
+        }
+    }
 |
     <AUTO_INCREMENT> { column.autoIncrement(); }
 |
@@ -424,35 +482,40 @@ void ColumnAttribute(ColumnBuilder column, List<AlterAction> elements) :
 |
     [ <PRIMARY> ] <KEY> { column.key(true); }
 |
-    <COMMENT> <MYSQL_STRING> { column.comment(token.image); }
+    <COMMENT> <MYSQL_STRING> { column.comment(token.image); clause(Outline.Kind.COMMENT, first); }
 |
-    <COLLATE> text = Word() { column.collation(text); }
+    <COLLATE> text = Word() { column.collation(text); typeAttribute(Outline.Kind.COLLATE, column.takesCollation(), first); }
 |
-    ( <COLUMN_FORMAT> | <STORAGE> ) Word()
+    <COLUMN_FORMAT> Word() { option(SqlOption.COLUMN_FORMAT, first); }
+|
+    <STORAGE> Word() { option(SqlOption.COLUMN_STORAGE, first); }
 |
     visible = Visibility() { column.visible(visible); }
 |
-    // As in MySQL, an inline REFERENCES clause is parsed and ignored.
-    References()
+    References() { option(SqlOption.INLINE_REFERENCES, first); }
 |
-    [ text = ConstraintName() ] Check(elements, text)
+    [ text = ConstraintName() ] Check(elements, text) { clause(Outline.Kind.CHECK, first); }
 |
     [ <GENERATED> <ALWAYS> ] <AS> text = ParenthesizedText() { column.generated(text, lexed(1).is("STORED")); }
     {
         if (lexed(1).is("STORED") || lexed(1).is("VIRTUAL")) {
             getNextToken();
         }
+        clause(Outline.Kind.GENERATION, first);
     }
 }
 
-void CurrentTime() :
+/** Returns the precision. */
+int CurrentTime() :
 {
+    int precision = 0;
 }
 {
-    ( <CURRENT_TIMESTAMP> | <LOCALTIME> | <LOCALTIMESTAMP> | <NOW> ) [ <LPAREN> [ Size() ] <RPAREN> ]
+    ( <CURRENT_TIMESTAMP> | <LOCALTIME> | <LOCALTIMESTAMP> | <NOW> ) [ <LPAREN> [ precision = Size() ] <RPAREN> ]
+    { return precision; }
 }
 
-/** The source text of a default value. */
+/** The text of a default value, as it reads under any sql_mode. */
 String DefaultText() :
 {
     final String text;
@@ -466,7 +529,7 @@ String DefaultText() :
     |
         [ <PLUS> | <MINUS> ] ( <UNSIGNED_INTEGER_LITERAL> | <DECIMAL_NUMERIC_LITERAL> | <APPROX_NUMERIC_LITERAL> )
     )
-    { return writtenFrom(first); }
+    { return portableFrom(first); }
 }
 
 Statement AlterDatabase() :
@@ -477,7 +540,7 @@ Statement AlterDatabase() :
 {
     ( <DATABASE> | <SCHEMA> )
     [ LOOKAHEAD({ lexed(1).isName() && !lexed(1).is("CHARSET") && !lexed(1).is("ENCRYPTION") }) name = Name() ]
-    ( TableOption(options) | <READ> <ONLY> { unsupported("read-only databases"); } )+
+    ( TableOption(options, true) | <READ> <ONLY> { unsupported("read-only databases"); } )+
     { return new Statement.AlterDatabase(name, options); }
 }
 
@@ -498,6 +561,7 @@ Statement AlterTable() :
 
 void AlterAction(List<AlterAction> actions) :
 {
+    final Token first = getToken(1);
     final String column;
     final String charset;
     String collation = null;
@@ -520,8 +584,9 @@ void AlterAction(List<AlterAction> actions) :
 |
     <FORCE> { actions.add(new AlterAction.Rebuild()); }
 |
-    // As in InnoDB, indexes cannot be disabled and the primary key orders the rows.
-    ( ( <DISABLE> | <ENABLE> ) <KEYS> | <ORDER> <BY> OrderedColumn() ( LOOKAHEAD(2) <COMMA> OrderedColumn() )* )
+    ( <DISABLE> | <ENABLE> ) <KEYS> { outline().add(SqlOption.KEYS, first.image, spanFrom(first)); }
+|
+    <ORDER> <BY> OrderedColumn() ( LOOKAHEAD(2) <COMMA> OrderedColumn() )* { option(SqlOption.ORDER_BY, first); }
 |
     ( AlterOption(actions) )+
 }
@@ -540,7 +605,7 @@ void AlterOption(List<AlterAction> actions) :
     final Map<String, String> option = new LinkedHashMap<String, String>();
 }
 {
-    TableOption(option) { actions.add(new AlterAction.Options(option)); }
+    TableOption(option, false) { actions.add(new AlterAction.Options(option)); }
 }
 
 void OrderedColumn() :
@@ -597,6 +662,7 @@ void RenameAction(List<AlterAction> actions) :
 
 void AlterColumn(List<AlterAction> actions) :
 {
+    final Token first = getToken(1);
     final String column;
     final boolean visible;
     String text = null;
@@ -606,7 +672,7 @@ void AlterColumn(List<AlterAction> actions) :
     (
         <SET>
         (
-            <DEFAULT_> text = DefaultText()
+            <DEFAULT_> text = DefaultText() { outline().add(Outline.Kind.SET_DEFAULT, column, spanFrom(first.next)); }
         |
             visible = Visibility() { actions.add(new AlterAction.ColumnVisibility(column, visible)); return; }
         )
@@ -634,7 +700,7 @@ Statement DropStatement() :
         { return new Statement.DropIndex(table, name, method); }
     |
         [ <TEMPORARY> { temporary = true; } ] ( <TABLE> | <TABLES> ) ifExists = IfExists() tables = TableNames()
-        [ <RESTRICT> | <CASCADE> ]
+        [ <RESTRICT> | <CASCADE> { option(SqlOption.DROP_CASCADE, token); } ]
         { return new Statement.DropTable(tables, ifExists, temporary); }
     )
 }

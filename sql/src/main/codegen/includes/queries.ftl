@@ -25,13 +25,16 @@ SqlSelect SqlSelect() :
     |
         <SELECT_OPTION>
         {
+            option(SqlOption.SELECT_MODIFIER, token);
             if (token.image.equalsIgnoreCase(MySqlOperators.BUFFER_RESULT)) {
                 hints.add(MySqlOperators.bufferResult(getPos()));
             }
         }
     |
-        // ALL is the default; the other two hints have no effect.
-        ( <ALL> | <HIGH_PRIORITY> | <STRAIGHT_JOIN> )
+        <HIGH_PRIORITY> { option(SqlOption.PRIORITY, token); }
+    |
+        // ALL is the default, and HintResolver applies STRAIGHT_JOIN.
+        ( <ALL> | <STRAIGHT_JOIN> )
     )*
     AddSelectItem(selectList)
     ( LOOKAHEAD(1) <COMMA> AddSelectItem(selectList) )*
@@ -391,7 +394,7 @@ void AddIndexHint(TableReference table) :
         <IGNORE> { kind = IndexHint.Kind.IGNORE; }
     )
     ( <INDEX> | <KEY> )
-    [ <FOR> ( <JOIN> | <ORDER> <BY> | <GROUP> <BY> ) ]
+    [ IndexHintScope() ]
     <LPAREN> [ AddIndexName(indexes) ( <COMMA> AddIndexName(indexes) )* ] <RPAREN>
     {
         if (table == null) {
@@ -399,6 +402,14 @@ void AddIndexHint(TableReference table) :
         }
         table.indexHints().add(new IndexHint(kind, indexes));
     }
+}
+
+void IndexHintScope() :
+{
+    final Token first;
+}
+{
+    first = <FOR> ( <JOIN> | <ORDER> <BY> | <GROUP> <BY> ) { option(SqlOption.INDEX_HINT_SCOPE, first); }
 }
 
 void AddIndexName(List<String> indexes) :

@@ -118,6 +118,29 @@ JAVACODE VariableResolver variables() {
     return (VariableResolver) token_source;
 }
 
+/** The text from {@code first} to the last consumed token. */
+JAVACODE Outline.Span spanFrom(Token first)
+{
+    return new Outline.Span(first.beginColumn - 1, token.endColumn);
+}
+
+/** Records the option that was just read, whose value is its last token. */
+JAVACODE void option(SqlOption kind, Token first)
+{
+    outline().add(kind, token.image, spanFrom(first));
+}
+
+/** Records the clause that was just read. */
+JAVACODE void clause(Outline.Kind kind, Token first)
+{
+    outline().add(kind, null, spanFrom(first));
+}
+
+JAVACODE Outline outline()
+{
+    return ((Outline.Source) token_source).outline();
+}
+
 JAVACODE void unsupported(String what)
 {
     throw SqlError.NOT_SUPPORTED_YET.with(what);

@@ -68,8 +68,10 @@ REPAIR TABLE ids, declared, parted, absent;
 = administration.absent | repair | Error | Table 'administration.absent' doesn't exist
 = administration.absent | repair | status | Operation failed
 REPAIR LOCAL TABLES declared QUICK EXTENDED;
+differs: ignored options give warning 1618
 = Table | Op | Msg_type | Msg_text
 = administration.declared | repair | status | OK
+= warning 1618: <QUICK> option ignored: every check reads all indexes
 CREATE EVENT information_schema.e ON SCHEDULE AT NOW() DO DO 1;
 = error 1044 42000: Access denied for user 'root'@'localhost' to database 'information_schema'
 SHOW CREATE DATABASE information_schema;
@@ -105,7 +107,9 @@ SELECT GROUP_CONCAT(DISTINCT value ORDER BY value SEPARATOR ' ') AS words FROM i
 CREATE ROLE administration_role;
 = rows 0
 ALTER USER administration_role REQUIRE NONE PASSWORD EXPIRE ACCOUNT LOCK PASSWORD HISTORY DEFAULT;
+differs: ignored options give warning 1618
 = rows 0
+= warning 1618: <PASSWORD EXPIRE> option ignored: passwords do not expire
 SELECT account_locked, password_expired, authentication_string = '' AS no_password FROM mysql.user WHERE user = 'administration_role';
 = account_locked | password_expired | no_password
 = Y | Y | 1

@@ -34,7 +34,15 @@ SHOW COLUMNS FROM defaults;
 = o | int(10) unsigned zerofill | YES |  | NULL | 
 = p | datetime | YES |  | NULL | on update CURRENT_TIMESTAMP
 CREATE TABLE indexed (a INT NOT NULL, b INT, c VARCHAR(3000) CHARSET ascii, KEY kc (c) COMMENT 'by c', UNIQUE ub USING BTREE (b) INVISIBLE, UNIQUE ua (a)) ROW_FORMAT = dynamic STATS_PERSISTENT = 0 MAX_ROWS = 9 MIN_ROWS = 2 AVG_ROW_LENGTH = 5 PACK_KEYS = 1 CHECKSUM = 1 DELAY_KEY_WRITE = 1 STATS_AUTO_RECALC = 1 STATS_SAMPLE_PAGES = 4 COMMENT 'notes';
+differs: ignored options give warning 1618
 = rows 0
+= warning 1618: <STATS_PERSISTENT = 0> option ignored: statistics are always persistent
+= warning 1618: <MAX_ROWS = 9> option ignored: tables grow as needed
+= warning 1618: <MIN_ROWS = 2> option ignored: tables grow as needed
+= warning 1618: <AVG_ROW_LENGTH = 5> option ignored: tables grow as needed
+= warning 1618: <PACK_KEYS = 1> option ignored: only ENGINE=XENGINE compresses a table
+= warning 1618: <CHECKSUM = 1> option ignored: CHECKSUM TABLE always reads the rows
+= warning 1618: <DELAY_KEY_WRITE = 1> option ignored: indexes are written with their rows
 SHOW CREATE TABLE indexed;
 = Table | Create Table
 = indexed | CREATE TABLE `indexed` (\n  `a` int NOT NULL,\n  `b` int DEFAULT NULL,\n  `c` varchar(3000) CHARACTER SET ascii COLLATE ascii_general_ci DEFAULT NULL,\n  UNIQUE KEY `ua` (`a`),\n  UNIQUE KEY `ub` (`b`) USING BTREE /*!80000 INVISIBLE */,\n  KEY `kc` (`c`) COMMENT 'by c'\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci MIN_ROWS=2 MAX_ROWS=9 AVG_ROW_LENGTH=5 PACK_KEYS=1 STATS_PERSISTENT=0 STATS_AUTO_RECALC=1 STATS_SAMPLE_PAGES=4 CHECKSUM=1 DELAY_KEY_WRITE=1 ROW_FORMAT=DYNAMIC COMMENT='notes'

@@ -21,12 +21,13 @@ SHOW CREATE TABLE dumped;
 = Table | Create Table
 = dumped | CREATE TABLE `dumped` (\n  `id` bigint unsigned NOT NULL AUTO_INCREMENT,\n  `doc` longtext CHARACTER SET utf8mb4 COLLATE utf8mb4_bin,\n  `at` datetime(6) NOT NULL DEFAULT CURRENT_TIMESTAMP(6) ON UPDATE CURRENT_TIMESTAMP(6),\n  `bits` bit(8) DEFAULT b'101',\n  `kind` enum('a','it''s') CHARACTER SET utf8mb4 COLLATE utf8mb4_0900_ai_ci NOT NULL DEFAULT 'a',\n  `note` tinytext COMMENT 'what; it, is',\n  PRIMARY KEY (`id`),\n  UNIQUE KEY `kind` (`kind`,`at`) USING BTREE,\n  KEY `doc` (`doc`(20)) COMMENT 'short',\n  CONSTRAINT `dumped_chk_1` CHECK (json_valid(`doc`))\n) ENGINE=InnoDB AUTO_INCREMENT=17 DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci ROW_FORMAT=DYNAMIC COMMENT='a dump''s'
 /*!40000 ALTER TABLE `dumped` DISABLE KEYS */;
-differs: no note that DISABLE KEYS and ENABLE KEYS have no effect
+differs: ignored options give warning 1618
 = rows 0
+= warning 1618: <DISABLE KEYS> option ignored: indexes are always maintained
 INSERT INTO dumped (doc) VALUES ('{}');
 = rows 1, key 17
 /*!40000 ALTER TABLE `dumped` ENABLE KEYS */;
-differs: no note that DISABLE KEYS and ENABLE KEYS have no effect
+differs: no note that ENABLE KEYS has no effect
 = rows 0
 CREATE TABLE `exported` (`id` int(11) NOT NULL, `name` varchar(10) NOT NULL) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4;
 = rows 0
@@ -131,3 +132,21 @@ differs: the table options of MariaDB's dumps are accepted
 CREATE TABLE dated (d DATE DEFAULT DATE '2026-01-02');
 differs: a DATE literal is accepted as a default
 = rows 0
+
+# At most 64 indexes, and a default under NO_BACKSLASH_ESCAPES.
+CREATE TABLE crowded (a INT,
+  KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a),
+  KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a),
+  KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a),
+  KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a),
+  KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a), KEY (a));
+= error 1069 42000: Too many keys specified; max 64 keys allowed
+SET sql_mode = NO_BACKSLASH_ESCAPES;
+= rows 0
+CREATE TABLE slashed (a CHAR(3) DEFAULT 'a\b');
+= rows 0
+INSERT INTO slashed VALUES ();
+= rows 1
+SELECT HEX(a) FROM slashed;
+= HEX(a)
+= 615C62

@@ -38,7 +38,10 @@ CREATE TABLE c (x INT, y INT, KEY f (y), CONSTRAINT f FOREIGN KEY (x) REFERENCES
 
 # Names and implicit indexes
 CREATE TABLE c (id INT PRIMARY KEY, x INT, y INT, z INT, u CHAR(5), i INT REFERENCES p (id), FOREIGN KEY (id) REFERENCES p (ID) ON DELETE NO ACTION ON UPDATE RESTRICT, FOREIGN KEY (X) REFERENCES p (id) ON DELETE SET DEFAULT, CONSTRAINT pair FOREIGN KEY unused (x, y) REFERENCES p (a, b) ON UPDATE CASCADE ON DELETE SET NULL, FOREIGN KEY by_z (z) REFERENCES p (id) MATCH SIMPLE ON DELETE CASCADE, KEY (i), FOREIGN KEY (u) REFERENCES p (u), CHECK ((`i` > 0)));
+differs: ignored options give warning 1618
 = rows 0
+= warning 1618: <REFERENCES p (id)> option ignored: write a FOREIGN KEY clause to create a foreign key
+= warning 1618: <SET DEFAULT> option ignored: the foreign key acts as with RESTRICT
 SHOW CREATE TABLE c;
 = Table | Create Table
 = c | CREATE TABLE `c` (\n  `id` int NOT NULL,\n  `x` int DEFAULT NULL,\n  `y` int DEFAULT NULL,\n  `z` int DEFAULT NULL,\n  `u` char(5) DEFAULT NULL,\n  `i` int DEFAULT NULL,\n  PRIMARY KEY (`id`),\n  KEY `pair` (`x`,`y`),\n  KEY `by_z` (`z`),\n  KEY `i` (`i`),\n  KEY `u` (`u`),\n  CONSTRAINT `c_ibfk_1` FOREIGN KEY (`id`) REFERENCES `p` (`id`) ON UPDATE RESTRICT,\n  CONSTRAINT `c_ibfk_2` FOREIGN KEY (`x`) REFERENCES `p` (`id`) ON DELETE SET DEFAULT,\n  CONSTRAINT `c_ibfk_3` FOREIGN KEY (`z`) REFERENCES `p` (`id`) ON DELETE CASCADE,\n  CONSTRAINT `c_ibfk_4` FOREIGN KEY (`u`) REFERENCES `p` (`u`),\n  CONSTRAINT `pair` FOREIGN KEY (`x`, `y`) REFERENCES `p` (`a`, `b`) ON DELETE SET NULL ON UPDATE CASCADE,\n  CONSTRAINT `c_chk_1` CHECK ((`i` > 0))\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci

@@ -2,7 +2,10 @@
 CREATE TABLE r (id INT, d DATE, s VARCHAR(10)) PARTITION BY RANGE (YEAR(d))
   SUBPARTITION BY LINEAR KEY ALGORITHM = 1 (id, s) SUBPARTITIONS 2
   (PARTITION p0 VALUES LESS THAN (1990 + 1) COMMENT 'x' MAX_ROWS 10 MIN_ROWS = 2, PARTITION p1 VALUES LESS THAN MAXVALUE);
+differs: ignored options give warning 1618
 = rows 0
+= warning 1618: <MAX_ROWS 10> option ignored: tables grow as needed
+= warning 1618: <MIN_ROWS = 2> option ignored: tables grow as needed
 SHOW CREATE TABLE r;
 = Table | Create Table
 = r | CREATE TABLE `r` (\n  `id` int DEFAULT NULL,\n  `d` date DEFAULT NULL,\n  `s` varchar(10) DEFAULT NULL\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci\n/*!50100 PARTITION BY RANGE (year(`d`))\nSUBPARTITION BY LINEAR KEY */ /*!50611 ALGORITHM = 1 */ /*!50100 (id,s)\nSUBPARTITIONS 2\n(PARTITION p0 VALUES LESS THAN (1991) MAX_ROWS = 10 MIN_ROWS = 2 COMMENT = 'x' ENGINE = InnoDB,\n PARTITION p1 VALUES LESS THAN MAXVALUE ENGINE = InnoDB) */

@@ -23,5 +23,10 @@ public interface TableStore {
     return false;
   }
 
+  /** Whether columns were added or dropped instantly since the table was last rebuilt. */
+  default boolean hasRowVersions(TableDef table) {
+    return false;
+  }
+
   void alterTables(List<TableChange> changes, TableChange.Verifier verifier, int waitSeconds);
 }

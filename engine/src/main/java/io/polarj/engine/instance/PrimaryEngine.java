@@ -309,9 +309,21 @@ public final class PrimaryEngine implements Engine {
 
   @Override
   public boolean hasFreeRowVersion(TableDef table) {
+    return rowVersion(table) < RowLayout.MAX_VERSION;
+  }
+
+  @Override
+  public boolean hasRowVersions(TableDef table) {
+    return rowVersion(table) > 0;
+  }
+
+  /** The highest version among the table and its partitions. */
+  private int rowVersion(TableDef table) {
     Map<Long, StoredTable> stored = catalog.view().byId();
     return stored.get(table.id()).withLeafIds().stream()
-        .allMatch(id -> stored.get(id).layout().version() < RowLayout.MAX_VERSION);
+        .mapToInt(id -> stored.get(id).layout().version())
+        .max()
+        .orElseThrow();
   }
 
   /** Where index builds sort. The default is the JVM's temporary directory. */

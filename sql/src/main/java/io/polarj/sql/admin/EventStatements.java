@@ -54,7 +54,6 @@ final class EventStatements {
             Event.Progress.NONE);
     Programs.of(event); // text that does not parse in its stored form must not reach the catalog
     change(
-        create,
         schedule,
         objects -> {
           if (Event.find(objects, name.schema(), name.name()) != null) {
@@ -81,7 +80,6 @@ final class EventStatements {
     Schedule schedule = alter.schedule() == null ? null : schedule(alter.schedule());
     CreationContext context = programs.context(newName.schema(), alter.definer());
     change(
-        alter,
         schedule,
         objects -> {
           Event old = changeable(Event.find(objects, name.schema(), name.name()), name);
@@ -135,17 +133,11 @@ final class EventStatements {
   }
 
   /** {@code schedule} is null if the statement has none. */
-  private void change(ProgramDdl statement, Schedule schedule, UnaryOperator<CatalogObjects> edit) {
-    if (schedule == null) {
-      programs.changeObjects(edit);
-    } else {
-      new ChangeCapture(engine.engine(), session)
-          .scheduled(
-              session.statementText(),
-              statement,
-              schedule.toSql(),
-              () -> programs.changeObjects(edit));
+  private void change(Schedule schedule, UnaryOperator<CatalogObjects> edit) {
+    if (schedule != null) {
+      ChangeCapture.describeSchedule(schedule.toSql());
     }
+    programs.changeObjects(edit);
   }
 
   void drop(ProgramDdl.DropEvent drop) {

@@ -61,15 +61,27 @@ public final class ColumnBuilder {
     }
   }
 
+  public boolean takesSign() {
+    return MySqlTypes.isNumeric(type) && type.kind() != TypeKind.BIT;
+  }
+
+  public boolean takesCollation() {
+    return MySqlTypes.isText(type.kind());
+  }
+
+  public int scale() {
+    return type.scale();
+  }
+
   public void unsigned() {
-    if (!type.zerofill()) {
+    if (takesSign() && !type.zerofill()) {
       type = unsignedType(type.length());
     }
   }
 
   /** ZEROFILL implies UNSIGNED, so the default display width has no place for a sign. */
   public void zerofill() {
-    if (MySqlTypes.isNumeric(type) && type.kind() != TypeKind.YEAR) {
+    if (takesSign() && type.kind() != TypeKind.YEAR) {
       type =
           unsignedType(
                   sized || !MySqlTypes.isInteger(type)
@@ -136,7 +148,10 @@ public final class ColumnBuilder {
   public void key(boolean primary) {
     nullable &= !primary;
     List<IndexPart> parts = List.of(new IndexPart(name, 0));
-    indexes.add(new IndexSpec(primary ? "PRIMARY" : null, primary, true, parts));
+    IndexSpec index = new IndexSpec(primary ? "PRIMARY" : null, primary, true, parts);
+    if (!indexes.contains(index)) {
+      indexes.add(index);
+    }
   }
 
   public void visible(boolean given) {

@@ -6,7 +6,11 @@ import java.util.List;
 /** A statement in the body of a stored program. Blocks, loops and cursors have numeric ids. */
 public sealed interface Instruction {
   /** An ordinary statement, whose plan is cached under {@code planKey}. */
-  record Sql(String text, String planKey, Statement statement) implements Instruction {}
+  record Sql(Outline outline, String planKey, Statement statement) implements Instruction {
+    public String text() {
+      return outline.text();
+    }
+  }
 
   record Sequence(List<Instruction> instructions) implements Instruction {}
 

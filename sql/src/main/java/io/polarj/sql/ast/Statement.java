@@ -238,8 +238,15 @@ public sealed interface Statement {
 
   record Rename(TableName from, TableName to) {}
 
-  record AlterTable(TableName table, List<AlterAction> actions, AlterMethod method)
-      implements Ddl {}
+  record AlterTable(TableName table, List<AlterAction> actions, AlterMethod method) implements Ddl {
+    /** The clauses that define a column. */
+    public List<AlterAction.PutColumn> columns() {
+      return actions.stream()
+          .filter(AlterAction.PutColumn.class::isInstance)
+          .map(AlterAction.PutColumn.class::cast)
+          .toList();
+    }
+  }
 
   /** One action of ALTER TABLE. */
   sealed interface AlterAction {

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Prints PARTITION BY as MySQL does in SHOW CREATE TABLE. */
-final class PartitionText {
+public final class PartitionText {
   private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_$]*");
 
   private final TableDef table;
@@ -53,7 +53,7 @@ final class PartitionText {
   }
 
   /** The values of a partition without their outer parentheses. */
-  static String values(Partition partition, Method method) {
+  public static String values(Partition partition, Method method) {
     boolean rows = method.kind() == Kind.LIST && method.columns().size() > 1;
     return partition.values().stream()
         .map(value -> String.join(",", value.literals()))

@@ -55,7 +55,9 @@ final class NamedStatements implements SessionState.Part {
         && call.parameterCount() == values.length) {
       session.inSchema(
           prepared.schema(),
-          () -> executor.run(prepared.sql(), call.returningTo(variables), values, sink));
+          () ->
+              executor.run(
+                  prepared.sql(), call.returningTo(variables), prepared.outline(), values, sink));
     } else {
       executor.run(prepared, values, sink);
     }

@@ -14,8 +14,10 @@ import io.polarj.sql.admin.SystemTableWrites;
 import io.polarj.sql.admin.ViewStatements;
 import io.polarj.sql.ast.AccountCommand;
 import io.polarj.sql.ast.BinlogCommand;
+import io.polarj.sql.ast.Instruction;
 import io.polarj.sql.ast.LoadData;
 import io.polarj.sql.ast.NamedCommand;
+import io.polarj.sql.ast.Outline;
 import io.polarj.sql.ast.ProgramCommand;
 import io.polarj.sql.ast.ProgramDdl;
 import io.polarj.sql.ast.ReplicaCommand;
@@ -102,8 +104,9 @@ public final class StatementExecutor {
     }
 
     @Override
-    public void run(String planKey, Statement statement, ResultSink sink) {
-      StatementExecutor.this.run(planKey, statement, NO_PARAMETERS, sink);
+    public void run(Instruction.Sql sql, ResultSink sink) {
+      StatementExecutor.this.run(
+          sql.planKey(), sql.statement(), sql.outline(), NO_PARAMETERS, sink);
     }
   }
 
@@ -118,15 +121,14 @@ public final class StatementExecutor {
     if (kind.planned()) {
       around(sql, false, () -> runPlanned(sql, kind, sink));
     } else {
-      around(sql, true, () -> run(sql, parse(sql, options), NO_PARAMETERS, sink));
+      around(
+          sql,
+          true,
+          () -> {
+            MySqlParser.Parsed parsed = parse(sql, options);
+            run(sql, parsed.statement(), parsed.outline(), NO_PARAMETERS, sink);
+          });
     }
-  }
-
-  /**
-   * Runs a parsed statement. Its plan is cached under {@code sql}, which must determine the tree.
-   */
-  public void execute(String sql, Statement statement, Object[] parameters, ResultSink sink) {
-    around(sql, keepsWarnings(statement), () -> run(sql, statement, parameters, sink));
   }
 
   public void execute(PreparedPlan prepared, Object[] parameters, ResultSink sink) {
@@ -172,13 +174,13 @@ public final class StatementExecutor {
   }
 
   /** Also clears the warnings, unless the statement turns out to read them. */
-  private Statement parse(String sql, ParserOptions options) {
+  private MySqlParser.Parsed parse(String sql, ParserOptions options) {
     Statement statement = null;
     try {
       MySqlParser.Parsed parsed = MySqlParser.parse(sql, options);
       parsed.requireNoParameters();
       statement = parsed.statement();
-      return statement;
+      return parsed;
     } finally {
       if (!keepsWarnings(statement)) {
         session.warnings().clear();
@@ -198,28 +200,36 @@ public final class StatementExecutor {
     if (statement instanceof Statement.Query || statement instanceof Statement.Dml) {
       engine.execute(session, prepared, parameters, sink);
     } else if (statement instanceof SessionCommand.Use) {
-      run(prepared.sql(), statement, parameters, sink);
+      run(prepared.sql(), statement, prepared.outline(), parameters, sink);
     } else {
-      session.inSchema(prepared.schema(), () -> run(prepared.sql(), statement, parameters, sink));
+      session.inSchema(
+          prepared.schema(),
+          () -> run(prepared.sql(), statement, prepared.outline(), parameters, sink));
     }
   }
 
-  void run(String sql, Statement statement, Object[] parameters, ResultSink sink) {
+  void run(String sql, Statement statement, Outline outline, Object[] parameters, ResultSink sink) {
     if (!runsOnReplicas(statement)) {
       session.requirePrimary();
     }
     new Authorizer(session).check(statement);
+    // The plan of any other statement has its warnings.
+    if (statement instanceof Statement.Ddl || statement instanceof Statement.Command) {
+      outline
+          .checkOptions()
+          .forEach(each -> session.warn(each.error(), each.arguments().toArray()));
+    }
     new ChangeCapture(engine.engine(), session)
-        .statement(
-            session.statementText(), statement, () -> dispatch(sql, statement, parameters, sink));
+        .statement(statement, outline, () -> dispatch(sql, statement, outline, parameters, sink));
   }
 
-  private void dispatch(String sql, Statement statement, Object[] parameters, ResultSink sink) {
+  private void dispatch(
+      String sql, Statement statement, Outline outline, Object[] parameters, ResultSink sink) {
     switch (statement) {
       case AccountCommand command -> new AccountStatements(engine, session).run(command, sink);
       case BinlogCommand command -> new BinlogStatements(engine, session).run(command, sink);
       case SessionCommand.ResetList list -> {
-        list.resets().forEach(reset -> run(sql, reset, parameters, new RowCollector()));
+        list.resets().forEach(reset -> run(sql, reset, outline, parameters, new RowCollector()));
         sink.ok(0, 0, "");
       }
       case SessionCommand command -> sessionStatements.run(command, sink);

@@ -39,6 +39,8 @@ public enum ReplicationError implements ErrorCode {
       1665,
       "HY000",
       "Cannot execute statement: binlog_format is STATEMENT, but PolarJ logs only rows. Set binlog_format = ROW, or keep the session out of the log with sql_log_bin = 0."),
+  BINLOG_UNSAFE_STATEMENT(
+      1592, "HY000", "A MySQL replica can stop at this statement or get other data: %s."),
   BINLOG_UNSAFE_SYSTEM_FUNCTION(
       1674,
       "HY000",

@@ -29,6 +29,7 @@ public enum SqlError implements ErrorCode {
   NONUNIQ_TABLE(1066, "42000", "Not unique table/alias: '%s'"),
   INVALID_DEFAULT(1067, "42000", "Invalid default value for '%s'"),
   MULTIPLE_PRI_KEY(1068, "42000", "Multiple primary key defined"),
+  TOO_MANY_KEYS(1069, "42000", "Too many keys specified; max %d keys allowed"),
   TOO_LONG_KEY(1071, "42000", "Specified key was too long; max key length is %d bytes"),
   KEY_COLUMN_DOES_NOT_EXIST(1072, "42000", "Key column '%s' doesn't exist in table"),
   JSON_USED_AS_KEY(
@@ -91,6 +92,7 @@ public enum SqlError implements ErrorCode {
   WRONG_ARGUMENTS(1210, "HY000", "Incorrect arguments to %s"),
   ILLEGAL_HA_CREATE_OPTION(
       1478, "HY000", "Table storage engine '%s' does not support the create option '%s'"),
+  OPTION_IGNORED(1618, "HY000", "<%.100s> option ignored: %s"),
   WRONG_USAGE(1221, "HY000", "Incorrect usage of %s and %s"),
   SUBQUERY_NO_1_ROW(1242, "21000", "Subquery returns more than 1 row"),
   CANT_UPDATE_WITH_READLOCK(

@@ -1,5 +1,6 @@
 package io.polarj.sql.exec;
 
+import io.polarj.sql.ast.Outline;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.result.ResultColumn;
 import java.util.List;
@@ -20,6 +21,9 @@ public interface PreparedPlan {
   List<ResultColumn> columns();
 
   Statement statement();
+
+  /** The text with its options and clauses. */
+  Outline outline();
 
   /** The database in which the statement was prepared and runs, or null. */
   String schema();

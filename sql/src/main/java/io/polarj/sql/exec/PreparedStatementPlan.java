@@ -1,5 +1,6 @@
 package io.polarj.sql.exec;
 
+import io.polarj.sql.ast.Outline;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.type.ParameterType;
@@ -11,7 +12,7 @@ import java.util.List;
  */
 final class PreparedStatementPlan implements PreparedPlan {
   private final String schema;
-  private final String sql;
+  private final Outline outline;
   private final Statement statement;
   private final int parameterCount;
   private final List<ResultColumn> columns;
@@ -21,12 +22,12 @@ final class PreparedStatementPlan implements PreparedPlan {
 
   PreparedStatementPlan(
       String schema,
-      String sql,
+      Outline outline,
       Statement statement,
       int parameterCount,
       List<ResultColumn> columns) {
     this.schema = schema;
-    this.sql = sql;
+    this.outline = outline;
     this.statement = statement;
     this.parameterCount = parameterCount;
     this.columns = List.copyOf(columns);
@@ -39,7 +40,12 @@ final class PreparedStatementPlan implements PreparedPlan {
 
   @Override
   public String sql() {
-    return sql;
+    return outline.text();
+  }
+
+  @Override
+  public Outline outline() {
+    return outline;
   }
 
   @Override

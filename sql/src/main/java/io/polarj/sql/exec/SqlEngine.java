@@ -5,6 +5,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.platform.spill.SpillSpace;
 import io.polarj.sql.ast.LoadData;
+import io.polarj.sql.ast.Outline;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.bind.Binder;
 import io.polarj.sql.bind.BoundQuery;
@@ -16,6 +17,7 @@ import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.Digest;
 import io.polarj.sql.lex.DigestedStatement;
+import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.load.FileSource;
 import io.polarj.sql.monitor.TableActivity;
@@ -98,7 +100,11 @@ public final class SqlEngine {
           case Statement.Ddl _, Statement.Command _ -> List.of();
         };
     return new PreparedStatementPlan(
-        session.currentSchema(), sql, parsed.statement(), parsed.parameterCount(), columns);
+        session.currentSchema(),
+        parsed.outline(),
+        parsed.statement(),
+        parsed.parameterCount(),
+        columns);
   }
 
   private static List<ParameterType> unknown(int count) {
@@ -150,7 +156,11 @@ public final class SqlEngine {
     execute(
         session,
         new PreparedStatementPlan(
-            session.currentSchema(), sql, statement, parameters.length, List.of()),
+            session.currentSchema(),
+            new Outline(sql, LexerOptions.DEFAULT),
+            statement,
+            parameters.length,
+            List.of()),
         parameters,
         sink);
   }

@@ -196,7 +196,7 @@ final class Interpreter {
     }
     Cursor cursor = runtime.newCursor();
     try {
-      runtime.host().run(open.query().planKey(), open.query().statement(), cursor);
+      runtime.host().run(open.query(), cursor);
       cursors.put(open.cursor(), cursor);
     } finally {
       if (!cursors.containsKey(open.cursor())) {

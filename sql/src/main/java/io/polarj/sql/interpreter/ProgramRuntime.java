@@ -285,7 +285,7 @@ public final class ProgramRuntime implements StoredPrograms {
     if (substatementKind != null) {
       ProgramRules.requireAllowedIn(substatementKind, sql.statement());
     }
-    host.run(sql.planKey(), sql.statement(), sink);
+    host.run(sql, sink);
   }
 
   /** Returns the value as {@link StoreConversion} takes it. */

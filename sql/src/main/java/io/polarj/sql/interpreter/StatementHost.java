@@ -1,6 +1,6 @@
 package io.polarj.sql.interpreter;
 
-import io.polarj.sql.ast.Statement;
+import io.polarj.sql.ast.Instruction;
 import io.polarj.sql.result.ResultSink;
 
 /** The executor, as the interpreter uses it. */
@@ -9,5 +9,5 @@ public interface StatementHost {
   void asStatement(String text, Runnable work);
 
   /** Authorizes and runs a syntax tree within {@link #asStatement}. */
-  void run(String planKey, Statement statement, ResultSink sink);
+  void run(Instruction.Sql sql, ResultSink sink);
 }

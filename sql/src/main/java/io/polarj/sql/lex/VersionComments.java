@@ -13,6 +13,16 @@ public final class VersionComments {
 
   private VersionComments() {}
 
+  /**
+   * Turns the version comments that PolarJ skips into plain ones, which no newer server executes.
+   */
+  public static String disableSkipped(String gap) {
+    return OPENING
+        .matcher(gap)
+        .replaceAll(
+            opening -> Integer.parseInt("0" + opening.group(1)) > Lexer.VERSION ? "/* $1" : "$0");
+  }
+
   /** {@code gap} is the text between two tokens. Its white space and other comments are kept. */
   public static String strip(String gap) {
     if (gap.indexOf('*') < 0) {

@@ -17,6 +17,7 @@ import io.polarj.sql.ast.AccountCommand.ShowCreateUser;
 import io.polarj.sql.ast.AccountCommand.ShowGrants;
 import io.polarj.sql.ast.AccountCommand.UserSpec;
 import io.polarj.sql.ast.AccountReference;
+import io.polarj.sql.ast.SqlOption;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.Token;
@@ -240,10 +241,13 @@ final class AccountParser {
         ssl = false;
       } else if (tokens.accept("WITH")) {
         readLimits(limits);
-      } else if (tokens.acceptAll("ACCOUNT", "LOCK")
-          // MySQL prints this for every role.
-          || tokens.acceptAll("PASSWORD", "EXPIRE", "ACCOUNT", "LOCK")) {
+      } else if (tokens.acceptAll("ACCOUNT", "LOCK")) {
         locked = true;
+      } else if (tokens.peek(2).is("ACCOUNT")
+          && tokens.peek(3).is("LOCK")
+          && tokens.acceptAll("PASSWORD", "EXPIRE")) {
+        // MySQL prints this for every role.
+        tokens.outline().add(SqlOption.PASSWORD_EXPIRE, "", tokens.spanFrom(tokens.mark() - 2));
       } else if (tokens.acceptAll("ACCOUNT", "UNLOCK")) {
         locked = false;
       } else if (DEFAULT_OPTIONS.stream().noneMatch(this::acceptOption)) {

@@ -4,6 +4,7 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.sql.ast.Assignment;
 import io.polarj.sql.ast.Expression;
 import io.polarj.sql.ast.Instruction;
+import io.polarj.sql.ast.Outline;
 import io.polarj.sql.ast.Program;
 import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.ast.Statement;
@@ -325,7 +326,7 @@ final class BodyParser {
     }
     return checked(
         new Instruction.Sql(
-            "SET " + tokens.textFrom(start),
+            new Outline("SET " + tokens.textFrom(start), tokens.options().lexer()),
             ProgramScope.uniquePlanKey(),
             new SessionCommand.SetVariables(List.of(assignment))));
   }
@@ -340,9 +341,11 @@ final class BodyParser {
       tokens.next();
     }
     String text = tokens.textFrom(start);
-    Statement statement = MySqlParser.parse(text, tokens.options()).statement();
+    MySqlParser.Parsed parsed = MySqlParser.parse(text, tokens.options());
+    Statement statement = parsed.statement();
+    tokens.outline().add(new Outline.Nested(statement, parsed.outline(), tokens.spanFrom(start)));
     scope.tables().addTargets(statement);
-    return new Instruction.Sql(text, ProgramScope.uniquePlanKey(), statement);
+    return new Instruction.Sql(parsed.outline(), ProgramScope.uniquePlanKey(), statement);
   }
 
   private Instruction checked(Instruction.Sql sql) {

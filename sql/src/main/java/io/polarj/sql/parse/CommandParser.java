@@ -1,8 +1,10 @@
 package io.polarj.sql.parse;
 
 import io.polarj.sql.ast.NamedCommand;
+import io.polarj.sql.ast.ProgramCommand;
 import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.ast.SessionCommand.FlushOption;
+import io.polarj.sql.ast.SqlOption;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
@@ -29,7 +31,7 @@ final class CommandParser {
   }
 
   /** Returns null if the statement belongs to the generated grammar. */
-  static Statement.Command parse(String sql, ParserOptions options) {
+  static MySqlParser.Parsed parse(String sql, ParserOptions options) {
     if (StatementKind.of(sql, options.lexer()).planned()) {
       return null;
     }
@@ -46,7 +48,10 @@ final class CommandParser {
     }
     Statement.Command command = resets ? parser.resetList(production.get()) : production.get();
     tokens.expectEnd();
-    return command;
+    return new MySqlParser.Parsed(
+        command,
+        command instanceof ProgramCommand.Call call ? call.parameterCount() : 0,
+        tokens.outline());
   }
 
   private Supplier<Statement.Command> production(String first) {
@@ -152,16 +157,16 @@ final class CommandParser {
     }
     boolean read = tokens.accept("READ");
     if (read) {
-      tokens.accept("LOCAL");
+      tokens.accept("LOCAL"); // As in InnoDB, READ LOCAL means READ.
     } else {
-      tokens.accept("LOW_PRIORITY");
+      tokens.acceptOption(SqlOption.PRIORITY, "LOW_PRIORITY");
       tokens.expect("WRITE");
     }
     return new SessionCommand.TableLock(table, !read);
   }
 
   private SessionCommand flush() {
-    skipBinlogOption();
+    skipBinlogOption(tokens);
     if (!tokens.accept("TABLES") && !tokens.accept("TABLE")) {
       return new SessionCommand.Flush(Set.copyOf(tokens.list(this::flushOption)), List.of(), false);
     }
@@ -185,14 +190,14 @@ final class CommandParser {
   }
 
   private SessionCommand maintain(SessionCommand.Maintenance operation) {
-    skipBinlogOption();
+    skipBinlogOption(tokens);
     expectTables();
     List<TableName> tables = tokens.list(tokens::tableName);
     boolean checks =
         operation == SessionCommand.Maintenance.CHECK
             || operation == SessionCommand.Maintenance.REPAIR;
     while (checks && !tokens.atEnd()) {
-      tokens.name(); // QUICK, MEDIUM and so on: every check is complete
+      checkMode(tokens);
     }
     return new SessionCommand.Maintain(operation, tables);
   }
@@ -204,7 +209,15 @@ final class CommandParser {
         tables, !tokens.accept("EXTENDED") && tokens.accept("QUICK"));
   }
 
-  private void skipBinlogOption() {
+  /** An option of CHECK or REPAIR, such as QUICK. */
+  static void checkMode(TokenCursor tokens) {
+    int mark = tokens.mark();
+    String mode = tokens.acceptAll("FOR", "UPGRADE") ? "FOR UPGRADE" : tokens.name();
+    tokens.outline().add(SqlOption.CHECK_MODE, mode, tokens.spanFrom(mark));
+  }
+
+  /** FLUSH and table maintenance are never logged, so the option always holds. */
+  static void skipBinlogOption(TokenCursor tokens) {
     if (!tokens.accept("NO_WRITE_TO_BINLOG")) {
       tokens.accept("LOCAL");
     }

@@ -1,10 +1,10 @@
 package io.polarj.sql.parse;
 
+import io.polarj.sql.ast.Outline;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.Lexer;
-import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
@@ -22,23 +22,21 @@ final class GeneratedParser {
   private static final int NAME_LENGTH = 1 << 16;
   private final String sql;
   private final List<Token> tokens;
-  private final LexerOptions lexerOptions;
   private final PartitionSyntax partitions;
   private final MySqlTokenSource source;
   private final SqlParserImpl parser;
 
   GeneratedParser(String sql, ParserOptions options) {
-    this(sql, lex(sql, options), options);
+    this(new Outline(sql, options.lexer()), lex(sql, options), options);
   }
 
   /** {@code tokens} may be a part of the text, followed by an END token. */
-  GeneratedParser(String sql, List<Token> tokens, ParserOptions options) {
-    this.sql = sql;
+  GeneratedParser(Outline outline, List<Token> tokens, ParserOptions options) {
+    this.sql = outline.text();
     this.tokens = tokens;
-    this.lexerOptions = options.lexer();
     checkNesting(tokens);
-    this.partitions = PartitionSyntax.of(sql, tokens, options);
-    this.source = new MySqlTokenSource(sql, partitions.rest(), options);
+    this.partitions = PartitionSyntax.of(outline, tokens, options);
+    this.source = new MySqlTokenSource(sql, partitions.rest(), options, outline);
     this.parser = new SqlParserImpl(source);
     parser.setUnquotedCasing(Casing.UNCHANGED);
     parser.setQuotedCasing(Casing.UNCHANGED);
@@ -76,7 +74,11 @@ final class GeneratedParser {
         && !(statement instanceof Statement.Query || statement instanceof Statement.Explain)) {
       throw SqlError.MISPLACED_INTO.with();
     }
-    return partitions.completion().apply(HintResolver.apply(statement, sql, tokens, lexerOptions));
+    return partitions.completion().apply(HintResolver.apply(statement, outline(), tokens));
+  }
+
+  Outline outline() {
+    return source.outline();
   }
 
   SqlNode expression() {

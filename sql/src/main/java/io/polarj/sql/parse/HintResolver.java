@@ -1,6 +1,7 @@
 package io.polarj.sql.parse;
 
 import io.polarj.sql.ast.AccessHint;
+import io.polarj.sql.ast.Outline;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.StatementHints;
 import io.polarj.sql.ast.TableHints;
@@ -79,23 +80,28 @@ final class HintResolver {
     this.blocks = QueryBlock.allIn(root);
   }
 
-  /** Returns the statement with its hints. {@code tokens} are those it was parsed from. */
-  static Statement apply(
-      Statement statement, String sql, List<Token> tokens, LexerOptions options) {
-    if (!sql.contains("/*+") && tokens.stream().noneMatch(token -> token.is("STRAIGHT_JOIN"))) {
+  /**
+   * Returns the statement with its hints, which for a query or DML include the warnings about
+   * ignored options. {@code tokens} are those it was parsed from.
+   */
+  static Statement apply(Statement statement, Outline outline, List<Token> tokens) {
+    String sql = outline.text();
+    List<StatementHints.Warning> ignored =
+        statement instanceof Statement.Ddl ? List.of() : outline.checkOptions();
+    if (ignored.isEmpty()
+        && !sql.contains("/*+")
+        && tokens.stream().noneMatch(token -> token.is("STRAIGHT_JOIN"))) {
       return statement;
     }
     Function<SqlNode, StatementHints> hints =
-        root -> new HintResolver(sql, options, root).resolve(tokens);
+        root -> new HintResolver(sql, outline.lexerOptions(), root).resolve(tokens, ignored);
     return switch (statement) {
       case Statement.Query query ->
           new Statement.Query(query.node(), query.targets(), hints.apply(query.node()));
       case Statement.Dml dml -> new Statement.Dml(dml.node(), hints.apply(dml.node()));
       case Statement.Explain explain ->
           new Statement.Explain(
-              apply(explain.statement(), sql, tokens, options),
-              explain.format(),
-              explain.analyze());
+              apply(explain.statement(), outline, tokens), explain.format(), explain.analyze());
       case Statement.CreateTable create when create.rows() != null ->
           create.withRows(
               new Statement.Rows(
@@ -104,7 +110,8 @@ final class HintResolver {
     };
   }
 
-  private StatementHints resolve(List<Token> tokens) {
+  private StatementHints resolve(List<Token> tokens, List<StatementHints.Warning> ignored) {
+    warnings.addAll(ignored);
     Map<HintComment, QueryBlock> comments = new LinkedHashMap<>();
     Set<Integer> straightJoins = new HashSet<>();
     for (int i = 0; i < tokens.size(); i++) {

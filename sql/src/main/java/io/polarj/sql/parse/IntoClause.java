@@ -1,5 +1,6 @@
 package io.polarj.sql.parse;
 
+import io.polarj.sql.ast.Outline;
 import io.polarj.sql.ast.VariableResolver;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.Token;
@@ -26,7 +27,9 @@ final class IntoClause {
     if (!targets.isEmpty()) {
       throw SqlError.MULTIPLE_INTO_CLAUSES.with();
     }
-    TokenCursor cursor = new TokenCursor(sql, tokens.subList(index + 1, tokens.size()), options);
+    TokenCursor cursor =
+        new TokenCursor(
+            new Outline(sql, options.lexer()), tokens.subList(index + 1, tokens.size()), options);
     if (cursor.peek().is("OUTFILE")
         || (cursor.peek().is("DUMPFILE") && cursor.peek(1).kind() == TokenKind.STRING)) {
       targets.add(new FileClauses(cursor).outputFile());

@@ -4,6 +4,7 @@ import io.polarj.engine.schema.CharacterSet;
 import io.polarj.sql.ast.AssignedColumn;
 import io.polarj.sql.ast.LoadData;
 import io.polarj.sql.ast.MySqlInsert;
+import io.polarj.sql.ast.SqlOption;
 import io.polarj.sql.ast.Statement.InsertMode;
 import io.polarj.sql.ast.TableReference;
 import io.polarj.sql.error.SqlError;
@@ -32,9 +33,7 @@ final class LoadDataParser {
       throw SqlError.NOT_SUPPORTED_YET.with("LOAD " + tokens.peek().upper());
     }
     tokens.expect("DATA");
-    if (!tokens.accept("LOW_PRIORITY")) {
-      tokens.accept("CONCURRENT"); // As in InnoDB, neither affects row locks.
-    }
+    tokens.acceptOption(SqlOption.PRIORITY, "LOW_PRIORITY", "CONCURRENT");
     boolean local = tokens.accept("LOCAL");
     tokens.expect("INFILE");
     FileClauses clauses = new FileClauses(tokens);

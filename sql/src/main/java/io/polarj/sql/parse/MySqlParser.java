@@ -1,7 +1,7 @@
 package io.polarj.sql.parse;
 
 import io.polarj.sql.ast.Expression;
-import io.polarj.sql.ast.ProgramCommand;
+import io.polarj.sql.ast.Outline;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
@@ -16,8 +16,8 @@ import org.apache.calcite.sql.SqlNode;
 public final class MySqlParser {
   private MySqlParser() {}
 
-  /** A statement and its number of {@code ?} placeholders. */
-  public record Parsed(Statement statement, int parameterCount) {
+  /** A statement, its number of {@code ?} placeholders, and its text. */
+  public record Parsed(Statement statement, int parameterCount, Outline outline) {
     public void requireNoParameters() {
       if (parameterCount > 0) {
         throw SqlError.PARSE.with("? is allowed only in a prepared statement");
@@ -31,13 +31,12 @@ public final class MySqlParser {
   }
 
   public static Parsed parse(String sql, ParserOptions options) {
-    Statement.Command command = CommandParser.parse(sql, options);
+    Parsed command = CommandParser.parse(sql, options);
     if (command != null) {
-      return new Parsed(
-          command, command instanceof ProgramCommand.Call call ? call.parameterCount() : 0);
+      return command;
     }
     GeneratedParser parser = new GeneratedParser(sql, options);
-    return new Parsed(parser.statement(), parser.parameters());
+    return new Parsed(parser.statement(), parser.parameters(), parser.outline());
   }
 
   /** Parses the digest of {@code original}. Syntax errors quote the original text. */

@@ -1,6 +1,7 @@
 package io.polarj.sql.parse;
 
 import io.polarj.engine.schema.CharacterSet;
+import io.polarj.sql.ast.Outline;
 import io.polarj.sql.ast.VariableResolver;
 import io.polarj.sql.charset.ConnectionCharsets;
 import io.polarj.sql.error.SqlError;
@@ -25,7 +26,8 @@ import org.apache.calcite.sql.SqlNode;
  * Positions are offsets: column 1 is the statement's first character, and line breaks are ignored.
  * Single-use.
  */
-final class MySqlTokenSource extends SqlParserImplTokenManager implements VariableResolver {
+final class MySqlTokenSource extends SqlParserImplTokenManager
+    implements VariableResolver, Outline.Source {
 
   /** Reserved words that the grammar knows. */
   private static final Set<String> KEYWORDS =
@@ -40,7 +42,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
           """
               .split("\\s+"));
 
-  /** Table and database options that are stored without being interpreted. */
+  /** The table options of {@code SqlOption} that have no token of their own. */
   private static final String[] TABLE_OPTIONS =
       """
       AUTOEXTEND_SIZE AVG_ROW_LENGTH CHECKSUM COMPRESSION CONNECTION DELAY_KEY_WRITE ENCRYPTION ENGINE
@@ -57,6 +59,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
   private final SqlModes modes;
   private final VariableResolver variables;
   private final IntoClause into;
+  private final Outline outline;
   private boolean definition;
   private boolean inserts;
   private int expressionDepth = NO_DEPTH;
@@ -68,8 +71,9 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
   private boolean duplicates;
 
   /** {@code tokens} covers the whole text. A trailing semicolon is not passed to the parser. */
-  MySqlTokenSource(String sql, List<Token> tokens, ParserOptions parserOptions) {
+  MySqlTokenSource(String sql, List<Token> tokens, ParserOptions parserOptions, Outline outline) {
     super(null);
+    this.outline = outline;
     this.into = new IntoClause(sql, tokens, parserOptions);
     this.tokens = tokens;
     this.variables = parserOptions.variables();
@@ -173,6 +177,11 @@ final class MySqlTokenSource extends SqlParserImplTokenManager implements Variab
   @Override
   public ProgramVariable variable(List<String> name) {
     return definition ? null : variables.variable(name);
+  }
+
+  @Override
+  public Outline outline() {
+    return outline;
   }
 
   private Token ahead(int distance) {

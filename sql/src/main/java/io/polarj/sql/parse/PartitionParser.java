@@ -3,8 +3,10 @@ package io.polarj.sql.parse;
 import io.polarj.engine.schema.Partitioning.Kind;
 import io.polarj.engine.schema.Partitioning.Listing;
 import io.polarj.engine.schema.Partitioning.Method;
+import io.polarj.sql.ast.Outline;
 import io.polarj.sql.ast.PartitionClause;
 import io.polarj.sql.ast.PartitionClause.Definition;
+import io.polarj.sql.ast.SqlOption;
 import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.TokenKind;
@@ -134,6 +136,7 @@ final class PartitionParser {
   private Definition partition() {
     tokens.expect("PARTITION");
     String name = name();
+    int mark = tokens.mark();
     Kind kind = null;
     List<List<String>> values = List.of();
     if (tokens.acceptAll("VALUES", "LESS", "THAN")) {
@@ -146,6 +149,9 @@ final class PartitionParser {
     } else if (tokens.acceptAll("VALUES", "IN")) {
       kind = Kind.LIST;
       values = parenthesized(() -> startsRow() ? parenthesized(this::value) : List.of(value()));
+    }
+    if (kind != null) {
+      tokens.outline().add(Outline.Kind.PARTITION_VALUES, name, tokens.spanFrom(mark));
     }
     Map<String, String> options = options();
     List<Definition> subpartitions =
@@ -177,6 +183,7 @@ final class PartitionParser {
   Map<String, String> options() {
     Map<String, String> options = new HashMap<>();
     while (tokens.peek().kind() == TokenKind.WORD) {
+      int mark = tokens.mark();
       if (tokens.peek(1).is("DIRECTORY")) {
         throw SqlError.NOT_SUPPORTED_YET.with("DATA DIRECTORY and INDEX DIRECTORY");
       }
@@ -193,6 +200,7 @@ final class PartitionParser {
       tokens.next();
       tokens.acceptSymbol("=");
       options.put(option, numeric ? String.valueOf(tokens.number()) : tokens.nameOrString());
+      tokens.outline().add(SqlOption.valueOf(option), options.get(option), tokens.spanFrom(mark));
     }
     return options;
   }

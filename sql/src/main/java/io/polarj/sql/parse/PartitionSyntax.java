@@ -1,8 +1,10 @@
 package io.polarj.sql.parse;
 
+import io.polarj.sql.ast.Outline;
 import io.polarj.sql.ast.PartitionAction;
 import io.polarj.sql.ast.PartitionClause;
 import io.polarj.sql.ast.SessionCommand;
+import io.polarj.sql.ast.SqlOption;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
@@ -26,18 +28,18 @@ import java.util.stream.Stream;
  */
 record PartitionSyntax(List<Token> rest, UnaryOperator<Statement> completion) {
 
-  static PartitionSyntax of(String sql, List<Token> all, ParserOptions options) {
+  static PartitionSyntax of(Outline outline, List<Token> all, ParserOptions options) {
     int at = isTableDefinition(all) ? start(all) : -1;
     if (at < 0) {
       return new PartitionSyntax(all, UnaryOperator.identity());
     }
-    TokenCursor tokens = new TokenCursor(sql, all, options);
+    TokenCursor tokens = new TokenCursor(outline, all, options);
     tokens.rewind(at);
     PartitionParser parser = new PartitionParser(tokens);
     UnaryOperator<Statement> completion;
     if (all.getFirst().is("CREATE")) {
       PartitionClause clause = parser.clause();
-      SqlException misplaced = SqlError.syntax(sql, all.get(at).start());
+      SqlException misplaced = SqlError.syntax(outline.text(), all.get(at).start());
       completion = statement -> created(statement, clause, misplaced);
     } else if (tokens.peek().is("PARTITION") || tokens.acceptAll("REMOVE", "PARTITIONING")) {
       PartitionAction action =
@@ -110,20 +112,19 @@ record PartitionSyntax(List<Token> rest, UnaryOperator<Statement> completion) {
     SqlException unknown = tokens.syntaxError();
     String verb = tokens.next().upper();
     tokens.expect("PARTITION");
-    if (!tokens.accept("NO_WRITE_TO_BINLOG")) {
-      tokens.accept("LOCAL");
-    }
     if (Set.of("ANALYZE", "CHECK", "OPTIMIZE", "REPAIR").contains(verb)) {
+      CommandParser.skipBinlogOption(tokens);
       SessionCommand.Maintenance operation = SessionCommand.Maintenance.valueOf(verb);
       List<String> names = namesOrAll(tokens, parser);
       while (Stream.of("QUICK", "FAST", "MEDIUM", "EXTENDED", "CHANGED")
           .anyMatch(tokens.peek()::is)) {
-        tokens.next();
+        CommandParser.checkMode(tokens);
       }
       return alter ->
           new SessionCommand.Maintain(
               operation, List.of(alter.table()), new SessionCommand.Partitions(names));
     }
+    tokens.acceptOption(SqlOption.NO_WRITE_TO_BINLOG, "NO_WRITE_TO_BINLOG", "LOCAL");
     PartitionAction action =
         switch (verb) {
           case "ADD" ->

@@ -2,11 +2,13 @@ package io.polarj.sql.parse;
 
 import io.polarj.sql.ast.ReplicaCommand;
 import io.polarj.sql.ast.ReplicaCommand.Option;
+import io.polarj.sql.ast.SqlOption;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.TokenKind;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -130,7 +132,7 @@ final class ReplicaParser {
   }
 
   private ReplicaCommand start() {
-    skipThreads();
+    threads();
     return onChannel(tokens.accept("UNTIL") ? until() : ReplicaCommand.Start.UNLIMITED);
   }
 
@@ -154,14 +156,20 @@ final class ReplicaParser {
   }
 
   private ReplicaCommand stop() {
-    skipThreads();
+    threads();
     return onChannel(new ReplicaCommand.Stop());
   }
 
   /** Without a relay log, the receiver and the applier can only run together. */
-  private void skipThreads() {
+  private void threads() {
+    int mark = tokens.mark();
+    Set<String> named = new HashSet<>();
     while (tokens.accept("IO_THREAD") || tokens.accept("SQL_THREAD")) {
+      named.add(tokens.peek(-1).upper());
       tokens.acceptSymbol(",");
+    }
+    if (named.size() == 1) {
+      tokens.outline().add(SqlOption.REPLICA_THREAD, "", tokens.spanFrom(mark));
     }
   }
 

@@ -3,6 +3,7 @@ package io.polarj.sql.parse;
 import io.polarj.sql.ast.Expression;
 import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.ast.Show;
+import io.polarj.sql.ast.SqlOption;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
@@ -17,7 +18,7 @@ final class ShowParser {
     if (Stream.of("COUNT", "WARNINGS", "ERRORS").anyMatch(tokens.peek()::is)) {
       return diagnostics(tokens);
     }
-    tokens.accept("EXTENDED");
+    tokens.acceptOption(SqlOption.SHOW_EXTENDED, "EXTENDED");
     boolean full = tokens.accept("FULL");
     Show.Kind kind = kind(tokens);
     TableName target =

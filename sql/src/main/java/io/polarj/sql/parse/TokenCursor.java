@@ -1,6 +1,8 @@
 package io.polarj.sql.parse;
 
 import io.polarj.sql.ast.Expression;
+import io.polarj.sql.ast.Outline;
+import io.polarj.sql.ast.SqlOption;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.ast.VariableResolver;
@@ -25,6 +27,7 @@ import java.util.stream.Stream;
 final class TokenCursor {
   private final String sql;
   private final Lexer lexer;
+  private final Outline outline;
 
   /** Read on demand, because the text may continue with further statements. */
   private final List<Token> tokens = new ArrayList<>();
@@ -33,15 +36,34 @@ final class TokenCursor {
   private int position;
 
   TokenCursor(String sql, ParserOptions options) {
-    this.options = options;
-    this.sql = sql;
-    this.lexer = new Lexer(sql, options.lexer());
+    this(new Outline(sql, options.lexer()), List.of(), options);
   }
 
   /** A cursor over tokens that are already read. The last one is END. */
-  TokenCursor(String sql, List<Token> all, ParserOptions options) {
-    this(sql, options);
+  TokenCursor(Outline outline, List<Token> all, ParserOptions options) {
+    this.options = options;
+    this.outline = outline;
+    this.sql = outline.text();
+    this.lexer = new Lexer(sql, options.lexer());
     tokens.addAll(all);
+  }
+
+  Outline outline() {
+    return outline;
+  }
+
+  /** The place of the tokens that were read since the mark. */
+  Outline.Span spanFrom(int mark) {
+    return new Outline.Span(tokens.get(mark).start(), peek(-1).end());
+  }
+
+  /** Consumes one of the words, if it is next, and records it as an option. */
+  boolean acceptOption(SqlOption kind, String... words) {
+    boolean found = Stream.of(words).anyMatch(this::accept);
+    if (found) {
+      outline.add(kind, peek(-1).text(), spanFrom(position - 1));
+    }
+    return found;
   }
 
   /** Makes the following expressions see the variables of a stored program. */
@@ -101,7 +123,7 @@ final class TokenCursor {
     List<Token> read = tokens.subList(mark, position);
     Token end = new Token(TokenKind.END, "", "", null, peek().start(), peek().start());
     if (read.size() > 1 || read.getFirst().value() == null) {
-      new GeneratedParser(sql, Stream.concat(read.stream(), Stream.of(end)).toList(), options)
+      new GeneratedParser(outline, Stream.concat(read.stream(), Stream.of(end)).toList(), options)
           .expression();
     }
     return PortableText.of(sql, read);
@@ -256,7 +278,7 @@ final class TokenCursor {
   /** Parses tokens that were read from this cursor as a statement of the generated grammar. */
   Statement parseConsumed(List<Token> part) {
     return new GeneratedParser(
-            sql, Stream.concat(part.stream(), Stream.of(tokens.getLast())).toList(), options)
+            outline, Stream.concat(part.stream(), Stream.of(tokens.getLast())).toList(), options)
         .statement();
   }
 

@@ -1,6 +1,7 @@
 package io.polarj.sql.parse;
 
 import io.polarj.sql.ast.AccountReference;
+import io.polarj.sql.ast.SqlOption;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.ast.ViewCommand;
@@ -118,7 +119,7 @@ final class ViewParser {
     boolean ifExists = tokens.acceptAll("IF", "EXISTS");
     List<TableName> names = tokens.list(tokens::tableName);
     if (!tokens.accept("RESTRICT")) {
-      tokens.accept("CASCADE"); // neither has an effect in MySQL
+      tokens.acceptOption(SqlOption.DROP_CASCADE, "CASCADE");
     }
     return new ViewCommand.Drop(names, ifExists);
   }

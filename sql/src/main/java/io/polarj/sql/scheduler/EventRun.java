@@ -11,6 +11,7 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.event.Event;
 import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.parse.MySqlParser;
+import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.protocol.OpenWork;
 import io.polarj.sql.protocol.ServedConnection;
 import io.polarj.sql.protocol.ServerContext;
@@ -85,8 +86,9 @@ final class EventRun implements ServedConnection, Runnable {
     String drop =
         "DROP EVENT IF EXISTS `%s`.`%s`"
             .formatted(event.schema().replace("`", "``"), event.name().replace("`", "``"));
+    MySqlParser.Parsed parsed = MySqlParser.parse(drop, ParserOptions.DEFAULT);
     new ChangeCapture(engine, new Session(0, services, false))
-        .statement(drop, MySqlParser.parse(drop), change);
+        .statement(parsed.statement(), parsed.outline(), change);
   }
 
   /** Checks again, because the event may have been altered or dropped meanwhile. */

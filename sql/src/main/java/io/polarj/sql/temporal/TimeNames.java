@@ -30,6 +30,11 @@ public record TimeNames(
     throw SqlError.UNKNOWN_LOCALE.with(locale);
   }
 
+  /** MySQL's number for the locale. */
+  public int number() {
+    return BY_NUMBER.indexOf(this);
+  }
+
   private static List<TimeNames> load() {
     try (InputStream in = TimeNames.class.getResourceAsStream("time-names.txt")) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8)

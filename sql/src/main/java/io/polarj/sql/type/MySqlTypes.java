@@ -361,4 +361,13 @@ public final class MySqlTypes {
   public static Collation collation(ColumnType a, ColumnType b) {
     return Derivation.forComparison(List.of(a, b), "=");
   }
+
+  /** Whether MySQL keeps the values outside the row. Such a column has no literal default there. */
+  public static boolean isLarge(ColumnType type) {
+    return switch (type.kind()) {
+      case TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, JSON -> true;
+      case TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, GEOMETRY -> true;
+      default -> false;
+    };
+  }
 }

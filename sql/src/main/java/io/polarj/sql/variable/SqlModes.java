@@ -38,6 +38,10 @@ public record SqlModes(long bits) {
     return (bits & flag.mask) != 0;
   }
 
+  public SqlModes with(SqlMode flag, boolean set) {
+    return set ? new SqlModes(bits | of(flag).bits) : without(flag);
+  }
+
   public SqlModes without(SqlMode flag) {
     return new SqlModes(bits & ~flag.mask);
   }

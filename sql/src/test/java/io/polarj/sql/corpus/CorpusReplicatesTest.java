@@ -67,7 +67,9 @@ class CorpusReplicatesTest {
       server.turnOnBinlog();
       try (Answers answers = Corpus.connect(server.port(), file, false)) {
         for (Example example : Example.read(Files.readAllLines(file))) {
-          if (example.difference() == null) { // MySQL refuses some of the others.
+          // MySQL refuses some statements with other differences than an ignored option.
+          if (example.difference() == null
+              || example.expected().getLast().startsWith("warning 1618")) {
             answers.to(example);
           }
         }

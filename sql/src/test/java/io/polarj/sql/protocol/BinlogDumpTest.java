@@ -354,7 +354,7 @@ class BinlogDumpTest {
                 "CREATE USER a IDENTIFIED BY 'secret', b IDENTIFIED WITH mysql_native_password BY 'secret'",
                 "SET PASSWORD FOR a = 'other'"))
         .containsExactly(
-            "CREATE USER a IDENTIFIED WITH 'caching_sha2_password' AS 'HASH', b IDENTIFIED WITH 'mysql_native_password' AS '*14E65567ABDB5135D0CFD9A70B3032C179A49EE7'",
+            "CREATE USER a IDENTIFIED WITH 'caching_sha2_password' AS 'HASH', b IDENTIFIED WITH 'caching_sha2_password' AS 'HASH'",
             "ALTER USER a  IDENTIFIED WITH 'caching_sha2_password' AS 'HASH'");
   }
 }

@@ -5,25 +5,21 @@ import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.account.AccountName;
 import io.polarj.sql.ast.AccountCommand;
+import io.polarj.sql.ast.Outline;
 import io.polarj.sql.ast.ProgramDdl;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.ast.ViewCommand;
-import io.polarj.sql.binlog.encode.QueryEvent;
 import io.polarj.sql.binlog.encode.RowEvents;
 import io.polarj.sql.catalog.CreateStatements;
-import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.charset.ConnectionCharsets;
 import io.polarj.sql.error.ReplicationError;
-import io.polarj.sql.lex.Lexer;
-import io.polarj.sql.lex.LexerOptions;
-import io.polarj.sql.lex.Token;
+import io.polarj.sql.lex.ExpressionCalls;
+import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.variable.BinlogVariables;
-import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.SqlModes;
 import io.polarj.sql.variable.Variables;
@@ -47,6 +43,9 @@ public final class ChangeCapture {
           "SYSTEM_USER",
           "CURRENT_ROLE",
           "VERSION");
+
+  /** The statement that this thread is logging. */
+  private static final ScopedValue<PendingStatement> PENDING = ScopedValue.newInstance();
 
   private final Engine engine;
   private final SessionContext session;
@@ -87,73 +86,45 @@ public final class ChangeCapture {
   /**
    * Runs any statement. If it is DDL and changes the catalog, its text is logged with that change.
    */
-  public void statement(String text, Statement statement, Runnable run) {
-    if (loggedAsWritten(statement) && logs()) {
-      log(new StatementText(text, ParserOptions.of(session).lexer()), statement, run);
-    } else {
-      run.run();
-    }
-  }
-
-  /** Runs DDL on an event. Its schedule is logged as evaluated, because it may read variables. */
-  public void scheduled(String text, ProgramDdl statement, String schedule, Runnable run) {
-    if (!logs()) {
+  public void statement(Statement statement, Outline outline, Runnable run) {
+    if (!loggedAsWritten(statement) || !logs()) {
       run.run();
       return;
     }
-    StatementText edited = new StatementText(text, ParserOptions.of(session).lexer());
-    int first = 0;
-    while (!(edited.at(first - 2).is("ON") && edited.at(first - 1).is("SCHEDULE"))) {
-      first++;
-    }
-    int end = first;
-    for (int depth = 0;
-        end < edited.size() - 1
-            && (depth > 0
-                || !edited.isAny(end, "ON", "RENAME", "ENABLE", "DISABLE", "COMMENT", "DO"));
-        end++) {
-      depth += edited.at(end).isOperator("(") ? 1 : edited.at(end).isOperator(")") ? -1 : 0;
-    }
-    edited.replace(first, end - 1, schedule);
-    log(edited, statement, run);
-  }
-
-  private void log(StatementText edited, Statement statement, Runnable run) {
     if (statement instanceof Statement.AlterTable alter && !isTemporary(alter.table())) {
-      alter.actions().forEach(this::requireRepeatable);
+      for (Statement.AlterAction.PutColumn unsafe : unsafeColumns(alter)) {
+        if (unsafe.replaced() == null) {
+          throw ReplicationError.BINLOG_UNSAFE_SYSTEM_FUNCTION.with();
+        }
+        session.warn(
+            ReplicationError.BINLOG_UNSAFE_STATEMENT,
+            "MySQL needs a separate statement for the default of '" + unsafe.column().name() + "'");
+      }
     }
-    AccountName current = session.privileges().account();
-    switch (statement) {
-      case AccountCommand _ -> AccountClauses.rewrite(edited, current);
-      case Statement.Ddl ddl -> TableClauses.rewrite(edited, TableClauses.engines(ddl));
-      default -> AccountClauses.nameDefiner(edited, current);
-    }
-    String database =
-        switch (statement) {
-          case Statement.CreateDatabase create -> create.name();
-          case Statement.DropDatabase drop -> drop.name();
-          default -> null;
-        };
-    // Encoded now, because DROP DATABASE changes the session.
-    BinlogEvent event =
-        new QueryEvent(
-                edited.toString(),
-                database != null ? database : session.currentSchema(),
-                database != null,
-                session.variable(CharsetVariables.CHARACTER_SET_CLIENT),
-                session.variable(Variables.SQL_MODE),
-                session.variable(Variables.FOREIGN_KEY_CHECKS))
-            .encode(session);
-    engine.binlog().logDdl(() -> event, run);
+    PendingStatement pending = new PendingStatement(statement, outline, session);
+    ScopedValue.where(PENDING, pending).run(() -> engine.binlog().logDdl(pending::event, run));
   }
 
-  /** The others commit in steps, involve temporary tables or have a schedule. */
+  /** Reports what the running statement is about to do. The effect is computed only for the log. */
+  public static void describeTable(Supplier<TableEffect> effect) {
+    if (PENDING.isBound()) {
+      PENDING.get().table(effect);
+    }
+  }
+
+  /** An event's schedule is logged as evaluated, because it may read variables. */
+  public static void describeSchedule(String schedule) {
+    if (PENDING.isBound()) {
+      PENDING.get().schedule(schedule);
+    }
+  }
+
+  /** The others commit in steps or involve temporary tables. */
   private boolean loggedAsWritten(Statement statement) {
     return switch (statement) {
       case Statement.CreateTable create -> create.rows() == null;
       case Statement.CreateTableLike create -> !isTemporary(create.like());
-      case Statement.DropTable _, ProgramDdl.CreateEvent _ -> false;
-      case ProgramDdl.AlterEvent alter -> alter.schedule() == null;
+      case Statement.DropTable _ -> false;
       case Statement.Ddl _, AccountCommand.Change _, ViewCommand _, ProgramDdl _ -> true;
       default -> false;
     };
@@ -164,37 +135,33 @@ public final class ChangeCapture {
     return schema != null && session.temporaryTables().table(schema, table.name()) != null;
   }
 
-  private void requireRepeatable(Statement.AlterAction action) {
-    if (action instanceof Statement.AlterAction.PutColumn put
-        && put.replaced() == null
-        && put.column().hasExpressionDefault()) {
-      List<Token> tokens = Lexer.tokens(put.column().defaultSql(), LexerOptions.DEFAULT);
-      for (int i = 0; i + 1 < tokens.size(); i++) {
-        if (UNSAFE_FUNCTIONS.stream().anyMatch(tokens.get(i)::is)
-            && (tokens.get(i).isReserved() || tokens.get(i + 1).isOperator("("))) {
-          throw ReplicationError.BINLOG_UNSAFE_SYSTEM_FUNCTION.with();
-        }
-      }
-    }
+  /** MySQL refuses such a default in a statement that adds any column. */
+  private static List<Statement.AlterAction.PutColumn> unsafeColumns(Statement.AlterTable alter) {
+    List<Statement.AlterAction.PutColumn> columns = alter.columns();
+    return columns.stream().allMatch(put -> put.replaced() != null)
+        ? List.of()
+        : columns.stream()
+            .filter(put ->
+                put.column().hasExpressionDefault()
+                    && ExpressionCalls.any(put.column().defaultSql(), UNSAFE_FUNCTIONS))
+            .toList();
   }
 
   /** Creates a table. Unless the statement is logged as written, the table's definition is. */
-  public void createTable(TableDef table, Runnable create) {
-    generated(
-        table.schema(),
-        session.variable(Variables.FOREIGN_KEY_CHECKS),
-        () -> {
-          long first = Long.parseUnsignedLong(table.options().getOrDefault("AUTO_INCREMENT", "0"));
-          StatementText text =
-              new StatementText(
-                  new CreateStatements(engine.catalog(), session)
-                      .createTable(permanent(table), first),
-                  new LexerOptions(
-                      session.sqlMode(SqlMode.ANSI_QUOTES), false, ConnectionCharsets.UTF8));
-          TableClauses.rewrite(text, List.of(TableOptions.engine(table)));
-          return text.toString();
-        },
-        create);
+  public void createTable(Supplier<TableEffect> effect, Runnable create) {
+    describeTable(effect);
+    log(() -> creation(effect.get()), create);
+  }
+
+  private BinlogEvent creation(TableEffect effect) {
+    TableDef table = effect.table();
+    long first = Long.parseUnsignedLong(table.options().getOrDefault("AUTO_INCREMENT", "0"));
+    PendingStatement pending =
+        generated(
+            new CreateStatements(engine.catalog(), session).createTable(permanent(table), first));
+    pending.table(() -> effect);
+    return pending.event(
+        table.schema(), CharacterSet.UTF8MB4, session.variable(Variables.FOREIGN_KEY_CHECKS));
   }
 
   /**
@@ -215,27 +182,23 @@ public final class ChangeCapture {
 
   /** Drops a table. Its children may be dropped only by the next step of the statement. */
   public void dropTable(String schema, String name, Runnable drop) {
-    generated(
-        schema,
-        false,
-        () -> "DROP TABLE `" + name.replace("`", "``") + "` /* generated by server */",
-        drop);
+    String text = "DROP TABLE `" + name.replace("`", "``") + "` /* generated by server */";
+    log(() -> generated(text).event(schema, CharacterSet.UTF8MB4, false), drop);
   }
 
-  private void generated(
-      String schema, boolean foreignKeyChecks, Supplier<String> text, Runnable ddl) {
-    if (!logs()) {
+  private PendingStatement generated(String text) {
+    SqlModes modes =
+        SqlModes.DEFAULT.with(SqlMode.ANSI_QUOTES, session.sqlMode(SqlMode.ANSI_QUOTES));
+    MySqlParser.Parsed parsed =
+        MySqlParser.parse(text, new ParserOptions(modes, ConnectionCharsets.UTF8));
+    return new PendingStatement(parsed.statement(), parsed.outline(), session);
+  }
+
+  private void log(Supplier<BinlogEvent> event, Runnable ddl) {
+    if (logs()) {
+      engine.binlog().logDdl(event, ddl);
+    } else {
       ddl.run();
-      return;
     }
-    SqlModes modes = session.variable(Variables.SQL_MODE).without(SqlMode.NO_BACKSLASH_ESCAPES);
-    engine
-        .binlog()
-        .logDdl(
-            () ->
-                new QueryEvent(
-                        text.get(), schema, false, CharacterSet.UTF8MB4, modes, foreignKeyChecks)
-                    .encode(session),
-            ddl);
   }
 }

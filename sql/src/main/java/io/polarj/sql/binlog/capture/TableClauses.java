@@ -1,91 +1,156 @@
 package io.polarj.sql.binlog.capture;
 
+import io.polarj.engine.schema.IndexKind;
+import io.polarj.engine.schema.Partition;
+import io.polarj.engine.schema.Partitioning;
+import io.polarj.sql.ast.Outline;
+import io.polarj.sql.ast.Outline.Clause;
+import io.polarj.sql.ast.Outline.Kind;
 import io.polarj.sql.ast.Statement;
+import io.polarj.sql.catalog.PartitionText;
+import io.polarj.sql.lex.PortableText;
 import io.polarj.sql.lex.Token;
-import io.polarj.sql.lex.TokenKind;
+import io.polarj.sql.parse.MySqlParser;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlNode;
 
-/** Neutralizes the clauses of table DDL that choose how PolarJ stores or alters a table. */
-final class TableClauses {
-  private TableClauses() {}
+/** Rewrites the keys, constraints, methods and partitions of table DDL for MySQL. */
+record TableClauses(StatementText text, Outline outline) {
+  private static final int MAX_COMMENT_LENGTH = 1024;
 
-  /** {@code engines} are the values of the statement's ENGINE options. */
-  static void rewrite(StatementText text, List<String> engines) {
-    if (removeConversion(text)) {
-      return;
+  /** The operators and functions whose result MySQL considers a condition. */
+  private static final Pattern PREDICATE =
+      Pattern.compile(
+          "(?i)[<>]=?|=|<=?>|AND|X?OR|NOT|(NOT|IS|BETWEEN) .*|IN|LIKE|REGEXP(_LIKE)?|JSON_(SCHEMA_)?VALID");
+
+  /** Makes MySQL's parser accept the clauses. */
+  void correctSyntax() {
+    outline.clauses(Kind.CHECK).forEach(this::makeCondition);
+    for (Clause comment : outline.clauses(Kind.COMMENT)) {
+      text.limitString(text.last(comment.span()), MAX_COMMENT_LENGTH);
     }
-    int depth = 0;
-    boolean inPartitions = false;
-    for (int i = 0; i < text.size(); i++) {
-      depth += text.at(i).isOperator("(") ? 1 : text.at(i).isOperator(")") ? -1 : 0;
-      inPartitions |= depth == 0 && text.at(i).is("PARTITION");
-      // These words are followed by the name of a column or a table.
-      if (text.isAny(i - 1, "ADD", "CHANGE", "MODIFY", "COLUMN", "TABLE", "TO", "AFTER")
-          || text.at(i - 1).isOperator(".")) {
-        continue;
-      }
-      int value = text.at(i + 1).isOperator("=") ? i + 2 : i + 1;
-      if (depth == 0 && choosesMethod(text, i, value)) {
-        text.replace(value, value, "DEFAULT");
-      } else if (text.at(i).is("ENGINE")
-          && namesOtherEngine(text.at(value))
-          && (depth == 0
-              ? engines.stream().anyMatch(StatementText.string(text.at(value))::equalsIgnoreCase)
-              : inPartitions && !text.isAny(i - 1, "PARTITION", "SUBPARTITION"))) {
-        text.replace(value, value, "InnoDB");
-      } else if ((depth == 0 || inPartitions)
-          && text.isAny(i, "COLD_STORAGE", "HOT_PARTITIONS")
-          && text.at(value).text().matches("[0-9]+")) {
-        // MySQL lacks these. An option without effect keeps the commas around it valid.
-        text.replace(i, value, inPartitions ? "" : "DELAY_KEY_WRITE=0");
-      }
+    for (Clause key : outline.clauses(Kind.UNORDERED_KEY)) {
+      IntStream.range(text.first(key.span()), text.last(key.span()))
+          .filter(i -> text.isAny(i, "ASC", "DESC"))
+          .forEach(i -> text.remove(i, i));
+    }
+    for (Clause references : outline.clauses(Kind.REFERENCES)) {
+      text.keepLast(outline.spans(Kind.ON_DELETE_ACTION, references.span()));
+      text.keepLast(outline.spans(Kind.ON_UPDATE_ACTION, references.span()));
+    }
+    if (text.at(1).is("INDEX") && text.at(2).is("PRIMARY")) {
+      text.replace(2, 2, "`PRIMARY`");
     }
   }
 
-  /** A column or an index can be named ENGINE too, so only the syntax tree can tell. */
-  static List<String> engines(Statement.Ddl ddl) {
-    Stream<Map<String, String>> options =
-        switch (ddl) {
-          case Statement.CreateTable create -> Stream.of(create.options());
-          case Statement.AlterTable alter ->
-              alter.actions().stream()
-                  .flatMap(action ->
-                      action instanceof Statement.AlterAction.Options given
-                          ? Stream.of(given.options())
-                          : Stream.empty());
-          default -> Stream.empty();
-        };
-    return options.map(given -> given.get("ENGINE")).filter(Objects::nonNull).toList();
-  }
-
-  /** MySQL's REBUILD PARTITION takes no options. Returns whether the statement had any. */
-  private static boolean removeConversion(StatementText text) {
-    boolean rebuilds = false;
-    for (int i = 0; i < text.size(); i++) {
-      if (rebuilds
-          && text.isAny(i, "STORAGE", "ENGINE", "COLD_STORAGE")
-          && !text.at(i - 1).is("PARTITION")
-          && !text.at(i - 1).isOperator(",")) {
-        text.replace(i, text.size() - 2, "");
-        return true;
-      }
-      rebuilds |= text.at(i).is("PARTITION") && text.at(i - 1).is("REBUILD");
+  private void makeCondition(Clause check) {
+    Outline.Span span = outline.spans(Kind.EXPRESSION, check.span()).getFirst();
+    int first = text.first(span);
+    int last = text.last(span);
+    List<Token> tokens = IntStream.rangeClosed(first, last).mapToObj(text::at).toList();
+    SqlNode condition = MySqlParser.parseExpression(PortableText.of(outline.text(), tokens));
+    if (!(condition instanceof SqlCall call
+        && PREDICATE.matcher(call.getOperator().getName()).matches())) {
+      text.insertBefore(first, "(");
+      text.insertAfter(last, " <> 0)");
     }
-    return false;
   }
 
   /** MySQL cannot make every change with the algorithm or the lock that PolarJ can. */
-  private static boolean choosesMethod(StatementText text, int option, int value) {
-    return (text.at(option).is("ALGORITHM") && text.isAny(value, "INSTANT", "INPLACE", "COPY"))
-        || (text.at(option).is("LOCK") && text.isAny(value, "NONE", "SHARED", "EXCLUSIVE"));
+  void neutralizeMethod(Statement.Ddl ddl, boolean requiresCopy) {
+    Set<String> seen = new HashSet<>();
+    // InnoDB builds only one full-text index in place.
+    boolean copies = requiresCopy || addedFulltextIndexes(ddl) > 1;
+    for (Clause method : outline.clauses(Kind.METHOD)) {
+      String keyword = text.at(text.first(method.span())).upper();
+      if (!seen.add(keyword)) {
+        text.remove(method.span());
+      } else {
+        text.replace(
+            text.last(method.span()),
+            text.last(method.span()),
+            copies && keyword.equals("ALGORITHM") ? "COPY" : "DEFAULT");
+      }
+    }
+    if (copies && !seen.contains("ALGORITHM")) {
+      text.insertAfter(endOfAlteredName(), " ALGORITHM=COPY,");
+    }
   }
 
-  /** Every table of PolarJ is transactional, whatever engine its statement names. */
-  private static boolean namesOtherEngine(Token value) {
-    return (value.isName() || value.kind() == TokenKind.STRING)
-        && !value.text().equalsIgnoreCase("InnoDB");
+  private static long addedFulltextIndexes(Statement.Ddl ddl) {
+    return ddl instanceof Statement.AlterTable alter
+        ? alter.actions().stream()
+            .filter(action ->
+                action instanceof Statement.AlterAction.AddIndex add
+                    && add.index().options().kind() == IndexKind.FULLTEXT)
+            .count()
+        : 0;
+  }
+
+  private int endOfAlteredName() {
+    return text.at(3).isOperator(".") ? 4 : 2;
+  }
+
+  /** Replaces the bounds that depend on the time zone with their values. */
+  void evaluateBounds(Partitioning partitioning) {
+    for (Clause values : outline.clauses(Kind.PARTITION_VALUES)) {
+      if (IntStream.range(text.first(values.span()), text.last(values.span()))
+          .anyMatch(i -> text.at(i).is("UNIX_TIMESTAMP"))) {
+        Partition partition =
+            partitioning.partitions().stream()
+                .filter(each -> each.name().equalsIgnoreCase(values.name()))
+                .findFirst()
+                .orElseThrow();
+        String keywords =
+            partitioning.method().kind() == Partitioning.Kind.RANGE
+                ? "VALUES LESS THAN"
+                : "VALUES IN";
+        text.replace(
+            values.span(),
+            keywords + " (" + PartitionText.values(partition, partitioning.method()) + ")");
+      }
+    }
+  }
+
+  /** Removes the commas that no longer stand between two clauses of ALTER TABLE. */
+  void tidyActions() {
+    int first = endOfAlteredName() + 1;
+    int end = first;
+    while (!text.isEnd(end)
+        && !(text.at(end).is("PARTITION") && text.at(end + 1).is("BY"))
+        && !(text.at(end).is("REMOVE") && text.at(end + 1).is("PARTITIONING"))) {
+      end++;
+    }
+    int previous = -1;
+    for (int i = first; i < end; i++) {
+      if (text.at(i).isOperator(",") && (previous < 0 || text.at(previous).isOperator(","))) {
+        text.remove(i, i);
+      } else if (!text.isRemoved(i)) {
+        previous = i;
+      }
+    }
+    if (text.at(previous).isOperator(",")) {
+      text.remove(previous, previous);
+    }
+  }
+
+  /** Removes the commas that no longer stand between two options of CREATE TABLE. */
+  void tidyOptions() {
+    boolean follows = false;
+    for (Outline.Option option : outline.options()) {
+      int first = text.first(option.span());
+      if (text.depth(first) == 0 && option.kind().isTableOption()) {
+        boolean kept = !text.isRemoved(text.last(option.span()));
+        if (text.at(first - 1).isOperator(",") && !(follows && kept)) {
+          text.remove(first - 1, first - 1);
+        }
+        follows |= kept;
+      }
+    }
   }
 }

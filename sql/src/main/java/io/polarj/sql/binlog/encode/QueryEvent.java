@@ -8,11 +8,12 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.temporal.TimeNames;
 import io.polarj.sql.variable.CharsetVariables;
-import io.polarj.sql.variable.NamedZone;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.SqlModes;
 import io.polarj.sql.variable.Variables;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoField;
 import java.util.Objects;
@@ -31,6 +32,7 @@ public record QueryEvent(
     boolean namesSchema,
     CharacterSet charset,
     SqlModes modes,
+    ZoneId zone,
     boolean foreignKeyChecks) {
   private static final int SUPPRESS_USE = 8;
   private static final int NO_FOREIGN_KEY_CHECKS = 1 << 26;
@@ -44,6 +46,7 @@ public record QueryEvent(
   private static final int CHARSETS = 4;
   private static final int TIME_ZONE = 5;
   private static final int CATALOG = 6;
+  private static final int TIME_NAMES = 7;
   private static final int INVOKER = 11;
   private static final int UPDATED_DATABASES = 12;
   private static final int MICROSECONDS = 13;
@@ -74,19 +77,14 @@ public record QueryEvent(
     out.u8(CHARSETS).littleEndian(charset.defaultCollation().id(), 2);
     out.littleEndian(session.variable(CharsetVariables.COLLATION_CONNECTION).id(), 2);
     out.littleEndian(session.variable(CharsetVariables.COLLATION_SERVER).id(), 2);
-    out.u8(TIME_ZONE).shortText(zoneName(session.variable(Variables.TIME_ZONE)));
+    out.u8(TIME_ZONE).shortText(zone.equals(ZoneOffset.UTC) ? "+00:00" : zone.getId());
+    out.u8(TIME_NAMES)
+        .littleEndian(TimeNames.of(session.variable(Variables.LC_TIME_NAMES)).number(), 2);
     AccountName invoker = session.privileges().account();
     out.u8(INVOKER).shortText(invoker.user()).shortText(invoker.host());
     out.u8(UPDATED_DATABASES).u8(ANY_DATABASE);
     out.u8(MICROSECONDS).littleEndian(session.statementTime().get(ChronoField.MICRO_OF_SECOND), 3);
     out.u8(EXPLICIT_DEFAULTS_FOR_TIMESTAMP).u8(1);
     return out.u8(UTF8MB4_COLLATION).littleEndian(Collation.DEFAULT.id(), 2).toBytes();
-  }
-
-  /** A replica knows an offset even without time zone tables. */
-  private static String zoneName(NamedZone zone) {
-    return zone.zone().normalized() instanceof ZoneOffset offset
-        ? (offset.equals(ZoneOffset.UTC) ? "+00:00" : offset.getId())
-        : zone.name();
   }
 }

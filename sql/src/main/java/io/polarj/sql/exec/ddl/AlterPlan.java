@@ -129,11 +129,14 @@ final class AlterPlan {
         || first(kind -> kind.lock != Lock.NONE) != null;
   }
 
+  /** Whether the work needs ALGORITHM=COPY in MySQL. */
+  boolean needsCopy() {
+    return work.contains(Work.COMPUTE_VALUES)
+        || first(kind -> kind.algorithm == Algorithm.COPY) != null;
+  }
+
   /** Whether the statement reports the rebuilt rows as affected, as ALGORITHM=COPY does. */
   boolean reportsRows() {
-    return rebuilds()
-        && (method.algorithm() == Algorithm.COPY
-            || work.contains(Work.COMPUTE_VALUES)
-            || first(kind -> kind.algorithm == Algorithm.COPY) != null);
+    return rebuilds() && (method.algorithm() == Algorithm.COPY || needsCopy());
   }
 }

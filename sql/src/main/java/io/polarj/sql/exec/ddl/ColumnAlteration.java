@@ -10,6 +10,7 @@ import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -114,7 +115,7 @@ final class ColumnAlteration {
     if (written == null) {
       return column.withDefault(null);
     }
-    String sql = StorageSizes.isLarge(column.type()) ? written : withoutParentheses(written);
+    String sql = MySqlTypes.isLarge(column.type()) ? written : withoutParentheses(written);
     if (sql.equalsIgnoreCase("NULL")) {
       boolean valid = column.autoIncrement() || (column.nullable() && !column.generated());
       return column.withDefault(valid ? null : sql);

@@ -143,9 +143,6 @@ public final class DdlExecutor {
     if (!engine.catalog().schemaExists(schema)) {
       throw SqlError.NO_SUCH_DB.with(schema);
     }
-    if (!alter.options().getOrDefault("ENCRYPTION", "N").equalsIgnoreCase("N")) {
-      throw SqlError.NOT_SUPPORTED_YET.with("encrypted databases");
-    }
     engine.alterSchema(
         schema, Collations.of(alter.options(), engine.catalog().collation(schema)), waitSeconds);
     session.refreshDatabaseCollation();
@@ -234,7 +231,10 @@ public final class DdlExecutor {
     rules(store).validate(definition, constraints);
     StorageOptions.requireArchivable(definition);
     TableDef stamped = TableOptions.createdAt(definition, session.statementTime());
-    capture().createTable(definition, () -> store.createTable(stamped, waitSeconds));
+    capture()
+        .createTable(
+            () -> new ReplicaEffects(store.catalog(), session).ofCreation(definition),
+            () -> store.createTable(stamped, waitSeconds));
   }
 
   private ChangeCapture capture() {

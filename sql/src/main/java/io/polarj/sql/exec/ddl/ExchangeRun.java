@@ -11,6 +11,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TableExtension;
 import io.polarj.engine.schema.TableStorage;
 import io.polarj.sql.ast.PartitionAction;
+import io.polarj.sql.binlog.capture.ChangeCapture;
 import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.expr.EvalContext;
@@ -41,6 +42,9 @@ record ExchangeRun(Engine engine, SessionContext session, TableDef table, TableD
     if (!TableOptions.rowFormat(table).equals(TableOptions.rowFormat(other))) {
       throw PartitionError.PARTITION_EXCHANGE_DIFFERENT_OPTION.with("ROW_FORMAT");
     }
+    ChangeCapture.describeTable(() ->
+        ReplicaEffects.ofExchange(
+            table, engine.hasRowVersions(table) || engine.hasRowVersions(other)));
     engine.exchangePartition(
         ObjectName.of(table),
         leaf,

@@ -55,7 +55,7 @@ record PartitionFunctions(TableDef table, SessionContext session) {
       if (names.contains(column.name())) {
         throw PartitionError.SAME_NAME_PARTITION_FIELD.with(column.name());
       }
-      if (StorageSizes.isLarge(column.type())) {
+      if (MySqlTypes.isLarge(column.type())) {
         throw PartitionError.BLOB_FIELD_IN_PART_FUNC.with();
       }
       if (method.kind() != Kind.KEY && !isComparable(column.type())) {

@@ -7,6 +7,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.bind.TableExpressions;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.type.MySqlTypes;
 import java.util.List;
 
 /** The sizes that MySQL counts towards its limits on rows and keys. PolarJ's own sizes differ. */
@@ -54,21 +55,12 @@ public final class StorageSizes {
               ? TableExpressions.elementType(column.generation().sql())
               : column.type();
       bytes += keyBytes(type, part.prefixLength());
-      bytes += (isVarying(type) || isLarge(type) ? 2 : 0) + (column.nullable() ? 1 : 0);
+      bytes += (isVarying(type) || MySqlTypes.isLarge(type) ? 2 : 0) + (column.nullable() ? 1 : 0);
     }
     return bytes;
   }
 
-  /** Whether MySQL keeps the values outside the row. Such a column has no literal default there. */
-  static boolean isLarge(ColumnType type) {
-    return switch (type.kind()) {
-      case TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, JSON -> true;
-      case TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, GEOMETRY -> true;
-      default -> false;
-    };
-  }
-
-  private static boolean isVarying(ColumnType type) {
+  static boolean isVarying(ColumnType type) {
     return type.kind() == TypeKind.VARCHAR || type.kind() == TypeKind.VARBINARY;
   }
 
@@ -76,7 +68,7 @@ public final class StorageSizes {
     return type.collation().characterSet().maxBytes();
   }
 
-  private static long valueBytes(ColumnType type) {
+  static long valueBytes(ColumnType type) {
     return switch (type.kind()) {
       case TINYINT, YEAR -> 1;
       case SMALLINT -> 2;

@@ -25,6 +25,7 @@ import java.util.Set;
 public final class TableDefinition {
   static final int MAX_KEY_BYTES = 3072;
 
+  private static final int MAX_SECONDARY_INDEXES = 64;
   private static final String PRIMARY = "PRIMARY";
   private static final String HIDDEN = "GEN_CLUST_INDEX";
 
@@ -79,6 +80,9 @@ public final class TableDefinition {
     indexes.sort(IndexOrder.of(columns));
     if (indexes.isEmpty() || !indexes.get(0).primary()) {
       indexes.add(0, new IndexDef(0, HIDDEN, true, true, List.of()));
+    }
+    if (indexes.size() - 1 > MAX_SECONDARY_INDEXES) {
+      throw SqlError.TOO_MANY_KEYS.with(MAX_SECONDARY_INDEXES);
     }
     checkAutoIncrement(columns, indexes);
     firstAutoIncrement(create.options());
