@@ -37,6 +37,9 @@ final class RowFinder {
   private final List<RowsEvent.Change> changes;
   private Map<List<Object>, Deque<Row>> scanned;
 
+  /** Set once an image has no identical row, as in a table that was loaded from a dump. */
+  private boolean asDumped;
+
   RowFinder(
       Table table,
       ReplicatedRows written,
@@ -52,6 +55,16 @@ final class RowFinder {
 
   /** Returns null if there is no such row. */
   Row find(Object[] image) {
+    Row row = lookUp(image);
+    if (row == null && !asDumped) {
+      asDumped = true;
+      scanned = null;
+      return lookUp(image);
+    }
+    return row;
+  }
+
+  private Row lookUp(Object[] image) {
     IndexDef best = null;
     int bestParts = 0;
     for (IndexDef index : table.def().indexes()) {
@@ -143,12 +156,12 @@ final class RowFinder {
   }
 
   /** A DECIMAL in a JSON document is a DOUBLE after a dump, and a dump prints -0 as 0. */
-  private static Object comparable(Object value, ColumnType type) {
+  private Object comparable(Object value, ColumnType type) {
     return switch (value) {
       case byte[] bytes -> ByteBuffer.wrap(bytes);
-      case String json when type.kind() == TypeKind.JSON -> JsonText.asReloaded(json);
-      case Double number -> number + 0d;
-      case Float number -> number + 0f;
+      case String json when asDumped && type.kind() == TypeKind.JSON -> JsonText.asReloaded(json);
+      case Double number when asDumped -> number + 0d;
+      case Float number when asDumped -> number + 0f;
       case null, default -> value;
     };
   }

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.MathContext;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -54,6 +55,11 @@ public final class JsonText {
   /** Parses a user's text. A number with a fraction or exponent is a DOUBLE. */
   public static JsonNode parse(String text) throws Invalid {
     return parse(text, false);
+  }
+
+  /** Parses a server's output, in which a DECIMAL keeps all its digits. */
+  public static JsonNode parseExactly(String text) throws Invalid {
+    return parse(text, true);
   }
 
   private static JsonNode parse(String text, boolean printed) throws Invalid {
@@ -127,7 +133,7 @@ public final class JsonText {
     if (Double.isInfinite(real.doubleValue())) {
       throw new JsonParseException(parser, "number out of range");
     }
-    return printed && !number(real).equals(digits)
+    return printed && digits.indexOf('e') < 0 && !number(real).equals(digits)
         ? NODES.numberNode(new BigDecimal(digits))
         : real;
   }
@@ -230,13 +236,26 @@ public final class JsonText {
       return node.isBigDecimal() ? node.decimalValue().toPlainString() : node.asText();
     }
     double value = node.doubleValue();
-    BigDecimal decimal = new BigDecimal(Double.toString(value)).stripTrailingZeros();
+    if (value == 0) {
+      return Double.toString(value);
+    }
+    BigDecimal decimal = shortest(value);
     int exponent = decimal.precision() - decimal.scale() - 1;
-    if (value != 0 && (exponent >= 15 || exponent < -15)) {
+    if ((exponent >= 15 && decimal.scale() <= 0) || exponent < -15) {
       return decimal.movePointLeft(exponent).stripTrailingZeros().toPlainString() + "e" + exponent;
     }
     String plain = decimal.toPlainString();
     return plain.indexOf('.') < 0 ? plain + ".0" : plain;
+  }
+
+  /** Java prints two digits for the smallest numbers, even where one identifies the value. */
+  private static BigDecimal shortest(double value) {
+    BigDecimal digits = BigDecimal.valueOf(value).stripTrailingZeros();
+    if (Math.abs(value) >= Double.MIN_NORMAL) {
+      return digits;
+    }
+    BigDecimal rounded = digits.round(new MathContext(1));
+    return rounded.doubleValue() == value ? rounded : digits;
   }
 
   /** Appends the value as a quoted JSON string. */
