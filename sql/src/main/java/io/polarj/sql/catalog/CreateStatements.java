@@ -167,7 +167,7 @@ public final class CreateStatements {
 
   /** Binary defaults are stored in hexadecimal and printed as strings if they are ASCII. */
   private static String defaultClause(ColumnDef column) {
-    String sql = column.defaultSql();
+    String sql = TableDescription.shownDefault(column);
     return HEX_OF_ASCII.matcher(sql).matches()
         ? TypeText.quote(
             new String(HexFormat.of().parseHex(sql.substring(2)), StandardCharsets.US_ASCII))

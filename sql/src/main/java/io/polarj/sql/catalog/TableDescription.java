@@ -1,14 +1,17 @@
 package io.polarj.sql.catalog;
 
+import com.google.common.primitives.Floats;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.account.Privilege;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.account.Resource;
+import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.type.MySqlTypes;
@@ -118,7 +121,7 @@ public final class TableDescription {
    * null.
    */
   static String defaultValue(ColumnDef column) {
-    String sql = column.defaultSql();
+    String sql = shownDefault(column);
     if (sql == null || sql.equalsIgnoreCase("NULL")) {
       return null;
     }
@@ -126,6 +129,16 @@ public final class TableDescription {
       return (String) Lexer.tokens(sql, LexerOptions.DEFAULT).getFirst().value();
     }
     return sql.startsWith("(") ? sql.substring(1, sql.length() - 1) : sql;
+  }
+
+  /** The default as SQL. A FLOAT is stored with all its digits, and shown like a column value. */
+  static String shownDefault(ColumnDef column) {
+    String sql = column.defaultSql();
+    Float number =
+        column.type().kind() == TypeKind.FLOAT && sql != null && sql.startsWith("'")
+            ? Floats.tryParse(sql.substring(1, sql.length() - 1))
+            : null;
+    return number == null ? sql : TypeText.quote(ValueText.of(number, column.type()));
   }
 
   /** The generation expression without its parentheses, or an empty string. */

@@ -71,6 +71,10 @@ final class ColumnDefaults implements Defaults {
       // Hexadecimal means the same bytes in the character set of every later connection.
       return bytes.length == 0 ? "''" : "0x" + HexFormat.of().withUpperCase().formatHex(bytes);
     }
+    if (value instanceof Float number && Float.parseFloat(ValueText.of(value, type)) != number) {
+      // The six digits of a FLOAT's text would denote another value.
+      return TypeText.quote(ValueText.floating(number.doubleValue()));
+    }
     return switch (type.kind()) {
       case BIT -> "b'" + Long.toBinaryString((Long) value) + "'";
       default -> TypeText.quote(ValueText.of(value, type));
