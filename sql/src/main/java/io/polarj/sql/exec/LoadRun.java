@@ -1,5 +1,6 @@
 package io.polarj.sql.exec;
 
+import com.google.common.base.Utf8;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
@@ -9,6 +10,8 @@ import io.polarj.sql.ast.Statement.InsertMode;
 import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.expr.convert.StoreConversion;
+import io.polarj.sql.json.JsonText;
 import io.polarj.sql.load.FieldReader;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.result.ResultSink;
@@ -17,6 +20,7 @@ import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.variable.Variables;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -36,6 +40,10 @@ final class LoadRun {
   private final FieldReader reader;
   private final InsertRun rows;
   private final List<Destination> destinations = new ArrayList<>();
+
+  /** Whether the file has the stored values of a migration's source. */
+  private final boolean copies;
+
   private int rowNumber;
 
   LoadRun(LoadData statement, InsertPlan plan, InputStream file, Execution execution) {
@@ -44,6 +52,7 @@ final class LoadRun {
     session = execution.session();
     charset = LoadPlan.charset(statement, session);
     codec = TextCodec.of(charset);
+    copies = session.replicating() && charset == CharacterSet.BINARY;
     reader =
         new FieldReader(
             file,
@@ -82,7 +91,7 @@ final class LoadRun {
         if (destination.column() == null) {
           session.userVariable(destination.name(), LoadPlan.variable(value, charset));
         } else {
-          values[destination.ordinal()] = value;
+          values[destination.ordinal()] = copies ? copied(value, destination.column()) : value;
         }
       }
       insert(columns, values, assignments);
@@ -141,6 +150,33 @@ final class LoadRun {
       case END_OF_LINE -> column == null ? null : missingValue(column);
       case TOO_LARGE -> throw SqlError.FIELD_TOO_LARGE.with(destination.name(), rowNumber);
     };
+  }
+
+  /** Keeps what an INSERT cannot: JSON decimals, an ENUM's error value and generated values. */
+  private Object copied(Object value, ColumnDef column) {
+    if (value instanceof byte[] bytes) {
+      if (column.type().kind() == TypeKind.JSON) {
+        return new NewRow.Copied(document(bytes, column));
+      }
+      if (column.type().kind() == TypeKind.ENUM && bytes.length == 0) {
+        return new NewRow.Copied("");
+      }
+    }
+    return column.generated() && !NewRow.ZERO.equals(value)
+        ? new NewRow.Copied(
+            StoreConversion.toColumn(value, column, session, rowNumber, target.ignore()))
+        : value;
+  }
+
+  private static String document(byte[] text, ColumnDef column) {
+    if (!Utf8.isWellFormed(text)) {
+      throw SqlError.INVALID_JSON_TEXT.with("Invalid encoding in string.", 0, column.name());
+    }
+    try {
+      return JsonText.print(JsonText.parseExactly(new String(text, StandardCharsets.UTF_8)));
+    } catch (JsonText.Invalid e) {
+      throw SqlError.INVALID_JSON_TEXT.with(e.getMessage(), e.position(), column.name());
+    }
   }
 
   private Object nullValue(ColumnDef column) {

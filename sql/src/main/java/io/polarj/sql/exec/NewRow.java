@@ -10,6 +10,7 @@ import io.polarj.sql.operator.Execution;
 import io.polarj.sql.program.Trigger;
 import io.polarj.sql.session.SessionContext;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -32,6 +33,9 @@ final class NewRow {
   /** Stands for the implicit default of the column's type, such as 0. */
   static final Object ZERO = new Object();
 
+  /** A value as another server stores it, which is neither converted nor generated again. */
+  record Copied(Object value) {}
+
   private enum State {
     OMITTED,
     GIVEN,
@@ -50,6 +54,7 @@ final class NewRow {
   private final boolean hasBeforeTrigger;
   private final boolean adjusts;
   private final State[] states;
+  private final BitSet copied = new BitSet();
   private Object[] row;
   private int rowNumber;
 
@@ -71,6 +76,7 @@ final class NewRow {
     rowNumber++;
     row = new Object[states.length];
     Arrays.fill(states, State.OMITTED);
+    copied.clear();
     for (int column : given) {
       states[column] = State.GIVEN;
     }
@@ -106,6 +112,11 @@ final class NewRow {
   void set(int column, Object value) {
     ColumnDef definition = columns.get(column);
     states[column] = State.GIVEN;
+    if (value instanceof Copied(Object stored)) {
+      row[column] = stored;
+      copied.set(column);
+      return;
+    }
     if (definition.generated()) {
       return;
     }
@@ -138,6 +149,8 @@ final class NewRow {
     }
     if (hasBeforeTrigger) {
       fireBeforeInsert();
+    } else if (!copied.isEmpty()) {
+      target.rows().generated().computeReplicated(null, row, copied, execution);
     } else {
       target.rows().generated().compute(row, execution, rowNumber, adjusts);
     }
