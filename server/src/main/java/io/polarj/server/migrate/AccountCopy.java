@@ -30,9 +30,20 @@ final class AccountCopy {
         findings.warning(
             "account "
                 + account.name()
-                + " exists in PolarJ, and keeps its password and privileges");
+                + " exists in PolarJ, and keeps its password and privileges"
+                + missingGrants(account));
       }
     }
+  }
+
+  /** Global privileges are left to the cluster's administrator. */
+  private String missingGrants(SourceAccount account) {
+    List<String> present = target.column("SHOW GRANTS FOR " + account.name());
+    List<String> missing =
+        account.grants().stream()
+            .filter(grant -> !grant.contains(" ON *.* ") && !present.contains(grant))
+            .toList();
+    return missing.isEmpty() ? "" : "; to add the source's, run " + String.join("; ", missing);
   }
 
   List<String> names() {

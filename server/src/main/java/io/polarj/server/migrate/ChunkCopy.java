@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /**
  * Copies the rows of one chunk with LOAD DATA, a few megabytes in each transaction. LOAD DATA LOCAL
- * adjusts or skips bad rows, so a skipped row or a changed value is made an error here. Single use.
+ * adjusts or skips bad rows, so every warning is made an error here. Single use.
  */
 final class ChunkCopy {
   private static final int PIECE_BYTES = 4 << 20;
@@ -28,12 +28,12 @@ final class ChunkCopy {
     this.chunk = chunk;
     this.target = target;
     this.onRows = onRows;
-    columns = chunk.table().columns().stream().filter(column -> !column.isGenerated()).toList();
+    columns = chunk.table().columns().stream().filter(column -> !column.isVirtual()).toList();
   }
 
-  /** The text of a SET does not show its member ''. */
+  /** The text of a SET does not show its member ''. LOAD DATA cannot assign to a generated one. */
   private static boolean isSet(SourceTable.Column column) {
-    return column.type().equals("set");
+    return column.type().equals("set") && !column.isGenerated();
   }
 
   void run(Client source) {
@@ -87,25 +87,16 @@ final class ChunkCopy {
       throw new StartException("interrupted");
     }
     long stored = target.load(statement(), new ByteArrayInputStream(piece, 0, length));
-    List<String> warnings =
-        target.query("SHOW WARNINGS").stream().map(row -> row.get("Message")).toList();
-    Optional<String> reason =
-        stored == rows
-            ? warnings.stream().filter(this::reportsChange).findFirst()
-            : Optional.of(warnings.isEmpty() ? "rows were skipped" : warnings.getLast());
-    if (reason.isPresent()) {
-      throw new StartException("PolarJ cannot store a row of " + chunk + ": " + reason.get());
+    Optional<String> warning =
+        target.query("SHOW WARNINGS LIMIT 1").stream().map(row -> row.get("Message")).findFirst();
+    if (stored != rows || warning.isPresent()) {
+      throw new StartException(
+          "PolarJ cannot store a row of %s: %s; correct it on the source and run the command again"
+              .formatted(chunk, warning.orElse("rows were skipped")));
     }
     onRows.accept(rows);
     rows = 0;
     length = 0;
-  }
-
-  /** The source can hold an ENUM's error value, which is stored again with a warning. */
-  private boolean reportsChange(String warning) {
-    return columns.stream()
-        .anyMatch(column ->
-            !column.type().equals("enum") && warning.contains("column '" + column.name() + "'"));
   }
 
   private String statement() {
@@ -114,14 +105,9 @@ final class ChunkCopy {
     for (SourceTable.Column column : columns) {
       String name = Client.name(column.name());
       String variable = "@v" + fields.size();
-      boolean converted = column.isJson() || isSet(column);
-      fields.add(converted ? variable : name);
-      if (converted) {
-        assignments.add(
-            name
-                + " = "
-                + (column.isJson() ? "CONVERT(%s USING utf8mb4)" : "CAST(%s AS UNSIGNED)")
-                    .formatted(variable));
+      fields.add(isSet(column) ? variable : name);
+      if (isSet(column)) {
+        assignments.add(name + " = CAST(" + variable + " AS UNSIGNED)");
       }
     }
     return "LOAD DATA LOCAL INFILE 'rows' INTO TABLE "

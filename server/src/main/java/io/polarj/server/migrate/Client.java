@@ -24,6 +24,9 @@ final class Client implements AutoCloseable {
     T run(Statement statement) throws SQLException;
   }
 
+  /** Makes a session return text as it is stored. */
+  static final String UNCONVERTED_RESULTS = "SET character_set_results = NULL";
+
   /** The longest silence of a server. A scan for rare values can need much of it. */
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
@@ -42,6 +45,13 @@ final class Client implements AutoCloseable {
               + " net_write_timeout = 86400, wait_timeout = 604800, sql_select_limit = 9223372036854775807, "
               + (isMariadb() ? "max_statement_time" : "max_execution_time")
               + " = 0");
+      // The server's global values are meant for the application.
+      execute("SET sql_safe_updates = 0, sql_big_selects = 1, completion_type = NO_CHAIN");
+      if (source && !isMariadb()) {
+        execute(
+            "SET sql_auto_is_null = 0 /*!80003 , information_schema_stats_expiry = 0 */"
+                + " /*!80030 , show_gipk_in_create_table_and_information_schema = 1 */");
+      }
     } catch (ServerError e) {
       close();
       throw e;
@@ -58,6 +68,10 @@ final class Client implements AutoCloseable {
 
   static String quoteAll(Collection<String> texts) {
     return texts.stream().map(Client::quote).collect(Collectors.joining(", ", "(", ")"));
+  }
+
+  boolean isSource() {
+    return source;
   }
 
   boolean isMariadb() {
@@ -126,6 +140,18 @@ final class Client implements AutoCloseable {
 
   String value(String sql) {
     return column(sql).getFirst();
+  }
+
+  /** A value of the first row, without conversion to the session's character set. */
+  byte[] unconverted(String sql, String label) {
+    List<byte[]> values = new ArrayList<>();
+    execute(UNCONVERTED_RESULTS);
+    try {
+      scan(sql, row -> values.add(row.getBytes(label)));
+    } finally {
+      execute("SET character_set_results = utf8mb4");
+    }
+    return values.getFirst();
   }
 
   /** Streams the rows. */

@@ -29,21 +29,36 @@ final class Cutover {
   }
 
   /** With {@code force}, the source is not contacted. */
-  void run(boolean force) {
+  void run(boolean force, boolean ignoreDifferences) {
     MigrationState state = MigrationState.ofCopied(target);
     Plan plan = state.plan();
     if (state.phase() == Phase.FINISHED) {
       output.accept("the migration is already finished");
       return;
     }
+    if (plan.audit().differences() > 0) {
+      String failure =
+          "the last `polarj migrate verify` found differences (" + plan.audit().differences() + ")";
+      if (!ignoreDifferences) {
+        throw new StartException(
+            failure + "; correct them and verify again, or accept them with --ignore-differences");
+      }
+      output.accept("warning: " + failure);
+    }
     List<String> events = List.of();
     if (force) {
       output.accept(
-          "warning: changes that PolarJ has not applied are lost, accounts are not copied again, and events stay disabled");
+          "warning: changes that PolarJ has not applied are lost, accounts and counters are not copied again, and events stay disabled");
     } else {
       try (Client source = state.connectToSource(password)) {
         awaitLastChange(source);
-        plan = copyAccounts(source, plan);
+        Findings findings = new Findings();
+        target.run(session -> {
+          new Counters(source, session, state.plan().databases()).raise(session);
+          new GlobalSettings(source, session, findings).report();
+        });
+        plan = copyAccounts(source, plan, findings);
+        findings.print(output);
         events =
             source
                 .query(
@@ -115,14 +130,13 @@ final class Cutover {
   }
 
   /** Replication of selected databases leaves out account statements. */
-  private Plan copyAccounts(Client source, Plan plan) {
+  private Plan copyAccounts(Client source, Plan plan, Findings findings) {
     if (plan.accounts() == null) {
       return plan;
     }
     List<SourceAccount> accounts =
         SourceAccount.readAll(
-            source, plan.databases(), Definition.readAll(source, plan.databases()));
-    Findings findings = new Findings();
+            source, plan.databases(), Definition.readAll(source, plan.databases()), findings);
     List<String> names =
         target.call(session -> {
           List<String> own = MigrationState.of(target).plan().accounts();
@@ -136,7 +150,6 @@ final class Cutover {
           copy.grant();
           return copy.names();
         });
-    findings.print(output);
     return plan.withAccounts(names);
   }
 }

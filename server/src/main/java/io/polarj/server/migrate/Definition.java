@@ -1,11 +1,16 @@
 package io.polarj.server.migrate;
 
+import io.polarj.engine.schema.CharacterSet;
 import io.polarj.sql.lex.EncryptionOption;
 import io.polarj.sql.lex.LexerOptions;
+import io.polarj.sql.type.Collations;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
@@ -13,9 +18,18 @@ import java.util.regex.Pattern;
  *
  * @param name empty for a database
  * @param sql null if the source hides it
- * @param settings the assignments of the session in which the statement has its meaning
+ * @param settings the variables of the session in which the statement has its meaning
+ * @param databaseCollation the one with which a stored program was created, or null
+ * @param obstacles the reasons why it cannot be migrated, each with its remedy
  */
-record Definition(Kind kind, String database, String name, String sql, List<String> settings) {
+record Definition(
+    Kind kind,
+    String database,
+    String name,
+    String sql,
+    Map<String, String> settings,
+    String databaseCollation,
+    List<String> obstacles) {
   /** In the order of creation. Each query lists the names in one database. */
   enum Kind {
     DATABASE(
@@ -45,6 +59,27 @@ record Definition(Kind kind, String database, String name, String sql, List<Stri
     Kind(String listing, String column) {
       this.listing = listing;
       this.column = column;
+    }
+
+    /** The row of SHOW CREATE, whose statement has its meaning in a utf8mb4 session. */
+    private Map<String, String> show(Client server, String name) {
+      String query = "SHOW CREATE " + this + " " + name;
+      Map<String, String> row = server.query(query).getFirst();
+      CharacterSet client =
+          Collations.findCharacterSet(row.getOrDefault("character_set_client", "utf8mb4"));
+      if (client == CharacterSet.UTF8MB3) {
+        row.computeIfPresent(
+            column,
+            (_, _) -> new String(server.unconverted(query, column), StandardCharsets.UTF_8));
+      } else if (client != null && client != CharacterSet.UTF8MB4) {
+        row.computeIfPresent(column, (_, sql) -> SqlText.withIntroducedBytes(sql, client));
+      }
+      return row;
+    }
+
+    /** The statement of a view or stored program. Empty if the server hides it. */
+    String text(Client server, String qualifiedName) {
+      return Objects.toString(show(server, qualifiedName).get(column), "");
     }
 
     List<String> names(Client server, String database) {
@@ -79,22 +114,27 @@ record Definition(Kind kind, String database, String name, String sql, List<Stri
   }
 
   private static Definition read(Client source, Kind kind, String database, String name) {
+    if (kind == Kind.TABLE) {
+      return TableTranslation.read(source, database, name);
+    }
     Map<String, String> row =
-        source
-            .query(
-                "SHOW CREATE "
-                    + kind
-                    + " "
-                    + Client.name(database)
-                    + (name.isEmpty() ? "" : "." + Client.name(name)))
-            .getFirst();
-    List<String> settings = new ArrayList<>();
+        kind.show(source, Client.name(database) + (name.isEmpty() ? "" : "." + Client.name(name)));
+    row.computeIfPresent("sql_mode", (_, modes) -> GlobalSettings.portableModes(modes));
+    Map<String, String> settings = new HashMap<>();
     for (String variable : List.of("sql_mode", "time_zone", "collation_connection")) {
       if (row.containsKey(variable)) {
-        settings.add(variable + " = " + Client.quote(row.get(variable)));
+        settings.put(variable, row.get(variable));
       }
     }
-    return new Definition(kind, database, name, row.get(kind.column), settings);
+    String sql = row.get(kind.column);
+    return new Definition(
+        kind,
+        database,
+        name,
+        sql,
+        settings,
+        row.get("Database Collation"),
+        sql == null ? List.of("the source's account may not read its definition") : List.of());
   }
 
   /** The statement for PolarJ. An event stays disabled there until the migration is finished. */
@@ -114,7 +154,14 @@ record Definition(Kind kind, String database, String name, String sql, List<Stri
   /** This definition without what DML changes. */
   Definition withoutCounter() {
     return kind == Kind.TABLE
-        ? new Definition(kind, database, name, COUNTER.matcher(sql).replaceFirst("$1"), settings)
+        ? new Definition(
+            kind,
+            database,
+            name,
+            COUNTER.matcher(sql).replaceFirst("$1"),
+            settings,
+            databaseCollation,
+            obstacles)
         : this;
   }
 

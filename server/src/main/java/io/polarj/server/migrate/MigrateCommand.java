@@ -127,7 +127,8 @@ public final class MigrateCommand implements Callable<Integer> {
             databases.stream().distinct().toList(),
             noAccounts ? null : List.of(),
             List.of(),
-            null);
+            null,
+            Plan.Audit.NONE);
     int count = threads.count();
     String password = Objects.requireNonNullElse(servers.password(), "");
     return withTarget(
@@ -204,7 +205,8 @@ public final class MigrateCommand implements Callable<Integer> {
   @Command(
       name = "verify",
       mixinStandardHelpOptions = true,
-      description = "Compare the source with PolarJ by checksums. Exits with 1 on a difference.")
+      description =
+          "Compare the definitions and rows of the source with PolarJ's. Exits with 1 on a difference.")
   int verify(@Mixin Servers options, @Mixin Threads readers) {
     return withTarget(
         options,
@@ -225,13 +227,18 @@ public final class MigrateCommand implements Callable<Integer> {
       @Option(
               names = "--force",
               description =
-                  "Do not contact the source. Changes that PolarJ has not applied are lost.")
-          boolean force) {
+                  "Do not contact the source, and ignore a failed verify. Changes that PolarJ has not applied are lost.")
+          boolean force,
+      @Option(
+              names = "--ignore-differences",
+              description = "Finish although the last verify found differences.")
+          boolean ignoreDifferences) {
     return withTarget(
         options,
         true,
         target -> {
-          new Cutover(target, options.password(), options.timeout(), this::print).run(force);
+          new Cutover(target, options.password(), options.timeout(), this::print)
+              .run(force, force || ignoreDifferences);
           return true;
         });
   }

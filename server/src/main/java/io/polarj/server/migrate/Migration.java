@@ -145,7 +145,11 @@ final class Migration {
       new SourceChecks(source, request.databases(), findings).run();
       List<Definition> definitions = Definition.readAll(source, request.databases());
       List<SourceTable> tables = SourceTable.readAll(source, request.databases());
+      new GlobalSettings(source, target.client(), findings).report();
       Plan plan = createSchema(source, definitions, tables, findings);
+      if (findings.problems() == 0) {
+        compareSchema(source, definitions, findings);
+      }
       findings.print(output);
       if (findings.problems() > 0 || checkOnly) {
         if (plan != null) {
@@ -196,7 +200,9 @@ final class Migration {
     AccountCopy accounts =
         new AccountCopy(
             session,
-            readable ? SourceAccount.readAll(source, request.databases(), definitions) : List.of(),
+            readable
+                ? SourceAccount.readAll(source, request.databases(), definitions, findings)
+                : List.of(),
             List.of(),
             findings);
     if (request.accounts() != null && !readable) {
@@ -215,7 +221,8 @@ final class Migration {
                         .getFirst()
                         .get("Create Database"))
                 .toList(),
-            null);
+            null,
+            Plan.Audit.NONE);
     session.execute(
         plan.databases().stream()
             .map(Client::name)
@@ -225,15 +232,34 @@ final class Migration {
     existing.forEach(name -> session.execute("DROP DATABASE " + Client.name(name)));
     accounts.create();
     Set<String> created =
-        SchemaCopy.create(session, definitions, findings).stream()
-            .map(Definition::qualifiedName)
-            .collect(Collectors.toSet());
+        new SchemaCopy(source, session, findings)
+            .create(definitions).stream()
+                .map(Definition::qualifiedName)
+                .collect(Collectors.toSet());
     accounts.grant();
     tables.stream()
         .filter(table -> created.contains(table.qualifiedName()))
-        .forEach(table -> SchemaCopy.checkDates(source, session, table, findings));
+        .forEach(table -> new ValueChecks(source, session, table, findings).run());
     checkReplication(findings);
     return plan;
+  }
+
+  /** PolarJ may accept a definition and give it another meaning. */
+  private void compareSchema(Client source, List<Definition> definitions, Findings findings) {
+    for (String database : request.databases()) {
+      new SchemaComparison(
+              source,
+              target.client(),
+              database,
+              text -> findings.problem(text + "; change the definition on the source"),
+              findings::warning)
+          .run();
+    }
+    if (findings.problems() > 0
+        && !currentDefinitions(source)
+            .equals(definitions.stream().map(Definition::withoutCounter).toList())) {
+      throw new CopyOutdated(SCHEMA_CHANGED);
+    }
   }
 
   private static boolean isEmpty(Client session, String database) {
@@ -275,7 +301,11 @@ final class Migration {
     }
     output.accept("copied %,d rows in %.1f s".formatted(rows, (System.nanoTime() - start) / 1e9));
     target.execute(position.startStatements().toArray(String[]::new));
-    follow(plan.withCopied(null).store(Phase.FOLLOWING));
+    Counters counters = target.call(session -> new Counters(source, session, plan.databases()));
+    follow(
+        plan.withCopied(null)
+            .withAudit(new Plan.Audit(0, counters.reached()))
+            .store(Phase.FOLLOWING));
   }
 
   private Map<String, RangeSet<BigInteger>> changesUpTo(BinlogPosition position) {

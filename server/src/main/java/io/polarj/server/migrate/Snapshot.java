@@ -30,7 +30,7 @@ final class Snapshot implements AutoCloseable {
       while (readers.size() < sessions) {
         readers.add(source.get());
         readers.getLast().execute(REPEATABLE_READ);
-        readers.getLast().execute(SourceTable.UNCONVERTED_RESULTS);
+        readers.getLast().execute(Client.UNCONVERTED_RESULTS);
       }
       locker.execute("SET lock_wait_timeout = " + LOCK_WAIT_SECONDS);
       for (int attempt = 1; !begin(locker, tables); attempt++) {

@@ -8,6 +8,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A user or role of the source, with statements in MySQL's dialect.
@@ -22,14 +24,17 @@ record SourceAccount(String name, String create, List<String> grants) {
   private static final Pattern DEFAULT_ROLES = Pattern.compile(" DEFAULT ROLE (.+?)(?= REQUIRE )");
   private static final Pattern MARIADB_LOGIN =
       Pattern.compile(" (?:IDENTIFIED|REQUIRE) .*?( WITH GRANT OPTION.*)?$");
+  private static final List<String> SYSTEM_DATABASES =
+      List.of("mysql", "performance_schema", "sys");
   private static final Set<String> BUILT_IN =
       Set.of("", "PUBLIC", "mariadb.sys", "mysql.infoschema", "mysql.session", "mysql.sys");
 
   /** The accounts that can use the databases, their roles, and the definers. */
   static List<SourceAccount> readAll(
-      Client source, List<String> databases, List<Definition> definitions) {
+      Client source, List<String> databases, List<Definition> definitions, Findings findings) {
     boolean mariadb = source.isMariadb();
     source.refusal("SET print_identified_with_as_hex = 1"); // only MySQL has binary hashes
+    List<String> common = commonGrants(source, databases, findings);
     List<SourceAccount> others = new ArrayList<>();
     for (Map<String, String> row :
         source.query(
@@ -39,7 +44,8 @@ record SourceAccount(String name, String create, List<String> grants) {
       boolean role = row.get("r").equals("Y");
       String name = Client.name(row.get("u")) + (role ? "" : "@" + Client.name(row.get("h")));
       if (!BUILT_IN.contains(row.get("u")) && isLoaded(source, name)) {
-        others.add(read(source, name, role, databases));
+        SourceAccount account = read(source, name, role, databases, findings);
+        others.add(account.canLogIn() ? account.with(common) : account);
       }
     }
     List<SourceAccount> chosen = new ArrayList<>();
@@ -56,7 +62,73 @@ record SourceAccount(String name, String create, List<String> grants) {
         }
       }
     }
+    reportAnonymous(source, databases, findings);
     return chosen;
+  }
+
+  /** MySQL stores a role as a locked account. */
+  private boolean canLogIn() {
+    return create.startsWith("CREATE USER") && !create.contains(" ACCOUNT LOCK");
+  }
+
+  private SourceAccount with(List<String> common) {
+    return new SourceAccount(
+        name,
+        create,
+        Stream.concat(common.stream().map(grant -> grant + " TO " + name), grants.stream())
+            .toList());
+  }
+
+  /** What every account has through PUBLIC or mandatory_roles, as statements without a grantee. */
+  private static List<String> commonGrants(
+      Client source, List<String> databases, Findings findings) {
+    List<String> grants = new ArrayList<>();
+    if (!source.isMariadb()) {
+      SqlText.split(source.value("SELECT COALESCE(@@mandatory_roles, '')"), ",").stream()
+          .filter(role -> !role.isBlank())
+          .forEach(role -> grants.add("GRANT " + accountName(role)));
+    } else if (isLoaded(source, "PUBLIC")) {
+      // The list includes the privileges of PUBLIC's roles, which are active in every session.
+      source.column("SHOW GRANTS FOR PUBLIC").stream()
+          .filter(line -> OBJECT.matcher(line).find() && isCopied(line, databases))
+          .forEach(line -> grants.add(line.substring(0, line.lastIndexOf(" TO "))));
+    }
+    grants.forEach(grant ->
+        findings.warning(
+            "PolarJ has no %s, so each copied account gets its own grant; for any other account, run %s TO account"
+                .formatted(source.isMariadb() ? "PUBLIC role" : "mandatory_roles", grant)));
+    return grants;
+  }
+
+  private static String accountName(String written) {
+    return SqlText.split(written + "@%", "@").stream()
+        .limit(2)
+        .map(String::strip)
+        .map(part -> Client.name(part.matches("[`'\"].+") ? SqlText.unquote(part) : part))
+        .collect(Collectors.joining("@"));
+  }
+
+  /** The database privileges of the anonymous user apply to every account on its host. */
+  private static void reportAnonymous(Client source, List<String> databases, Findings findings) {
+    for (Map<String, String> row :
+        source.query(
+            "SELECT table_schema s, GROUP_CONCAT(privilege_type) p FROM information_schema.schema_privileges WHERE grantee LIKE '''''@%' GROUP BY grantee, table_schema")) {
+      String pattern = Client.name(row.get("s"));
+      if (databases.stream().anyMatch(database -> covers(pattern, database))) {
+        findings.warning(
+            "the anonymous user is not copied; for each account that relies on its privileges, run GRANT %s ON %s.* TO account"
+                .formatted(row.get("p"), pattern));
+      }
+    }
+  }
+
+  private static boolean isCopied(String grant, List<String> databases) {
+    Matcher object = OBJECT.matcher(grant);
+    return !grant.startsWith("GRANT USAGE ON *.*")
+        && !grant.startsWith("GRANT PROXY ")
+        && (!object.find()
+            || object.group(1).equals("*")
+            || databases.stream().anyMatch(database -> covers(object.group(1), database)));
   }
 
   /** With skip_name_resolve, a server ignores the stored accounts that have a host name. */
@@ -73,16 +145,10 @@ record SourceAccount(String name, String create, List<String> grants) {
   }
 
   private static SourceAccount read(
-      Client source, String name, boolean role, List<String> databases) {
+      Client source, String name, boolean role, List<String> databases, Findings findings) {
     List<String> grants = new ArrayList<>();
     for (String line : source.column("SHOW GRANTS FOR " + name)) {
-      Matcher object = OBJECT.matcher(line);
-      boolean inScope =
-          object.find()
-              ? object.group(1).equals("*")
-                  || databases.stream().anyMatch(database -> covers(object.group(1), database))
-              : !line.startsWith("GRANT PROXY ");
-      if (inScope && !line.startsWith("GRANT USAGE ON *.*")) {
+      if (isCopied(line, databases)) {
         int account = Math.max(0, line.lastIndexOf(name));
         grants.add(
             line.substring(0, account)
@@ -91,6 +157,12 @@ record SourceAccount(String name, String create, List<String> grants) {
                 + MARIADB_LOGIN
                     .matcher(line.substring(account))
                     .replaceFirst(login -> login.group(1) == null ? "" : " WITH GRANT OPTION"));
+      } else if (isCopied(line, SYSTEM_DATABASES)) {
+        findings.warning(
+            "privileges on system databases are not copied; if it is needed, run " + line);
+      } else if (line.matches("GRANT PROXY ON (?!``|'').*")) {
+        findings.warning(
+            "PolarJ has no proxy users; grant the privileges directly in place of " + line);
       }
     }
     if (role) {

@@ -1,7 +1,6 @@
 package io.polarj.server.migrate;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,6 +34,15 @@ final class SourceChecks {
         .forEach(name -> findings.problem("the source has no database " + name));
     String names = Client.quoteAll(databases);
     source
+        .column(
+            "SELECT CONCAT(routine_schema, '.', routine_name) FROM information_schema.routines WHERE routine_type = 'PACKAGE' AND routine_schema IN "
+                + names)
+        .forEach(name ->
+            findings.problem(
+                "package "
+                    + name
+                    + ": PolarJ has no packages; replace it with procedures and functions"));
+    source
         .query(
             "SELECT CONCAT(table_schema, '.', table_name) n, table_type t, engine e FROM information_schema.tables"
                 + " WHERE table_schema IN "
@@ -60,10 +68,7 @@ final class SourceChecks {
   }
 
   private void checkSettings() {
-    Map<String, String> settings = new HashMap<>();
-    source
-        .query("SHOW GLOBAL VARIABLES")
-        .forEach(row -> settings.put(row.get("Variable_name"), row.get("Value")));
+    Map<String, String> settings = GlobalSettings.read(source);
     if (OLD_VERSION.matcher(settings.get("version")).matches()) {
       findings.problem(
           "version "

@@ -54,7 +54,7 @@ record SourceTable(
     String expression() {
       String quoted = Client.name(name);
       if (isFloating()) {
-        return "CAST(" + quoted + " + 0e0 AS BINARY)";
+        return "CAST(" + quoted + " * 1e0 AS BINARY)";
       }
       boolean printed =
           isInteger() || isDate() || Set.of("decimal", "time", "timestamp", "year").contains(type);
@@ -113,9 +113,6 @@ record SourceTable(
   /** Covers signed and unsigned keys. Every range of keys excludes its upper end. */
   static final Range<BigInteger> ALL_KEYS =
       Range.closedOpen(BigInteger.valueOf(Long.MIN_VALUE), BigInteger.ONE.shiftLeft(Long.SIZE));
-
-  /** Makes a session return text as it is stored. */
-  static final String UNCONVERTED_RESULTS = "SET character_set_results = NULL";
 
   private static final long CHUNK_ROWS = 50_000;
   private static final int MAX_CHUNK_RANGES = 200;

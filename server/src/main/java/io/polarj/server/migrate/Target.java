@@ -54,7 +54,9 @@ final class Target implements AutoCloseable {
     if (client == null) {
       client = new Client(connect(), false);
       client.execute("MIGRATION ATTACH");
-      client.execute("SET foreign_key_checks = 0, max_error_count = 65535");
+      // A virtual column that rounds its value gives a note for every row.
+      client.execute("SET foreign_key_checks = 0, max_error_count = 64, sql_notes = 0");
+      client.execute("SET restrict_fk_on_non_standard_key = 0");
       setup.accept(client);
     }
     return client;

@@ -1,37 +1,30 @@
 package io.polarj.server.migrate;
 
 import io.polarj.server.migrate.MigrationState.Phase;
-import io.polarj.sql.json.JsonText;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Compares the source with PolarJ by checksums, while both go on. Replication pauses at the
- * position of a source snapshot, only until PolarJ's own snapshots are open. The checksums are
- * computed here, so they do not depend on either server's functions. Single use.
+ * Compares the definitions, counters and rows of the source and PolarJ, while both go on.
+ * Replication pauses at the position of a source snapshot, only until PolarJ's own snapshots are
+ * open. The outcome is stored for {@link Cutover}. Single use.
  */
 final class Verification {
-  /** A sum of the rows' hashes, which does not depend on their order. */
-  private record Checksum(long rows, long low, long high) {}
 
   private final Target target;
   private final String password;
   private final int threads;
   private final Duration timeout;
   private final Consumer<String> output;
-  private final Queue<String> differences = new ConcurrentLinkedQueue<>();
+  private final Set<String> differences = new ConcurrentSkipListSet<>();
   private final LongAdder rows = new LongAdder();
   private final List<Target> localReaders = new ArrayList<>();
 
@@ -52,13 +45,22 @@ final class Verification {
     try (Client source = state.connectToSource(password)) {
       List<SourceTable> tables = SourceTable.readAll(source, databases);
       try (Snapshot snapshot = openSnapshots(state, following, tables)) {
-        databases.forEach(database -> compareObjects(source, database));
+        databases.forEach(database ->
+            target.run(session ->
+                new SchemaComparison(source, session, database, differences::add, differences::add)
+                    .run()));
+        Counters counters = target.call(session -> new Counters(source, session, databases));
+        counters.compare(
+            state.plan().audit().counters(),
+            differences::add,
+            text -> output.accept("warning: " + text));
         compareRows(
             snapshot,
             SourceTable.readAll(source, databases),
             target.call(session -> SourceTable.readAll(session, databases)));
-        differences.stream().sorted().forEach(text -> output.accept("differs: " + text));
+
         if (differences.isEmpty()) {
+          store(state, counters.reached());
           output.accept(
               "equal: %,d rows in %d tables, at %s"
                   .formatted(rows.sum(), tables.size(), snapshot.position()));
@@ -66,8 +68,22 @@ final class Verification {
       }
     } finally {
       localReaders.forEach(Target::close);
+      if (!differences.isEmpty()) {
+        differences.forEach(text -> output.accept("differs: " + text));
+        store(state, state.plan().audit().counters());
+      }
     }
     return differences.isEmpty();
+  }
+
+  private void store(MigrationState state, Map<String, BigInteger> counters) {
+    if (state.phase() == Phase.FOLLOWING) {
+      target.execute(
+          state
+              .plan()
+              .withAudit(new Plan.Audit(differences.size(), counters))
+              .store(Phase.FOLLOWING));
+    }
   }
 
   private Snapshot openSnapshots(
@@ -89,7 +105,7 @@ final class Verification {
         localReaders.add(target.another());
         localReaders
             .getLast()
-            .execute(Snapshot.REPEATABLE_READ, SourceTable.UNCONVERTED_RESULTS, Snapshot.BEGIN);
+            .execute(Snapshot.REPEATABLE_READ, Client.UNCONVERTED_RESULTS, Snapshot.BEGIN);
       }
       return snapshot;
     } catch (RuntimeException e) {
@@ -111,21 +127,6 @@ final class Verification {
     }
   }
 
-  private void compareObjects(Client source, String database) {
-    for (Definition.Kind kind : Definition.Kind.values()) {
-      Set<String> there = Set.copyOf(kind.names(source, database));
-      Set<String> here = Set.copyOf(target.call(session -> kind.names(session, database)));
-      there.stream()
-          .filter(name -> !here.contains(name))
-          .forEach(name ->
-              differences.add(kind + " " + database + "." + name + " is missing in PolarJ"));
-      here.stream()
-          .filter(name -> !there.contains(name))
-          .forEach(
-              name -> differences.add(kind + " " + database + "." + name + " is only in PolarJ"));
-    }
-  }
-
   private void compareRows(
       Snapshot snapshot, List<SourceTable> sourceTables, List<SourceTable> localTables) {
     Map<String, SourceTable> local =
@@ -133,21 +134,19 @@ final class Verification {
     List<SourceTable.Chunk> chunks = new ArrayList<>();
     for (SourceTable table : sourceTables) {
       SourceTable copy = local.get(table.qualifiedName());
-      if (copy != null && !columnNames(copy).equals(columnNames(table))) {
-        differences.add(
-            "table %s has the columns %s on the source and %s in PolarJ"
-                .formatted(table, columnNames(table), columnNames(copy)));
-      } else if (copy != null) {
+
+      if (copy != null && columns(copy).equals(columns(table))) {
         chunks.addAll(table.chunks(snapshot.readers().getFirst()));
+      } else if (copy != null) {
+        differences.add("table " + table + " has other columns, so its rows were not compared");
       }
     }
     Workers.run(
         threads,
         chunks,
         (worker, chunk) -> {
-          List<SourceTable.Column> columns = local.get(chunk.table().qualifiedName()).columns();
-          Checksum there = checksum(snapshot.readers().get(worker), chunk, columns);
-          Checksum here = checksum(localReaders.get(worker).client(), chunk, columns);
+          RowChecksum there = RowChecksum.of(snapshot.readers().get(worker), chunk);
+          RowChecksum here = RowChecksum.of(localReaders.get(worker).client(), chunk);
           rows.add(there.rows());
           if (!there.equals(here)) {
             differences.add(
@@ -162,53 +161,7 @@ final class Verification {
         () -> output.accept("compared %,d rows".formatted(rows.sum())));
   }
 
-  private static List<String> columnNames(SourceTable table) {
-    return table.columns().stream().map(SourceTable.Column::name).toList();
-  }
-
-  private static Checksum checksum(
-      Client server, SourceTable.Chunk chunk, List<SourceTable.Column> all) {
-    List<SourceTable.Column> columns = all.stream().filter(column -> !column.isVirtual()).toList();
-    MessageDigest digest = sha256();
-    long[] sum = new long[3];
-    ByteBuffer length = ByteBuffer.allocate(Integer.BYTES);
-    server.scan(
-        columns.stream()
-            .map(column -> ", " + column.expression())
-            .collect(Collectors.joining("", "SELECT 1", chunk.from())),
-        row -> {
-          for (int i = 0; i < columns.size(); i++) {
-            byte[] value = canonical(columns.get(i), columns.get(i).read(row, i + 2));
-            digest.update(length.putInt(0, value == null ? -1 : value.length).array());
-            if (value != null) {
-              digest.update(value);
-            }
-          }
-          ByteBuffer hash = ByteBuffer.wrap(digest.digest());
-          sum[0]++;
-          sum[1] += hash.getLong();
-          sum[2] += hash.getLong();
-        });
-    return new Checksum(sum[0], sum[1], sum[2]);
-  }
-
-  /** Servers print the same floating-point number or JSON document in different ways. */
-  private static byte[] canonical(SourceTable.Column column, byte[] value) {
-    if (value == null || !(column.isFloating() || column.isJson())) {
-      return value;
-    }
-    String text = new String(value, StandardCharsets.UTF_8);
-    return (column.isJson()
-            ? JsonText.asReloaded(text)
-            : Double.toString(Double.parseDouble(text) + 0d))
-        .getBytes(StandardCharsets.UTF_8);
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is part of every JDK", e);
-    }
+  private static List<String> columns(SourceTable table) {
+    return table.columns().stream().map(column -> column.name() + " " + column.isJson()).toList();
   }
 }

@@ -169,7 +169,7 @@ class MigrateTest {
         "INSERT INTO shop.audit (note) VALUES ('last')",
         "SET GLOBAL read_only = ON");
     try {
-      assertThat(migrate(port, "finish").done())
+      assertThat(migrate(port, "finish", "--ignore-differences").done())
           .contains("accepts writes")
           .doesNotContain("not read-only");
     } finally {
