@@ -43,6 +43,7 @@ final class PrivateMariadb implements AutoCloseable {
         List.of(
             "--no-defaults",
             "--datadir=" + directory.resolve("data"),
+            "--tmpdir=" + directory,
             "--user=" + System.getProperty("user.name"),
             "--innodb-buffer-pool-size=32M",
             "--innodb-log-file-size=8M",
