@@ -52,7 +52,7 @@ public final class Frame {
   volatile boolean flushing;
   long nextOldestLsn;
 
-  Frame(MemorySegment memory) {
+  public Frame(MemorySegment memory) {
     this.memory = memory;
     this.readOnly = memory.asReadOnly();
   }

@@ -1,6 +1,8 @@
 package io.polarj.engine.lsm;
 
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.mtr.MtrSource;
+import io.polarj.engine.mtr.TreeLatches;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -9,6 +11,7 @@ import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -102,7 +105,7 @@ public final class ColdObjects implements AutoCloseable {
   private byte[] download(String name) throws IOException {
     byte[] content = store.get(name);
     reads.increment();
-    if (!name(digest(content)).equals(name)) {
+    if (!isIntact(name, content)) {
       throw new IOException(
           "the object " + name + " is damaged; restore it from a copy of the store");
     }
@@ -118,6 +121,24 @@ public final class ColdObjects implements AutoCloseable {
   private EngineException failure(IOException cause) {
     errors.increment();
     return new EngineException.ColdStoreFailure(cause);
+  }
+
+  /** Whether the content has the digest in the name. */
+  public static boolean isIntact(String name, byte[] content) {
+    return name(digest(content)).equals(name);
+  }
+
+  /** The objects that a tree's manifest lists. Reads no other page. */
+  public static List<String> ofTree(MtrSource mtrs, int spaceId, int rootPageNo, long indexId) {
+    TreeLocation tree =
+        new TreeLocation(mtrs, new TreeLatches(), null, null, spaceId, rootPageNo, indexId);
+    return new Manifest(tree)
+        .read().entries().stream()
+            .filter(entry -> entry.state() == ManifestEntry.State.LEVEL_2)
+            .map(entry -> ExtentInfo.decode(entry.description()))
+            .filter(ExtentInfo::isCold)
+            .map(info -> name(info.object()))
+            .toList();
   }
 
   static String name(byte[] digest) {

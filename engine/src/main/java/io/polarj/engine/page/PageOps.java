@@ -63,6 +63,13 @@ public final class PageOps {
     return length > 0 && ops[offset] == INIT;
   }
 
+  /** Whether the operations begin by initializing a page of that type. */
+  public static boolean initializes(PageType type, byte[] ops, int offset, int length) {
+    return beginsWithInit(ops, offset, length)
+        && ByteBuffer.wrap(ops).order(ByteOrder.LITTLE_ENDIAN).getShort(offset + 1 + Long.BYTES)
+            == type.code();
+  }
+
   /**
    * Applies a group's operations to one page and sets its LSN. Throws {@code Corruption} if they
    * are malformed, which leaves the page's content undefined.

@@ -15,8 +15,9 @@ import java.util.Set;
 import java.util.zip.CRC32C;
 
 /**
- * A small record in a file of one 4 KiB block: u32 crc32c of the rest, u32 version, u32 length,
- * content. Updates overwrite the block, which is atomic and works on a full volume.
+ * A small record in a file of 4 KiB blocks: u32 crc32c of the rest, u32 version, u32 length,
+ * content. An update of a single block overwrites it, which is atomic and works on a full volume. A
+ * longer file is replaced.
  */
 public record ControlFile(String path, int version) {
   private static final int BYTES = 4096;
@@ -29,8 +30,8 @@ public record ControlFile(String path, int version) {
     }
     try (PolarFile file = fileSystem.open(path, Set.of(OpenMode.READ));
         Arena arena = Arena.ofConfined()) {
-      MemorySegment block = arena.allocate(BYTES, BYTES);
-      if (file.read(0, block) != BYTES || block.get(PageBytes.INT, 0) != crc(block)) {
+      MemorySegment block = blocks(arena, file.size());
+      if (file.read(0, block) != block.byteSize() || block.get(PageBytes.INT, 0) != crc(block)) {
         throw new EngineException.Corruption(path + " has a wrong checksum");
       }
       int found = block.get(PageBytes.INT, 4);
@@ -47,11 +48,16 @@ public record ControlFile(String path, int version) {
 
   /** Durable on return. */
   public void write(FileSystem fileSystem, MessageWriter content) throws IOException {
-    boolean exists = fileSystem.exists(path);
-    String target = exists ? path : path + ".new";
+    int bytes = HEADER + content.length();
+    boolean inPlace =
+        bytes <= BYTES && fileSystem.exists(path) && fileSystem.stat(path).size() <= BYTES;
+    String target = inPlace ? path : path + ".new";
+    if (!inPlace) {
+      BaseCopy.removeIfPresent(fileSystem, target);
+    }
     try (PolarFile file = fileSystem.open(target, Set.of(OpenMode.WRITE, OpenMode.CREATE));
         Arena arena = Arena.ofConfined()) {
-      MemorySegment block = arena.allocate(BYTES, BYTES);
+      MemorySegment block = blocks(arena, bytes);
       block.set(PageBytes.INT, 4, version);
       block.set(PageBytes.INT, 8, content.length());
       MemorySegment.copy(content.array(), 0, block, PageBytes.BYTE, HEADER, content.length());
@@ -59,9 +65,13 @@ public record ControlFile(String path, int version) {
       file.write(0, block);
       file.sync();
     }
-    if (!exists) {
+    if (!inPlace) {
       fileSystem.rename(target, path);
     }
+  }
+
+  private static MemorySegment blocks(Arena arena, long bytes) {
+    return arena.allocate(Math.max(1, Math.ceilDiv(bytes, BYTES)) * BYTES, BYTES);
   }
 
   private static int crc(MemorySegment block) {
