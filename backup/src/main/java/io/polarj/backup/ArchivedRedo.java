@@ -5,6 +5,7 @@ import io.polarj.engine.redo.RedoGroup;
 import io.polarj.engine.redo.Timelines;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,6 +15,7 @@ final class ArchivedRedo {
   private final TimelineHead head;
   private final ArrayDeque<Segment> chain = new ArrayDeque<>();
   private final ArrayDeque<RedoGroup> groups = new ArrayDeque<>();
+  private final List<Segment> segmentsRead = new ArrayList<>();
   private final Optional<Segment> missing;
   private final ReadAhead contents;
   private long lsn;
@@ -61,6 +63,10 @@ final class ArchivedRedo {
     return missing;
   }
 
+  List<Segment> segmentsRead() {
+    return segmentsRead;
+  }
+
   /** The error for the missing range. */
   Optional<DamagedObjectException> gap() {
     return missing.map(range ->
@@ -80,6 +86,7 @@ final class ArchivedRedo {
           .filter(group -> group.startLsn() >= lsn && group.endLsn() <= end)
           .forEach(groups::add);
       lsn = end;
+      segmentsRead.add(segment);
     }
     if (groups.isEmpty() && missing.isPresent()) {
       throw gap().orElseThrow();

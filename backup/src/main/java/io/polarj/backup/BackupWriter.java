@@ -1,6 +1,10 @@
 package io.polarj.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.polarj.engine.instance.ColdReferences;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.lsm.ColdRequests;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.recovery.Checkpoint;
@@ -12,6 +16,7 @@ import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.engine.storage.RedoTail;
 import io.polarj.pfs.file.FileSystem;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.disk.ByteSize;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,6 +28,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -40,6 +46,8 @@ public final class BackupWriter {
   private final Repository repository;
   private final DatabaseStorage storage;
   private final FileSystem snapshot;
+  private final KnownStores known;
+  private final Optional<ColdMember> cold;
   private final Options options;
   private final Consumer<String> output;
   private final Set<String> listed = ConcurrentHashMap.newKeySet();
@@ -52,23 +60,27 @@ public final class BackupWriter {
    *
    * @param bytesPerSecond the limit for reading the snapshot, or 0
    * @param checkReused whether existing blocks are read back, and replaced if they are damaged
-   * @param init whether the archive's target may be created again after it was emptied
+   * @param init whether a target that was emptied or replaced is accepted
+   * @param includeCold whether the cold objects are copied into the target
    */
-  public record Options(long bytesPerSecond, boolean checkReused, boolean init) {}
-
-  public BackupWriter(
-      Repository repository, FileSystem snapshot, Options options, Consumer<String> output) {
-    this(repository, DatabaseStorage.onVolume(snapshot), options, output);
-  }
+  public record Options(
+      long bytesPerSecond, boolean checkReused, boolean init, boolean includeCold) {}
 
   /**
    * The storage's volume is a snapshot. Redo and pages that are kept elsewhere may keep changing.
    */
   public BackupWriter(
-      Repository repository, DatabaseStorage storage, Options options, Consumer<String> output) {
+      Repository repository,
+      DatabaseStorage storage,
+      KnownStores known,
+      Optional<ColdMember> cold,
+      Options options,
+      Consumer<String> output) {
     this.repository = repository;
     this.storage = storage;
     this.snapshot = storage.volume();
+    this.known = known;
+    this.cold = cold;
     this.options = options;
     this.output = output;
   }
@@ -80,10 +92,7 @@ public final class BackupWriter {
       throw new IOException("the cluster has no complete database yet; wait until it is ready");
     }
     Checkpoint checkpoint = CheckpointFile.read(snapshot);
-    if (!options.init()) {
-      ArchiveTarget.requirePresentIfRecorded(repository, snapshot);
-    }
-    repository.claim(checkpoint);
+    repository.claim(checkpoint, known, options.init());
     try (RepositoryLock lock = RepositoryLock.acquire(repository, "backup")) {
       listed.addAll(repository.store().list(Repository.BLOCKS));
       List<BaseCopy.DataFile> files = BaseCopy.list(snapshot);
@@ -103,7 +112,10 @@ public final class BackupWriter {
       }
       LogSummary end = redo.finish();
       output.accept("copied " + ByteSize.format(end.endLsn() - checkpoint.lsn()) + " of redo");
-      String contents = store(new Contents(extents, redo.hashes).encode());
+      Contents blocks = new Contents(extents, redo.hashes);
+      String contents = store(blocks.encode());
+      Manifest.Cold coldObjects =
+          storeCold(blocks.coldReferences(repository, checkpoint.lsn()), lock);
       // The primary may run on a host whose clock is ahead of this one's.
       long takenMillis = Math.max(millis, end.commitMillis());
       Manifest manifest =
@@ -116,10 +128,80 @@ public final class BackupWriter {
               dataBytes,
               storedBytes.get(),
               settings,
-              contents);
+              contents,
+              coldObjects);
       lock.renew();
-      repository.writeJson(manifest.key(), manifest);
+      repository.write(manifest);
       return manifest;
+    }
+  }
+
+  /** Returns null if the manifest names no cold store. */
+  private Manifest.Cold storeCold(ColdReferences references, RepositoryLock lock)
+      throws IOException {
+    Set<String> names = new TreeSet<>();
+    references.collect(names);
+    if (cold.isEmpty()) {
+      if (!names.isEmpty()) {
+        throw new IOException(
+            "the database has cold tables, but the setting cold.target is empty; set it on this host");
+      }
+      return null;
+    }
+    boolean named = references.formatLevel().atLeast(FormatLevel.V0_4);
+    if (options.includeCold() && !names.isEmpty()) {
+      if (!named) {
+        throw new IOException(
+            "--include-cold needs format level 0.4; run `polarj upgrade finalize` first");
+      }
+      copyCold(cold.get().target(), names, lock);
+    }
+    protect(cold.get(), options.includeCold() ? Set.of() : names);
+    if (!named) {
+      return null;
+    }
+    KnownStore store = cold.get().remembered();
+    return new Manifest.Cold(
+        store.location(),
+        store.id(),
+        store(String.join("\n", names).getBytes(UTF_8)),
+        names.size(),
+        options.includeCold());
+  }
+
+  private void copyCold(ColdTarget source, Set<String> names, RepositoryLock lock)
+      throws IOException {
+    Progress progress = new Progress("copying cold objects", names.size(), Long::toString, output);
+    Workers.forEach(
+        names,
+        Workers.TRANSFERS,
+        name -> {
+          lock.renew();
+          if (!reusable(Manifest.blockOf(name))) {
+            byte[] content = source.read(name);
+            pace(content.length);
+            store(Manifest.blockOf(name), content);
+          }
+          progress.add(1);
+        });
+  }
+
+  /**
+   * Makes {@code polarj cold prune} read this target. Until the manifest exists, the snapshot
+   * protects the objects.
+   */
+  private void protect(ColdMember member, Set<String> needed) throws IOException {
+    try (ColdRequests requests = new ColdRequests(ColdRequests.DEFAULT_TIMEOUT)) {
+      requests.run(() -> member.join(List.of(repository.location())));
+    } catch (IOException e) {
+      if (!needed.isEmpty()
+          && !member.remembered().recordedTargets().contains(repository.location())) {
+        throw new IOException(
+            "the cold store cannot record the backup target, so a prune could delete the backup's cold rows: "
+                + e.getMessage(),
+            e);
+      }
+      output.accept("warning: the cold store is unavailable: " + e.getMessage());
     }
   }
 

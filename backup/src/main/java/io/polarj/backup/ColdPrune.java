@@ -44,8 +44,11 @@ public final class ColdPrune {
     DatabaseCopy database() throws IOException;
 
     List<DatabaseCopy> snapshots() throws IOException;
+  }
 
-    List<DatabaseCopy> backups() throws IOException;
+  /** Reads the backups in the cluster's targets. Throws if any of them may be hidden. */
+  interface Backups {
+    List<DatabaseCopy> in(List<String> targets) throws IOException;
   }
 
   /** {@code kept} counts the unused objects by what still may refer to them. */
@@ -55,17 +58,19 @@ public final class ColdPrune {
   private final ColdUsers users;
   private final ColdUsers.Cluster cluster;
   private final Site site;
+  private final Backups backups;
   private final Map<LogPosition, Set<String>> lists = new HashMap<>();
   private final Map<String, Integer> kept = new TreeMap<>();
 
-  public ColdPrune(ObjectStore objects, ColdUsers.Cluster cluster, Site site) {
+  ColdPrune(ObjectStore objects, ColdUsers.Cluster cluster, Site site, Backups backups) {
     this.objects = objects;
     this.users = new ColdUsers(objects);
     this.cluster = cluster;
     this.site = site;
+    this.backups = backups;
   }
 
-  public Result run() throws IOException {
+  Result run() throws IOException {
     readLists();
     Set<String> stored = new HashSet<>(objects.list(ColdObjects.PREFIX));
     lists.values().forEach(names -> names.retainAll(stored));
@@ -77,7 +82,8 @@ public final class ColdPrune {
     List<DatabaseCopy> copies = new ArrayList<>(List.of(database));
     // A running backup has a snapshot until its manifest exists.
     copies.addAll(site.snapshots());
-    copies.addAll(site.backups());
+    List<String> targets = users.targets(cluster.id());
+    copies.addAll(backups.in(targets));
     List<LogPosition> released =
         lists.keySet().stream()
             .filter(position -> copies.stream().allMatch(copy -> copy.hasPassed(position)))
@@ -92,6 +98,11 @@ public final class ColdPrune {
       if (!other.cluster().id().equals(cluster.id())) {
         keepAllBut(other.released(), other.cluster().toString(), unused);
       }
+    }
+    if (!targets.containsAll(users.targets(cluster.id()))) {
+      users.register(cluster);
+      throw new IOException(
+          "nothing was deleted, because the cluster has gained a backup target meanwhile; run the command again");
     }
     delete(unused);
     return new Result(unused.size(), kept);

@@ -1,73 +1,99 @@
 package io.polarj.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.polarj.backup.store.MissingTargetException;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.backup.store.S3Settings;
+import io.polarj.engine.lsm.ColdObjects;
 import io.polarj.engine.lsm.ColdStore;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 
-/** The store of the setting {@code cold.target}: a directory or a bucket. Thread-safe. */
-public final class ColdTarget implements ColdStore {
+/**
+ * A cold store: a directory or a bucket. An engine can only read it; a cluster writes through a
+ * {@link ColdMember}. Thread-safe.
+ */
+public record ColdTarget(ObjectStore objects) implements ColdStore {
   /** A statement that needs an unreachable store fails after this time. */
   private static final Duration RETRY_LIMIT = Duration.ofSeconds(10);
 
-  private static final byte[] MARKER =
-      "PolarJ cold extents, format 1\n".getBytes(StandardCharsets.UTF_8);
+  private static final byte[] MARKER = "PolarJ cold extents, format 1\n".getBytes(UTF_8);
 
-  private final ObjectStore objects;
-  private final Optional<ColdUsers.Cluster> cluster;
-  private volatile boolean registered;
-
-  private ColdTarget(ObjectStore objects, Optional<ColdUsers.Cluster> cluster) {
-    this.objects = objects;
-    this.cluster = cluster;
+  /** Throws {@code IllegalArgumentException} if the target or its settings are malformed. */
+  public static ColdTarget open(String target, S3Settings s3) {
+    return new ColdTarget(ObjectStore.open(target, s3, RETRY_LIMIT));
   }
 
-  /**
-   * Throws {@code IllegalArgumentException} if the target or its settings are malformed. Without a
-   * cluster, the store can only be read.
-   */
-  public static ColdTarget open(String target, S3Settings s3, Optional<ColdUsers.Cluster> cluster) {
-    return new ColdTarget(ObjectStore.open(target, s3, RETRY_LIMIT), cluster);
+  String location() {
+    return objects.location();
   }
 
-  public ObjectStore objects() {
-    return objects;
-  }
-
-  /** Whether a cold table has ever been created here. Throws if the place has other data. */
-  public boolean exists() throws IOException {
+  /** Throws if the place has other data. */
+  boolean exists() throws IOException {
     Optional<byte[]> found = objects.get(ObjectStore.MARKER);
     if (found.isPresent() && !Arrays.equals(found.get(), MARKER)) {
       throw new IOException(
-          objects.location() + " holds backups or other data; give cold.target a place of its own");
+          location() + " holds backups or other data; give cold.target a place of its own");
     }
     return found.isPresent();
   }
 
-  @Override
-  public void prepare() throws IOException {
-    if (!exists()) {
-      objects.put(ObjectStore.MARKER, MARKER);
+  /** See {@link StoreIdentity.Marker}. */
+  void claim(boolean mayCreate) throws IOException {
+    if (exists()) {
+      return;
     }
+    if (!mayCreate) {
+      throw new MissingTargetException(location(), false, "polarj cold init");
+    }
+    objects.put(ObjectStore.MARKER, MARKER);
   }
 
-  /** Keeps other clusters from deleting the objects that this one may use. */
-  public void register() throws IOException {
-    new ColdUsers(objects)
-        .register(cluster.orElseThrow(() -> new IOException("only a cluster can write cold data")));
-    registered = true;
+  /** Reads an object and verifies its digest. */
+  byte[] read(String name) throws IOException {
+    byte[] content =
+        objects
+            .get(name)
+            .orElseThrow(() -> new DamagedObjectException(location(), name, "is missing"));
+    if (!ColdObjects.isIntact(name, content)) {
+      throw new DamagedObjectException(location(), name, "is damaged: its checksum is wrong");
+    }
+    return content;
   }
 
-  @Override
-  public void put(String name, byte[] content) throws IOException {
-    if (!registered) {
-      register();
+  /** Reads the objects, and returns a message for each damaged or missing one, by its name. */
+  Map<String, String> damage(
+      Collection<String> names, Consumer<String> output, Workers.Task<String> beforeRead)
+      throws IOException {
+    Map<String, String> damage = new ConcurrentSkipListMap<>();
+    if (!names.isEmpty() && !exists()) {
+      String message =
+          "the cold store " + location() + " is missing (check cold.target and its mount)";
+      names.forEach(name -> damage.put(name, message));
+      return damage;
     }
-    objects.put(name, content);
+    Progress progress =
+        new Progress("verifying cold objects", names.size(), Long::toString, output);
+    Workers.forEach(
+        names,
+        Workers.TRANSFERS,
+        name -> {
+          beforeRead.run(name);
+          try {
+            read(name);
+          } catch (DamagedObjectException e) {
+            damage.put(name, e.getMessage());
+          }
+          progress.add(1);
+        });
+    return damage;
   }
 
   @Override
@@ -76,10 +102,21 @@ public final class ColdTarget implements ColdStore {
         .get(name)
         .orElseThrow(() ->
             new IOException(
-                objects.location()
-                    + " has no object "
-                    + name
-                    + "; check cold.target and its mount"));
+                location() + " has no object " + name + "; check cold.target and its mount"));
+  }
+
+  @Override
+  public void prepare() throws IOException {
+    throw readOnly();
+  }
+
+  @Override
+  public void put(String name, byte[] content) throws IOException {
+    throw readOnly();
+  }
+
+  private static IOException readOnly() {
+    return new IOException("only a running cluster can write cold data");
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,6 +49,12 @@ public record ColdUsers(ObjectStore objects) {
     release(cluster, List.of());
   }
 
+  void registerIfAbsent(Cluster cluster) throws IOException {
+    if (objects.get(CLUSTERS + cluster.id()).isEmpty()) {
+      register(cluster);
+    }
+  }
+
   void release(Cluster cluster, Collection<LogPosition> lists) throws IOException {
     String text =
         Stream.concat(Stream.of(cluster.description()), lists.stream().map(LogPosition::toString))
@@ -55,9 +62,14 @@ public record ColdUsers(ObjectStore objects) {
     objects.put(CLUSTERS + cluster.id(), text.getBytes(UTF_8));
   }
 
+  /** A cluster that has only recorded a target counts as one that has released nothing. */
   List<Registration> registrations() throws IOException {
     List<Registration> found = new ArrayList<>();
-    for (String key : objects.list(CLUSTERS)) {
+    Set<String> keys = new TreeSet<>(objects.list(CLUSTERS));
+    objects.list(TARGETS).stream()
+        .filter(key -> key.matches(TARGETS + "[0-9a-f]{16}/.*"))
+        .forEach(key -> keys.add(CLUSTERS + key.split("/", -1)[1]));
+    for (String key : keys) {
       List<String> lines = List.of(text(key).orElse("").split("\n", -1));
       found.add(
           new Registration(
@@ -70,41 +82,64 @@ public record ColdUsers(ObjectStore objects) {
     return found;
   }
 
-  public void addTarget(String clusterId, String location) throws IOException {
-    objects.put(targetKey(clusterId, location), location.getBytes(UTF_8));
+  /** A new target may hold old backups, so the cluster first withdraws what it has released. */
+  void addTargets(Cluster cluster, List<String> locations) throws IOException {
+    Set<String> recorded = Set.copyOf(objects.list(TARGETS + cluster.id() + "/"));
+    for (String location : locations) {
+      if (!recorded.contains(targetKey(cluster.id(), location))) {
+        register(cluster);
+        objects.put(targetKey(cluster.id(), location), location.getBytes(UTF_8));
+      }
+    }
+  }
+
+  /** Whether any cluster has recorded the target. */
+  boolean hasTarget(String location) throws IOException {
+    return objects.list(TARGETS).stream().anyMatch(key -> key.endsWith(hash(location)));
   }
 
   /** The locations of a cluster's backup targets. */
   public List<String> targets(String clusterId) throws IOException {
     List<String> locations = new ArrayList<>();
     for (String key : objects.list(TARGETS + clusterId + "/")) {
-      text(key).ifPresent(locations::add);
+      locations.add(
+          text(key)
+              .orElseThrow(() ->
+                  new DamagedObjectException(
+                      objects.location(),
+                      key,
+                      "has disappeared; check the mount, and run the command again")));
     }
     return locations;
   }
 
-  /** Returns false if the cluster has no such target. */
-  public boolean forgetTarget(String clusterId, String location) throws IOException {
-    return delete(targetKey(clusterId, location));
+  void forgetTarget(String clusterId, String location) throws IOException {
+    objects.delete(targetKey(clusterId, location));
   }
 
   /** Its backups can still be restored, so the heir takes over its targets. False if unknown. */
-  public boolean forgetCluster(String clusterId, String heirId) throws IOException {
-    for (String location : targets(clusterId)) {
-      addTarget(heirId, location);
-      forgetTarget(clusterId, location);
+  boolean forgetCluster(String clusterId, Cluster heir) throws IOException {
+    List<String> targets = targets(clusterId);
+    boolean known = !targets.isEmpty() || objects.get(CLUSTERS + clusterId).isPresent();
+    addTargets(heir, targets);
+    remove(clusterId);
+    return known;
+  }
+
+  /** Removes a cluster with its targets. */
+  void remove(String clusterId) throws IOException {
+    for (String key : objects.list(TARGETS + clusterId + "/")) {
+      objects.delete(key);
     }
-    return delete(CLUSTERS + clusterId);
+    objects.delete(CLUSTERS + clusterId);
   }
 
   private static String targetKey(String clusterId, String location) {
-    return TARGETS + clusterId + "/" + UUID.nameUUIDFromBytes(location.getBytes(UTF_8));
+    return TARGETS + clusterId + "/" + hash(location);
   }
 
-  private boolean delete(String key) throws IOException {
-    boolean exists = objects.get(key).isPresent();
-    objects.delete(key);
-    return exists;
+  private static String hash(String location) {
+    return UUID.nameUUIDFromBytes(location.getBytes(UTF_8)).toString();
   }
 
   private Optional<String> text(String key) throws IOException {

@@ -7,6 +7,10 @@ final class DamagedObjectException extends IOException {
   private static final long serialVersionUID = 1;
 
   DamagedObjectException(Repository repository, String key, String defect) {
-    super("object " + repository.location() + "/" + key + " " + defect);
+    this(repository.location(), key, defect);
+  }
+
+  DamagedObjectException(String location, String key, String defect) {
+    super("object " + location + "/" + key + " " + defect);
   }
 }

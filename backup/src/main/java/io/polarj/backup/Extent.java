@@ -1,5 +1,6 @@
 package io.polarj.backup;
 
+import io.polarj.engine.instance.ColdReferences;
 import java.io.IOException;
 import java.util.stream.Stream;
 
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
  * @param delta the block to XOR with it, or null
  */
 record Extent(long firstPageId, String hash, String base, String delta) {
-  static final int PAGES = 64;
+  static final int PAGES = ColdReferences.RUN_PAGES;
 
   Stream<String> blocks() {
     return delta == null ? Stream.of(base) : Stream.of(base, delta);

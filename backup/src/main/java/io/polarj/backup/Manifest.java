@@ -1,5 +1,8 @@
 package io.polarj.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.redo.RedoFormat;
 import io.polarj.engine.redo.Timelines;
@@ -24,6 +27,7 @@ import java.util.stream.Stream;
  * @param storedBytes the bytes that this backup added to the target
  * @param settings the source's sizes, for the restored cluster
  * @param contents the block with the {@link Contents}
+ * @param cold null without a cold store, and below format level 0.4
  */
 public record Manifest(
     String id,
@@ -34,7 +38,8 @@ public record Manifest(
     long dataBytes,
     long storedBytes,
     Map<String, String> settings,
-    String contents) {
+    String contents,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Cold cold) {
   static final String PREFIX = "backups/";
   private static final DateTimeFormatter ID =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -51,6 +56,33 @@ public record Manifest(
           checkpoint.redoFileBytes(),
           HexFormat.of().formatHex(checkpoint.payload()));
     }
+  }
+
+  /**
+   * The cold objects that the backup needs.
+   *
+   * @param store the location of the cold store
+   * @param storeId its {@link StoreIdentity}, or empty
+   * @param names the block with their names, one on each line
+   * @param included whether each object is also a block of the repository
+   */
+  public record Cold(String store, String storeId, String names, int count, boolean included) {}
+
+  /** The cold objects that this manifest names. */
+  Set<String> coldObjects(Repository repository) throws IOException {
+    return cold == null
+        ? Set.of()
+        : new String(repository.readBlock(cold.names), UTF_8).lines().collect(Collectors.toSet());
+  }
+
+  /** The cold objects that the backup has copies of. */
+  Set<String> includedObjects(Repository repository) throws IOException {
+    return cold != null && cold.included ? coldObjects(repository) : Set.of();
+  }
+
+  /** Blocks and cold objects are both named by their SHA-256. */
+  static String blockOf(String coldObject) {
+    return coldObject.substring(coldObject.lastIndexOf('/') + 1);
   }
 
   /** IDs sort by time. */
@@ -87,6 +119,8 @@ public record Manifest(
     Contents all = Contents.read(repository, this);
     return Stream.of(
             Stream.of(contents),
+            Stream.ofNullable(cold).map(Cold::names),
+            includedObjects(repository).stream().map(Manifest::blockOf),
             all.redo().stream(),
             all.extents().stream().flatMap(Extent::blocks))
         .flatMap(hashes -> hashes.map(Repository::blockKey))

@@ -6,7 +6,6 @@ import io.polarj.engine.redo.RedoCursor;
 import io.polarj.engine.redo.RedoFormat;
 import io.polarj.engine.redo.Timelines;
 import io.polarj.engine.replay.DurableRedo;
-import io.polarj.pfs.file.FileSystem;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
@@ -27,7 +26,7 @@ final class RedoArchive {
   private static final long SEGMENT_BYTES = 4 << 20;
 
   private final Kernel kernel;
-  private final FileSystem volume;
+  private final KnownStores known;
   private final Repository repository;
   private final long startMillis = System.currentTimeMillis();
   private TimelineHead head;
@@ -36,9 +35,9 @@ final class RedoArchive {
   private boolean detached;
 
   /** Holds unarchived redo, up to {@code maxHeldBytes} before the checkpoint. */
-  RedoArchive(Kernel kernel, FileSystem volume, Repository repository, long maxHeldBytes) {
+  RedoArchive(Kernel kernel, KnownStores known, Repository repository, long maxHeldBytes) {
     this.kernel = kernel;
-    this.volume = volume;
+    this.known = known;
     this.repository = repository;
     kernel.holdRedo(() -> Math.max(archivedLsn, kernel.checkpointLsn() - maxHeldBytes));
   }
@@ -153,7 +152,7 @@ final class RedoArchive {
   /** Starts at the archive's end, or else at the earliest later point whose redo still exists. */
   private void locate() throws IOException {
     head = null; // If a step fails, the next pass begins here again.
-    ArchiveTarget.claim(repository, kernel.checkpoint(), volume);
+    repository.claim(kernel.checkpoint(), known, /* init= */ false);
     Inventory inventory = Inventory.ofRanges(repository);
     long archiveEnd = ownEnds(inventory.archives().stream()).max().orElse(0);
     TreeSet<Long> starts =

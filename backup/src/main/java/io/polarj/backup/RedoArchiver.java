@@ -2,7 +2,6 @@ package io.polarj.backup;
 
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.kernel.Kernel;
-import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -52,8 +51,8 @@ public final class RedoArchiver {
    * most {@code maxHeldBytes} of redo, and closes the store when it stops.
    */
   public static RedoArchiver start(
-      Kernel kernel, FileSystem volume, ObjectStore store, long maxHeldBytes, Duration interval) {
-    RedoArchive archive = new RedoArchive(kernel, volume, new Repository(store), maxHeldBytes);
+      Kernel kernel, KnownStores known, ObjectStore store, long maxHeldBytes, Duration interval) {
+    RedoArchive archive = new RedoArchive(kernel, known, new Repository(store), maxHeldBytes);
     return new RedoArchiver(kernel, store, archive, interval);
   }
 

@@ -24,6 +24,13 @@ public final class Repository {
   static final String BLOCKS = "blocks/";
   private static final String IDENTITY = ObjectStore.MARKER;
   private static final byte[] MAGIC = {'P', 'J', 'B', 1};
+
+  /**
+   * A manifest that names cold objects. Releases up to 0.3 would prune its blocks, and refuse this
+   * format.
+   */
+  private static final byte[] COLD_MANIFEST_MAGIC = {'P', 'J', 'B', 2};
+
   private static final int HEADER_BYTES = MAGIC.length + 32;
   private static final int COMPRESSION_LEVEL = 1;
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -50,16 +57,24 @@ public final class Repository {
     return store;
   }
 
-  /** Creates the repository if needed. Refuses one that belongs to another database. */
-  void claim(Checkpoint checkpoint) throws IOException {
+  /** See {@link StoreIdentity#claim}. Refuses a repository that belongs to another database. */
+  void claim(Checkpoint checkpoint, KnownStores known, boolean init) throws IOException {
     Identity own = new Identity(new UUID(checkpoint.clusterIdHigh(), checkpoint.clusterIdLow()));
-    if (!exists()) {
-      writeJson(IDENTITY, own);
-    }
-    if (!readJson(IDENTITY, Identity.class).equals(own)) {
-      throw new IOException(
-          location() + " holds backups of another database; use a separate directory or prefix");
-    }
+    new StoreIdentity(store)
+        .claim(
+            known,
+            KnownStore.Role.TARGET,
+            init,
+            mayCreate -> {
+              if (mayCreate && !exists()) {
+                writeJson(IDENTITY, own);
+              }
+              if (!readJson(IDENTITY, Identity.class).equals(own)) {
+                throw new IOException(
+                    location()
+                        + " holds backups of another database; use a separate directory or prefix");
+              }
+            });
   }
 
   void requireExists() throws IOException {
@@ -98,11 +113,22 @@ public final class Repository {
 
   /** Returns the stored size. */
   int write(String key, byte[] content) throws IOException {
+    return write(key, MAGIC, content);
+  }
+
+  void write(Manifest backup) throws IOException {
+    write(
+        backup.key(),
+        backup.cold() == null ? MAGIC : COLD_MANIFEST_MAGIC,
+        JSON.writeValueAsBytes(backup));
+  }
+
+  private int write(String key, byte[] magic, byte[] content) throws IOException {
     byte[] frame = Zstd.compress(content, COMPRESSION_LEVEL);
     byte[] object =
         ByteBuffer.allocate(HEADER_BYTES + frame.length)
-            .put(MAGIC)
-            .put(checksum(key, MAGIC, frame))
+            .put(magic)
+            .put(checksum(key, magic, frame))
             .put(frame)
             .array();
     store.put(key, object);
@@ -122,7 +148,7 @@ public final class Repository {
         checksum(key, magic, frame), Arrays.copyOfRange(object, MAGIC.length, HEADER_BYTES))) {
       throw new DamagedObjectException(this, key, "is damaged: its checksum is wrong");
     }
-    if (!Arrays.equals(magic, MAGIC)) {
+    if (!Arrays.equals(magic, MAGIC) && !Arrays.equals(magic, COLD_MANIFEST_MAGIC)) {
       throw new IOException(
           "%s/%s has backup format %d; use a newer version of PolarJ"
               .formatted(location(), key, magic[3]));

@@ -177,6 +177,10 @@ public final class RestorePlan {
     return backup;
   }
 
+  Inventory inventory() {
+    return inventory;
+  }
+
   Repository repository() {
     return inventory.repository();
   }

@@ -1,5 +1,6 @@
 package io.polarj.backup;
 
+import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.instance.DatabaseImport;
 import io.polarj.engine.instance.EngineConfig;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -47,11 +49,23 @@ public final class RestoredFiles {
     this.data = data;
   }
 
-  /** Runs the plan, or resumes it, and returns the end of the restored log. */
-  public LogSummary restore(RestorePlan plan, Consumer<String> output) throws IOException {
+  /** The end of the restored log, and the location of the cold store that the database needs. */
+  public record Result(LogSummary end, Optional<String> coldStore) {}
+
+  /** Runs the plan, or resumes it. */
+  public Result restore(RestorePlan plan, ColdRestore.Options cold, Consumer<String> output)
+      throws IOException {
     PrivateFiles.createDirectories(data.resolve(PARTIAL));
     try (FileSystem files = open()) {
-      return new Restore(plan, files, output).run();
+      LogSummary end = new Restore(plan, files, output).run();
+      ObjectStore origin = plan.repository().store();
+      KnownStores.on(files)
+          .put(
+              KnownStore.of(
+                  origin.location(),
+                  KnownStore.Role.ORIGIN,
+                  new StoreIdentity(origin).read().orElse("")));
+      return new Result(end, new ColdRestore(plan, files, cold, output).run(data));
     }
   }
 
@@ -86,6 +100,7 @@ public final class RestoredFiles {
       Progress progress = new Progress("from the restored database", totalBytes(sizes), output);
       Workers.forEach(
           sizes.keySet(), Workers.VOLUME_COPIES, path -> copy(files, volume, path, progress));
+      copyKnownStores(files, volume);
     }
     ForkMarker.write(volume);
     discard();
@@ -98,8 +113,16 @@ public final class RestoredFiles {
       Progress progress =
           new Progress("from the restored database", totalBytes(sizes(files)), output);
       DatabaseImport.run(files, storage, config, progress::add);
+      copyKnownStores(files, storage.volume());
     }
     discard();
+  }
+
+  private static void copyKnownStores(FileSystem files, FileSystem volume) throws IOException {
+    KnownStores known = KnownStores.on(volume);
+    for (KnownStore store : KnownStores.on(files).all()) {
+      known.put(store);
+    }
   }
 
   private void discard() throws IOException {

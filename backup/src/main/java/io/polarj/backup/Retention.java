@@ -21,7 +21,8 @@ public record Retention(int count, long sinceMillis) {
    * Removes manifests first, so an interrupted prune leaves only complete backups. With {@code
    * verify}, it removes a backup only after it has read the newest one.
    */
-  public Pruned prune(Repository repository, boolean dryRun, boolean verify) throws IOException {
+  public Pruned prune(Repository repository, StoreAccess access, boolean dryRun, boolean verify)
+      throws IOException {
     repository.requireExists();
     try (RepositoryLock lock = RepositoryLock.acquire(repository, "prune")) {
       List<String> manifests = Manifest.keys(repository);
@@ -35,6 +36,7 @@ public record Retention(int count, long sinceMillis) {
       List<List<String>> unused = unused(inventory, kept);
       if (verify && !expired.isEmpty()) {
         requireIntact(repository, manifests.getLast(), lock);
+        requireColdObjects(inventory, access, lock);
       }
       if (!dryRun) {
         Workers.Task<String> delete =
@@ -92,6 +94,21 @@ public record Retention(int count, long sinceMillis) {
                 e);
           }
         });
+  }
+
+  private static void requireColdObjects(
+      Inventory inventory, StoreAccess access, RepositoryLock lock) throws IOException {
+    Manifest newest = inventory.backups().getLast();
+    if (access.coldLocation(inventory, newest).isEmpty()) {
+      return;
+    }
+    ColdVerification cold = new ColdVerification(inventory, access);
+    cold.addWithoutArchive(newest);
+    List<String> damage = cold.run(_ -> {}, _ -> lock.renew());
+    if (!damage.isEmpty()) {
+      throw new IOException(
+          damage.getFirst() + ", so nothing was pruned. --quick skips this check");
+    }
   }
 
   /**

@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
@@ -14,7 +16,8 @@ public final class Verification {
   private Verification() {}
 
   /** Returns one message for each damaged or missing object. */
-  public static List<String> run(Inventory inventory, Consumer<String> output) throws IOException {
+  public static List<String> run(Inventory inventory, StoreAccess access, Consumer<String> output)
+      throws IOException {
     Repository repository = inventory.repository();
     Queue<String> findings = new ConcurrentLinkedQueue<>(inventory.problems());
     if (inventory.backups().isEmpty()) {
@@ -25,6 +28,8 @@ public final class Verification {
               + Manifest.PREFIX);
     }
     Map<String, List<String>> users = new TreeMap<>();
+    ColdVerification cold = new ColdVerification(inventory, access);
+    Set<String> unreadable = new TreeSet<>();
     for (Manifest backup : inventory.backups()) {
       String user = "backup " + backup.id();
       try {
@@ -34,8 +39,15 @@ public final class Verification {
       } catch (DamagedObjectException e) {
         findings.add(e.getMessage() + "; needed by " + user);
       }
+      try {
+        cold.add(backup);
+      } catch (DamagedObjectException e) {
+        unreadable.add(e.getMessage());
+      }
     }
-    inventory.segments().forEach(segment -> users.put(segment.key(), List.of("the redo archive")));
+    inventory.segments().stream()
+        .filter(segment -> !cold.hasRead(segment))
+        .forEach(segment -> users.put(segment.key(), List.of("the redo archive")));
     Progress progress = new Progress("verifying objects", users.size(), Long::toString, output);
     Workers.forEach(
         users.keySet(),
@@ -48,6 +60,11 @@ public final class Verification {
           }
           progress.add(1);
         });
+    // The pass above has normally named these objects, together with what needs them.
+    unreadable.removeIf(
+        damage -> findings.stream().anyMatch(finding -> finding.startsWith(damage)));
+    findings.addAll(unreadable);
+    findings.addAll(cold.run(output, _ -> {}));
     findGaps(inventory, gap -> findings.add(gap.getMessage()));
     return findings.stream().distinct().sorted().toList();
   }

@@ -43,6 +43,9 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupTest {
   private static final long AMPLE = 1 << 30;
   private static final RestorePoint LATEST = new RestorePoint.Latest();
+  private static final StoreAccess ACCESS =
+      new StoreAccess(
+          Optional.empty(), location -> ObjectStore.open(location, S3Settings.NONE, Duration.ZERO));
 
   @TempDir Path root;
   private Path target;
@@ -107,13 +110,14 @@ class BackupTest {
     database.insert(7000, 1);
     assertThat(database.backUp(repository).storedBytes()).isLessThan(100_000);
     Retention newest = new Retention(1, System.currentTimeMillis());
-    assertThat(newest.prune(repository, true, true).backups()).containsExactly(resumed.id());
-    assertThat(new Retention(1, resumed.millis()).prune(repository, false, true).backups())
+    assertThat(newest.prune(repository, ACCESS, true, true).backups())
+        .containsExactly(resumed.id());
+    assertThat(new Retention(1, resumed.millis()).prune(repository, ACCESS, false, true).backups())
         .isEmpty();
     try (LocalDatabase first = restore(RestorePlan.of(new Inventory(repository), resumed.id()))) {
       assertThat(first.ids()).hasSize(6000);
     }
-    assertThat(newest.prune(repository, false, true).objects()).isPositive();
+    assertThat(newest.prune(repository, ACCESS, false, true).objects()).isPositive();
     assertThat(findings()).isEmpty();
     assertThat(ids(LATEST)).hasSize(6002);
   }
@@ -126,7 +130,8 @@ class BackupTest {
       database.insert(id, 1);
       archive.catchUp();
     }
-    new Retention(1, 0).prune(repository, false, true); // Leaves only what the restore reads.
+    new Retention(1, 0)
+        .prune(repository, ACCESS, false, true); // Leaves only what the restore reads.
     assertThat(findings()).isEmpty();
     for (String prefix : List.of("backups/", "blocks/", "redo/", "timelines/")) {
       assertThat(repository.store().list(prefix)).isNotEmpty();
@@ -455,12 +460,13 @@ class BackupTest {
       restored.insert(1000, 2);
       restored.archive(repository, AMPLE).catchUp();
       Retention newest = new Retention(1, System.currentTimeMillis());
-      assertThat(newest.prune(repository, false, true).backups()).containsExactly(obsolete.id());
+      assertThat(newest.prune(repository, ACCESS, false, true).backups())
+          .containsExactly(obsolete.id());
       assertThat(ids(LATEST)).containsExactly(1L, 1000L, 1001L);
 
       restored.backUp(repository);
       Retention later = new Retention(1, System.currentTimeMillis());
-      assertThat(later.prune(repository, false, true).backups()).hasSize(2);
+      assertThat(later.prune(repository, ACCESS, false, true).backups()).hasSize(2);
     }
     assertThat(findings()).isEmpty();
   }
@@ -474,8 +480,8 @@ class BackupTest {
     own.remove(Repository.blockKey(new Inventory(repository).backups().getLast().contents()));
     String damaged = own.iterator().next();
     repository.store().put(damaged, new byte[100]);
-    assertThatThrownBy(
-            () -> new Retention(1, System.currentTimeMillis()).prune(repository, false, true))
+    assertThatThrownBy(() ->
+            new Retention(1, System.currentTimeMillis()).prune(repository, ACCESS, false, true))
         .hasMessageContainingAll(damaged, "nothing was pruned");
     assertThat(new Inventory(repository).backups()).hasSize(2);
   }
@@ -510,7 +516,7 @@ class BackupTest {
       assertThatThrownBy(() -> other.backUp(repository)).hasMessageContaining("another database");
     }
     try (RepositoryLock _ = RepositoryLock.acquire(repository, "backup")) {
-      assertThatThrownBy(() -> new Retention(1, 0).prune(repository, false, true))
+      assertThatThrownBy(() -> new Retention(1, 0).prune(repository, ACCESS, false, true))
           .hasMessageContaining("in use by a backup");
     }
   }
@@ -542,7 +548,7 @@ class BackupTest {
   }
 
   private List<String> findings() throws IOException {
-    return Verification.run(new Inventory(repository), _ -> {});
+    return Verification.run(new Inventory(repository), ACCESS, _ -> {});
   }
 
   private RestorePlan plan(RestorePoint point) throws IOException {
@@ -550,7 +556,7 @@ class BackupTest {
   }
 
   private static void finishRestore(RestoredFiles files, RestorePlan plan) throws IOException {
-    files.restore(plan, _ -> {});
+    files.restore(plan, new ColdRestore.Options(ACCESS, Optional.empty(), false), _ -> {});
     files.finish();
   }
 

@@ -141,14 +141,13 @@ class ColdPruneTest {
       return snapshots.stream().map(State::asCopy).toList();
     }
 
-    @Override
-    public List<DatabaseCopy> backups() {
+    List<DatabaseCopy> backups() {
       meanwhile();
       return backups.stream().map(State::asCopy).toList();
     }
 
     void prune() throws IOException {
-      new ColdPrune(store, user, this).run();
+      new ColdPrune(store, user, this, _ -> backups()).run();
     }
 
     /** With the archive, a backup can be restored to every later point. */
@@ -245,6 +244,6 @@ class ColdPruneTest {
         other.beginTerm();
       }
     }
-    assertThat(users.forgetCluster(cluster.user.id(), clusters.getFirst().user.id())).isTrue();
+    assertThat(users.forgetCluster(cluster.user.id(), clusters.getFirst().user)).isTrue();
   }
 }

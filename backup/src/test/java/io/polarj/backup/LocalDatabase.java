@@ -18,6 +18,7 @@ import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.local.LocalFileSystem;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 
 /** An engine on a local directory, with one table of numbered rows. */
@@ -108,7 +110,13 @@ final class LocalDatabase implements AutoCloseable {
   Manifest backUp(Repository repository, boolean init) throws IOException {
     engine.close();
     try {
-      return new BackupWriter(repository, files, new BackupWriter.Options(0, true, init), _ -> {})
+      return new BackupWriter(
+              repository,
+              DatabaseStorage.onVolume(files),
+              KnownStores.on(files),
+              Optional.empty(),
+              new BackupWriter.Options(0, true, init, false),
+              _ -> {})
           .write(System.currentTimeMillis(), Map.of());
     } finally {
       reopen();
@@ -127,7 +135,8 @@ final class LocalDatabase implements AutoCloseable {
   }
 
   RedoArchive archive(Repository repository, long maxHeldBytes) {
-    RedoArchive archive = new RedoArchive(engine.kernel(), files, repository, maxHeldBytes);
+    RedoArchive archive =
+        new RedoArchive(engine.kernel(), KnownStores.on(files), repository, maxHeldBytes);
     engine.bounds().releaseStartupRedoHold();
     return archive;
   }

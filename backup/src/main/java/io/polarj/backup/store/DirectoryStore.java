@@ -92,6 +92,7 @@ record DirectoryStore(Path root) implements ObjectStore {
   @Override
   public void forEachKey(String prefix, Consumer<String> visitor) throws IOException {
     if (Files.notExists(root.resolve(prefix))) {
+      requireMarker(); // A lost mount must not pass for an empty listing.
       return;
     }
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(root.resolve(prefix))) {

@@ -27,8 +27,15 @@ public interface ObjectStore extends AutoCloseable {
       throw new IllegalArgumentException(
           "the backup target '" + target + "' is neither a directory nor s3://BUCKET/PREFIX");
     }
-    Path directory = Path.of(target).toAbsolutePath().normalize();
-    return new DeadlineStore(new DirectoryStore(directory), DirectoryStore.DEADLINE);
+    return new DeadlineStore(
+        new DirectoryStore(Path.of(locationOf(target))), DirectoryStore.DEADLINE);
+  }
+
+  /** The {@link #location} of a target. Unlike {@link #open}, this needs no credentials. */
+  static String locationOf(String target) {
+    return target.startsWith(S3Store.SCHEME)
+        ? target.replaceFirst("/$", "")
+        : Path.of(target).toAbsolutePath().normalize().toString();
   }
 
   /**

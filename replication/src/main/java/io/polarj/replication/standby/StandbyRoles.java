@@ -73,6 +73,10 @@ public final class StandbyRoles {
     ForkMarker.write(fileSystem);
   }
 
+  public static List<RedoHold> standbys(FileSystem fileSystem) throws IOException {
+    return HoldFile.read(fileSystem);
+  }
+
   public static boolean hasStandbys(FileSystem fileSystem) throws IOException {
     return !HoldFile.read(fileSystem).isEmpty();
   }

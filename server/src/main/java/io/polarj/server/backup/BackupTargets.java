@@ -1,9 +1,10 @@
 package io.polarj.server.backup;
 
+import io.polarj.backup.KnownStores;
 import io.polarj.backup.RedoArchiver;
+import io.polarj.backup.StoreAccess;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.kernel.Kernel;
-import io.polarj.pfs.file.FileSystem;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
@@ -29,15 +30,8 @@ public final class BackupTargets {
     return Stream.of(Keys.BACKUP_TARGET, Keys.BACKUP_ARCHIVE)
         .map(settings::get)
         .filter(target -> !target.isEmpty())
-        .map(target -> location(target, settings))
+        .map(ObjectStore::locationOf)
         .toList();
-  }
-
-  /** The normalized form of a target. */
-  public static String location(String target, Settings settings) {
-    try (ObjectStore store = open(target, settings)) {
-      return store.location();
-    }
   }
 
   public static ObjectStore open(String target, Settings settings) {
@@ -54,6 +48,12 @@ public final class BackupTargets {
     }
   }
 
+  public static StoreAccess access(Settings settings) {
+    return new StoreAccess(
+        Optional.of(settings.get(Keys.COLD_TARGET)).filter(target -> !target.isEmpty()),
+        location -> open(location, settings));
+  }
+
   /** The target of {@code backup.archive}, if set. */
   public static Optional<ObjectStore> archive(Settings settings) {
     return Optional.of(settings.get(Keys.BACKUP_ARCHIVE))
@@ -63,10 +63,10 @@ public final class BackupTargets {
 
   /** Starts archiving if it is configured. Call this while the engine still holds all redo. */
   public static Optional<RedoArchiver> startArchiver(
-      Kernel kernel, FileSystem volume, long volumeBytes, Settings settings) {
+      Kernel kernel, KnownStores known, long volumeBytes, Settings settings) {
     long maxHeldBytes = Math.min(settings.get(Keys.BACKUP_REDO_MAX), volumeBytes / 4);
     Duration interval = settings.get(Keys.BACKUP_ARCHIVE_INTERVAL);
     return archive(settings)
-        .map(store -> RedoArchiver.start(kernel, volume, store, maxHeldBytes, interval));
+        .map(store -> RedoArchiver.start(kernel, known, store, maxHeldBytes, interval));
   }
 }

@@ -1,7 +1,9 @@
 package io.polarj.server.backup;
 
+import io.polarj.backup.ColdRestore;
 import io.polarj.backup.RestorePlan;
 import io.polarj.backup.RestoredFiles;
+import io.polarj.backup.StoreAccess;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.replay.LogSummary;
 import io.polarj.engine.storage.DatabaseStorage;
@@ -11,6 +13,7 @@ import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.CopyMarker;
 import io.polarj.server.config.DataDirectory;
+import io.polarj.server.config.Keys;
 import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.SecurityDirectory;
 import io.polarj.server.config.Settings;
@@ -19,6 +22,8 @@ import io.polarj.server.config.TopologyFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -28,6 +33,9 @@ import java.util.stream.Stream;
  * fixes the cluster's ports and sizes, creates the volume and moves the files into it.
  */
 public final class RestoredDatabase {
+  /** Receives the cold objects that a backup includes, unless {@code cold.target} is set. */
+  private static final String COLD_DIRECTORY = "cold";
+
   private static final Set<String> ALLOWED_ENTRIES =
       Set.of(
           Settings.FILE,
@@ -36,6 +44,7 @@ public final class RestoredDatabase {
           "lock",
           "log",
           "lost+found",
+          COLD_DIRECTORY,
           RestoredFiles.PARTIAL);
 
   private static final Set<String> BUNDLE_ENTRIES =
@@ -75,18 +84,44 @@ public final class RestoredDatabase {
   }
 
   /** Runs the plan and returns the end of the restored log. */
-  public LogSummary create(RestorePlan plan, Consumer<String> output) throws IOException {
+  public LogSummary create(RestorePlan plan, boolean allowMissingCold, Consumer<String> output)
+      throws IOException {
     try (DataDirectory directory = DataDirectory.open(data)) {
       requireUnused();
       directory.restrictIfDedicated();
-      LogSummary end = files.restore(plan, output);
+      StoreAccess access = BackupTargets.access(Settings.read(data));
+      boolean oneHost = Files.notExists(data.resolve(TopologyFile.FILE));
+      Optional<Path> newStore = Optional.of(data.resolve(COLD_DIRECTORY)).filter(_ -> oneHost);
+      RestoredFiles.Result result =
+          files.restore(plan, new ColdRestore.Options(access, newStore, allowMissingCold), output);
       if (Files.notExists(data.resolve(Settings.FILE))) {
         PrivateFiles.write(
             data.resolve(Settings.FILE),
             SourceSettings.file(plan.backup().settings(), files.sizeBytes()));
       }
+      if (access.coldTarget().isEmpty() && result.coldStore().isPresent()) {
+        configureColdStore(result.coldStore().get(), oneHost, output);
+      }
       files.finish();
-      return end;
+      return result.end();
+    }
+  }
+
+  private void configureColdStore(String location, boolean oneHost, Consumer<String> output)
+      throws IOException {
+    String line =
+        Keys.COLD_TARGET.name()
+            + " = "
+            + location.replace("\\", "\\\\").replace("\n", "\\n").replace("\r", "\\r");
+    if (oneHost) {
+      Files.writeString(
+          data.resolve(Settings.FILE),
+          "\n" + line + "\n",
+          StandardOpenOption.APPEND,
+          StandardOpenOption.SYNC);
+      output.accept("added to " + Settings.FILE + ": " + line);
+    } else {
+      output.accept("the cold tables need this setting on every host: " + line);
     }
   }
 

@@ -325,20 +325,15 @@ public final class Settings {
         spillDirectory(dataDirectory),
         get(Keys.CHANGE_BUFFER_SIZE),
         new ColdSettings(
-            () -> coldTarget(dataDirectory).map(ColdStore.class::cast).orElse(ColdStore.NONE),
+            () -> coldTarget().map(ColdStore.class::cast).orElse(ColdStore.NONE),
             get(Keys.COLD_CACHE_SIZE)));
   }
 
-  /** Opens {@code cold.target} for the cluster in a directory, without accessing it. */
-  public Optional<ColdTarget> coldTarget(Path dataDirectory) {
+  /** Opens {@code cold.target} without accessing it. */
+  public Optional<ColdTarget> coldTarget() {
     return Optional.of(get(Keys.COLD_TARGET))
         .filter(target -> !target.isEmpty())
-        .map(target ->
-            ColdTarget.open(
-                target,
-                s3(),
-                Optional.ofNullable(ClusterIdentity.read(dataDirectory))
-                    .map(cluster -> cluster.asColdUser(dataDirectory))));
+        .map(target -> ColdTarget.open(target, s3()));
   }
 
   /** The access to {@code s3://} targets. */

@@ -34,11 +34,13 @@ final class Archive {
   }
 
   void backUp(Path data) throws IOException {
-    SnapshotBackup.create(data, repository, new BackupWriter.Options(0, false, false), _ -> {});
+    SnapshotBackup.create(
+        data, repository, new BackupWriter.Options(0, false, false, false), _ -> {});
   }
 
   void prune() throws IOException {
-    new Retention(1, System.currentTimeMillis()).prune(repository, false, false);
+    new Retention(1, System.currentTimeMillis())
+        .prune(repository, BackupTargets.access(Settings.defaults()), false, false);
   }
 
   List<String> problems() throws IOException {
@@ -52,7 +54,7 @@ final class Archive {
             new RestorePoint.Latest(),
             Optional.empty(),
             Optional.empty());
-    new RestoredDatabase(data).create(plan, _ -> {});
+    new RestoredDatabase(data).create(plan, false, _ -> {});
   }
 
   /** Ending the fault fails if the directory was created again. */

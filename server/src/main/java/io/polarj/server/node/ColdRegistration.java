@@ -1,6 +1,10 @@
 package io.polarj.server.node;
 
-import io.polarj.backup.ColdTarget;
+import io.polarj.backup.ColdMember;
+import io.polarj.engine.api.Engine;
+import io.polarj.engine.instance.EngineConfig;
+import io.polarj.engine.lsm.ColdSettings;
+import io.polarj.server.backup.BackupTargets;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -10,26 +14,50 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Registers a cluster in its cold store when a writer's term begins. A standby or a restored
- * cluster refers to objects before it has uploaded any. The term does not wait for the store.
+ * Registers a cluster in its cold store when a writer's term begins, and creates a new store. A
+ * standby or a restored cluster refers to objects before it has uploaded any. The term does not
+ * wait for the store.
  */
 final class ColdRegistration implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ColdRegistration.class);
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(10);
 
   private final CountDownLatch closed = new CountDownLatch(1);
+  private final NodeEnvironment node;
+  private final Optional<ColdMember> member;
 
-  ColdRegistration(NodeEnvironment node) {
-    Optional<ColdTarget> target =
-        node.cluster().isBranch() // Its snapshot protects what it uses.
-            ? Optional.empty()
-            : node.settings().coldTarget(node.dataDirectory());
-    target.ifPresent(
-        store -> Thread.ofPlatform().daemon().name("cold-registration").start(() -> run(store)));
+  ColdRegistration(WriterContext context) {
+    node = context.node();
+    member =
+        node.settings()
+            .coldTarget()
+            .map(target ->
+                new ColdMember(
+                    target, node.cluster().asColdUser(node.dataDirectory()), context.stores()));
   }
 
-  private void run(ColdTarget store) {
-    try (store) {
+  /** Lets a primary's engine write to the store. */
+  EngineConfig writable(EngineConfig config) {
+    return member
+        .map(store -> config.withCold(new ColdSettings(() -> store, config.cold().cacheBytes())))
+        .orElse(config);
+  }
+
+  void start(Engine engine) {
+    member.ifPresent(store -> {
+      if (node.cluster().isBranch()) {
+        store.beginAsBranch();
+      } else if (engine.readOnly()) {
+        store.beginAsStandby();
+      } else {
+        store.beginAsPrimary(engine.catalog(), BackupTargets.configuredLocations(node.settings()));
+      }
+      Thread.ofPlatform().daemon().name("cold-registration").start(() -> run(store));
+    });
+  }
+
+  private void run(ColdMember store) {
+    try {
       boolean done = false;
       while (!done) {
         done = attempt(store) || closed.await(RETRY_PAUSE.toMillis(), TimeUnit.MILLISECONDS);
@@ -39,14 +67,11 @@ final class ColdRegistration implements AutoCloseable {
     }
   }
 
-  private static boolean attempt(ColdTarget store) {
+  private static boolean attempt(ColdMember store) {
     try {
-      boolean exists = store.exists();
-      if (exists) {
-        store.register();
-      }
-      return exists;
-    } catch (IOException e) {
+      store.prepare();
+      return true;
+    } catch (IOException | RuntimeException e) {
       LOG.warn("cannot register in the cold store, and will retry: {}", e.getMessage());
       return false;
     }
@@ -55,5 +80,6 @@ final class ColdRegistration implements AutoCloseable {
   @Override
   public void close() {
     closed.countDown();
+    member.ifPresent(ColdMember::close);
   }
 }

@@ -2,6 +2,7 @@ package io.polarj.server.node;
 
 import io.netty.channel.Channel;
 import io.netty.channel.epoll.Epoll;
+import io.polarj.backup.KnownStores;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Network;
@@ -258,6 +259,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
               new WriterContext(
                   node,
                   access,
+                  KnownStores.on(access.fileSystem()),
                   port.forTerm(lease),
                   lease,
                   replica,

@@ -36,11 +36,13 @@ final class PrimaryService implements WriterService {
   private final long epoch;
   private final CommitStall stall = new CommitStall();
 
-  PrimaryService(WriterContext context) throws IOException {
+  PrimaryService(WriterContext context, ColdRegistration cold) throws IOException {
     NodeEnvironment node = context.node();
     boolean fresh = !PrimaryEngine.exists(context.access().fileSystem());
     epoch = context.access().epoch();
-    engine = openEngine(context, fresh);
+    engine =
+        openEngine(
+            context, cold.writable(node.settings().primaryEngine(node.dataDirectory())), fresh);
     try {
       shipper = RedoSource.start(engine, context.shipping());
       archiver =
@@ -48,7 +50,7 @@ final class PrimaryService implements WriterService {
               ? Optional.empty()
               : BackupTargets.startArchiver(
                   engine.kernel(),
-                  context.access().fileSystem(),
+                  context.stores(),
                   context.access().volume().sizeBytes(),
                   node.settings());
       // The nodes of one host always run the same release. Other hosts and standbys may be older.
@@ -73,9 +75,9 @@ final class PrimaryService implements WriterService {
             node.replication());
   }
 
-  private static PrimaryEngine openEngine(WriterContext context, boolean fresh) {
+  private static PrimaryEngine openEngine(
+      WriterContext context, EngineConfig config, boolean fresh) {
     DatabaseStorage storage = context.access().storage(context.node().settings());
-    EngineConfig config = context.node().settings().primaryEngine(context.node().dataDirectory());
     try {
       return fresh
           ? PrimaryEngine.create(storage, config, FormatLevel.NEWEST)

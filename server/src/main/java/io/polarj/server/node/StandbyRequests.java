@@ -1,11 +1,13 @@
 package io.polarj.server.node;
 
+import io.polarj.backup.KnownStore;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.FormatLevel;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.MalformedMessageException;
+import io.polarj.platform.net.MessageReader;
 import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.replication.shipping.AttachedStandby;
@@ -24,6 +26,7 @@ import io.polarj.server.standby.RoleSwap;
 import io.polarj.server.standby.SiteClient;
 import io.polarj.server.standby.SiteState;
 import io.polarj.server.standby.StandbyVerb;
+import io.polarj.server.standby.StoresReport;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.StandbyEndpoint;
@@ -131,6 +134,19 @@ final class StandbyRequests implements StandbyEndpoint {
           yield DONE;
         }
         case COLD -> cold.report().toBytes();
+        case STORES -> StoresReport.of(context.stores(), context.access().fileSystem()).toBytes();
+        case REMEMBER -> {
+          context
+              .stores()
+              .put(
+                  KnownStore.decode(
+                      new MessageReader(Base64.getDecoder().decode(arguments.getFirst()))));
+          yield DONE;
+        }
+        case FORGET -> {
+          context.stores().remove(arguments.getFirst());
+          yield DONE;
+        }
         case FINALIZE -> finalizeUpgrade(Integer.parseInt(arguments.getFirst()));
       };
     } catch (MalformedMessageException e) {

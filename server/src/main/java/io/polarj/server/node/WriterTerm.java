@@ -58,7 +58,9 @@ final class WriterTerm {
 
   WriterTerm(WriterContext context, SqlFront front) {
     this.context = context;
-    service = openService(context);
+    coldRegistration = new ColdRegistration(context);
+    service = openService(context, coldRegistration);
+    coldRegistration.start(service.engine());
     long waitNanos = context.node().settings().get(Keys.FAILOVER_READ_WAIT).toNanos();
     server =
         front.serve(
@@ -80,15 +82,14 @@ final class WriterTerm {
                     server.context().services(),
                     server.context().engine(),
                     Long.toHexString(cluster.clusterId()) + "/" + cluster.volume()));
-    coldRegistration = new ColdRegistration(context.node());
   }
 
-  private static WriterService openService(WriterContext context) {
+  private static WriterService openService(WriterContext context, ColdRegistration cold) {
     try {
       Optional<StandbyMarker> marker = StandbyMarker.read(context.access().fileSystem());
       return marker.isPresent()
           ? new StandbyService(context, Address.parse(marker.get().source()))
-          : new PrimaryService(context);
+          : new PrimaryService(context, cold);
     } catch (IOException | EngineException e) {
       throw new StartException("cannot open the database: " + e.getMessage(), e);
     }

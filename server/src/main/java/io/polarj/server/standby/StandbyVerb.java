@@ -26,7 +26,13 @@ public enum StandbyVerb {
   /** Raises the database's format level to the given code. */
   FINALIZE(1),
   /** Returns a {@link ColdReport}. */
-  COLD(0);
+  COLD(0),
+  /** Returns a {@link StoresReport}. */
+  STORES(0),
+  /** Makes the cluster remember a store, which is encoded in Base64. */
+  REMEMBER(1),
+  /** Makes the cluster forget the store at a location. */
+  FORGET(1);
 
   private final int arguments;
 

@@ -1,6 +1,7 @@
 package io.polarj.server.backup.command;
 
 import io.polarj.backup.BackupWriter;
+import io.polarj.backup.ColdListing;
 import io.polarj.backup.Inventory;
 import io.polarj.backup.Manifest;
 import io.polarj.backup.Repository;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
@@ -53,12 +55,18 @@ public final class BackupCommand {
           boolean quick,
       @Option(
               names = "--init",
-              description = "Create the repository again in an archive target that was emptied.")
-          boolean init) {
+              description =
+                  "Accept a target that was emptied or replaced since the cluster last used it.")
+          boolean init,
+      @Option(
+              names = "--include-cold",
+              description =
+                  "Also copy the objects of cold tables, so that the backup needs no cold store.")
+          boolean includeCold) {
     if (rate != 0 && rate < MIN_RATE) {
       throw new StartException("--rate must be 0 or at least 64K");
     }
-    BackupWriter.Options options = new BackupWriter.Options(rate, !quick, init);
+    BackupWriter.Options options = new BackupWriter.Options(rate, !quick, init, includeCold);
     target.run(repository -> backUp(target.data(), repository, options));
   }
 
@@ -138,7 +146,11 @@ public final class BackupCommand {
         }
         System.out.print(changes);
       }
-      requireNone(inventory.problems());
+      requireNone(
+          Stream.concat(
+                  inventory.problems().stream(),
+                  ColdListing.run(inventory, target.access(), System.out::println).stream())
+              .toList());
     });
   }
 
@@ -146,11 +158,11 @@ public final class BackupCommand {
       name = "verify",
       mixinStandardHelpOptions = true,
       description =
-          "Read all backups and archived redo. Exits with 1 and names each damaged or missing object.")
+          "Read all backups, the archived redo and their cold objects. Exits with 1 and names each damaged or missing object.")
   void verify(@Mixin TargetOptions target) {
     target.run(repository -> {
       Inventory inventory = new Inventory(repository);
-      requireNone(Verification.run(inventory, System.out::println));
+      requireNone(Verification.run(inventory, target.access(), System.out::println));
       inventory
           .backups()
           .forEach(backup -> System.out.println("backup " + backup.id() + " is intact"));
@@ -182,7 +194,7 @@ public final class BackupCommand {
     long since = Math.max(0, System.currentTimeMillis() - TimeUnit.DAYS.toMillis(days.orElse(0)));
     target.run(repository -> {
       Retention.Pruned pruned =
-          new Retention(keep.orElse(1), since).prune(repository, dryRun, !quick);
+          new Retention(keep.orElse(1), since).prune(repository, target.access(), dryRun, !quick);
       String verb = dryRun ? "would remove" : "removed";
       pruned.backups().forEach(id -> System.out.println(verb + " backup " + id));
       System.out.println(verb + " " + pruned.objects() + " unused objects");

@@ -1,18 +1,26 @@
 package io.polarj.server.backup.command;
 
+import io.polarj.backup.ColdAdmin;
+import io.polarj.backup.ColdMember;
 import io.polarj.backup.ColdPrune;
 import io.polarj.backup.ColdTarget;
 import io.polarj.backup.ColdUsers;
+import io.polarj.backup.KnownStores;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.error.EngineException;
 import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.command.DataOption;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.standby.SiteClient;
+import io.polarj.server.standby.StandbyVerb;
+import io.polarj.server.standby.StoresReport;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,7 +33,8 @@ import picocli.CommandLine.Option;
     description = "Free the space of dropped and rewritten tables in the cold store.")
 public final class ColdCommand {
   private interface Action {
-    void run(ObjectStore store, ClusterIdentity identity) throws IOException;
+    void run(ColdMember member, Settings settings, List<ColdUsers.Cluster> standbys)
+        throws IOException;
   }
 
   static final class Forgotten {
@@ -50,10 +59,11 @@ public final class ColdCommand {
   void prune(@Mixin DataOption data) {
     run(
         data.path(),
-        (store, identity) -> {
-          ColdSite site = new ColdSite(data.path(), identity, new ColdUsers(store));
+        (member, settings, standbys) -> {
+          ColdSite site = new ColdSite(data.path(), RemoteCtrl.running(data.path()));
           ColdPrune.Result result =
-              new ColdPrune(store, identity.asColdUser(data.path()), site).run();
+              admin(member, settings)
+                  .prune(site, BackupTargets.configuredLocations(settings), standbys);
           System.out.println("deleted " + result.deleted() + " unused objects");
           result
               .kept()
@@ -68,52 +78,66 @@ public final class ColdCommand {
   void forget(@Mixin DataOption data, @ArgGroup(multiplicity = "1") Forgotten forgotten) {
     run(
         data.path(),
-        (store, identity) -> {
-          ColdUsers users = new ColdUsers(store);
-          String own = identity.asColdUser(data.path()).id();
+        (member, settings, _) -> {
           if (forgotten.cluster != null) {
-            forgetCluster(users, forgotten.cluster, own);
+            admin(member, settings).forgetCluster(forgotten.cluster);
+            System.out.println(
+                "forgot cluster " + forgotten.cluster + "; this cluster now protects its backups");
           } else {
-            forgetTarget(users, forgotten.target, own, Settings.read(data.path()));
+            String location = ObjectStore.locationOf(forgotten.target);
+            admin(member, settings).forgetTarget(location);
+            System.out.println("forgot the backups in " + location);
           }
         });
   }
 
-  private static void forgetCluster(ColdUsers users, String id, String own) throws IOException {
-    if (id.equals(own)) {
-      throw new StartException(id + " is this cluster; run the command on one that remains");
-    }
-    if (!id.matches("[0-9a-f]{16}") || !users.forgetCluster(id, own)) {
-      throw new StartException(
-          "the cold store has no cluster '" + id + "'; `polarj cold prune` shows the IDs");
-    }
-    System.out.println("forgot cluster " + id + "; this cluster now protects its backups");
+  @Command(
+      name = "init",
+      mixinStandardHelpOptions = true,
+      description =
+          "Accept a cold store that was emptied or replaced on purpose. Lost objects stay lost.")
+  void init(@Mixin DataOption data) {
+    run(
+        data.path(),
+        (member, settings, _) -> {
+          member.init();
+          System.out.println(
+              "the cluster now uses the cold store in " + settings.get(Keys.COLD_TARGET));
+        });
   }
 
-  private static void forgetTarget(ColdUsers users, String target, String own, Settings settings)
-      throws IOException {
-    String location = BackupTargets.location(target, settings);
-    if (!users.forgetTarget(own, location)) {
-      throw new StartException(
-          "%s is not among this cluster's backup targets: %s"
-              .formatted(location, users.targets(own)));
-    }
-    System.out.println("forgot the backups in " + location);
+  private static ColdAdmin admin(ColdMember member, Settings settings) {
+    return new ColdAdmin(member, location -> BackupTargets.open(location, settings));
   }
 
   private static void run(Path data, Action action) {
     ClusterIdentity identity = RemoteCtrl.running(data);
+    Settings settings = Settings.read(data);
     try (ColdTarget target =
-        Settings.read(data)
-            .coldTarget(data)
+        settings
+            .coldTarget()
             .orElseThrow(() -> new StartException("the setting cold.target is empty"))) {
-      if (!target.exists()) {
-        throw new StartException(
-            target.objects().location() + " has no cold data; check cold.target and its mount");
-      }
-      action.run(target.objects(), identity);
+      StoresReport report = report(data);
+      KnownStores known =
+          new RemoteStores(
+              data,
+              report.stores(),
+              error -> {
+                throw error;
+              });
+      action.run(
+          new ColdMember(target, identity.asColdUser(data), known), settings, report.standbys());
     } catch (IOException | EngineException e) {
       throw new StartException(e.getMessage(), e);
+    }
+  }
+
+  private static StoresReport report(Path data) throws IOException {
+    try (SiteClient writer = SiteClient.local(data)) {
+      return StoresReport.fromBytes(writer.send(StandbyVerb.STORES));
+    } catch (IOException e) {
+      throw new IOException(
+          "this command needs a running primary of release 0.4 or later: " + e.getMessage(), e);
     }
   }
 }

@@ -42,6 +42,12 @@ public final class RestoreCommand implements Runnable {
       description = "The history to follow, if a restored cluster has written to the same target.")
   private String timeline;
 
+  @Option(
+      names = "--allow-missing-cold",
+      description =
+          "Finish although cold objects are damaged or missing. Reading their rows then fails.")
+  private boolean allowMissingCold;
+
   @Override
   public void run() {
     RestorePoint point = until == null ? new RestorePoint.Latest() : parse(until);
@@ -55,7 +61,7 @@ public final class RestoreCommand implements Runnable {
               : RestorePlan.of(
                   inventory, point, Optional.ofNullable(backup), Optional.ofNullable(timeline));
       System.out.println("restoring backup " + plan.backup().id());
-      LogSummary end = database.create(plan, System.out::println);
+      LogSummary end = database.create(plan, allowMissingCold, System.out::println);
       System.out.println(
           "restored to LSN "
               + end.endLsn()

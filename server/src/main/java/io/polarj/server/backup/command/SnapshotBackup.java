@@ -1,18 +1,18 @@
 package io.polarj.server.backup.command;
 
 import io.polarj.backup.BackupWriter;
+import io.polarj.backup.ColdMember;
 import io.polarj.backup.ColdTarget;
-import io.polarj.backup.ColdUsers;
+import io.polarj.backup.KnownStores;
 import io.polarj.backup.Manifest;
 import io.polarj.backup.Repository;
-import io.polarj.engine.lsm.ColdRequests;
 import io.polarj.pfs.file.Errno;
+import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.mount.ClusterAddress;
 import io.polarj.pfs.mount.RemoteVolume;
 import io.polarj.polarctrl.view.SnapshotView;
 import io.polarj.server.admin.VolumeAdmin;
-import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.backup.SourceSettings;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
@@ -50,12 +50,15 @@ public final class SnapshotBackup {
       try {
         SnapshotView snapshot = admin.takeSnapshot(label);
         long millis = System.currentTimeMillis();
-        protectColdObjects(data, cluster, settings, repository.location());
         output.accept("backing up snapshot " + snapshot.number() + " to " + repository.location());
         try (RemoteVolume volume = mount(cluster, settings, snapshot);
-            SnapshotStorage database =
-                new SnapshotStorage(volume.fileSystem(), cluster, settings)) {
-          return new BackupWriter(repository, database.storage(), options, output)
+            SnapshotStorage database = new SnapshotStorage(volume.fileSystem(), cluster, settings);
+            ColdTarget coldStore = settings.coldTarget().orElse(null)) {
+          KnownStores known = knownStores(data, volume.fileSystem(), output);
+          Optional<ColdMember> cold =
+              Optional.ofNullable(coldStore)
+                  .map(store -> new ColdMember(store, cluster.asColdUser(data), known));
+          return new BackupWriter(repository, database.storage(), known, cold, options, output)
               .write(millis, SourceSettings.of(settings, snapshot.sizeBytes()));
         }
       } catch (IOException | RuntimeException e) {
@@ -90,30 +93,13 @@ public final class SnapshotBackup {
         snapshot.number());
   }
 
-  /**
-   * Makes {@code polarj cold prune} keep what the target's backups refer to. That command also
-   * reads the configured targets, so a backup to those does not depend on the cold store.
-   */
-  private static void protectColdObjects(
-      Path data, ClusterIdentity cluster, Settings settings, String location) throws IOException {
-    Optional<ColdTarget> configured = settings.coldTarget(data);
-    if (configured.isEmpty()) {
-      return;
-    }
-    try (ColdTarget cold = configured.get();
-        ColdRequests requests = new ColdRequests(ColdRequests.DEFAULT_TIMEOUT)) {
-      requests.run(() -> {
-        if (cold.exists()) {
-          new ColdUsers(cold.objects()).addTarget(cluster.asColdUser(data).id(), location);
-        }
-      });
-    } catch (IOException e) {
-      String problem = "the cold store cannot record the backup target: " + e.getMessage();
-      if (!BackupTargets.configuredLocations(settings).contains(location)) {
-        throw new IOException(problem + "; retry, or back up to backup.target", e);
-      }
-      System.out.println("warning: " + problem);
-    }
+  /** A backup must also work without a primary, on a full volume, and during an upgrade. */
+  private static KnownStores knownStores(Path data, FileSystem snapshot, Consumer<String> output)
+      throws IOException {
+    return new RemoteStores(
+        data,
+        KnownStores.on(snapshot).all(),
+        error -> output.accept("warning: " + error.getMessage() + "; the next backup tries again"));
   }
 
   /** Only the host that runs a backup can tell whether its process has ended. */

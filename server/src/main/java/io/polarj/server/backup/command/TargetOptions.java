@@ -1,6 +1,7 @@
 package io.polarj.server.backup.command;
 
 import io.polarj.backup.Repository;
+import io.polarj.backup.StoreAccess;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.error.EngineException;
 import io.polarj.server.backup.BackupTargets;
@@ -30,6 +31,10 @@ final class TargetOptions {
 
   Path data() {
     return data.path();
+  }
+
+  StoreAccess access() {
+    return BackupTargets.access(Settings.read(data()));
   }
 
   void run(Action action) {

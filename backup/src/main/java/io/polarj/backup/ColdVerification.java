@@ -1,0 +1,136 @@
+package io.polarj.backup;
+
+import io.polarj.engine.instance.ColdReferences;
+import io.polarj.engine.redo.RedoGroup;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Checks the cold objects that backups and archived redo need. It derives them from the stored
+ * pages and redo, so it does not depend on what a manifest names. It holds one name for each
+ * object. One thread.
+ */
+final class ColdVerification {
+  private final Inventory inventory;
+  private final Repository repository;
+  private final StoreAccess access;
+  private final List<String> findings = new ArrayList<>();
+  private final Set<Segment> intactSegments = new HashSet<>();
+
+  /** By the store's location and the object's name: what needs the object. */
+  private final Map<String, Map<String, List<String>>> users = new TreeMap<>();
+
+  ColdVerification(Inventory inventory, StoreAccess access) {
+    this.inventory = inventory;
+    this.repository = inventory.repository();
+    this.access = access;
+  }
+
+  /**
+   * Adds the objects of a backup, and of every point between it and the next backup of each
+   * history.
+   */
+  void add(Manifest backup) throws IOException {
+    Set<String> own = new HashSet<>(backup.coldObjects(repository));
+    Set<String> later = new HashSet<>();
+    ColdReferences references = replay(backup, own);
+    if (backup.cold() != null && own.size() != backup.cold().count()) {
+      findings.add(
+          "backup " + backup.id() + " refers to cold objects that its manifest does not name");
+    }
+    Set<String> external = new HashSet<>(own);
+    external.removeAll(backup.includedObjects(repository));
+    require(backup, external, "backup " + backup.id());
+    for (TimelineHead head : inventory.leaves()) {
+      List<Manifest> backups = inventory.backupsOf(head);
+      if (backups.contains(backup)) {
+        long endLsn =
+            backups.stream()
+                .skip(backups.indexOf(backup) + 1L)
+                .mapToLong(Manifest::endLsn)
+                .min()
+                .orElse(head.endLsn());
+        follow(
+            references != null ? references : replay(backup, own),
+            head,
+            backup.endLsn(),
+            endLsn,
+            later);
+        references = null; // Each history advances a copy of its own.
+      }
+    }
+    later.removeAll(own);
+    require(backup, later, "the redo archive after backup " + backup.id());
+  }
+
+  /** Adds the objects of a backup alone. */
+  void addWithoutArchive(Manifest backup) throws IOException {
+    Set<String> names = new HashSet<>();
+    replay(backup, names);
+    names.removeAll(backup.includedObjects(repository));
+    require(backup, names, "backup " + backup.id());
+  }
+
+  private ColdReferences replay(Manifest backup, Set<String> names) throws IOException {
+    ColdReferences references =
+        Contents.read(repository, backup).coldReferences(repository, backup.checkpoint().lsn());
+    references.collect(names);
+    return references;
+  }
+
+  private void follow(
+      ColdReferences references, TimelineHead head, long fromLsn, long toLsn, Set<String> names)
+      throws IOException {
+    ArchivedRedo redo = new ArchivedRedo(inventory, head, fromLsn);
+    long endLsn = Math.min(toLsn, redo.missing().map(Segment::startLsn).orElse(toLsn));
+    for (long lsn = fromLsn; lsn < endLsn; ) {
+      RedoGroup group = redo.next();
+      references.apply(group);
+      references.collect(names);
+      lsn = group.endLsn();
+    }
+    intactSegments.addAll(redo.segmentsRead());
+  }
+
+  private void require(Manifest backup, Set<String> names, String user) {
+    if (names.isEmpty()) {
+      return;
+    }
+    Optional<String> location = access.coldLocation(inventory, backup);
+    if (location.isEmpty()) {
+      findings.add(
+          "%s needs %d cold objects, which were not checked; name a directory whose polarj.conf sets cold.target with --data"
+              .formatted(user, names.size()));
+      return;
+    }
+    Map<String, List<String>> objects = users.computeIfAbsent(location.get(), _ -> new HashMap<>());
+    names.forEach(name -> objects.computeIfAbsent(name, _ -> new ArrayList<>()).add(user));
+  }
+
+  /** Whether the segment was read on the way, so that it need not be downloaded again. */
+  boolean hasRead(Segment segment) {
+    return intactSegments.contains(segment);
+  }
+
+  /** Reads each object once, and returns one message for each that is damaged or missing. */
+  List<String> run(Consumer<String> output, Workers.Task<String> beforeRead) throws IOException {
+    for (Map.Entry<String, Map<String, List<String>>> store : users.entrySet()) {
+      try (ColdTarget target = access.openCold(store.getKey())) {
+        target
+            .damage(store.getValue().keySet(), output, beforeRead)
+            .forEach((name, message) ->
+                findings.add(
+                    message + "; needed by " + String.join(", ", store.getValue().get(name))));
+      }
+    }
+    return findings;
+  }
+}

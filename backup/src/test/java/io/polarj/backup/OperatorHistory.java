@@ -1,0 +1,453 @@
+package io.polarj.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.backup.store.ObjectStore;
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.platform.FormatLevel;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+
+/**
+ * A seeded sequence of operator actions on clusters that share a cold store and two backup targets.
+ * An action may fail only under a fault. In the end, everything that the targets offer must restore
+ * to the rows of its time, and every cluster and branch must have its rows.
+ */
+final class OperatorHistory implements AutoCloseable {
+  private static final int STEPS = 36;
+  private static final int MAX_CLUSTERS = 3;
+
+  private interface Action {
+    void run() throws IOException;
+  }
+
+  private interface Operation {
+    void run(LocalCluster cluster) throws IOException;
+  }
+
+  /** A restore whose cluster has not started yet. */
+  private record Restored(RestoredFiles files, String target, ModelTables tables) {}
+
+  private final Random random;
+  private final Mounts mounts;
+  private final RestoreOracle oracle;
+  private final Map<String, Integer> counts;
+  private final List<Operation> operations = new ArrayList<>();
+  private final List<String> log = new ArrayList<>();
+  private final List<LocalCluster> clusters = new ArrayList<>();
+  private final List<Restored> restored = new ArrayList<>();
+  private final List<String> lostClusters = new ArrayList<>();
+
+  /** Their backups need not restore any more, but must not pretend to. */
+  private final Set<String> forgottenTargets = new HashSet<>();
+
+  /** A cluster cannot tell a missing mount from a new target until it has used that target. */
+  private final Set<Map.Entry<LocalCluster, String>> used = new HashSet<>();
+
+  private FormatLevel level;
+  private long nextId = 2;
+
+  /** {@code counts} receives the number of times that each action succeeded. */
+  OperatorHistory(Path root, long seed, Map<String, Integer> counts) throws IOException {
+    random = new Random(new SplittableRandom(seed).nextLong());
+    mounts = new Mounts(root);
+    oracle = new RestoreOracle(mounts, random.nextLong());
+    this.counts = counts;
+    weigh(10, this::statement);
+    weigh(3, this::backUp);
+    weigh(4, this::archive);
+    weigh(3, this::pruneCold);
+    weigh(3, _ -> pruneColdEverywhere());
+    weigh(2, _ -> pruneBackups(any(mounts.targets)));
+    weigh(3, _ -> changeMounts());
+    weigh(2, this::kill);
+    weigh(2, this::branch);
+    weigh(2, this::standby);
+    weigh(2, _ -> restore());
+    weigh(2, this::loseOrForget);
+  }
+
+  /** Each history has a mix of its own, and leaves some operations out. */
+  private void weigh(int weight, Operation operation) {
+    operations.addAll(
+        Collections.nCopies(weight * random.nextInt(weight > 2 ? 1 : 0, 3), operation));
+  }
+
+  void run() throws IOException {
+    level = random.nextInt(4) == 0 ? FormatLevel.V0_3 : FormatLevel.NEWEST;
+    clusters.add(LocalCluster.create(mounts, level, anyArchive()));
+    clusters.getFirst().register();
+    for (int step = 0; step < STEPS; step++) {
+      any(operations).run(any(clusters));
+    }
+    mounts.mountAll();
+    pruneColdEverywhere();
+    for (String target : mounts.targets) {
+      checkOffers(target);
+    }
+    while (!restored.isEmpty()) {
+      startRestored();
+    }
+    clusters.forEach(OperatorHistory::checkRows);
+  }
+
+  private void statement(LocalCluster cluster) throws IOException {
+    if (cluster.isStandby()) {
+      return;
+    }
+    String table = random.nextInt(4) == 0 ? "u" : "t";
+    List<Long> ids = random.longs(3, 0, 1L << 40).boxed().toList();
+    boolean fresh = !cluster.tables.rows().containsKey(table);
+    if (fresh) {
+      sql("create table", cluster, (tables, engine) -> tables.create(engine, table));
+    }
+    if (fresh || random.nextBoolean()) {
+      sql("insert", cluster, (tables, engine) -> tables.insert(engine, table, ids));
+    }
+    switch (random.nextInt(fresh ? 4 : 9)) {
+      case 0, 1, 2 ->
+          sql("move to cold", cluster, (tables, engine) -> tables.move(engine, table, true));
+      case 3 -> sql("move to warm", cluster, (tables, engine) -> tables.move(engine, table, false));
+      case 4, 5 ->
+          sql("alter index", cluster, (tables, engine) -> tables.addOrDropIndex(engine, table));
+      case 6, 7 -> sql("compact", cluster, ModelTables::compact);
+      default -> sql("drop table", cluster, (tables, engine) -> tables.drop(engine, table));
+    }
+  }
+
+  private void sql(
+      String name,
+      LocalCluster cluster,
+      BiFunction<ModelTables, PrimaryEngine, ModelTables> statement)
+      throws IOException {
+    attempt(
+        name,
+        cluster.name,
+        mounts.isMissing(mounts.cold),
+        () -> oracle.mark(cluster.run(statement), cluster.tables));
+  }
+
+  private void backUp(LocalCluster cluster) throws IOException {
+    String target =
+        cluster.archiveTarget().filter(_ -> random.nextBoolean()).orElse(any(mounts.targets));
+    boolean includeCold = level.atLeast(FormatLevel.V0_4) && random.nextInt(4) == 0;
+    write(
+        includeCold ? "backup with cold objects" : "backup",
+        cluster,
+        target,
+        () -> cluster.backUp(target, includeCold));
+    if (random.nextInt(3) == 0) {
+      pruneBackups(target);
+    }
+  }
+
+  private void archive(LocalCluster cluster) throws IOException {
+    if (cluster.archiveTarget().isPresent()) {
+      write("archive", cluster, cluster.archiveTarget().get(), cluster::archive);
+    }
+  }
+
+  private void write(String name, LocalCluster cluster, String target, Action action)
+      throws IOException {
+    String detail = cluster.name + " " + target;
+    if (used.contains(Map.entry(cluster, target))) {
+      command(name, detail, false, action);
+    } else if (!mounts.isMissing(target) && attempt(name, detail, mounts.anyMissing(), action)) {
+      used.add(Map.entry(cluster, target));
+    }
+    RestoreOracle.endMillisecond();
+  }
+
+  private void pruneColdEverywhere() throws IOException {
+    for (LocalCluster cluster : clusters) {
+      pruneCold(cluster);
+    }
+  }
+
+  private void pruneCold(LocalCluster cluster) throws IOException {
+    boolean unusedTarget =
+        mounts.targets.stream()
+            .anyMatch(target -> Files.notExists(Path.of(target, ObjectStore.MARKER)));
+    command(
+        "cold prune",
+        cluster.name,
+        unusedTarget,
+        () -> counts.merge("deleted cold objects", cluster.pruneCold(), Integer::sum));
+  }
+
+  /** Verifies first, because the prune would remove the evidence of an earlier fault. */
+  private void pruneBackups(String target) throws IOException {
+    Optional<Inventory> inventory = inventory(target);
+    if (inventory.isPresent() && !mounts.anyMissing() && !forgottenTargets.contains(target)) {
+      assertThat(oracle.damage(inventory.get())).isEmpty();
+    }
+    Retention retention = new Retention(random.nextInt(4) == 0 ? 2 : 1, System.currentTimeMillis());
+    boolean verify = random.nextBoolean();
+    command(
+        "backup prune",
+        target,
+        inventory.isEmpty() || forgottenTargets.contains(target),
+        () -> retention.prune(mounts.repository(target), mounts.access(), false, verify));
+  }
+
+  private void changeMounts() throws IOException {
+    if (mounts.anyMissing()) {
+      attempt("mount", "", false, mounts::mountAll);
+    } else {
+      String location = anyStore();
+      attempt("unmount", location, false, () -> mounts.unmount(location));
+    }
+  }
+
+  private void kill(LocalCluster cluster) throws IOException {
+    Optional<String> archive =
+        random.nextInt(3) == 0 || cluster.isStandby() ? anyArchive() : cluster.archiveTarget();
+    attempt(
+        cluster.isStandby() ? "promote" : "kill",
+        cluster.name + " " + archive,
+        false,
+        () -> cluster.restart(archive));
+    register(cluster);
+  }
+
+  private void register(LocalCluster cluster) throws IOException {
+    attempt("register", cluster.name, mounts.isMissing(mounts.cold), cluster::register);
+  }
+
+  private void branch(LocalCluster cluster) throws IOException {
+    if (cluster.branches.isEmpty()) {
+      attempt("create branch", cluster.name, false, () -> statement(cluster.createBranch()));
+    } else if (mounts.anyMissing() || random.nextBoolean()) {
+      attempt("use branch", cluster.name, false, () -> statement(cluster.branches.getFirst()));
+    } else {
+      checkRows(cluster.branches.getFirst());
+      attempt("delete branch", cluster.name, false, cluster.branches.removeFirst()::close);
+    }
+  }
+
+  private void standby(LocalCluster source) throws IOException {
+    Optional<LocalCluster> follower =
+        source.standbys.stream().filter(LocalCluster::isStandby).findFirst();
+    if (follower.isPresent()) {
+      attempt("ship", source.name, false, () -> source.shipTo(follower.get()));
+    } else if (!source.isStandby() && clusters.size() < MAX_CLUSTERS) {
+      attempt(
+          "create standby", source.name, false, () -> clusters.add(source.createStandby(nextId++)));
+      register(clusters.getLast());
+    }
+  }
+
+  private void restore() throws IOException {
+    if (mounts.isMissing(mounts.cold) || clusters.size() >= MAX_CLUSTERS) {
+      return;
+    }
+    if (!restored.isEmpty()) {
+      startRestored();
+      return;
+    }
+    String target = any(mounts.targets);
+    Optional<Inventory> inventory = inventory(target);
+    if (inventory.isPresent() && !forgottenTargets.contains(target)) {
+      RestoreOracle.Offer offer =
+          any(
+              oracle.offers(inventory.get()).stream()
+                  .filter(each -> each.allowed().size() == 1)
+                  .toList());
+      RestoredFiles files = new RestoredFiles(Files.createTempDirectory(mounts.root, "restored"));
+      attempt(
+          "restore",
+          offer.description(),
+          false,
+          () ->
+              files.restore(
+                  offer.plan(),
+                  new ColdRestore.Options(mounts.access(), Optional.empty(), false),
+                  _ -> {}));
+      files.finish();
+      restored.add(new Restored(files, target, offer.allowed().getFirst()));
+      if (random.nextBoolean()) {
+        startRestored();
+      }
+    }
+  }
+
+  private void startRestored() throws IOException {
+    Restored next = restored.removeFirst();
+    Optional<String> archive = anyArchive();
+    attempt(
+        "start restored",
+        archive,
+        false,
+        () -> clusters.add(LocalCluster.of(mounts, nextId++, next.files, archive)));
+    LocalCluster cluster = clusters.getLast();
+    oracle.mark(cluster.run((_, _) -> next.tables), next.tables);
+    used.add(Map.entry(cluster, next.target));
+    register(cluster);
+    checkRows(cluster);
+  }
+
+  private void loseOrForget(LocalCluster cluster) throws IOException {
+    if (!lostClusters.isEmpty()) {
+      for (LocalCluster other : clusters) {
+        register(other);
+      }
+      String id = lostClusters.removeFirst();
+      // The lost cluster may never have reached the store.
+      command(
+          "forget cluster",
+          id + " on " + cluster.name,
+          true,
+          () -> cluster.admin().forgetCluster(id));
+    } else if (clusters.size() > 1 && random.nextInt(4) != 0) {
+      clusters.remove(cluster);
+      clusters.forEach(other -> other.standbys.remove(cluster));
+      lostClusters.add(cluster.name.id());
+      attempt("lose cluster", cluster.name, false, cluster::close);
+    } else if (random.nextInt(3) == 0 && !mounts.isMissing(mounts.cold)) {
+      String target = any(mounts.targets);
+      if (attempt(
+          "forget target",
+          target + " on " + cluster.name,
+          true,
+          () -> cluster.admin().forgetTarget(target))) {
+        forgottenTargets.add(target);
+        used.removeIf(entry -> entry.getKey() == cluster && entry.getValue().equals(target));
+        if (cluster.archiveTarget().equals(Optional.of(target))) {
+          cluster.restart(Optional.empty());
+        }
+      }
+    }
+  }
+
+  /** One command in five is killed, or loses a store for a few of its requests. */
+  private void command(String name, Object detail, boolean mayFail, Action action)
+      throws IOException {
+    int kind = random.nextInt(10);
+    int first = random.nextInt(30);
+    int last = first + random.nextInt(1, 4);
+    String store = anyStore();
+    AtomicInteger requests = new AtomicInteger();
+    String fault = "";
+    if (kind == 0) {
+      fault = ", killed at request " + first;
+      mounts.fault =
+          () -> {
+            if (requests.getAndIncrement() >= first) {
+              throw new IOException("killed");
+            }
+          };
+    } else if (kind == 1) {
+      fault = ", without %s from request %d to %d".formatted(store, first, last);
+      mounts.fault =
+          () -> {
+            int request = requests.getAndIncrement();
+            if (request == first) {
+              mounts.unmount(store);
+            } else if (request == last) {
+              mounts.mountAll();
+            }
+          };
+    }
+    attempt(name, detail + fault, mayFail || !fault.isEmpty() || mounts.anyMissing(), action);
+    mounts.fault = Mounts.Fault.NONE;
+    if (kind == 1) {
+      mounts.mountAll();
+    }
+  }
+
+  /** Returns whether the action succeeded. */
+  private boolean attempt(String name, Object detail, boolean mayFail, Action action)
+      throws IOException {
+    log.add(name + " " + detail);
+    try {
+      action.run();
+      counts.merge(name, 1, Integer::sum);
+      return true;
+    } catch (IOException | EngineException.ColdStoreFailure e) {
+      if (!mayFail) {
+        throw e;
+      }
+      log.add("  failed: " + e.getMessage());
+      return false;
+    }
+  }
+
+  private void checkOffers(String target) throws IOException {
+    Optional<Inventory> inventory = inventory(target);
+    if (inventory.isEmpty()) {
+      return;
+    }
+    List<String> damage = oracle.damage(inventory.get());
+    if (!forgottenTargets.contains(target)) {
+      assertThat(damage).isEmpty();
+    }
+    for (RestoreOracle.Offer offer : oracle.offers(inventory.get())) {
+      log.add("check " + offer.description() + " in " + target);
+      try {
+        oracle.check(offer);
+        counts.merge("checked restores", 1, Integer::sum);
+      } catch (IOException e) {
+        if (damage.isEmpty() || offer.selfContained()) {
+          throw e;
+        }
+        assertThat(e).hasMessageContaining("cold rows cannot be restored");
+        counts.merge("refused restores", 1, Integer::sum);
+      }
+    }
+  }
+
+  /** The engine's check reads the cold objects past its caches. A standby is promoted first. */
+  private static void checkRows(LocalCluster cluster) {
+    if (cluster.isStandby()) {
+      cluster.restart(Optional.empty());
+    }
+    assertThat(cluster.engine().check()).as("%s", cluster.name).isEmpty();
+    assertThat(ModelTables.read(cluster.engine())).as("%s", cluster.name).isEqualTo(cluster.tables);
+    cluster.branches.forEach(OperatorHistory::checkRows);
+  }
+
+  /** Empty unless the target is mounted and has a backup. */
+  private Optional<Inventory> inventory(String target) throws IOException {
+    Repository repository = mounts.repository(target);
+    return repository.exists()
+        ? Optional.of(new Inventory(repository)).filter(inventory -> !inventory.backups().isEmpty())
+        : Optional.empty();
+  }
+
+  private Optional<String> anyArchive() {
+    return Optional.of(any(mounts.targets)).filter(_ -> random.nextInt(4) != 0);
+  }
+
+  private String anyStore() {
+    return random.nextBoolean() ? mounts.cold : any(mounts.targets);
+  }
+
+  private <T> T any(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+
+  @Override
+  public String toString() {
+    return String.join("\n", log).replace(mounts.root + "/", "");
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (LocalCluster cluster : clusters) {
+      cluster.close();
+    }
+  }
+}
