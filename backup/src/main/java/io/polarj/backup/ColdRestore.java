@@ -1,5 +1,6 @@
 package io.polarj.backup;
 
+import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.instance.ColdReferences;
 import io.polarj.engine.replay.BaseCopy;
 import io.polarj.pfs.file.FileSystem;
@@ -72,23 +73,34 @@ public final class ColdRestore {
       return location;
     }
     try (ColdTarget store = options.access.openCold(location.get())) {
-      if (selfContained && !store.exists()) {
-        output.accept("creating the cold store " + store.location());
-        store.claim(true);
-      }
-      Optional<String> reservation =
-          store.exists() ? reserve(store, data, selfContained) : Optional.empty();
-      List<String> damage = repair(store, names, included);
-      if (!damage.isEmpty() && !options.allowMissing) {
-        if (reservation.isPresent()) {
-          new ColdUsers(store.objects()).remove(reservation.get());
-        }
+      requireObjects(store, data, names, included);
+    } catch (IOException | RuntimeException e) {
+      if (!options.allowMissing) {
         throw new IOException(
             "cold rows cannot be restored; repair the cold store and run the command again, or accept unreadable cold tables with --allow-missing-cold\n  "
-                + String.join("\n  ", damage));
+                + e.getMessage(),
+            e);
       }
-      damage.forEach(message -> output.accept("warning: " + message));
-      return Optional.of(store.location());
+      output.accept("warning: " + e.getMessage());
+    }
+    return location.map(ObjectStore::locationOf);
+  }
+
+  private void requireObjects(ColdTarget store, Path data, Set<String> names, Set<String> included)
+      throws IOException {
+    boolean selfContained = included.containsAll(names);
+    if (selfContained && !store.exists()) {
+      output.accept("creating the cold store " + store.location());
+      store.claim(true);
+    }
+    Optional<String> reservation =
+        store.exists() ? reserve(store, data, selfContained) : Optional.empty();
+    List<String> damage = repair(store, names, included);
+    if (!damage.isEmpty()) {
+      if (reservation.isPresent() && !options.allowMissing) {
+        new ColdUsers(store.objects()).remove(reservation.get());
+      }
+      throw new IOException(String.join("\n  ", damage));
     }
   }
 

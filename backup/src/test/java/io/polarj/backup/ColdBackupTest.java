@@ -8,6 +8,8 @@ import io.polarj.backup.store.MissingTargetException;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.lsm.ColdObjects;
 import io.polarj.engine.replay.ControlFile;
+import io.polarj.engine.schema.IndexColumn;
+import io.polarj.engine.schema.IndexDef;
 import io.polarj.platform.FormatLevel;
 import io.polarj.platform.disk.Directories;
 import io.polarj.platform.net.MessageWriter;
@@ -100,6 +102,35 @@ class ColdBackupTest {
     restore(warm, mounts.access(), false);
     Files.delete(Path.of(mounts.cold, first.getFirst()));
     assertRefused(cold, first.getFirst());
+  }
+
+  /** Long keys make the LSM manifest span several pages. */
+  @Test
+  void theObjectsOfALargeTreeAreFoundInPagesAndInRedo() throws IOException {
+    try (LocalDatabase large = new LocalDatabase(mounts.root.resolve("large"))) {
+      large.useColdStore(mounts.cold);
+      large.insert(0, 2500);
+      ModelTables.EMPTY.move(large.engine(), "t", true);
+      large
+          .engine()
+          .createIndex(
+              "s",
+              "t",
+              new IndexDef(0, "noise", false, false, List.of(new IndexColumn(1, 900))),
+              60);
+      assertThat(large.backUp(repository()).coldObjects(repository()))
+          .hasSizeGreaterThan(20)
+          .containsExactlyInAnyOrderElementsOf(objects());
+      RedoArchive archive = large.archive(repository(), 1 << 30);
+      large.engine().bounds().purgeHorizon(() -> Long.MAX_VALUE);
+      large.insert(2500, 1500);
+      ModelTables.EMPTY.compact(large.engine());
+      Set<String> inUse = large.engine().diagnostics().coldUse().objects();
+      archive.catchUp();
+      assertThat(findings()).isEmpty();
+      Directories.delete(Path.of(mounts.cold, ColdObjects.PREFIX));
+      assertThat(String.join("\n", findings())).contains(inUse);
+    }
   }
 
   @Test

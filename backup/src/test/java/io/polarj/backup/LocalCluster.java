@@ -197,6 +197,7 @@ final class LocalCluster implements AutoCloseable {
 
   Manifest backUp(String target, BackupWriter.Options options) throws IOException {
     try (SnapshotVolume snapshot = volume.snapshot()) {
+      snapshot.trim();
       return new BackupWriter(
               mounts.repository(target),
               DatabaseStorage.onVolume(snapshot.files()),

@@ -2,6 +2,7 @@ package io.polarj.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.backup.store.S3Settings;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.ReadMode;
@@ -11,6 +12,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.lsm.ColdSettings;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
@@ -34,6 +36,7 @@ import java.util.Random;
 final class LocalDatabase implements AutoCloseable {
   private final FileSystem files;
   private PrimaryEngine engine;
+  private Optional<ColdMember> cold = Optional.empty();
 
   /** Applies from the next restart on. */
   EngineConfig config = EngineConfig.small();
@@ -114,13 +117,26 @@ final class LocalDatabase implements AutoCloseable {
               repository,
               DatabaseStorage.onVolume(files),
               KnownStores.on(files),
-              Optional.empty(),
+              cold,
               new BackupWriter.Options(0, true, init, false),
               _ -> {})
           .write(System.currentTimeMillis(), Map.of());
     } finally {
       reopen();
     }
+  }
+
+  /** Restarts with a cold store. */
+  void useColdStore(String location) {
+    ColdMember member =
+        new ColdMember(
+            ColdTarget.open(location, S3Settings.NONE),
+            ColdUsers.Cluster.of(1, "local"),
+            KnownStores.on(files));
+    member.beginAsPrimary(engine.catalog(), List.of());
+    cold = Optional.of(member);
+    config = config.withCold(new ColdSettings(() -> member, 0));
+    crash();
   }
 
   void crash() {

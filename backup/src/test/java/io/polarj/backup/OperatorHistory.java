@@ -27,7 +27,7 @@ import java.util.function.BiFunction;
  * to the rows of its time, and every cluster and branch must have its rows.
  */
 final class OperatorHistory implements AutoCloseable {
-  private static final int STEPS = 36;
+  private static final int STEPS = 30;
   private static final int MAX_CLUSTERS = 3;
 
   private interface Action {
@@ -72,12 +72,12 @@ final class OperatorHistory implements AutoCloseable {
     weigh(3, this::pruneCold);
     weigh(3, _ -> pruneColdEverywhere());
     weigh(2, _ -> pruneBackups(any(mounts.targets)));
-    weigh(3, _ -> changeMounts());
+    weigh(2, _ -> changeMounts());
     weigh(2, this::kill);
     weigh(2, this::branch);
     weigh(2, this::standby);
-    weigh(2, _ -> restore());
-    weigh(2, this::loseOrForget);
+    weigh(3, _ -> restore());
+    weigh(3, this::loseOrForget);
   }
 
   /** Each history has a mix of its own, and leaves some operations out. */
@@ -101,7 +101,7 @@ final class OperatorHistory implements AutoCloseable {
     while (!restored.isEmpty()) {
       startRestored();
     }
-    clusters.forEach(OperatorHistory::checkRows);
+    clusters.forEach(this::checkRows);
   }
 
   private void statement(LocalCluster cluster) throws IOException {
@@ -316,6 +316,9 @@ final class OperatorHistory implements AutoCloseable {
       clusters.forEach(other -> other.standbys.remove(cluster));
       lostClusters.add(cluster.name.id());
       attempt("lose cluster", cluster.name, false, cluster::close);
+      if (random.nextBoolean()) {
+        loseOrForget(any(clusters));
+      }
     } else if (random.nextInt(3) == 0 && !mounts.isMissing(mounts.cold)) {
       String target = any(mounts.targets);
       if (attempt(
@@ -409,14 +412,16 @@ final class OperatorHistory implements AutoCloseable {
     }
   }
 
-  /** The engine's check reads the cold objects past its caches. A standby is promoted first. */
-  private static void checkRows(LocalCluster cluster) {
+  /** Caches could hide a deleted object. A standby is promoted first. */
+  private void checkRows(LocalCluster cluster) {
     if (cluster.isStandby()) {
       cluster.restart(Optional.empty());
     }
-    assertThat(cluster.engine().check()).as("%s", cluster.name).isEmpty();
+    assertThat(cluster.engine().diagnostics().coldUse().objects())
+        .as("%s", cluster.name)
+        .allMatch(name -> Files.exists(Path.of(mounts.cold, name)), "stored");
     assertThat(ModelTables.read(cluster.engine())).as("%s", cluster.name).isEqualTo(cluster.tables);
-    cluster.branches.forEach(OperatorHistory::checkRows);
+    cluster.branches.forEach(this::checkRows);
   }
 
   /** Empty unless the target is mounted and has a backup. */

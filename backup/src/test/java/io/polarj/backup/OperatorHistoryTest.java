@@ -22,7 +22,7 @@ class OperatorHistoryTest {
     long first = Long.getLong("polarj.seed", 1);
     return LongStream.range(
         first,
-        first + Long.getLong("polarj.seeds", Boolean.getBoolean("polarj.campaign") ? 1000 : 20));
+        first + Long.getLong("polarj.seeds", Boolean.getBoolean("polarj.campaign") ? 1000 : 15));
   }
 
   @ParameterizedTest

@@ -1,5 +1,8 @@
 package io.polarj.backup;
 
+import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.page.PageLayout;
+import io.polarj.engine.replay.BaseCopy;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.PolarFile;
 import io.polarj.pfs.local.LocalFileSystem;
@@ -12,6 +15,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.stream.Stream;
 
 /** A volume in a directory, which can be copied at one instant while an engine writes to it. */
@@ -37,6 +41,24 @@ final class SnapshotVolume implements AutoCloseable {
       }
     }
     return copy;
+  }
+
+  /**
+   * Cuts the unwritten pages off the data files. A small database consists mostly of them, and
+   * hashing them would dominate a backup.
+   */
+  void trim() throws IOException {
+    byte[] unwritten = new byte[PageLayout.PAGE_BYTES];
+    for (BaseCopy.DataFile file : BaseCopy.list(files)) {
+      Path path = Path.of(directory + Tablespaces.path(file.spaceId()));
+      byte[] bytes = Files.readAllBytes(path);
+      int end = bytes.length;
+      while (end > unwritten.length
+          && Arrays.equals(bytes, end - unwritten.length, end, unwritten, 0, unwritten.length)) {
+        end -= unwritten.length;
+      }
+      Files.write(path, Arrays.copyOf(bytes, end));
+    }
   }
 
   /** Runs every call under this volume's monitor, and therefore every write synchronously. */

@@ -11,7 +11,6 @@ import io.polarj.server.embedded.EmbeddedPolarJ;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -90,11 +89,6 @@ class BackupClusterTest {
             ? root.resolve("restored")
             : configure(root.resolve("restored"), access + "binlog = on");
     tool(restored, "restore", "--from", target, "--until", beforeDrop.toString()).done();
-    Files.writeString(
-        restored.resolve(Settings.FILE),
-        cold,
-        StandardOpenOption.CREATE,
-        StandardOpenOption.APPEND);
     try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(restored, 1);
         SqlSession sql = SqlSession.open(cluster.jdbcUrl("app"));
         SqlSession replica = SqlSession.open(cluster.replicaJdbcUrl(1, "app"))) {
@@ -124,6 +118,43 @@ class BackupClusterTest {
     tool(restored, "cold", "forget", "--target", target).done();
     assertThat(tool(restored, "cold", "prune").out()).contains("deleted 2").doesNotContain("kept");
     assertThat(tool(restored, "cold", "prune").out()).contains("deleted 0").doesNotContain("kept");
+  }
+
+  @Test
+  void aBackupWithItsColdObjectsOutlivesTheColdStore(@TempDir Path root) throws Exception {
+    Path cold = root.resolve("cold");
+    String plain = root.resolve("plain").toString();
+    String whole = root.resolve("whole").toString();
+    Path data = configure(root.resolve("data"), "cold.target = " + cold);
+    String orders;
+    try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(data);
+        SqlSession sql = SqlSession.open(cluster.jdbcUrl("app"))) {
+      fill(sql, "orders");
+      orders = sql.run(CHECKSUM + "orders");
+      tool(data, "backup", "create", "--to", plain).done();
+      tool(data, "backup", "create", "--to", whole, "--include-cold").done();
+      Directories.delete(cold);
+      assertThat(tool(data, "cold", "prune").err()).contains("polarj cold init");
+      tool(data, "cold", "init").done();
+      assertThat(tool(data, "backup", "list", "--from", plain).err()).contains("lost cold objects");
+      assertThat(tool(data, "backup", "verify", "--from", plain).err())
+          .contains("extents/", "is missing");
+      Path partly = root.resolve("partly");
+      assertThat(tool(partly, "restore", "--from", plain).err()).contains("2 of 2 cold objects");
+      tool(partly, "restore", "--from", plain, "--allow-missing-cold").done();
+      Directories.delete(Path.of(plain));
+      assertThat(tool(data, "backup", "create", "--to", plain).err()).contains("--init");
+    }
+    Directories.delete(cold);
+    Path restored = root.resolve("restored");
+    tool(restored, "backup", "verify", "--from", whole).done();
+    tool(restored, "restore", "--from", whole).done();
+    try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(restored);
+        SqlSession sql = SqlSession.open(cluster.jdbcUrl("app"))) {
+      assertThat(sql.run(CHECKSUM + "orders")).isEqualTo(orders);
+      sql.run("DROP TABLE orders");
+      assertThat(tool(restored, "cold", "prune").out()).contains("deleted 2");
+    }
   }
 
   private static void assertCheckFindsAMisplacedRow(SqlSession sql, Path data) {
@@ -186,9 +217,10 @@ class BackupClusterTest {
       assertThat(onPort(port, CHECKSUM + "orders")).isEqualTo(original);
       onPort(port, "UPDATE app.orders SET note = 'branch'");
       assertForked(gtids, onPort(port, GTIDS));
+      onPort(port, "ALTER TABLE app.orders ADD KEY (note, id)");
       assertThat(parent.run("SELECT note FROM orders")).isEqualTo("first");
       parent.run("OPTIMIZE TABLE orders");
-      assertThat(tool(data, "cold", "prune").out()).contains("deleted 0", "kept 2 for snapshot");
+      assertThat(tool(data, "cold", "prune").out()).contains("deleted 0", "kept 3 for snapshot");
 
       assertThat(tool(data, "branch", "create", "trial", "--port", port).err()).contains("exists");
       assertThat(tool(data, "branch", "create", "other", "--port", port).err()).contains("taken");
@@ -210,7 +242,7 @@ class BackupClusterTest {
                   + tool(data, "ctl", "snapshot", "list", "db").out()
                   + tool(data, "branch", "list").out())
           .doesNotContain("trial");
-      assertThat(tool(data, "cold", "prune").out()).contains("deleted 2");
+      assertThat(tool(data, "cold", "prune").out()).contains("deleted 3");
       tool(data, "branch", "create", "trial", "--port", port).done();
       assertThat(onPort(port, "SELECT MAX(note) FROM app.orders")).isEqualTo("first");
 

@@ -79,6 +79,10 @@ record S3Failure(Kind kind, String reason, String remedy, Duration retryAfter) {
         reason,
         switch (code) {
           case "NoSuchBucket" -> "create the bucket first";
+          case "AccessDenied" ->
+              "the credentials need s3:ListBucket, s3:GetObject, s3:PutObject and s3:DeleteObject";
+          case "InvalidObjectState" ->
+              "restore the object from its archive storage class, and remove that lifecycle rule";
           case "ExpiredToken" -> "set backup.s3.credentials.command to refresh the credentials";
           case "RequestTimeTooSkewed" -> "correct this host's clock";
           default -> "check the endpoint, region and credentials";

@@ -204,7 +204,7 @@ public final class BackupCommand {
   private static void requireNone(List<String> findings) throws IOException {
     if (!findings.isEmpty()) {
       throw new IOException(
-          "the target is damaged or incomplete; create a new backup, then prune the older ones\n  "
+          "the target is damaged or incomplete; repair it, or create and verify a new backup before you prune the older ones\n  "
               + String.join("\n  ", findings));
     }
   }
