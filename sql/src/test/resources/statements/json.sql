@@ -166,6 +166,6 @@ SELECT id, IF(d, 'yes', 'no') FROM o WHERE id IN (1, 4, 5, 13) ORDER BY id;
 = 4 | yes
 = 5 | no
 = 13 | no
-SELECT JSON_ARRAY(-0e0, 5e-324, 1234567890123456.7e0, 1e15) AS doubles;
+SELECT JSON_ARRAY(CAST('-0.0' AS JSON), 5e-324, 1234567890123456.7e0, 1e15) AS doubles;
 = doubles
 = [-0.0, 5e-324, 1234567890123456.8, 1e15]
