@@ -2,6 +2,7 @@ package io.polarj.bench.differential;
 
 import io.polarj.bench.differential.Findings.Check;
 import io.polarj.bench.differential.ScratchDatabase.Answer;
+import io.polarj.bench.prepared.Binding;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -64,8 +65,26 @@ final class DifferentialTester {
     Answer scanned = subject.text(query, PLAIN);
     Answer indexed = subject.text(query, INDEXED);
     compare(Check.INDEX, query, scanned, indexed);
-    compare(Check.PREPARED, query, indexed, subject.prepared(query, INDEXED));
+    checkPrepared(query, indexed);
     return scanned;
+  }
+
+  private void checkPrepared(Query query, Answer withLiterals) throws SQLException {
+    for (Binding binding : query.distinctBindings()) {
+      Answer actual = subject.prepared(query, INDEXED, binding);
+      Answer expected =
+          query.equalsLiterals(binding) ? withLiterals : subject.prepared(query, PLAIN, binding);
+      String sql = query.describe(INDEXED, binding);
+      findings.compare(Check.PREPARED, sql, expected, actual);
+      // The answer of the literals is always right. MySQL misreads some TIME and YEAR parameters.
+      if (reference != null && !expected.trimmed().equals(withLiterals.trimmed())) {
+        findings.compare(
+            Check.PREPARED_REFERENCE,
+            sql,
+            reference.prepared(query, PLAIN, binding).trimmed(),
+            expected.trimmed());
+      }
+    }
   }
 
   private void checkReference(Query query, Answer answer) throws SQLException {
@@ -100,7 +119,7 @@ final class DifferentialTester {
   }
 
   private void compare(Check check, Query query, Answer expected, Answer actual) {
-    String table = check == Check.INDEX || check == Check.PREPARED ? INDEXED : PLAIN;
+    String table = check == Check.INDEX ? INDEXED : PLAIN;
     findings.compare(check, query.text(table), expected, actual);
   }
 }

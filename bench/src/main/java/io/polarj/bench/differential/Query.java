@@ -1,5 +1,6 @@
 package io.polarj.bench.differential;
 
+import io.polarj.bench.prepared.Binding;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -23,6 +24,22 @@ record Query(String template) {
 
   List<Object> parameters() {
     return LITERAL.matcher(template).results().map(match -> value(match.group(1))).toList();
+  }
+
+  /** The bindings that send different values. */
+  List<Binding> distinctBindings() {
+    return parameters().stream().allMatch(String.class::isInstance)
+        ? List.of(Binding.TYPED)
+        : List.of(Binding.values());
+  }
+
+  /** Whether the parameters must act as the literals do. Text takes the type of its context. */
+  boolean equalsLiterals(Binding binding) {
+    return binding == Binding.TYPED && parameters().stream().noneMatch(String.class::isInstance);
+  }
+
+  String describe(String table, Binding binding) {
+    return withPlaceholders(table) + "\n  bound    " + binding + " " + parameters();
   }
 
   private static Object value(String literal) {

@@ -6,6 +6,7 @@ import static io.polarj.bench.differential.DifferentialTester.PLAIN;
 import io.polarj.bench.differential.Findings.Check;
 import io.polarj.bench.differential.Findings.Finding;
 import io.polarj.bench.differential.ScratchDatabase.Answer;
+import io.polarj.bench.prepared.Binding;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
@@ -126,9 +127,8 @@ final class RangeTester {
     Query query = hinted(generated.query(), "");
     String force = " FORCE INDEX (" + String.join(", ", generated.indexes()) + ")";
     // Adding 0 hides the whole condition from the planner.
-    Answer scanned =
-        subject.text(
-            new Query(query.template().replace(RangeGenerator.WHERE, " WHERE 0 + (")), PLAIN);
+    Query hidden = new Query(query.template().replace(RangeGenerator.WHERE, " WHERE 0 + ("));
+    Answer scanned = subject.text(hidden, PLAIN);
     long before = reference == null ? 0 : subject.rowsExamined();
     Answer chosen = subject.text(query, INDEXED);
     if (reference != null && !partitioned && !chosen.failed()) {
@@ -141,7 +141,13 @@ final class RangeTester {
       checkChanges(hinted(generated.changes(), newShape ? "" : force), scanned);
     }
     if (newShape) {
-      compare(Check.PREPARED, query, scanned, subject.prepared(query, INDEXED));
+      for (Binding binding : query.distinctBindings()) {
+        findings.compare(
+            Check.PREPARED,
+            query.describe(INDEXED, binding) + "\n  after    " + definition,
+            query.equalsLiterals(binding) ? scanned : subject.prepared(hidden, PLAIN, binding),
+            subject.prepared(query, INDEXED, binding));
+      }
       String plan = plan(query);
       if (partitioned
           && PARTITION_LIST

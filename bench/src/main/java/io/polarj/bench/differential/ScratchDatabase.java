@@ -1,5 +1,6 @@
 package io.polarj.bench.differential;
 
+import io.polarj.bench.prepared.Binding;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -11,13 +12,25 @@ import java.util.List;
 import java.util.Properties;
 import java.util.StringJoiner;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /** A connection with a database of its own, which is dropped on close. */
 final class ScratchDatabase implements AutoCloseable {
   /** The sorted rows of a query, or its error. */
   record Answer(List<String> rows, int error, String message) {
+    private static final Pattern TRAILING_ZEROS =
+        Pattern.compile("(?:\\.|(\\.\\d*[1-9]))0+(?!\\d)");
+
     boolean failed() {
       return error != 0;
+    }
+
+    /** The answer without the trailing zeros of fractions. */
+    Answer trimmed() {
+      return new Answer(
+          rows.stream().map(row -> TRAILING_ZEROS.matcher(row).replaceAll("$1")).sorted().toList(),
+          error,
+          message);
     }
   }
 
@@ -88,12 +101,9 @@ final class ScratchDatabase implements AutoCloseable {
     }
   }
 
-  Answer prepared(Query query, String table) throws SQLException {
+  Answer prepared(Query query, String table, Binding binding) throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(query.withPlaceholders(table))) {
-      int index = 1;
-      for (Object parameter : query.parameters()) {
-        statement.setObject(index++, parameter);
-      }
+      binding.bind(statement, query.parameters());
       return rows(statement.executeQuery());
     } catch (SQLException e) {
       return error(e);

@@ -1,5 +1,6 @@
 package io.polarj.bench.history;
 
+import io.polarj.bench.prepared.Binding;
 import java.sql.SQLException;
 import java.util.Locale;
 
@@ -17,6 +18,11 @@ enum HistoryKind {
 
   void generate(long seed, Recording history) throws SQLException {
     Dice dice = new Dice(seed);
+    // One history in three sends literals.
+    int binding = Math.floorMod(seed, Binding.values().length + 1);
+    if (binding < Binding.values().length) {
+      history.run(Sandbox.BIND + Binding.values()[binding]);
+    }
     switch (this) {
       case ALTER -> new AlterHistory(dice, history).generate();
       case DML -> new DmlHistory(dice, history).generate();

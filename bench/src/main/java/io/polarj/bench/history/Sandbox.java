@@ -2,12 +2,18 @@ package io.polarj.bench.history;
 
 import io.polarj.bench.history.Outcome.Failure;
 import io.polarj.bench.history.Step.Client;
+import io.polarj.bench.prepared.Binding;
+import io.polarj.sql.lex.Digest;
+import io.polarj.sql.lex.DigestedStatement;
+import io.polarj.sql.lex.LexerOptions;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +35,9 @@ final class Sandbox implements AutoCloseable {
   /** Stands for the random password of {@code case_u}. */
   static final String PASSWORD = "'password of u'";
 
+  /** After a step of this word and a {@link Binding}, DML and queries run prepared. */
+  static final String BIND = "BIND ";
+
   private static final String SHARED_PREFIX = "case_";
   private static final String ACCOUNTS = "case_u, case_c, case_d, case_admin, case_role";
   private static final String SESSION_SETTINGS =
@@ -45,6 +54,7 @@ final class Sandbox implements AutoCloseable {
   private final Map<Client, Connection> clients = new EnumMap<>(Client.class);
   private Connection owner;
   private boolean hasAccounts;
+  private Optional<Binding> binding = Optional.empty();
 
   Sandbox(String url) {
     this(url, Variant.REFERENCE);
@@ -62,11 +72,18 @@ final class Sandbox implements AutoCloseable {
   /** Discards the previous history and creates an empty database. */
   void reset() throws SQLException {
     clear();
+    binding = Optional.empty();
     execute(owner, "CREATE DATABASE case_db COLLATE " + variant.collation());
   }
 
   /** Runs a step. Throws only if the connection fails. */
   Outcome run(Step step) throws SQLException {
+    for (Binding named : Binding.values()) {
+      if (step.sql().equals(BIND + named)) {
+        binding = Optional.of(named);
+        return new Outcome.Done(0);
+      }
+    }
     if (ACCOUNT_STATEMENT.matcher(step.sql()).lookingAt()) {
       hasAccounts = true;
       if (step.client() != Client.U) {
@@ -74,18 +91,42 @@ final class Sandbox implements AutoCloseable {
         disconnect(Client.U);
       }
     }
-    try (Statement statement = connection(step.client()).createStatement()) {
-      statement.setEscapeProcessing(false);
-      if (statement.execute(localized(variant.spelling().apply(step.sql())))) {
-        return rows(statement.getResultSet(), step.sql());
-      }
-      return new Outcome.Done(DML.contains(step.verb()) ? statement.getUpdateCount() : 0);
+    try {
+      return binding.isPresent() && (DML.contains(step.verb()) || step.verb().equals("SELECT"))
+          ? runPrepared(step, binding.get())
+          : runText(step);
     } catch (SQLException e) {
       if (e.getErrorCode() <= 0) {
         throw e;
       }
       return new Failure(e.getErrorCode(), shared(e.getMessage()));
     }
+  }
+
+  private Outcome runText(Step step) throws SQLException {
+    try (Statement statement = connection(step.client()).createStatement()) {
+      statement.setEscapeProcessing(false);
+      return outcome(
+          step, statement, statement.execute(localized(variant.spelling().apply(step.sql()))));
+    }
+  }
+
+  private Outcome runPrepared(Step step, Binding how) throws SQLException {
+    DigestedStatement digest =
+        Digest.of(localized(variant.spelling().apply(step.sql())), LexerOptions.DEFAULT);
+    if (digest.parameters().length == 0) {
+      return runText(step);
+    }
+    try (PreparedStatement statement = connection(step.client()).prepareStatement(digest.text())) {
+      how.bind(statement, Arrays.asList(digest.parameters()));
+      return outcome(step, statement, statement.execute());
+    }
+  }
+
+  private Outcome outcome(Step step, Statement statement, boolean hasRows) throws SQLException {
+    return hasRows
+        ? rows(statement.getResultSet(), step.sql())
+        : new Outcome.Done(DML.contains(step.verb()) ? statement.getUpdateCount() : 0);
   }
 
   /** Ends all sessions, reloads a dump of the database, and describes what that changed. */
@@ -118,6 +159,8 @@ final class Sandbox implements AutoCloseable {
   private static Connection connect(String url) throws SQLException {
     Properties options = new Properties();
     options.setProperty("useAffectedRows", "true");
+    options.setProperty("useServerPrepStmts", "true");
+    options.setProperty("cachePrepStmts", "false");
     options.setProperty("tinyInt1isBit", "false");
     options.setProperty("yearIsDateType", "false");
     options.setProperty("allowPublicKeyRetrieval", "true");

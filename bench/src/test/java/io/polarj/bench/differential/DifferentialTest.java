@@ -114,7 +114,8 @@ class DifferentialTest {
       reference.execute("DELETE FROM " + DifferentialTester.PLAIN + " WHERE id = 2");
       assertThat(tester.run(10).all())
           .extracting(Finding::check)
-          .containsOnly(Check.INDEX, Check.REFERENCE);
+          .contains(Check.INDEX, Check.PREPARED, Check.REFERENCE)
+          .doesNotContain(Check.PARTITION, Check.HASH_JOIN, Check.INTERNAL_ERROR);
     }
   }
 }

@@ -21,6 +21,7 @@ import org.apache.calcite.plan.RelOptPlanner;
 import org.apache.calcite.plan.hep.HepPlanner;
 import org.apache.calcite.plan.hep.HepProgram;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -62,6 +63,11 @@ final class BindSession {
 
   RexNode parameter(int index) {
     parameterCount = Math.max(parameterCount, index + 1);
+    ParameterType given = validator.parameter(index);
+    if (given != null && given.malformed()) {
+      RelDataType text = MySqlTypes.of(MySqlTypes.ofClass(String.class), false);
+      return rex.cast(rex.makeDynamicParam(text, index), given.columnType());
+    }
     return rex.makeDynamicParam(validator.parameterType(index), index);
   }
 

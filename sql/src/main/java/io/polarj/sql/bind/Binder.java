@@ -13,6 +13,7 @@ import io.polarj.sql.rel.BufferedResult;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.type.ParameterContext;
 import io.polarj.sql.type.ParameterType;
 import io.polarj.sql.validate.TableLookup;
 import io.polarj.sql.variable.Variables;
@@ -21,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlKind;
@@ -57,6 +59,23 @@ public final class Binder {
     }
     WritePrivileges.check(bound, session.privileges());
     return bound;
+  }
+
+  /** The result columns of a prepared statement, and the contexts of its parameters. */
+  public record Description(
+      List<ResultColumn> columns, List<ParameterContext> contexts, boolean cacheable) {}
+
+  /** Checks a statement whose parameters have no values yet. */
+  public Description describe(Statement statement, SessionContext session, int parameterCount) {
+    BindSession bind = new BindSession(tables, session, Collections.nCopies(parameterCount, null));
+    BoundStatement bound = bind(statement, bind);
+    WritePrivileges.check(bound, session.privileges());
+    return new Description(
+        bound instanceof BoundQuery query ? query.columns() : List.of(),
+        IntStream.range(0, parameterCount)
+            .mapToObj(bind.validator.parameters()::contextOf)
+            .toList(),
+        bound.cacheable());
   }
 
   private static BoundStatement bind(Statement statement, BindSession bind) {

@@ -82,7 +82,12 @@ final class DmlBinder {
     if (statement.getSource().getKind() == SqlKind.VALUES) {
       rows = rows(statement, columns.isEmpty(), target, targets);
     } else {
-      QueryResult result = queries.bindTrimmed(bind.validator.query(input.query()), null, true);
+      SqlNode query = bind.validator.query(input.query());
+      bind.validator
+          .parameters()
+          .inserted(
+              query, targets.stream().map(column -> def.columns().get(column).type()).toList());
+      QueryResult result = queries.bindTrimmed(query, null, true);
       if (result.fields().size() != input.width()) {
         throw SqlError.WRONG_VALUE_COUNT_ON_ROW.with(1);
       }
@@ -173,7 +178,8 @@ final class DmlBinder {
       }
       List<RexNode> bound = new ArrayList<>(targets.size());
       for (int i = 0; i < targets.size(); i++) {
-        bound.add(empty ? null : value(row.get(i), binder));
+        bound.add(
+            empty ? null : binder.assigned(row.get(i), def.columns().get(targets.get(i)).type()));
       }
       rows.add(bound);
     }
@@ -202,10 +208,6 @@ final class DmlBinder {
     return value instanceof SqlLiteral
         || value instanceof SqlDynamicParam
         || value.getKind() == SqlKind.DEFAULT;
-  }
-
-  static RexNode value(SqlNode expression, ExpressionBinder binder) {
-    return expression.getKind() == SqlKind.DEFAULT ? null : binder.bind(expression);
   }
 
   private ExpressionBinder.Hook defaultsHook(TableDef def) {
@@ -357,7 +359,9 @@ final class DmlBinder {
         throw SqlError.BAD_FIELD.with(target.toString(), "field list");
       }
       int column = route.column(target.name(), Privilege.UPDATE);
-      bound.add(new BoundAssignment(column, value(validated.get(count + i), binder)));
+      bound.add(
+          new BoundAssignment(
+              column, binder.assigned(validated.get(count + i), bind.typeOf(validated.get(i)))));
     }
     return bound;
   }

@@ -86,6 +86,12 @@ final class ExpressionBinder {
         : truth(value);
   }
 
+  /** Binds the value that is assigned to a column. Returns null for DEFAULT. */
+  RexNode assigned(SqlNode value, ColumnType column) {
+    bind.validator.parameters().assigned(value, column);
+    return value.getKind() == SqlKind.DEFAULT ? null : bind(value);
+  }
+
   RexNode truth(RexNode node) {
     if (node.getType().getSqlTypeName() == SqlTypeName.BOOLEAN) {
       return node;
@@ -105,6 +111,9 @@ final class ExpressionBinder {
     }
     if (Expressions.isQuery(expression)) {
       return subQueries.scalar(expression);
+    }
+    if (expression instanceof SqlCall call) {
+      bind.validator.parameters().visit(call);
     }
     return switch (expression) {
       case SqlLiteral e -> bind.rex.constant(Expressions.constant(e), bind.validator.typeOf(e));

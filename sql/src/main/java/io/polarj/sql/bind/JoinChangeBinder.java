@@ -93,7 +93,7 @@ final class JoinChangeBinder {
           .add(
               new BoundAssignment(
                   route.column(column.name(), Privilege.UPDATE),
-                  DmlBinder.value(validated.get(count + i), binder)));
+                  binder.assigned(validated.get(count + i), bind.typeOf(validated.get(i)))));
     }
     List<BoundJoinChange.Target> targets = new ArrayList<>();
     assignments.forEach((source, own) -> {

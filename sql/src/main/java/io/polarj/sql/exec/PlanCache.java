@@ -2,6 +2,7 @@ package io.polarj.sql.exec;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Plans of all sessions. An outdated plan stays until it is replaced or evicted. Thread-safe. */
@@ -9,7 +10,10 @@ final class PlanCache {
   /** A longer statement counts as several entries, because its plan is proportionally larger. */
   private static final int ENTRY_CHARACTERS = 256;
 
+  private record Text(String session, String sql, int parameterCount) {}
+
   private final Cache<PlanKey, StatementPlan> plans;
+  private final Cache<Text, ParameterContexts> contexts;
   private final LongAdder hits = new LongAdder();
   private final LongAdder misses = new LongAdder();
 
@@ -20,6 +24,17 @@ final class PlanCache {
             .<PlanKey, StatementPlan>weigher(
                 (key, plan) -> 1 + key.text().length() / ENTRY_CHARACTERS)
             .build();
+    contexts =
+        Caffeine.newBuilder()
+            .maximumWeight(entriesMax)
+            .<Text, ParameterContexts>weigher((key, _) -> 1 + key.sql().length() / ENTRY_CHARACTERS)
+            .build();
+  }
+
+  /** Saves a binding for each argument of a CALL, and for each session after DDL. */
+  ParameterContexts contexts(String sessionKey, PreparedPlan statement) {
+    Text key = new Text(sessionKey, statement.sql(), statement.parameterCount());
+    return Objects.requireNonNullElse(contexts.getIfPresent(key), ParameterContexts.UNKNOWN);
   }
 
   StatementPlan get(PlanKey key) {
@@ -31,6 +46,10 @@ final class PlanCache {
 
   void put(PlanKey key, StatementPlan plan) {
     plans.put(key, plan);
+  }
+
+  void put(String sql, ParameterContexts inferred) {
+    contexts.put(new Text(inferred.sessionKey(), sql, inferred.list().size()), inferred);
   }
 
   void remove(PlanKey key) {

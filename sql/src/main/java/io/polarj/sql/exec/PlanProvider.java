@@ -2,6 +2,7 @@ package io.polarj.sql.exec;
 
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.error.EngineException;
+import io.polarj.sql.ast.Outline;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.bind.Binder;
 import io.polarj.sql.bind.BoundStatement;
@@ -10,6 +11,7 @@ import io.polarj.sql.catalog.InformationSchema;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.type.ParameterContext;
 import io.polarj.sql.type.ParameterType;
 import java.util.Arrays;
 import java.util.List;
@@ -40,16 +42,51 @@ final class PlanProvider {
   }
 
   BoundStatement bind(Statement statement, SessionContext session, List<ParameterType> types) {
+    return onCurrentCatalog(session, () -> binder.bind(statement, session, types));
+  }
+
+  /** Binds a statement whose parameters have no values yet. */
+  PreparedStatementPlan prepare(
+      SessionContext session, Outline outline, Statement statement, int parameterCount) {
+    long version = engine.catalog().version();
+    Binder.Description description =
+        onCurrentCatalog(session, () -> binder.describe(statement, session, parameterCount));
+    PreparedStatementPlan prepared =
+        new PreparedStatementPlan(
+            session.currentSchema(), outline, statement, parameterCount, description.columns());
+    prepared.contexts(new ParameterContexts(description.contexts(), session.planKey(), version));
+    if (parameterCount > 0 && description.cacheable()) {
+      cache.put(prepared.sql(), prepared.contexts());
+    }
+    return prepared;
+  }
+
+  /** The contexts of the statement's parameters, which are inferred again after DDL. */
+  List<ParameterContext> contexts(SessionContext session, PreparedStatementPlan prepared) {
+    long version = engine.catalog().version();
+    if (!prepared.contexts().holdFor(session.planKey(), version)) {
+      ParameterContexts shared = cache.contexts(session.planKey(), prepared);
+      prepared.contexts(
+          shared.holdFor(session.planKey(), version)
+              ? shared
+              : prepare(
+                      session, prepared.outline(), prepared.statement(), prepared.parameterCount())
+                  .contexts());
+    }
+    return prepared.contexts().list();
+  }
+
+  private <T> T onCurrentCatalog(SessionContext session, Supplier<T> binding) {
     long version = engine.catalog().version();
     try {
-      return binder.bind(statement, session, types);
+      return binding.get();
     } catch (SqlException e) {
       // A standby may not have applied the DDL that the statement depends on.
       session.awaitReadable();
       if (engine.catalog().version() == version) {
         throw e;
       }
-      return binder.bind(statement, session, types);
+      return binding.get();
     }
   }
 
@@ -58,10 +95,10 @@ final class PlanProvider {
       SessionContext session,
       String text,
       Supplier<Statement> statement,
-      Object[] parameters,
+      Parameters parameters,
       boolean fresh,
       String sizeClasses) {
-    PlanKey key = new PlanKey(session.planKey(), text, PlanKey.types(parameters), sizeClasses);
+    PlanKey key = new PlanKey(session.planKey(), text, parameters.types(), sizeClasses);
     StatementPlan plan = fresh ? null : cache.get(key);
     if (plan == null) {
       plan = create(session, statement.get(), parameters);
@@ -73,12 +110,12 @@ final class PlanProvider {
   }
 
   /** Plans a statement without using the cache. */
-  StatementPlan create(SessionContext session, Statement statement, Object[] parameters) {
+  StatementPlan create(SessionContext session, Statement statement, Parameters parameters) {
     return create(
         session,
         statement,
-        () -> bind(statement, session, Arrays.asList(PlanKey.types(parameters))),
-        parameters);
+        () -> bind(statement, session, Arrays.asList(parameters.types())),
+        parameters.values());
   }
 
   StatementPlan create(

@@ -4,6 +4,7 @@ import io.polarj.sql.ast.Outline;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.type.ParameterType;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -16,6 +17,7 @@ final class PreparedStatementPlan implements PreparedPlan {
   private final Statement statement;
   private final int parameterCount;
   private final List<ResultColumn> columns;
+  private ParameterContexts contexts = ParameterContexts.UNKNOWN;
   private StatementPlan plan;
   private String planKey;
   private ParameterType[] types;
@@ -63,18 +65,26 @@ final class PreparedStatementPlan implements PreparedPlan {
     return columns;
   }
 
+  ParameterContexts contexts() {
+    return contexts;
+  }
+
+  void contexts(ParameterContexts inferred) {
+    contexts = inferred;
+  }
+
   /** Whether it is a query or DML. */
   boolean planned() {
     return statement instanceof Statement.Query || statement instanceof Statement.Dml;
   }
 
-  /** Returns the most recent plan if it is still valid for these values, or null. */
-  StatementPlan current(String sessionKey, Object[] parameters) {
+  /** Returns the most recent plan if it is still valid for these types, or null. */
+  StatementPlan current(String sessionKey, ParameterType[] givenTypes) {
     return plan != null
             && plan.basis().cacheable()
             && plan.basis().current()
             && planKey.equals(sessionKey)
-            && PlanKey.same(types, parameters)
+            && Arrays.equals(types, givenTypes)
         ? plan
         : null;
   }

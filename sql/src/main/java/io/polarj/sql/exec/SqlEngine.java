@@ -8,7 +8,6 @@ import io.polarj.sql.ast.LoadData;
 import io.polarj.sql.ast.Outline;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.bind.Binder;
-import io.polarj.sql.bind.BoundQuery;
 import io.polarj.sql.bind.ViewQuery;
 import io.polarj.sql.catalog.CatalogTables;
 import io.polarj.sql.catalog.InformationSchema;
@@ -29,8 +28,6 @@ import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.SessionContext;
 import io.polarj.sql.spill.MemoryPool;
 import io.polarj.sql.spill.RowQueue;
-import io.polarj.sql.type.ParameterType;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -84,31 +81,17 @@ public final class SqlEngine {
     if (parsed.parameterCount() > StatementLimits.MAX_PLACEHOLDERS) {
       throw SqlError.PS_MANY_PARAM.with();
     }
+    Statement statement = parsed.statement();
+    if (statement instanceof Statement.Query || statement instanceof Statement.Dml) {
+      return plans.prepare(session, parsed.outline(), statement, parsed.parameterCount());
+    }
+    if (statement instanceof LoadData) {
+      throw SqlError.UNSUPPORTED_PS.with();
+    }
     List<ResultColumn> columns =
-        switch (parsed.statement()) {
-          case Statement.Query query ->
-              plans.bind(query, session, unknown(parsed.parameterCount()))
-                      instanceof BoundQuery bound
-                  ? bound.columns()
-                  : List.of();
-          case Statement.Dml dml -> {
-            plans.bind(dml, session, unknown(parsed.parameterCount()));
-            yield List.of();
-          }
-          case Statement.Explain explain -> Explanation.columns(explain);
-          case LoadData _ -> throw SqlError.UNSUPPORTED_PS.with();
-          case Statement.Ddl _, Statement.Command _ -> List.of();
-        };
+        statement instanceof Statement.Explain explain ? Explanation.columns(explain) : List.of();
     return new PreparedStatementPlan(
-        session.currentSchema(),
-        parsed.outline(),
-        parsed.statement(),
-        parsed.parameterCount(),
-        columns);
-  }
-
-  private static List<ParameterType> unknown(int count) {
-    return Collections.nCopies(count, null);
+        session.currentSchema(), parsed.outline(), statement, parsed.parameterCount(), columns);
   }
 
   /** Runs a prepared statement; {@code parameters} has a value (or null) for each {@code ?}. */
@@ -124,26 +107,12 @@ public final class SqlEngine {
 
   private void execute(
       SessionContext session, PreparedStatementPlan statement, Object[] values, ResultSink sink) {
-    if (!statement.planned()) {
-      unplanned(session, statement.statement(), values, sink);
-      return;
+    PreparedExecution execution = new PreparedExecution(plans, session, statement, values);
+    switch (statement.statement()) {
+      case Statement.Ddl ddl -> ddlRunner.run(session, ddl, sink);
+      case Statement.Explain explain -> explain(session, explain, execution, sink);
+      default -> runner.run(session, execution.values(), sink, execution);
     }
-    runner.run(
-        session,
-        values,
-        sink,
-        (fresh, sizeClasses) -> {
-          if (!sizeClasses.isEmpty()) {
-            return plans.cached(
-                session, statement.sql(), statement::statement, values, fresh, sizeClasses);
-          }
-          StatementPlan plan = fresh ? null : statement.current(session.planKey(), values);
-          if (plan == null) {
-            plan = plans.cached(session, statement.sql(), statement::statement, values, fresh, "");
-            statement.current(plan, session.planKey(), PlanKey.types(values));
-          }
-          return plan;
-        });
   }
 
   /** Runs a parsed statement. Its plan is cached under {@code sql}. */
@@ -172,7 +141,12 @@ public final class SqlEngine {
     if (!digest.kind().planned()) {
       MySqlParser.Parsed parsed = MySqlParser.parse(sql, options);
       parsed.requireNoParameters();
-      unplanned(session, parsed.statement(), NO_PARAMETERS, sink);
+      execute(
+          session,
+          new PreparedStatementPlan(
+              session.currentSchema(), parsed.outline(), parsed.statement(), 0, List.of()),
+          NO_PARAMETERS,
+          sink);
       return;
     }
     session.parameterized(sql, digest.text());
@@ -190,7 +164,8 @@ public final class SqlEngine {
         parameters,
         sink,
         (fresh, sizeClasses) ->
-            plans.cached(session, digest.text(), statement, parameters, fresh, sizeClasses));
+            plans.cached(
+                session, digest.text(), statement, Parameters.of(parameters), fresh, sizeClasses));
   }
 
   public void load(SessionContext session, LoadData load, FileSource files, ResultSink sink) {
@@ -201,36 +176,25 @@ public final class SqlEngine {
         NO_PARAMETERS,
         sink,
         (_, _) ->
-            new LoadPlan(load, (InsertPlan) plans.create(session, insert, NO_PARAMETERS), files));
-  }
-
-  private void unplanned(
-      SessionContext session, Statement statement, Object[] parameters, ResultSink sink) {
-    switch (statement) {
-      case Statement.Ddl ddl -> ddlRunner.run(session, ddl, sink);
-      case Statement.Explain explain -> explain(session, explain, parameters, sink);
-      default ->
-          runner.run(
-              session, parameters, sink, (_, _) -> plans.create(session, statement, parameters));
-    }
+            new LoadPlan(load, (InsertPlan) plans.create(session, insert, Parameters.NONE), files));
   }
 
   private void explain(
-      SessionContext session, Statement.Explain explain, Object[] parameters, ResultSink sink) {
+      SessionContext session,
+      Statement.Explain explain,
+      PreparedExecution execution,
+      ResultSink sink) {
     if (explain.analyze()) {
       if (!explain.format().equals("TREE")) {
         throw SqlError.NOT_SUPPORTED_YET.with(
             "EXPLAIN ANALYZE with " + explain.format() + " format");
       }
       runner.run(
-          session,
-          parameters,
-          sink,
-          (_, _) -> new AnalyzePlan(plans.create(session, explain, parameters)));
+          session, execution.values(), sink, (_, _) -> new AnalyzePlan(execution.plan(true, "")));
       return;
     }
     try {
-      StatementPlan plan = plans.create(session, explain, parameters);
+      StatementPlan plan = execution.plan(true, "");
       plan.basis().hints().warn(session);
       Explanation.send(plan, explain, sink);
     } catch (EngineException e) {

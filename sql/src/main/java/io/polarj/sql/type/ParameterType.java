@@ -11,13 +11,18 @@ import java.time.temporal.ChronoField;
 /**
  * The properties of a parameter's value that a plan depends on. {@code valueClass} is {@code Void}
  * for NULL and {@code BigInteger} for a BIGINT UNSIGNED. {@code scale} is the scale of a DECIMAL,
- * or the fractional-second digits of a time or of a string that may be read as one.
+ * or the fractional-second digits of a time or of a string that may be read as one. The value of a
+ * {@code malformed} parameter is text, which the plan casts to this type with a warning.
  */
-public record ParameterType(Class<?> valueClass, int scale) {
+public record ParameterType(Class<?> valueClass, int scale, boolean malformed) {
   private static final ParameterType NULL = new ParameterType(Void.class, 0);
   private static final ParameterType INTEGER = new ParameterType(Long.class, 0);
   private static final ParameterType STRING = new ParameterType(String.class, 0);
   private static final int MAX_TIME_LENGTH = 40;
+
+  private ParameterType(Class<?> valueClass, int scale) {
+    this(valueClass, scale, false);
+  }
 
   public static ParameterType of(Object value) {
     return switch (value) {

@@ -13,6 +13,7 @@ import io.polarj.sql.type.Collations;
 import io.polarj.sql.type.Derivation;
 import io.polarj.sql.type.MySqlTypeFactory;
 import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.type.ParameterContext;
 import io.polarj.sql.type.ParameterType;
 import io.polarj.sql.validate.FromColumns.Column;
 import io.polarj.sql.variable.SqlMode;
@@ -23,6 +24,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
@@ -72,6 +74,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
   private final CatalogReader catalog;
   private final SessionContext session;
   private final List<ParameterType> parameterTypes;
+  private final ParameterInference parameters;
   private final ExpressionTypes types;
   private final IdentityHashMap<SqlNode, FromColumns> columns = new IdentityHashMap<>();
   private final IdentityHashMap<SqlNode, Boolean> feeds = new IdentityHashMap<>();
@@ -103,6 +106,8 @@ public final class MySqlValidator extends SqlValidatorImpl {
     this.catalog = catalog;
     this.session = session;
     this.parameterTypes = parameterTypes;
+    this.parameters =
+        new ParameterInference(this::typeOf, parameterTypes.stream().anyMatch(Objects::isNull));
     this.types = new ExpressionTypes(this, session);
   }
 
@@ -280,7 +285,10 @@ public final class MySqlValidator extends SqlValidatorImpl {
                 types.constant(MySqlTypes.ofConstant(Expressions.constant(literal), typeFactory));
             case SqlDynamicParam parameter -> parameterType(parameter.getIndex());
             case OuterExpression outer -> typeOf(outer.expression());
-            case SqlCall call -> types.of(call);
+            case SqlCall call -> {
+              parameters.visit(call);
+              yield types.of(call);
+            }
             default -> untyped();
           };
       setValidatedNodeType(expression, known);
@@ -288,8 +296,12 @@ public final class MySqlValidator extends SqlValidatorImpl {
     return known;
   }
 
+  public ParameterInference parameters() {
+    return parameters;
+  }
+
   /** Null while the parameter has no value. */
-  ParameterType parameter(int index) {
+  public ParameterType parameter(int index) {
     return index < parameterTypes.size() ? parameterTypes.get(index) : null;
   }
 
@@ -336,9 +348,15 @@ public final class MySqlValidator extends SqlValidatorImpl {
 
   public RelDataType parameterType(int index) {
     ParameterType type = parameter(index);
-    return type == null || type.isNull()
+    if (type == null) {
+      ParameterContext context = parameters.contextOf(index);
+      return context == ParameterContext.ANY
+          ? untyped()
+          : MySqlTypes.of(context.type().columnType(), true);
+    }
+    return type.isNull()
         ? untyped()
-        : types.constant(MySqlTypes.of(type.columnType(), false));
+        : types.constant(MySqlTypes.of(type.columnType(), type.malformed()));
   }
 
   /** The placeholder type of DEFAULT, VALUES(column) and a parameter whose value is unknown. */

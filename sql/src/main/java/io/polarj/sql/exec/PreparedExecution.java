@@ -1,0 +1,74 @@
+package io.polarj.sql.exec;
+
+import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.type.ParameterContext;
+import java.util.List;
+
+/**
+ * Supplies the plans for one execution of a prepared statement, and the parameter values that suit
+ * each. DDL can change the context of a parameter until the statement has locked its tables.
+ */
+final class PreparedExecution implements PlanRunner.PlanSource {
+  private final PlanProvider plans;
+  private final SessionContext session;
+  private final PreparedStatementPlan statement;
+  private final Object[] given;
+  private final Object[] values;
+
+  PreparedExecution(
+      PlanProvider plans, SessionContext session, PreparedStatementPlan statement, Object[] given) {
+    this.plans = plans;
+    this.session = session;
+    this.statement = statement;
+    this.given = given;
+    this.values = hasText(given) ? new Object[given.length] : given;
+  }
+
+  /** The array that holds the values for the most recent plan. */
+  Object[] values() {
+    return values;
+  }
+
+  @Override
+  public StatementPlan plan(boolean fresh, String sizeClasses) {
+    if (values == given) {
+      return plan(Parameters.of(given), fresh, sizeClasses);
+    }
+    List<ParameterContext> contexts;
+    StatementPlan plan;
+    do {
+      contexts = plans.contexts(session, statement);
+      Parameters parameters = Parameters.inContext(given, contexts);
+      System.arraycopy(parameters.values(), 0, values, 0, values.length);
+      plan = plan(parameters, fresh, sizeClasses);
+    } while (!contexts.equals(plans.contexts(session, statement)));
+    return plan;
+  }
+
+  private StatementPlan plan(Parameters parameters, boolean fresh, String sizeClasses) {
+    if (!statement.planned()) {
+      return plans.create(session, statement.statement(), parameters);
+    }
+    boolean first = sizeClasses.isEmpty();
+    StatementPlan plan =
+        first && !fresh ? statement.current(session.planKey(), parameters.types()) : null;
+    if (plan == null) {
+      plan =
+          plans.cached(
+              session, statement.sql(), statement::statement, parameters, fresh, sizeClasses);
+      if (first) {
+        statement.current(plan, session.planKey(), parameters.types());
+      }
+    }
+    return plan;
+  }
+
+  private static boolean hasText(Object[] values) {
+    for (Object value : values) {
+      if (value instanceof String) {
+        return true;
+      }
+    }
+    return false;
+  }
+}
