@@ -63,6 +63,11 @@ public final class FilePageStore implements PageStore, AutoCloseable {
   }
 
   @Override
+  public void discard(Set<Integer> droppedSpaceIds, IoCallback done) {
+    change(() -> files.discard(droppedSpaceIds), done);
+  }
+
+  @Override
   public void clear(IoCallback done) {
     change(files::clear, done);
   }

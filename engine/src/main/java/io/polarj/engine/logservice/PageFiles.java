@@ -130,6 +130,14 @@ final class PageFiles implements AutoCloseable {
     truncateUndo();
   }
 
+  /** See {@link PageStore#discard}. */
+  void discard(Set<Integer> droppedSpaceIds) throws IOException {
+    PageMap nextMap = map.without(droppedSpaceIds);
+    exclusively(() -> map = nextMap);
+    unstored.keySet().removeIf(pageId -> droppedSpaceIds.contains(PageId.space(pageId)));
+    remove(droppedSpaceIds);
+  }
+
   void clear() throws IOException {
     commit(checkpoint, new PageMap());
     unstored.clear();

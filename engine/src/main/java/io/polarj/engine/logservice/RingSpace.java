@@ -23,6 +23,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * 75%    new work is refused
  * 88%    work in progress waits too; the rest serves commits and checkpoints
  * </pre>
+ *
+ * <p>It takes the last two steps also when the page servers' disks are full. Their memory would
+ * otherwise fill up before the ring does, and no DROP could commit.
  */
 final class RingSpace implements AutoCloseable {
   private static final int MAX_HELD_PERCENT = 40;
@@ -39,6 +42,11 @@ final class RingSpace implements AutoCloseable {
 
   /** Releases are delayed, so that a backup or a branch need not register a hold. */
   private static final long RELEASE_DELAY_NANOS = 60_000_000_000L;
+
+  /** The redo after which work stops, once the page servers are out of space. */
+  private static final long REFUSE_BYTES = 1 << 20;
+
+  private static final long NEARLY_FULL_BYTES = 8 << 20;
 
   private record Release(long nanos, long lsn) {}
 
@@ -58,6 +66,8 @@ final class RingSpace implements AutoCloseable {
   private volatile long retainedLsn;
   private volatile long checkpointLsn;
   private volatile int usedPercent;
+  private long lastLsnWithSpace;
+  private volatile long bytesWithoutSpace;
   private boolean recovering = true;
 
   RingSpace(
@@ -108,10 +118,25 @@ final class RingSpace implements AutoCloseable {
     } else if (usedPercent < RESUME_PERCENT) {
       outOfSpaceState.ended(WriteKind.LOG_NODES);
     }
+    measurePageServers();
+  }
+
+  private void measurePageServers() {
+    if (recovering || !connection.pages().serversAreOutOfSpace()) {
+      lastLsnWithSpace = writer.durableLsn();
+    }
+    bytesWithoutSpace = writer.durableLsn() - lastLsnWithSpace;
+    if (bytesWithoutSpace >= REFUSE_BYTES) {
+      outOfSpaceState.refuse(
+          WriteKind.PAGE_SERVERS,
+          "their disks are full; drop or truncate tables, or free disk space");
+    } else {
+      outOfSpaceState.ended(WriteKind.PAGE_SERVERS);
+    }
   }
 
   boolean nearlyUsedUp() {
-    return usedPercent >= NEARLY_FULL_PERCENT;
+    return usedPercent >= NEARLY_FULL_PERCENT || bytesWithoutSpace >= NEARLY_FULL_BYTES;
   }
 
   private void tick() {

@@ -30,7 +30,8 @@ public final class OutOfSpaceState {
     EMERGENCY_REDO("redo beyond the disks' emergency blocks"),
     PAGES("changed pages"),
     CHECKPOINT("the checkpoint"),
-    LOG_NODES("redo on the log nodes");
+    LOG_NODES("redo on the log nodes"),
+    PAGE_SERVERS("pages on the page servers");
 
     private final String description;
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.polarj.engine.buffer.Eviction;
 import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.logservice.LogExport;
 import io.polarj.engine.logservice.LogStorage;
@@ -24,6 +25,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -110,6 +112,42 @@ class PageServerFaultTest {
     servers.forEach(server -> cluster.disk(server).full(false));
     awaitStored();
     assertThat(servers).noneMatch(server -> cluster.status(server).outOfSpace());
+    assertThat(compareCopies()).isEmpty();
+  }
+
+  @Test
+  void fullServersStopNewWorkAndFreeADroppedTableEvenAcrossARestart() throws IOException {
+    storeRows();
+    Blobs kept = Blobs.create(engine, "kept");
+    Blobs filler = Blobs.create(engine, "filler");
+    servers.forEach(server -> cluster.disk(server).full(true));
+    table.putAll(10, 1000, 2);
+    AtomicInteger version = new AtomicInteger();
+    awaitThat(() -> {
+      try {
+        filler.putAll(100, 1000, version.incrementAndGet());
+        return false;
+      } catch (EngineException.NoSpace e) {
+        assertThat(e).hasMessageContaining("page servers: their disks are full");
+        return true;
+      }
+    });
+
+    engine.dropTable(Fixture.SCHEMA, "t", 5);
+    for (Host server : servers) {
+      awaitThat(() -> !cluster.disk(server).exists(TABLE));
+    }
+    for (Host server : servers) {
+      server.stop();
+      cluster.disk(server).full(false);
+      server.start();
+    }
+
+    awaitThat(() -> !engine.kernel().outOfSpace());
+    kept.putAll(200, 1000, 0);
+    awaitStored();
+    Eviction.evictAll(engine.kernel().pool());
+    assertThat(kept.contents()).hasSize(200);
     assertThat(compareCopies()).isEmpty();
   }
 

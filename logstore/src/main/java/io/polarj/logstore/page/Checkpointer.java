@@ -18,9 +18,14 @@ final class Checkpointer {
   private final PendingChanges pending;
   private final PageBuilder builder;
   private final int concurrentWrites;
+
+  /** The dropped tablespaces that this round has removed ahead of its checkpoint. */
+  private final Set<Integer> discarded = new TreeSet<>();
+
   private PageStore.Checkpoint last;
   private boolean running;
   private boolean complete;
+  private boolean lastRoundFailed;
 
   Checkpointer(
       PageFormat format,
@@ -46,6 +51,23 @@ final class Checkpointer {
     return running;
   }
 
+  /** Whether the checkpoint cannot advance at present. A drop later in the log can end that. */
+  boolean isBlocked() {
+    return pages.isOutOfSpace() || lastRoundFailed;
+  }
+
+  /**
+   * Frees the tablespaces that were dropped below the horizon, for a round that waits for space. No
+   * node reads them any more, and the next round's target is after their drops.
+   */
+  void discardDropped(long horizonLsn) {
+    Set<Integer> dropped = pending.droppedSpaceIdsUpTo(horizonLsn);
+    dropped.removeAll(discarded);
+    if (discarded.addAll(dropped)) {
+      pages.discard(dropped);
+    }
+  }
+
   /**
    * Runs a round up to the last batch boundary that is not after the horizon.
    *
@@ -58,22 +80,23 @@ final class Checkpointer {
     running = true;
     complete = true;
     long targetLsn = pending.boundaryAtOrBelow(horizonLsn);
-    PendingChanges.Effects effects = pending.effectsUpTo(targetLsn);
-    Set<Integer> dropped = effects.droppedSpaceIds();
+    Set<Long> changed = pending.pageIdsUpTo(targetLsn);
+    Set<Integer> dropped = pending.droppedSpaceIdsUpTo(targetLsn);
     Predicate<Long> obsolete = id -> id > lastPageId || dropped.contains(format.spaceId(id));
     builder.damagedPageIds().removeIf(obsolete);
-    Set<Long> pageIds = new TreeSet<>(effects.pageIds());
+    Set<Long> pageIds = new TreeSet<>(changed);
     pageIds.removeIf(obsolete);
     pageIds.addAll(builder.damagedPageIds());
     Fanout.run(
         pageIds,
         concurrentWrites,
-        (pageId, next) -> update(pageId, targetLsn, effects.pageIds().contains(pageId), next),
+        (pageId, next) -> update(pageId, targetLsn, changed.contains(pageId), next),
         () -> {
           if (!complete) {
             finish(done);
             return;
           }
+          dropped.addAll(discarded);
           var checkpoint = new PageStore.Checkpoint(targetLsn, lastPageId == Long.MAX_VALUE);
           pages.checkpoint(
               checkpoint,
@@ -87,6 +110,10 @@ final class Checkpointer {
   }
 
   private void update(long pageId, long targetLsn, boolean changed, Runnable next) {
+    if (discarded.contains(format.spaceId(pageId))) {
+      next.run();
+      return;
+    }
     builder.build(
         pageId,
         targetLsn,
@@ -111,6 +138,8 @@ final class Checkpointer {
 
   private void finish(Consumer<Boolean> done) {
     running = false;
+    lastRoundFailed = !complete;
+    discarded.clear();
     done.accept(complete);
   }
 }

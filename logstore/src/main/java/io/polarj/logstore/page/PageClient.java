@@ -3,10 +3,13 @@ package io.polarj.logstore.page;
 import io.polarj.logstore.LogSettings;
 import io.polarj.logstore.protocol.Links;
 import io.polarj.logstore.protocol.Member;
+import io.polarj.logstore.protocol.PageMessage;
 import io.polarj.logstore.protocol.PageMessage.GetPage;
+import io.polarj.logstore.protocol.PageMessage.InquireServer;
 import io.polarj.logstore.protocol.PageMessage.Outcome;
 import io.polarj.logstore.protocol.PageMessage.PageReply;
 import io.polarj.logstore.protocol.PageMessage.ReleaseVersions;
+import io.polarj.logstore.protocol.PageMessage.ServerStatus;
 import io.polarj.logstore.protocol.Ticker;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.net.Message;
@@ -75,6 +78,10 @@ public final class PageClient implements AutoCloseable {
   private long horizonLsn;
   private boolean urgent;
   private long ticks;
+
+  /** The reports of a full disk since the last report of free space. */
+  private long fullReports;
+
   private boolean closed;
 
   /** The client prefers the servers in their order, so list the nearest first. */
@@ -138,6 +145,11 @@ public final class PageClient implements AutoCloseable {
     urgent = hurry;
   }
 
+  /** Whether every server that answers has a full disk. Only the primary's client asks them. */
+  public boolean serversAreOutOfSpace() {
+    return fullReports > (long) ATTEMPT_TICKS * servers.size();
+  }
+
   private void send(Attempt read) {
     read.server %= servers.size();
     read.ticksLeft = ATTEMPT_TICKS;
@@ -156,6 +168,9 @@ public final class PageClient implements AutoCloseable {
   }
 
   private void onReply(Message message) {
+    if (message instanceof ServerStatus status && status.storedLsn() != PageMessage.NO_LSN) {
+      fullReports = status.outOfSpace() ? fullReports + 1 : 0;
+    }
     if (!(message instanceof PageReply reply) || !reads.containsKey(reply.requestId())) {
       return;
     }
@@ -184,8 +199,10 @@ public final class PageClient implements AutoCloseable {
       preferred = 0;
     }
     if (writerEpoch > 0) {
-      servers.forEach(server ->
-          links.send(server, new ReleaseVersions(server.id(), writerEpoch, horizonLsn, urgent)));
+      for (Member server : servers) {
+        links.send(server, new ReleaseVersions(server.id(), writerEpoch, horizonLsn, urgent));
+        links.send(server, new InquireServer(server.id()));
+      }
     }
     List<Attempt> expired = new ArrayList<>();
     for (Attempt read : reads.values()) {

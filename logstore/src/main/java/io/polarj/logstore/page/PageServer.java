@@ -41,7 +41,8 @@ import java.util.function.Consumer;
  *   <li>The log nodes learn a stored LSN only after its checkpoint is durable.
  *   <li>It stops reading the log while the pending changes exceed their limit. Its applied LSN then
  *       stalls, which throttles the writer.
- *   <li>A full disk only suspends its checkpoint. It serves reads up to its applied LSN meanwhile.
+ *   <li>A full disk only suspends its checkpoint. It serves reads up to its applied LSN meanwhile,
+ *       and frees dropped tablespaces.
  * </ul>
  */
 public final class PageServer implements MessageHandler, AutoCloseable {
@@ -71,6 +72,7 @@ public final class PageServer implements MessageHandler, AutoCloseable {
   private long writerEpoch;
   private long horizonLsn;
   private boolean urgent;
+  private boolean paused;
   private long checkpointNanos;
   private long reportedLsn;
 
@@ -210,8 +212,9 @@ public final class PageServer implements MessageHandler, AutoCloseable {
               "the redo at LSN " + batch.startLsn() + " is invalid: " + e.getMessage(), e));
       return;
     }
-    if (pending.bytes() >= settings.maxPendingBytes()) {
+    if (isMemoryFull()) {
       loop.reached(LogProbe.PAGE_SERVER_FULL);
+      paused = true;
       reader.pause();
     }
     // A report per tick alone would limit the writer to its allowed lag per tick.
@@ -225,9 +228,13 @@ public final class PageServer implements MessageHandler, AutoCloseable {
   private void tick() {
     report();
     pages.tick();
+    resumeReading();
     if (!isSeeded()) {
       seeder.tick();
       return;
+    }
+    if (pages.isOutOfSpace()) {
+      checkpointer.discardDropped(horizonLsn);
     }
     reads.tick();
     storedPages.scrub();
@@ -269,9 +276,21 @@ public final class PageServer implements MessageHandler, AutoCloseable {
 
   private void afterCheckpoint() {
     report();
-    if (pending.bytes() < settings.maxPendingBytes()) {
+    resumeReading();
+  }
+
+  private void resumeReading() {
+    if (paused && !isMemoryFull()) {
+      paused = false;
       reader.resume();
     }
+  }
+
+  private boolean isMemoryFull() {
+    return pending.bytes()
+        >= (checkpointer.isBlocked()
+            ? settings.maxBlockedPendingBytes()
+            : settings.maxPendingBytes());
   }
 
   private void report() {

@@ -34,4 +34,9 @@ public record PageSettings(
       throw new IllegalArgumentException("the limits of a page server must be positive");
     }
   }
+
+  /** A server that cannot store its redo reads further, so that it can reach a DROP. */
+  public long maxBlockedPendingBytes() {
+    return maxPendingBytes + maxPendingBytes / 2;
+  }
 }

@@ -62,6 +62,12 @@ public interface PageStore {
    */
   void checkpoint(Checkpoint checkpoint, Set<Integer> droppedSpaceIds, IoCallback done);
 
+  /**
+   * Frees the space of dropped tablespaces, and needs none itself. Until a checkpoint has removed
+   * them, a crash can bring their pages back, intact or damaged.
+   */
+  void discard(Set<Integer> droppedSpaceIds, IoCallback done);
+
   /** Durably removes all pages of an unseeded store, but keeps its checkpoint. */
   void clear(IoCallback done);
 }

@@ -59,6 +59,10 @@ final class Pages {
     change(callback -> store.checkpoint(checkpoint, droppedSpaceIds, callback), done);
   }
 
+  void discard(Set<Integer> droppedSpaceIds) {
+    change(callback -> store.discard(droppedSpaceIds, callback), this::retry);
+  }
+
   void clear(Runnable done) {
     change(store::clear, done);
   }

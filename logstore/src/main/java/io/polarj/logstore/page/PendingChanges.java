@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
@@ -22,9 +21,6 @@ import java.util.TreeSet;
 final class PendingChanges {
   /** An estimate of the heap that a change takes apart from its redo. */
   private static final int CHANGE_BYTES = 64;
-
-  /** The pages and tablespaces that a part of the log affects. */
-  record Effects(NavigableSet<Long> pageIds, Set<Integer> droppedSpaceIds) {}
 
   private static final class Parsed implements PageFormat.Visitor {
     final List<PageChange> changes = new ArrayList<>();
@@ -46,6 +42,7 @@ final class PendingChanges {
   private final PageFormat format;
   private final NavigableMap<Long, Parsed> batchesByEndLsn = new TreeMap<>();
   private final Map<Long, Deque<PageChange>> byPageId = new HashMap<>();
+  private final NavigableMap<Long, List<Integer>> dropsByEndLsn = new TreeMap<>();
   private long storedLsn;
   private long appliedLsn;
   private long bytes;
@@ -85,6 +82,9 @@ final class PendingChanges {
       byPageId.computeIfAbsent(change.pageId(), _ -> new ArrayDeque<>(2)).add(change);
     }
     batchesByEndLsn.put(batch.endLsn(), parsed);
+    if (!parsed.drops.isEmpty()) {
+      dropsByEndLsn.put(batch.endLsn(), parsed.drops);
+    }
     bytes += parsed.bytes;
     appliedLsn = batch.endLsn();
   }
@@ -113,13 +113,18 @@ final class PendingChanges {
     return Objects.requireNonNullElse(batchesByEndLsn.floorKey(lsn), storedLsn);
   }
 
-  Effects effectsUpTo(long lsn) {
-    Effects effects = new Effects(new TreeSet<>(), new TreeSet<>());
+  Set<Long> pageIdsUpTo(long lsn) {
+    Set<Long> pageIds = new TreeSet<>();
     for (Parsed batch : batchesByEndLsn.headMap(lsn, true).values()) {
-      batch.changes.forEach(change -> effects.pageIds.add(change.pageId()));
-      effects.droppedSpaceIds.addAll(batch.drops);
+      batch.changes.forEach(change -> pageIds.add(change.pageId()));
     }
-    return effects;
+    return pageIds;
+  }
+
+  Set<Integer> droppedSpaceIdsUpTo(long lsn) {
+    Set<Integer> spaceIds = new TreeSet<>();
+    dropsByEndLsn.headMap(lsn, true).values().forEach(spaceIds::addAll);
+    return spaceIds;
   }
 
   /** Forgets the changes up to a batch boundary, which the store now has. */
@@ -135,6 +140,7 @@ final class PendingChanges {
         }
       }
     }
+    dropsByEndLsn.headMap(lsn, true).clear();
     storedLsn = lsn;
   }
 }

@@ -62,7 +62,7 @@ final class SimPageServer extends SimProcess {
 
   /** Each log node's reply may still arrive after the server has paused. */
   private void checkMemory() {
-    long limit = world.pageSettings.maxPendingBytes() + 8L * world.settings.maxBatchBytes();
+    long limit = world.pageSettings.maxBlockedPendingBytes() + 8L * world.settings.maxBatchBytes();
     if (server.pendingBytes() > limit) {
       throw new Violation("P4", "a page server holds %d bytes of redo", server.pendingBytes());
     }

@@ -13,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Page storage whose requests take random time, and whose unflushed writes a crash may drop. */
@@ -119,6 +120,16 @@ final class SimPageStore implements PageStore {
           last = checkpoint;
         },
         done);
+  }
+
+  @Override
+  public void discard(Set<Integer> droppedSpaceIds, IoCallback done) {
+    later(() -> {
+      Predicate<Long> dropped = id -> droppedSpaceIds.contains(ModelFormat.INSTANCE.spaceId(id));
+      current.keySet().removeIf(dropped);
+      durable.replaceAll((id, page) -> dropped.test(id) ? new byte[page.length] : page);
+      later(() -> done.completed(null));
+    });
   }
 
   @Override
