@@ -2,6 +2,7 @@ package io.polarj.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.platform.disk.Directories;
 import io.polarj.server.admin.CtlClient;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
@@ -64,6 +65,7 @@ final class ThreeHostsTest {
     };
     Tool.run(init, Tool.asOptions(Tool.SMALL + "replica.buffer.pool.size = 16M\nloop.idle = block"))
         .done();
+    Program.run("cp", "-a", data(2).toString(), root.resolve("bundle").toString());
     start(ALL);
     load = new TransferLoad(ALL.stream().map(host -> url(host, port)).toList());
     everyPortOfEveryHostServes();
@@ -73,6 +75,27 @@ final class ThreeHostsTest {
     everyHostHasTheConsolesHistory();
     nodesAreRemovedAndAdded();
     movedDiskFilesWaitForAMajority();
+    aLostHostIsReplacedUnderItsName();
+  }
+
+  /** The steps of HOSTS.md. */
+  private void aLostHostIsReplacedUnderItsName() throws Exception {
+    TestSite.await("the cluster is healthy", () -> tool(1, "host", "wait").code() == 0);
+    running.remove(2).close();
+    Directories.delete(data(2));
+    Files.move(root.resolve("bundle"), data(2));
+    start(List.of(2));
+    Path request = disk(2).resolveSibling("format-disk");
+    assertThat(running.get(2).endpoints())
+        .anyMatch(line -> line.contains("that directory and the empty file " + request));
+
+    Files.createDirectory(request.getParent());
+    Files.createFile(request);
+    running.remove(2).close();
+    start(List.of(2));
+    TestSite.await("the new host has its copies", () -> tool(2, "host", "wait").code() == 0);
+    running.remove(1).close();
+    verify(2);
   }
 
   private void everyPortOfEveryHostServes() throws SQLException {

@@ -134,7 +134,10 @@ public final class KnownDisks {
 
   /** How an operator overrides a refusal. */
   public String remedy(int node) {
-    return "To replace it with an empty disk, create " + directory(node).resolve(FORMAT_REQUEST);
+    return "To replace it with an empty disk, create %sthe empty file %s as the user that runs PolarJ, and restart `polarj up`"
+        .formatted(
+            Files.isDirectory(directory(node)) ? "" : "that directory and ",
+            directory(node).resolve(FORMAT_REQUEST));
   }
 
   /** Refuses at once the start of a one-host cluster that lacks more than one disk. */
