@@ -427,7 +427,9 @@ SqlNode BuiltinFunctionCall() :
     SqlNode what = null;
 }
 {
-    <CAST> { s = span(); } <LPAREN> e = Expression(ExprContext.ACCEPT_SUB_QUERY) <AS> type = MySqlCastType()
+    <CAST> { s = span(); } <LPAREN> value = Expression(ExprContext.ACCEPT_SUB_QUERY)
+    { e = skipWords("AT", "TIME", "ZONE") ? AtTimeZone(value) : value; }
+    <AS> type = MySqlCastType()
     [ LOOKAHEAD({ lexed(1).is("ARRAY") }) <IDENTIFIER> { type = CastType.arrayOf(type); } ] <RPAREN>
     { return SqlStdOperatorTable.CAST.createCall(s.end(this), e, type); }
 |
@@ -539,6 +541,20 @@ void MatchColumns(List<SqlNode> columns) :
 {
     column = CompoundIdentifier() { columns.add(column); }
     ( <COMMA> column = CompoundIdentifier() { columns.add(column); } )*
+}
+
+/** The rest of AT TIME ZONE in a CAST, which MySQL allows only from UTC to DATETIME. */
+JAVACODE SqlNode AtTimeZone(SqlNode timestamp) {
+    final boolean interval = skipWords("INTERVAL");
+    final SqlNode zone = StringLiteral();
+    if (!(zone instanceof SqlLiteral) || !lexed(2).is("DATETIME")) {
+        throw generateParseException();
+    }
+    final String name = ((SqlLiteral) zone).toValue();
+    if (!name.matches("\\+0?0:00") && (interval || !name.equalsIgnoreCase("UTC"))) {
+        throw SqlError.UNKNOWN_TIME_ZONE.with(name);
+    }
+    return function("AT TIME ZONE", getPos(), timestamp);
 }
 
 /** Consumes the words if all of them come next, whether or not they are keywords. */

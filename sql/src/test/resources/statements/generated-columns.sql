@@ -254,3 +254,19 @@ DROP FUNCTION unity;
 = rows 0
 DROP VIEW over_dumped;
 = rows 0
+
+-- JSON_VALUE with RETURNING in an index, a column and a check.
+CREATE TABLE owned (id INT PRIMARY KEY, doc JSON, price DECIMAL(6,2) AS (JSON_VALUE(doc, '$.price' RETURNING DECIMAL(6,2) DEFAULT 0 ON EMPTY)), UNIQUE KEY owner ((JSON_VALUE(doc, '$.owner' RETURNING UNSIGNED))), KEY name ((JSON_VALUE(doc, '$.name' RETURNING CHAR(9)))), CHECK (JSON_VALUE(doc, '$.owner' RETURNING SIGNED) > 0));
+= rows 0
+INSERT INTO owned (id, doc) VALUES (1, '{"owner": 7, "name": "a"}'), (2, '{"owner": 8, "price": 1.5}');
+= rows 2
+INSERT INTO owned (id, doc) VALUES (3, '{"owner": 7}');
+= error 1062 23000: Duplicate entry '7' for key 'owned.owner'
+INSERT INTO owned (id, doc) VALUES (3, '{"owner": 0}');
+= error 3819 HY000: Check constraint 'owned_chk_1' is violated.
+SELECT id, price FROM owned WHERE JSON_VALUE(doc, '$.owner' RETURNING UNSIGNED) = 8;
+= id | price
+= 2 | 1.50
+SELECT id, price FROM owned WHERE JSON_VALUE(doc, '$.name' RETURNING CHAR(9)) = 'a';
+= id | price
+= 1 | 0.00

@@ -370,3 +370,31 @@ SELECT a FROM hashed PARTITION (p1) ORDER BY a;
 SELECT a FROM hashed WHERE b = 135 AND a = 5;
 = a
 = 5
+
+-- An exchange ignores display widths, and neither table reuses an AUTO_INCREMENT value.
+CREATE TABLE old_orders (id INT AUTO_INCREMENT PRIMARY KEY, done TINYINT(1)) PARTITION BY RANGE (id) (PARTITION p0 VALUES LESS THAN (100), PARTITION p1 VALUES LESS THAN MAXVALUE);
+= rows 0
+CREATE TABLE new_orders (id INT AUTO_INCREMENT PRIMARY KEY, done TINYINT);
+= rows 0
+INSERT INTO new_orders VALUES (3, 1), (20, 1);
+= rows 2, key 20
+DELETE FROM new_orders WHERE id = 20;
+= rows 1
+ALTER TABLE old_orders EXCHANGE PARTITION p0 WITH TABLE new_orders;
+= rows 0
+INSERT INTO new_orders (done) VALUES (0);
+= rows 1, key 21
+INSERT INTO old_orders (done) VALUES (0);
+= rows 1, key 21
+SELECT (SELECT MAX(id) FROM new_orders) a, (SELECT MAX(id) FROM old_orders) b;
+= a | b
+= 21 | 21
+
+-- Truncating every partition by name resets the counter.
+ALTER TABLE old_orders TRUNCATE PARTITION p1, p0;
+= rows 0
+INSERT INTO old_orders (done) VALUES (0);
+= rows 1, key 1
+SELECT id FROM old_orders;
+= id
+= 1

@@ -244,3 +244,25 @@ CREATE TABLE by_second (d DATETIME) PARTITION BY HASH (TO_SECONDS(d));
 SHOW CREATE TABLE by_second;
 = Table | Create Table
 = by_second | CREATE TABLE `by_second` (\n  `d` datetime DEFAULT NULL\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci\n/*!50500 PARTITION BY HASH (to_seconds(`d`)) */
+
+-- Names that are unreserved keywords are quoted.
+CREATE TABLE keyword_names (at DATE) PARTITION BY RANGE COLUMNS (at) (PARTITION first VALUES LESS THAN ('2020-01-01'));
+= rows 0
+SHOW CREATE TABLE keyword_names;
+= Table | Create Table
+= keyword_names | CREATE TABLE `keyword_names` (\n  `at` date DEFAULT NULL\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci\n/*!50500 PARTITION BY RANGE  COLUMNS(`at`)\n(PARTITION `first` VALUES LESS THAN ('2020-01-01') ENGINE = InnoDB) */
+
+-- Values in the upper half of BIGINT UNSIGNED.
+CREATE TABLE upper_signed (h BIGINT) PARTITION BY LIST COLUMNS (h) (PARTITION p0 VALUES IN (18446744073709551615));
+= error 1654 HY000: Partition column values of incorrect type
+CREATE TABLE upper_range (h BIGINT UNSIGNED) PARTITION BY RANGE COLUMNS (h) (PARTITION p0 VALUES LESS THAN (9223372036854775808), PARTITION p1 VALUES LESS THAN (MAXVALUE));
+= rows 0
+INSERT INTO upper_range VALUES (5), (9223372036854775809);
+differs: MySQL creates the table, and then cannot open it
+= rows 2
+SELECT * FROM upper_range PARTITION (p1) WHERE h > 9223372036854775808;
+differs: MySQL creates the table, and then cannot open it
+= h
+= 9223372036854775809
+DROP TABLE upper_range;
+= rows 0

@@ -1,6 +1,7 @@
 package io.polarj.engine.instance;
 
 import io.polarj.engine.dictionary.StoredTable;
+import io.polarj.engine.schema.AutoIncrementSequence;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.Partitioning;
@@ -60,14 +61,17 @@ record PartitionExchange(StoredTable table, int position, StoredTable leaf, Stor
   }
 
   /**
-   * Raises the AUTO_INCREMENT counters above the rows that each side receives. It precedes the
-   * commit, and is harmless without it.
+   * Raises the AUTO_INCREMENT counters above the rows that each side receives, and to that of the
+   * ordinary table, which thus reuses no value. It precedes the commit, and is harmless without it.
    */
   void adjustCounters(TableRegistry tables) {
     if (table.def().autoIncrementColumn() >= 0) {
-      long received = new TableContents(tables.of(other).data()).lowestAutoIncrement();
+      long received =
+          AutoIncrementSequence.max(
+              tables.of(other).peekAutoIncrement(),
+              new TableContents(tables.of(other).data()).lowestAutoIncrement());
       tables.of(table).advanceAutoIncrement(_ -> received);
-      new TableContents(tables.of(leaf).data()).resetAutoIncrement(1);
+      new TableContents(tables.of(leaf).data()).resetAutoIncrement(received);
     }
   }
 }

@@ -263,6 +263,7 @@ final class ExpressionText {
                   list(arguments.subList(1, arguments.size())),
                   operand(call, 0),
                   name.equals(MatchFunction.BOOLEAN) ? " in boolean mode" : "");
+      case MySqlFunction.AT_UTC -> operand(call, 0) + " at time zone '+00:00'";
       case "TRIM" -> trim(call);
       case "GROUP_CONCAT" -> "group_concat(" + distinct + concatenated(arguments) + ")";
       case "MEMBER OF" -> "(" + operand(call, 0) + " member of (" + operand(call, 1) + "))";

@@ -8,9 +8,11 @@ import io.polarj.engine.schema.Partitioning.Listing;
 import io.polarj.engine.schema.Partitioning.Method;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TableStorage;
+import io.polarj.sql.lex.Keywords;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -141,7 +143,8 @@ public final class PartitionText {
   private String name(String name) {
     boolean bare =
         PLAIN_NAME.matcher(name).matches()
-            && Lexer.tokens(name, LexerOptions.DEFAULT).getFirst().isName();
+            && Lexer.tokens(name, LexerOptions.DEFAULT).getFirst().isName()
+            && !Keywords.contains(name.toUpperCase(Locale.ROOT));
     return bare ? name : quote + name.replace(quote, quote + quote) + quote;
   }
 }

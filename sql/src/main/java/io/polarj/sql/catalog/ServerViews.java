@@ -28,7 +28,9 @@ final class ServerViews {
                     plugin("mysql_native_password", "AUTHENTICATION"))),
         VirtualTable.named("KEYWORDS")
             .rows(s ->
-                Keywords.reservedWords().stream().map(word -> new Object[] {word, 1L}).toList()));
+                Keywords.all().stream()
+                    .map(word -> new Object[] {word, Keywords.reserved(word) ? 1L : 0L})
+                    .toList()));
   }
 
   /** PolarJ loads no plugins. These are its built-in features that tools look for by name. */

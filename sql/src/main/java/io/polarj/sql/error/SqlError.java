@@ -182,6 +182,7 @@ public enum SqlError implements ErrorCode {
   WRONG_JSON_TABLE_VALUE(
       3666, "2203F", "Can't store an array or an object in the scalar JSON_TABLE column '%s'"),
   TABLE_FUNCTION_MUST_HAVE_ALIAS(3667, "42000", "Every table function must have an alias"),
+  INVALID_CAST(3998, "HY000", "Cannot cast value to %s."),
   MISSING_JSON_VALUE(3966, "22035", "No value was found by 'json_value' on the specified path."),
   MULTIPLE_JSON_VALUES(
       3967, "22034", "More than one value was found by 'json_value' on the specified path."),

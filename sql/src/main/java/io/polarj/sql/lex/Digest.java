@@ -178,6 +178,7 @@ public final class Digest {
   private void word() {
     boolean odbcEscape =
         literalNext && (lexer.isWord("D") || lexer.isWord("T") || lexer.isWord("TS"));
+    literal[depth] |= literalNext && lexer.isWord("ZONE");
     copy();
     signAt = -1;
     literalNext = false;

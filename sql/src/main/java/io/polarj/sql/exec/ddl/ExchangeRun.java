@@ -5,11 +5,13 @@ import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableChange;
 import io.polarj.engine.schema.Archiving;
 import io.polarj.engine.schema.CheckConstraint;
+import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.PartitionName;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TableExtension;
 import io.polarj.engine.schema.TableStorage;
+import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.PartitionAction;
 import io.polarj.sql.binlog.capture.ChangeCapture;
 import io.polarj.sql.catalog.TableOptions;
@@ -17,6 +19,7 @@ import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.partition.Partitioner;
 import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.PartitionNames;
 import java.util.Arrays;
 import java.util.List;
@@ -76,7 +79,7 @@ record ExchangeRun(Engine engine, SessionContext session, TableDef table, TableD
             .map(c ->
                 Arrays.<Object>asList(
                     c.name().toLowerCase(Locale.ROOT),
-                    c.type(),
+                    withoutDisplayWidth(c.type()),
                     c.nullable(),
                     c.generation(),
                     c.autoIncrement()))
@@ -91,6 +94,12 @@ record ExchangeRun(Engine engine, SessionContext session, TableDef table, TableD
     List<TableExtension> extensions =
         TableStorage.DEFAULT.applyTo(def).withExtension(Archiving.class, null).extensions();
     return List.of(columns, indexes, extensions);
+  }
+
+  private static ColumnType withoutDisplayWidth(ColumnType type) {
+    return MySqlTypes.isInteger(type) && type.kind() != TypeKind.BIT
+        ? MySqlTypes.integer(type.kind(), type.unsigned(), 0)
+        : type;
   }
 
   private static Set<String> checks(TableDef def) {

@@ -172,7 +172,8 @@ final class PartitionCommands {
   }
 
   private void truncate(List<String> names) {
-    if (names.isEmpty()) {
+    if (names.isEmpty()
+        || PartitionNames.leaves(table, names).cardinality() == old.leaves().size()) {
       store.truncateTable(table.schema(), table.name(), waitSeconds);
     } else {
       apply(with(emptied(old, PartitionNames.leaves(table, names))), PartitionChange.NONE);

@@ -18,6 +18,7 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Temporals;
 import io.polarj.sql.expr.ValueText;
+import io.polarj.sql.expr.Values;
 import io.polarj.sql.expr.compile.RexCompiler;
 import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.lex.Lexer;
@@ -168,9 +169,13 @@ final class PartitionValues {
         && text.matches("0000-00-00( 00:00:00)?")) {
       return column.type().kind() == TypeKind.DATE ? Temporals.ZERO.toLocalDate() : Temporals.ZERO;
     }
+    Object value =
+        constant.value instanceof Long bits && constant.type.unsigned()
+            ? Values.unsigned(bits)
+            : constant.value;
     try {
       return session.withDefaultVariables(
-          () -> StoreConversion.toColumn(constant.value, column, session, 1, false));
+          () -> StoreConversion.toColumn(value, column, session, 1, false));
     } catch (SqlException e) {
       throw new SqlException(
           PartitionError.WRONG_TYPE_COLUMN_VALUE,

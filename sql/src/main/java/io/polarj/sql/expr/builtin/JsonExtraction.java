@@ -1,7 +1,5 @@
 package io.polarj.sql.expr.builtin;
 
-import static io.polarj.sql.expr.function.Volatility.STABLE;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.polarj.engine.schema.ColumnDef;
@@ -33,9 +31,8 @@ public final class JsonExtraction {
    * The call has the document, the path, a NULL of the result type, and two operands per fallback.
    */
   public static void register() {
-    FunctionRegistry.dynamic(
+    FunctionRegistry.lenient(
         MySqlFunction.TYPED_JSON_VALUE,
-        STABLE,
         7,
         7,
         types -> returned(types.get(2)),

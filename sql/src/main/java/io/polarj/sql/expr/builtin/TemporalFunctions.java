@@ -17,14 +17,17 @@ import static io.polarj.sql.expr.function.FunctionRegistry.text;
 import static io.polarj.sql.expr.function.Volatility.STABLE;
 import static io.polarj.sql.expr.function.Volatility.VOLATILE;
 
+import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.EvalContext;
+import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.Temporals;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.expr.convert.TemporalConversion;
 import io.polarj.sql.expr.function.CallCompiler;
 import io.polarj.sql.expr.function.FunctionDef;
+import io.polarj.sql.expr.function.MySqlFunction;
 import io.polarj.sql.expr.function.Operands;
 import io.polarj.sql.expr.function.TemporalTypes;
 import io.polarj.sql.expr.function.Volatility;
@@ -46,6 +49,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.function.BiFunction;
+import org.apache.calcite.rex.RexCall;
 
 /** Functions that read the clock, and that construct, format and convert dates and times. */
 public final class TemporalFunctions {
@@ -193,6 +197,13 @@ public final class TemporalFunctions {
                 (LocalDateTime) a[0],
                 TimeZones.find((String) a[1]),
                 TimeZones.find((String) a[2])));
+    dynamic(
+        MySqlFunction.AT_UTC,
+        STABLE,
+        1,
+        1,
+        TemporalFunctions::typeAtUtc,
+        (CallCompiler) TemporalFunctions::atUtc);
     CallCompiler unixTime =
         (call, operands) ->
             operands.isEmpty()
@@ -217,6 +228,24 @@ public final class TemporalFunctions {
                 : MySqlTypes.temporal(TypeKind.DATETIME, TemporalTypes.secondDigits(a.getFirst())),
         List.of(DECIMAL, TEXT),
         TemporalFunctions::fromUnixTime);
+  }
+
+  private static ColumnType typeAtUtc(List<ColumnType> arguments) {
+    ColumnType type = arguments.getFirst();
+    if (type.kind() != TypeKind.TIMESTAMP && !type.equals(MySqlTypes.NULL)) {
+      throw SqlError.INVALID_CAST.with("TIMESTAMP WITH TIME ZONE");
+    }
+    return MySqlTypes.temporal(TypeKind.DATETIME, type.scale());
+  }
+
+  private static Expr atUtc(RexCall call, List<Expr> operands) {
+    Expr timestamp = Operands.instant(call.getOperands().getFirst(), operands.getFirst());
+    return (row, context) ->
+        switch (timestamp.eval(row, context)) {
+          case Instant instant -> LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
+          case LocalDateTime local -> Temporals.utc(local, context.settings().timeZone());
+          case null, default -> null;
+        };
   }
 
   private static boolean isUnixTime(Instant instant) {

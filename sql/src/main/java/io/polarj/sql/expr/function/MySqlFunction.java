@@ -40,6 +40,9 @@ public final class MySqlFunction extends SqlFunction {
   /** The name of JSON_VALUE with RETURNING, ON EMPTY or ON ERROR. */
   public static final String TYPED_JSON_VALUE = "JSON_VALUE RETURNING";
 
+  /** The operand of {@code CAST(timestamp AT TIME ZONE '+00:00' AS DATETIME)}. */
+  public static final String AT_UTC = "AT TIME ZONE";
+
   private final FunctionDef def;
 
   private MySqlFunction(FunctionDef def) {
