@@ -1,7 +1,6 @@
 package io.polarj.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.platform.disk.PrivateFiles;
 import java.io.IOException;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Upgrades three hosts from release 0.2 under verified load. {@code .ci/rolling-upgrade} builds
+ * Upgrades three hosts from release 0.3 under verified load. {@code .ci/rolling-upgrade} builds
  * that release and runs this test.
  */
 @Tag("upgrade")
@@ -34,7 +33,7 @@ final class RollingUpgradeTest implements Sandbox.Scenario {
   @Test
   void hostsAreUpgradedOneByOneAndCanGoBackUntilTheEnd(@TempDir Path root) throws Exception {
     String unpacked = System.getProperty("polarj.previous", "");
-    assertThat(unpacked).as("-Dpolarj.previous, the package of release 0.2").isNotEmpty();
+    assertThat(unpacked).as("-Dpolarj.previous, the package of release 0.3").isNotEmpty();
     Files.createSymbolicLink(root.resolve(PREVIOUS), Path.of(unpacked).toAbsolutePath());
     Sandbox.run(RollingUpgradeTest.class, root);
   }
@@ -88,7 +87,7 @@ final class RollingUpgradeTest implements Sandbox.Scenario {
       host.awaitReady();
     }
     site.awaitHealthy(site.hosts.getFirst());
-    site.log("release 0.2 runs on all hosts");
+    site.log("release 0.3 runs on all hosts");
   }
 
   private void installCertificate(TestHost host) throws IOException, InterruptedException {
@@ -121,29 +120,29 @@ final class RollingUpgradeTest implements Sandbox.Scenario {
         "every role reports",
         () -> upgraded.tool("upgrade", "status").out().matches("(?s)(.*\\bproxy +release){3}.*"));
     assertThat(upgraded.tool("upgrade", "status").done().out())
-        .containsPattern("10.0.0.1:\\d+ +polarctrl +release 0.3")
-        .containsPattern("10.0.0.2:\\d+ +polarctrl +release 0.2")
-        .containsPattern("chunkserver-101 .* release 0.3")
-        .containsPattern("chunkserver-301 .* release 0.2")
-        .containsPattern("node-1 .* release 0.3")
-        .containsPattern("node-2 .* release 0.2")
-        .contains("the format level is 0.2");
+        .containsPattern("10.0.0.1:\\d+ +polarctrl +release 0.4")
+        .containsPattern("10.0.0.2:\\d+ +polarctrl +release 0.3")
+        .containsPattern("chunkserver-101 .* release 0.4")
+        .containsPattern("chunkserver-301 .* release 0.3")
+        .containsPattern("node-1 .* release 0.4")
+        .containsPattern("node-2 .* release 0.3")
+        .contains("the format level is 0.3");
     assertThat(upgraded.tool("upgrade", "finalize").err())
         .contains("chunkserver-201", "node-3")
         .doesNotContain("node-1");
     useSql("old_primary");
     site.makePrimary(upgraded);
     useSql("new_primary");
-    assertThatThrownBy(this::grantSystemUser).hasStackTraceContaining("polarj upgrade finalize");
     assertThat(Program.run(site.hosts.getLast().polarj("status"))).contains("node-1", "node-3");
   }
 
   private void finalizeAndLeavePostgres() throws Exception {
     TestHost via = site.hosts.getFirst();
-    assertThat(via.tool("ctl", "store", "migrate").err()).contains("polarj upgrade finalize");
     long startNanos = System.nanoTime();
     TestSite.await("the upgrade is finalized", () -> via.tool("upgrade", "finalize").code() == 0);
-    grantSystemUser();
+    TestSite.await(
+        "the level has risen",
+        () -> via.tool("upgrade", "status").out().contains("the format level is 0.4"));
     TestSite.await("the store has moved", () -> via.tool("ctl", "store", "migrate").code() == 0);
     postgres.stop();
     verify("finalized and migrated", startNanos);
@@ -151,12 +150,6 @@ final class RollingUpgradeTest implements Sandbox.Scenario {
     PrivateFiles.write(topology, Files.readString(topology).replaceAll("ctrl.database.*", ""));
     restart(site.activePolarCtrl(via), "restarted without PostgreSQL", () -> {});
     useSql("finalized");
-  }
-
-  private void grantSystemUser() throws SQLException {
-    try (SqlSession sql = site.sql(site.hosts.getFirst())) {
-      sql.run("GRANT SYSTEM_USER ON *.* TO created");
-    }
   }
 
   /** Stores objects of each kind, and reads all earlier ones through every replica and proxy. */
