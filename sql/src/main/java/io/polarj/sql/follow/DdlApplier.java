@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 final class DdlApplier {
   private static final Logger LOG = LoggerFactory.getLogger(DdlApplier.class);
   private static final String REMEDY =
-      "; copy the data again, or make the same change by hand and skip the transaction";
+      "; copy the data again, or make the same change manually and skip the transaction";
 
   private final SqlEngine engine;
   private final Session session;
