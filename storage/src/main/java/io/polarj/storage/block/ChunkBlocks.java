@@ -10,7 +10,6 @@ import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.apply.ChunkStore;
 import io.polarj.storage.raft.apply.Era;
 import io.polarj.storage.raft.log.EntryHeader;
-import io.polarj.storage.raft.log.EntryKind;
 import io.polarj.storage.raft.log.SnapshotSet;
 import java.io.IOException;
 import java.util.BitSet;
@@ -135,6 +134,15 @@ public final class ChunkBlocks implements ChunkStore {
     return map.source(logicalBlock, PRESENT) >= 0;
   }
 
+  /** Whether the sector is written and has this checksum. Reads only the block table. */
+  public boolean hasSector(long offset, int crc) {
+    int block = map.source(ChunkMap.logical(offset), PRESENT);
+    int sector = ChunkMap.sector(offset);
+    return block >= 0
+        && disk.table().written(block, sector)
+        && disk.table().crc(block, sector) == crc;
+  }
+
   /** The block's device offset, or -1. */
   public long placeOf(int logicalBlock) {
     int block = map.source(logicalBlock, PRESENT);
@@ -217,12 +225,12 @@ public final class ChunkBlocks implements ChunkStore {
 
   @Override
   public boolean reserve(EntryHeader entry) {
-    return entry.kind() != EntryKind.WRITE || reserve(entry.offset(), entry.length(), entry.era());
+    return !entry.kind().writes() || reserve(entry.offset(), entry.length(), entry.era());
   }
 
   @Override
   public boolean admit(EntryHeader entry) {
-    boolean allocates = entry.kind() == EntryKind.WRITE;
+    boolean allocates = entry.kind().writes();
     int missing = allocates ? missingBlocks(entry.offset(), entry.length(), entry.era()) : 0;
     return missing <= disk.spaceWaiters().available() && reserve(entry);
   }

@@ -54,6 +54,7 @@ public final class DirtySectors {
   private int inFlight;
   private int sectors;
   private long drains;
+  private long writtenBytes;
   private int undrained;
   private Runnable drained;
   private boolean failed;
@@ -80,6 +81,10 @@ public final class DirtySectors {
 
   public long bytes() {
     return (long) sectors * SECTOR_BYTES;
+  }
+
+  public long writtenBytes() {
+    return writtenBytes;
   }
 
   void put(int block, int sector, byte[] payload, int at) {
@@ -253,6 +258,7 @@ public final class DirtySectors {
       }
     }
     inFlight++;
+    writtenBytes += (long) Integer.bitCount(block.writing) * SECTOR_BYTES;
     block.runs = runs.size();
     for (int[] run : runs) {
       int from = run[0] * SECTOR_BYTES;

@@ -13,6 +13,7 @@ import io.polarj.storage.disk.MeteredDevice;
 import io.polarj.storage.disk.Outcome;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.ChunkReport;
+import io.polarj.storage.protocol.DiskArea;
 import io.polarj.storage.protocol.DiskState;
 import io.polarj.storage.protocol.NodeHeartbeat;
 import io.polarj.storage.protocol.NodeHeartbeatReply;
@@ -34,6 +35,7 @@ import io.polarj.storage.store.DiskReplica;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.slf4j.Logger;
@@ -235,6 +237,10 @@ public final class ChunkServer {
       return null;
     }
     ChunkReport.Health health = repairs.total();
+    Map<String, Long> counters = new TreeMap<>(loop.events());
+    for (DiskArea area : DiskArea.values()) {
+      counters.put(area.counter(), disk.writtenBytes(area));
+    }
     return new NodeMetrics(
         meter.reads(),
         meter.readBytes(),
@@ -259,7 +265,7 @@ public final class ChunkServer {
         health.repaired(),
         health.open(),
         health.divergent(),
-        loop.events());
+        counters);
   }
 
   /** Every replica of this node, in chunk order. */

@@ -9,6 +9,7 @@ import io.polarj.storage.protocol.DiscardRequest;
 import io.polarj.storage.protocol.GroupMember;
 import io.polarj.storage.protocol.ReadReply;
 import io.polarj.storage.protocol.ReadRequest;
+import io.polarj.storage.protocol.SectorPatch;
 import io.polarj.storage.protocol.Status;
 import io.polarj.storage.protocol.StorageLimits;
 import io.polarj.storage.protocol.StorageMessage;
@@ -89,7 +90,7 @@ final class ClientCalls {
 
   private void write(Link from, WriteRequest request, boolean mayWait) {
     Group group = groups.get(request.chunk());
-    int length = request.payload().length;
+    int length = request.length();
     if (disk.failure() != null) {
       refuse(from, request, Status.DISK_FAILED, disk.failure().getMessage());
     } else if (group == null) {
@@ -115,9 +116,21 @@ final class ClientCalls {
           length,
           () -> write(from, request, false),
           () -> refuse(from, request, Status.BUSY, LOG_FULL));
+    } else if (request.patch() && group.leads() && !hasOmittedSectors(group, request)) {
+      loop.reached(ServerProbe.PATCH_REFUSED);
+      refuse(from, request, Status.CONFLICT, "the omitted sectors differ; send the whole write");
     } else {
       propose(from, request, group);
     }
+  }
+
+  /**
+   * Keeps a patch from completing other content than its writer expects, as after an accepted loss.
+   * Also false while the write of those sectors is committed but not yet applied here.
+   */
+  private static boolean hasOmittedSectors(Group group, WriteRequest request) {
+    return SectorPatch.decode(request.payload())
+        .matches(request.offset(), group.stored().blocks()::hasSector);
   }
 
   /** Queues a request until the log has space, or refuses it after a timeout. */
@@ -135,7 +148,7 @@ final class ClientCalls {
   }
 
   private void propose(Link from, WriteRequest request, Group group) {
-    int length = request.payload().length;
+    int length = request.length();
     List<GroupMember> members = group.replica().members().all();
     ChunkBlocks blocks = group.stored().blocks();
     int era = Math.max(group.replica().newestSnapshot(), request.snapshot()) + 1;
@@ -169,7 +182,8 @@ final class ClientCalls {
                 request.epoch(),
                 request.offset(),
                 request.payload(),
-                request.snapshot()),
+                request.snapshot(),
+                request.patch()),
             outcome -> {
               backlog.ended(length);
               if (missing > 0) {

@@ -15,5 +15,7 @@ public enum ServerProbe implements Probe {
   /** A write was refused because a disk is full. */
   NO_SPACE,
   /** A write was refused because a disk, its WAL or the write-back cache stayed full. */
-  BUSY
+  BUSY,
+  /** A patch omitted sectors that the leader did not have. */
+  PATCH_REFUSED
 }

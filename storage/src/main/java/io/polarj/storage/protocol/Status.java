@@ -28,7 +28,10 @@ public enum Status {
   ALREADY_EXISTS(11),
   /** Any other error. The message gives details. */
   ERROR(12),
-  /** The group's configuration differs from the request's basis. Nothing was done. */
+  /**
+   * The group's configuration, or a patch's omitted sectors, differ from the request's basis.
+   * Nothing was done.
+   */
   CONFLICT(13),
   /** The chunk has no such snapshot; nothing was done. */
   NO_SNAPSHOT(14);

@@ -48,6 +48,7 @@ public final class StorageCodec implements MessageCodec {
   private static final int TRANSFER_LEADERSHIP = TYPE_BASE + 37;
   private static final int SCRUB_DISK = TYPE_BASE + 38;
   private static final int MERGE_SURVIVORS = TYPE_BASE + 39;
+  private static final int PATCH_REQUEST = TYPE_BASE + 40;
 
   @Override
   public boolean handles(Class<? extends Message> type) {
@@ -67,7 +68,7 @@ public final class StorageCodec implements MessageCodec {
         out.putLong(m.epoch()).putLong(m.clientId()).putLong(m.sequence());
         out.putLong(m.oldestPending()).putLong(m.offset()).putBytes(m.payload());
         out.putInt(m.snapshot());
-        yield WRITE_REQUEST;
+        yield m.patch() ? PATCH_REQUEST : WRITE_REQUEST;
       }
       case WriteFromMemory m -> {
         putChunk(out, m.chunk());
@@ -208,7 +209,7 @@ public final class StorageCodec implements MessageCodec {
 
   private static Message decodeBody(int typeId, MessageReader in) {
     return switch (typeId) {
-      case WRITE_REQUEST ->
+      case WRITE_REQUEST, PATCH_REQUEST ->
           new WriteRequest(
               chunk(in),
               in.getLong(),
@@ -217,7 +218,8 @@ public final class StorageCodec implements MessageCodec {
               in.getLong(),
               in.getLong(),
               payload(in, StorageLimits.MAX_WRITE_BYTES),
-              in.getInt());
+              in.getInt(),
+              typeId == PATCH_REQUEST);
       case DISCARD_REQUEST ->
           new DiscardRequest(
               chunk(in),

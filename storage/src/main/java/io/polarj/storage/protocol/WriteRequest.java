@@ -13,6 +13,8 @@ import java.util.Objects;
  *     sequence}. The chunk forgets and rejects all lower ones. A client never sends a write that
  *     overlaps one of its unanswered writes
  * @param snapshot the newest snapshot that the client knows of; the write is ordered after it
+ * @param patch whether the payload is a {@link SectorPatch}, which needs format level 0.4. The
+ *     reply is CONFLICT if the chunk may lack the omitted sectors
  */
 public record WriteRequest(
     ChunkId chunk,
@@ -22,7 +24,8 @@ public record WriteRequest(
     long oldestPending,
     long offset,
     byte[] payload,
-    int snapshot)
+    int snapshot,
+    boolean patch)
     implements StorageMessage {
   /** Creates a write by a client that knows of no snapshot. */
   public WriteRequest(
@@ -36,9 +39,25 @@ public record WriteRequest(
     this(chunk, epoch, clientId, sequence, oldestPending, offset, payload, 0);
   }
 
+  /** Creates a write of all sectors. */
+  public WriteRequest(
+      ChunkId chunk,
+      long epoch,
+      long clientId,
+      long sequence,
+      long oldestPending,
+      long offset,
+      byte[] payload,
+      int snapshot) {
+    this(chunk, epoch, clientId, sequence, oldestPending, offset, payload, snapshot, false);
+  }
+
   public WriteRequest {
     Objects.requireNonNull(chunk, "chunk");
     Objects.requireNonNull(payload, "payload");
+    if (patch) {
+      var _ = SectorPatch.decode(payload);
+    }
     if (sequence < 1 || oldestPending < 1 || oldestPending > sequence) {
       throw new IllegalArgumentException(
           "sequence " + sequence + ", oldest pending " + oldestPending);
@@ -46,5 +65,10 @@ public record WriteRequest(
     if (snapshot < 0 || snapshot > StorageLimits.MAX_SNAPSHOT) {
       throw new IllegalArgumentException("snapshot " + snapshot);
     }
+  }
+
+  /** The length of the written range. */
+  public int length() {
+    return patch ? SectorPatch.decode(payload).length() : payload.length;
   }
 }

@@ -4,7 +4,6 @@ import io.polarj.storage.block.ChunkBlocks;
 import io.polarj.storage.disk.Checksum;
 import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.store.DiskReplica;
-import java.util.Arrays;
 import java.util.Iterator;
 
 /**
@@ -127,9 +126,9 @@ final class Donor {
       stored.readEntry(
           entries.next(),
           entry -> {
-            int from = entry == null ? -1 : (int) (offset(sector) - entry.header().offset());
-            if (from >= 0 && Checksum.of(entry.payload(), from, SECTOR_BYTES) == wanted) {
-              take(sector, Arrays.copyOfRange(entry.payload(), from, from + SECTOR_BYTES));
+            byte[] logged = entry == null ? null : entry.sectorAt(offset(sector));
+            if (logged != null && Checksum.of(logged, 0, SECTOR_BYTES) == wanted) {
+              take(sector, logged);
             } else {
               search(sector, wanted, entries);
             }

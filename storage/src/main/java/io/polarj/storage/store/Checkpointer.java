@@ -41,6 +41,7 @@ final class Checkpointer {
   private long lastEnd;
   private long lastLive;
   private long completed;
+  private long writtenBytes;
   private boolean running;
   private long begunNanos;
   private boolean moving;
@@ -51,6 +52,10 @@ final class Checkpointer {
     this.generation = generation;
     this.dueBytes = geometry.walBytes() / 4;
     this.lastEnd = disk.wal().tail();
+  }
+
+  long writtenBytes() {
+    return writtenBytes;
   }
 
   long completed() {
@@ -181,6 +186,7 @@ final class Checkpointer {
       disk.fail(e);
       return;
     }
+    writtenBytes += image.remaining() + (long) pages.cardinality() * DiskGeometry.PAGE_BYTES;
     long cutAt = replayFrom;
     Runnable write = () -> writeImage(image, cutAt, retired);
     boolean injected = disk.injectedBugs.contains(InjectedBug.CHECKPOINT_BEFORE_FLUSH);

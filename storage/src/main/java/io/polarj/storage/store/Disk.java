@@ -13,6 +13,7 @@ import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.disk.Outcome;
 import io.polarj.storage.disk.Superblock;
 import io.polarj.storage.protocol.ChunkId;
+import io.polarj.storage.protocol.DiskArea;
 import io.polarj.storage.protocol.GroupMember;
 import io.polarj.storage.protocol.SnapshotName;
 import io.polarj.storage.protocol.SnapshotNameCodec;
@@ -193,6 +194,14 @@ public final class Disk {
   /** A number that differs between starts. */
   public long session() {
     return wal.session();
+  }
+
+  public long writtenBytes(DiskArea area) {
+    return switch (area) {
+      case WAL -> wal().writtenBytes();
+      case BLOCKS -> dirty.writtenBytes();
+      case CHECKPOINTS -> checkpointer.writtenBytes();
+    };
   }
 
   public long checkpoints() {

@@ -373,7 +373,7 @@ final class DiskLog implements RaftLog {
     return false;
   }
 
-  /** The entries that write all of the range, the newest first. */
+  /** The writes and patches that span the range, the newest first. */
   List<Long> entriesOver(long offset, int length) {
     List<Long> found = new ArrayList<>();
     for (Stored stored : entries.descendingMap().values()) {

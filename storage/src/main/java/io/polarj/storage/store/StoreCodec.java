@@ -43,7 +43,7 @@ final class StoreCodec {
     out.putLong(request.client()).putLong(request.sequence()).putLong(request.settledBelow());
     out.putLong(header.epoch()).putLong(header.offset()).putInt(header.length());
     out.putLong(header.conflicts()).putByte(header.lookBehind()).putInt(header.crc());
-    out.putInt(header.era()).putInt(header.snapshot());
+    out.putInt(header.era()).putInt(header.argument());
     return out.toByteArray();
   }
 
@@ -73,7 +73,7 @@ final class StoreCodec {
         || header.length() < 0
         || header.offset() < 0
         || header.era() < 0
-        || header.snapshot() < 0) {
+        || header.argument() < 0) {
       throw new IllegalArgumentException("entry header " + header);
     }
     return header;

@@ -55,6 +55,7 @@ public final class Wal {
   private IOException failure;
   private long batches;
   private long records;
+  private long writtenBytes;
 
   /**
    * Opens the log for appending.
@@ -135,6 +136,10 @@ public final class Wal {
 
   public long batches() {
     return batches;
+  }
+
+  public long writtenBytes() {
+    return writtenBytes;
   }
 
   public long records() {
@@ -301,6 +306,7 @@ public final class Wal {
     durable = batch.start + batch.buffer.limit();
     newestBatch = batch.start;
     batches++;
+    writtenBytes += batch.buffer.limit();
     buffers.release(batch.buffer);
     startNext();
     for (IoCallback callback : batch.callbacks) {

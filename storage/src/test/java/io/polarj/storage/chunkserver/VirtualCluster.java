@@ -185,6 +185,15 @@ final class VirtualCluster {
     loop.advance(nanos);
   }
 
+  Status patch(long offset, byte[] patch) {
+    sequence++;
+    answers.clear();
+    links[leader()].send(new WriteRequest(CHUNK, 1, 8, sequence, sequence, offset, patch, 0, true));
+    loop.advance(SECOND / 10);
+    assertThat(answers).hasSize(1);
+    return ((WriteReply) answers.getFirst()).status();
+  }
+
   WriteReply discard(long offset, int length) {
     sequence++;
     answers.clear();

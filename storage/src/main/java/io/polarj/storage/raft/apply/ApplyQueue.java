@@ -423,6 +423,9 @@ public final class ApplyQueue {
       case DISCARD ->
           store.discard(
               slot.header.offset(), slot.header.length(), era, error -> ended(slot, error));
+      case PATCH ->
+          store.write(
+              new LogEntry(slot.header, slot.payload).runs(), era, error -> ended(slot, error));
       default -> store.write(slot.header.offset(), slot.payload, era, error -> ended(slot, error));
     }
     return false;

@@ -1,10 +1,12 @@
 package io.polarj.storage.raft.apply;
 
 import io.polarj.platform.disk.IoCallback;
+import io.polarj.storage.protocol.SectorPatch;
 import io.polarj.storage.raft.log.EntryHeader;
 import io.polarj.storage.raft.log.SnapshotSet;
 import java.io.IOException;
 import java.util.BitSet;
+import java.util.List;
 
 /**
  * The data blocks of one chunk replica, to which committed entries are applied.
@@ -54,6 +56,12 @@ public interface ChunkStore {
   /** Writes in the given era, without changing the content of earlier snapshots. */
   default void write(long offset, byte[] payload, Era era, IoCallback done) {
     write(offset, payload, done);
+  }
+
+  /** Writes one or more runs that do not overlap. */
+  default void write(List<SectorPatch.Run> runs, Era era, IoCallback done) {
+    IoCallback each = new JoinedCallback(runs.size(), done);
+    runs.forEach(run -> write(run.offset(), run.bytes(), era, each));
   }
 
   /** Discards the range from the given era on. */

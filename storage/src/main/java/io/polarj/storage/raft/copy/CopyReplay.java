@@ -1,15 +1,16 @@
 package io.polarj.storage.raft.copy;
 
 import io.polarj.platform.disk.IoCallback;
+import io.polarj.storage.protocol.SectorPatch;
 import io.polarj.storage.protocol.StorageLimits;
 import io.polarj.storage.raft.RaftProbe;
 import io.polarj.storage.raft.WriteRequest;
 import io.polarj.storage.raft.apply.Era;
+import io.polarj.storage.raft.apply.JoinedCallback;
 import io.polarj.storage.raft.log.EntryHeader;
 import io.polarj.storage.raft.log.EntryKind;
 import io.polarj.storage.raft.log.LogEntry;
 import io.polarj.storage.raft.message.RaftMessage;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -135,9 +136,14 @@ final class CopyReplay {
     for (LogEntry entry : batch) {
       EntryHeader header = entry.header();
       remove(++replayed);
-      if (header.kind().changesBytes()) {
-        replayedSectors.set(sector(header.offset()), sector(header.offset() + header.length()));
-        changes.add(ended -> apply(entry, ended));
+      if (header.kind() == EntryKind.DISCARD) {
+        markReplayed(header.offset(), header.length());
+        changes.add(ended -> replica.store().discard(header.offset(), header.length(), era, ended));
+      } else if (header.kind().writes()) {
+        // The sectors that a patch omits must still come from a piece.
+        List<SectorPatch.Run> runs = entry.runs();
+        runs.forEach(run -> markReplayed(run.offset(), run.bytes().length));
+        changes.add(ended -> replica.store().write(runs, era, ended));
       }
     }
     runAll(changes, done);
@@ -209,13 +215,8 @@ final class CopyReplay {
         : !header.kind().isSnapshotOperation();
   }
 
-  private void apply(LogEntry entry, IoCallback done) {
-    EntryHeader header = entry.header();
-    if (header.kind() == EntryKind.DISCARD) {
-      replica.store().discard(header.offset(), header.length(), era, done);
-    } else {
-      replica.store().write(header.offset(), entry.payload(), era, done);
-    }
+  private void markReplayed(long offset, int length) {
+    replayedSectors.set(sector(offset), sector(offset + length));
   }
 
   private void request() {
@@ -235,19 +236,7 @@ final class CopyReplay {
       replica.loop().execute(() -> done.completed(null));
       return;
     }
-    IoCallback joined =
-        new IoCallback() {
-          private int open = changes.size();
-          private IOException failure;
-
-          @Override
-          public void completed(IOException error) {
-            failure = failure == null ? error : failure;
-            if (--open == 0) {
-              done.completed(failure);
-            }
-          }
-        };
+    IoCallback joined = new JoinedCallback(changes.size(), done);
     changes.forEach(change -> change.accept(joined));
   }
 

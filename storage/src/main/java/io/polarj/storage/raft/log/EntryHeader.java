@@ -16,7 +16,7 @@ import io.polarj.storage.raft.RequestId;
  * @param lookBehind the number of predecessors that {@code conflicts} covers, 0 to 64
  * @param crc CRC32C of the payload
  * @param era the number of the newest earlier snapshot plus one; 0 for entries without an era
- * @param snapshot the snapshot that is deleted or restored, otherwise 0
+ * @param argument the snapshot that is deleted or restored, the size of a patch, or 0
  */
 public record EntryHeader(
     long index,
@@ -31,7 +31,7 @@ public record EntryHeader(
     int lookBehind,
     int crc,
     int era,
-    int snapshot) {
+    int argument) {
 
   /** An entry of the first era. */
   public EntryHeader(
@@ -81,17 +81,26 @@ public record EntryHeader(
         lookBehind,
         crc,
         era,
-        snapshot);
+        argument);
   }
 
   public EntryHeader withConflicts(long bits, int reach) {
     return new EntryHeader(
         index, segment, ballot, kind, request, epoch, offset, length, bits, reach, crc, era,
-        snapshot);
+        argument);
   }
 
   public int payloadBytes() {
-    return kind == EntryKind.DISCARD ? 0 : length;
+    return switch (kind) {
+      case DISCARD -> 0;
+      case PATCH -> argument;
+      default -> length;
+    };
+  }
+
+  /** The snapshot that is deleted or restored, otherwise 0. */
+  public int snapshot() {
+    return kind == EntryKind.PATCH ? 0 : argument;
   }
 
   /** Whether the result depends on the order in which the two entries are applied. */

@@ -15,7 +15,9 @@ public enum EntryKind {
   /** Deletes a snapshot; ordered against every other entry. */
   DELETE_SNAPSHOT(5),
   /** Begins an era with the content of a snapshot; ordered against every other entry. */
-  RESTORE(6);
+  RESTORE(6),
+  /** Writes the changed sectors of the range. The payload is a {@code SectorPatch}. */
+  PATCH(7);
 
   private final int code;
 
@@ -29,7 +31,12 @@ public enum EntryKind {
 
   /** Whether this is a client request, with a request ID, that changes a byte range. */
   public boolean changesBytes() {
-    return this == WRITE || this == DISCARD;
+    return writes() || this == DISCARD;
+  }
+
+  /** Whether the entry stores data, and may therefore need blocks. */
+  public boolean writes() {
+    return this == WRITE || this == PATCH;
   }
 
   /** Whether this is a snapshot operation, which affects the whole chunk. */
@@ -47,6 +54,7 @@ public enum EntryKind {
       case 4 -> SNAPSHOT;
       case 5 -> DELETE_SNAPSHOT;
       case 6 -> RESTORE;
+      case 7 -> PATCH;
       default -> null;
     };
   }

@@ -1,7 +1,11 @@
 package io.polarj.storage.raft.log;
 
+import io.polarj.storage.protocol.SectorPatch;
+import io.polarj.storage.protocol.StorageLimits;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /** A log entry with its payload, which must not be modified. */
@@ -26,6 +30,24 @@ public record LogEntry(EntryHeader header, byte[] payload) {
 
   public long index() {
     return header.index();
+  }
+
+  /** The sectors that a WRITE or PATCH entry stores. */
+  public List<SectorPatch.Run> runs() {
+    return header.kind() == EntryKind.PATCH
+        ? SectorPatch.decode(payload).runs(header.offset())
+        : List.of(new SectorPatch.Run(header.offset(), payload));
+  }
+
+  /** The sector that the entry stores at an offset of the chunk, or null. */
+  public byte[] sectorAt(long offset) {
+    for (SectorPatch.Run run : runs()) {
+      long from = offset - run.offset();
+      if (from >= 0 && from < run.bytes().length) {
+        return Arrays.copyOfRange(run.bytes(), (int) from, (int) from + StorageLimits.SECTOR_BYTES);
+      }
+    }
+    return null;
   }
 
   /** Whether the payload matches the checksum in the header. */

@@ -8,6 +8,7 @@ import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.GroupMember;
+import io.polarj.storage.protocol.SectorPatch;
 import io.polarj.storage.protocol.StorageLimits;
 import io.polarj.storage.raft.RequestId;
 import io.polarj.storage.raft.WriteRequest;
@@ -292,7 +293,7 @@ public final class RaftCodec implements MessageCodec {
     out.putLong(header.request().settledBelow()).putLong(header.epoch());
     out.putLong(header.offset()).putInt(header.length());
     out.putLong(header.conflicts()).putByte(header.lookBehind()).putInt(header.crc());
-    out.putInt(header.era()).putInt(header.snapshot());
+    out.putInt(header.era()).putInt(header.argument());
   }
 
   /** Bytes that {@link #putHeader} writes. */
@@ -312,18 +313,20 @@ public final class RaftCodec implements MessageCodec {
     int lookBehind = in.getByte();
     int crc = in.getInt();
     int era = in.getInt();
-    int snapshot = in.getInt();
+    int argument = in.getInt();
     boolean lengthFits =
-        kind == EntryKind.WRITE
+        (kind != null && kind.writes())
             ? length > 0 && length <= WriteRequest.MAX_BYTES && length % WriteRequest.ALIGNMENT == 0
             : kind == EntryKind.DISCARD
                 ? length > 0 && length % WriteRequest.ALIGNMENT == 0
                 : length == 0;
-    boolean erasFit = era >= 0 && snapshot >= 0 && snapshot <= Math.max(0, era - 1);
+    int maxArgument = kind == EntryKind.PATCH ? length : Math.max(0, era - 1);
     if (index == 0
         || kind == null
         || !lengthFits
-        || !erasFit
+        || era < 0
+        || argument < 0
+        || argument > maxArgument
         || lookBehind > 64
         || ballot < segment) {
       throw new MalformedMessageException(
@@ -342,7 +345,7 @@ public final class RaftCodec implements MessageCodec {
         lookBehind,
         crc,
         era,
-        snapshot);
+        argument);
   }
 
   private static void putEntries(MessageWriter out, LogEntry[] entries) {
@@ -361,8 +364,21 @@ public final class RaftCodec implements MessageCodec {
       if (!entries[i].intact()) {
         throw new MalformedMessageException("entry " + header.index() + " fails its checksum");
       }
+      if (header.kind() == EntryKind.PATCH) {
+        checkPatch(entries[i]);
+      }
     }
     return entries;
+  }
+
+  private static void checkPatch(LogEntry entry) {
+    try {
+      if (SectorPatch.decode(entry.payload()).length() != entry.header().length()) {
+        throw new MalformedMessageException("entry " + entry.index() + " patches another range");
+      }
+    } catch (IllegalArgumentException e) {
+      throw new MalformedMessageException("entry " + entry.index() + ": " + e.getMessage());
+    }
   }
 
   private static void putLongs(MessageWriter out, long[] values) {

@@ -54,7 +54,7 @@ final class Proposals {
       int length,
       byte[] payload,
       int snapshot,
-      int subject,
+      int argument,
       ReplyCallback done) {}
 
   Proposals(Core core, Consumer<LogEntry> log) {
@@ -83,14 +83,14 @@ final class Proposals {
     }
     queue.add(
         new Waiting(
-            EntryKind.WRITE,
+            write.patch() ? EntryKind.PATCH : EntryKind.WRITE,
             write.request(),
             write.epoch(),
             write.offset(),
-            write.payload().length,
+            write.length(),
             write.payload(),
             write.snapshot(),
-            0,
+            write.patch() ? write.payload().length : 0,
             done));
     drain();
   }
@@ -175,7 +175,7 @@ final class Proposals {
       refusal = known.live().size() >= SnapshotSet.MAX_LIVE ? Outcome.INVALID : null;
     } else if (!drained) {
       refusal = Outcome.BUSY; // writes are in flight
-    } else if (!known.has(waiting.subject)) {
+    } else if (!known.has(waiting.argument)) {
       refusal = Outcome.NO_SNAPSHOT;
     }
     if (refusal != null) {
@@ -251,7 +251,7 @@ final class Proposals {
             0,
             LogEntry.crcOf(waiting.payload),
             waiting.kind == EntryKind.FENCE ? 0 : newestSnapshot + 1,
-            waiting.subject);
+            waiting.argument);
     if (waiting.kind.changesBytes()) {
       inFlight.put(new Key(waiting.id.client(), waiting.id.sequence()), index);
       settled.merge(waiting.id.client(), waiting.id.settledBelow(), Math::max);

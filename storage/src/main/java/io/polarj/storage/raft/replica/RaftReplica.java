@@ -63,7 +63,7 @@ public final class RaftReplica {
   // ---- clients
 
   public void write(WriteRequest request, ReplyCallback done) {
-    int length = request.payload().length;
+    int length = request.length();
     boolean valid =
         inChunk(request.offset(), length, WriteRequest.MAX_BYTES)
             && request.request().sequence() > 0
