@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /** The seeded scenarios and their shares of a campaign, in thousandths. */
 enum NamedScenario {
-  RAFT("raft", 309, Options.DEFAULT),
+  RAFT("raft", 269, Options.DEFAULT),
   ELECTIONS("elections", 50, Options.DEFAULT.targetingElections()),
   MEMBERS("members", 220, Options.DEFAULT.reconfiguring()),
   REPLACED_DISK("replaced-disk", 220, Options.DEFAULT.replacingDisks()),
@@ -37,6 +37,16 @@ enum NamedScenario {
       "discards",
       20,
       ClusterOptions.DEFAULT.with(Trait.SNAPSHOTS).with(Trait.DISCARDS).singleWriter()),
+  /** Page patches, with full copies, corruption and a power failure of all nodes. */
+  PAGES(
+      "pages",
+      20,
+      ClusterOptions.DEFAULT.writingPages().with(Trait.TIGHT_LOG).with(Trait.POWER_CUT)),
+  /** {@link #DISCARDS} with page patches. */
+  PAGE_SNAPSHOTS(
+      "page-snapshots",
+      20,
+      ClusterOptions.DEFAULT.writingPages().with(Trait.SNAPSHOTS).with(Trait.DISCARDS)),
   /** One impaired ChunkServer under sustained writes; its one fault cannot be left out. */
   MINORITY("minority", 10),
   /** Hosts compete for a volume. The faults can only be omitted all together. */

@@ -67,7 +67,7 @@ class SimCommandTest {
   @Test
   void powerCutAfterEveryFewRequestsLosesNothing() {
     String step = Boolean.getBoolean("polarj.campaign") ? "25" : "75";
-    for (String scenario : List.of("raft", "cluster", "paxos")) {
+    for (String scenario : List.of("raft", "cluster", "pages", "paxos")) {
       bytes.reset();
       int code =
           SimCommand.run(List.of("crash-points", "--scenario", scenario, "--step", step), out);

@@ -2,6 +2,7 @@ package io.polarj.pfs.device;
 
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.PfsException;
+import io.polarj.pfs.file.SectorSet;
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.storage.protocol.StorageLimits;
 import java.io.IOException;
@@ -35,7 +36,7 @@ public final class DeviceIo {
     // Devices recognize an IoWait by its type, and it converts the error itself.
     IoCallback converting =
         done instanceof IoWait ? done : error -> done.completed(asDeviceError(error));
-    transfer(false, offset, target, converting);
+    transfer(false, offset, target, SectorSet.NONE, converting);
   }
 
   /** A deleted snapshot must not look like a deleted file, which a copy would skip. */
@@ -46,10 +47,15 @@ public final class DeviceIo {
   }
 
   public void writeAsync(long offset, MemorySegment source, IoCallback done) {
-    transfer(true, offset, source, done);
+    writeAsync(offset, source, SectorSet.NONE, done);
   }
 
-  private void transfer(boolean write, long offset, MemorySegment memory, IoCallback done) {
+  public void writeAsync(long offset, MemorySegment source, SectorSet unchanged, IoCallback done) {
+    transfer(true, offset, source, unchanged, done);
+  }
+
+  private void transfer(
+      boolean write, long offset, MemorySegment memory, SectorSet unchanged, IoCallback done) {
     long bytes = memory.byteSize();
     int pieces = (int) Math.ceilDiv(bytes, (long) PIECE_BYTES);
     IoCallback each = pieces <= 1 ? done : new JoinedIo(pieces, done);
@@ -60,7 +66,7 @@ public final class DeviceIo {
     for (long at = 0; at < bytes; at += PIECE_BYTES) {
       MemorySegment piece = memory.asSlice(at, Math.min(PIECE_BYTES, bytes - at));
       if (write) {
-        device.write(offset + at, piece, each);
+        device.write(offset + at, piece, unchanged.slice(at, piece.byteSize()), each);
       } else {
         device.read(offset + at, piece, each);
       }

@@ -1,5 +1,7 @@
 package io.polarj.pfs.device;
 
+import io.polarj.pfs.file.SectorSet;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.disk.IoCallback;
 import java.lang.foreign.MemorySegment;
 import java.util.concurrent.CompletableFuture;
@@ -44,6 +46,14 @@ public interface VolumeDevice extends AutoCloseable {
   void read(long offset, MemorySegment target, IoCallback done);
 
   void write(long offset, MemorySegment source, IoCallback done);
+
+  /** A write in which the device may skip the sectors that it already has with the same bytes. */
+  default void write(long offset, MemorySegment source, SectorSet unchanged, IoCallback done) {
+    write(offset, source, done);
+  }
+
+  /** Allows the formats of a level that every ChunkServer reads, and will read from now on. */
+  default void allowFormats(FormatLevel level) {}
 
   /**
    * Declares the range unused. The device may free any part of it, which then reads as zeros, and

@@ -42,6 +42,14 @@ public interface PolarFile extends AutoCloseable {
   void writeAsync(long offset, MemorySegment source, IoCallback done);
 
   /**
+   * An asynchronous write of which the file already has the {@code unchanged} sectors. Storage may
+   * skip them, but the source must hold them too. It is as atomic as a write of all sectors.
+   */
+  default void writeAsync(long offset, MemorySegment source, SectorSet unchanged, IoCallback done) {
+    writeAsync(offset, source, done);
+  }
+
+  /**
    * Reads {@code target.byteSize()} bytes inside the current size without blocking; otherwise like
    * {@link #writeAsync}.
    */

@@ -60,6 +60,9 @@ final class Piece {
   /** The index in the list of pieces in flight, or -1. */
   int flightIndex = -1;
 
+  /** The encoded patch that is sent instead of the memory, or null. */
+  byte[] patch;
+
   private byte[] payload;
 
   Piece(VolumeIo io, ChunkId chunk, long offset, MemorySegment memory) {

@@ -2,6 +2,8 @@ package io.polarj.pfs.polarswitch;
 
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.PfsException;
+import io.polarj.pfs.file.SectorSet;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.net.Network;
@@ -28,6 +30,7 @@ public final class PolarSwitch implements FencedDevice {
   private final int snapshot;
   private volatile boolean readOnly;
   private volatile boolean waitIndefinitely;
+  private volatile boolean sendsPatches;
   private final RouteSource source;
   private volatile long size;
   private volatile Runnable unwatch = () -> {};
@@ -142,17 +145,27 @@ public final class PolarSwitch implements FencedDevice {
 
   /** Reads with an explicit timeout, after which the read fails with EIO. */
   public void read(long offset, MemorySegment target, long timeoutNanos, IoCallback done) {
-    start(false, 0, offset, target, timeoutNanos, done);
+    start(false, 0, offset, target, SectorSet.NONE, timeoutNanos, done);
   }
 
   @Override
   public void write(long offset, MemorySegment source, IoCallback done) {
-    start(true, 0, offset, source, timeoutNanos(), done);
+    write(offset, source, SectorSet.NONE, done);
+  }
+
+  @Override
+  public void write(long offset, MemorySegment source, SectorSet unchanged, IoCallback done) {
+    start(true, 0, offset, source, unchanged, timeoutNanos(), done);
+  }
+
+  @Override
+  public void allowFormats(FormatLevel level) {
+    sendsPatches = level.atLeast(FormatLevel.V0_4);
   }
 
   /** Either all writes on a device use tickets or none does. */
   public void write(long offset, MemorySegment source, WriteTicket ticket, IoCallback done) {
-    start(true, ticket.number(), offset, source, ticket.timeoutNanos(), done);
+    start(true, ticket.number(), offset, source, SectorSet.NONE, ticket.timeoutNanos(), done);
   }
 
   /** Fetches the volume size from PolarCtrl. */
@@ -279,6 +292,7 @@ public final class PolarSwitch implements FencedDevice {
       long number,
       long offset,
       MemorySegment memory,
+      SectorSet unchanged,
       long timeoutNanos,
       IoCallback done) {
     check(offset, memory.byteSize());
@@ -290,7 +304,7 @@ public final class PolarSwitch implements FencedDevice {
         done,
         () -> {
           if (admitted(write, offset, memory.byteSize(), done)) {
-            core.submit(
+            VolumeIo io =
                 new VolumeIo(
                     write,
                     number,
@@ -299,7 +313,11 @@ public final class PolarSwitch implements FencedDevice {
                     volume.id(),
                     volume.chunkBytes(),
                     deadline,
-                    done));
+                    done);
+            if (write && sendsPatches) {
+              io.encodePatches(unchanged);
+            }
+            core.submit(io);
           }
         });
   }

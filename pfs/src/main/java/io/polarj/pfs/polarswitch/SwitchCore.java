@@ -233,7 +233,8 @@ final class SwitchCore {
           piece.length(),
           snapshot);
     }
-    if (network.encodesAtOnce()) {
+    boolean patch = piece.patch != null;
+    if (!patch && network.encodesAtOnce()) {
       return new WriteFromMemory(
           piece.chunk,
           epoch,
@@ -251,8 +252,9 @@ final class SwitchCore {
         piece.id,
         lane(piece).oldestPending(),
         piece.offset,
-        piece.payload(),
-        snapshot);
+        patch ? piece.patch : piece.payload(),
+        snapshot,
+        patch);
   }
 
   private Link link(Address address) {
@@ -314,7 +316,17 @@ final class SwitchCore {
       case NO_SPACE -> fail(piece.io, error(Errno.ENOSPC, piece, status, message));
       case INVALID, ALREADY_EXISTS -> fail(piece.io, error(Errno.EINVAL, piece, status, message));
       case STALE_SEQUENCE -> fail(piece.io, error(Errno.EIO, piece, status, message));
+      case CONFLICT -> sendWhole(piece);
       default -> refused(piece, status, hint, message);
+    }
+  }
+
+  /** Replaces a refused patch. Both forms have one sequence number, so at most one is applied. */
+  private void sendWhole(Piece piece) {
+    if (piece.patch != null) {
+      piece.patch = null;
+      retries++;
+      send(piece);
     }
   }
 

@@ -1,7 +1,9 @@
 package io.polarj.pfs.polarswitch;
 
+import io.polarj.pfs.file.SectorSet;
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.storage.protocol.ChunkId;
+import io.polarj.storage.protocol.SectorPatch;
 import io.polarj.storage.protocol.StorageLimits;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -85,6 +87,17 @@ final class VolumeIo {
       at = next;
     }
     open = pieces.size();
+  }
+
+  /** Gives each piece of a write a patch, where that is shorter. */
+  void encodePatches(SectorSet unchanged) {
+    long at = 0;
+    for (Piece piece : pieces) {
+      piece.patch =
+          SectorPatch.encode(
+              piece.memory.asByteBuffer(), unchanged.slice(at, piece.length()).toBitSet());
+      at += piece.length();
+    }
   }
 
   boolean ended() {

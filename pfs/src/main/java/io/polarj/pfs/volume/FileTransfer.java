@@ -3,6 +3,7 @@ package io.polarj.pfs.volume;
 import io.polarj.pfs.device.DeviceIo;
 import io.polarj.pfs.device.IoWait;
 import io.polarj.pfs.device.VolumeDevice;
+import io.polarj.pfs.file.SectorSet;
 import io.polarj.pfs.volume.format.VolumeLayout;
 import io.polarj.pfs.volume.meta.ExtentMap;
 import io.polarj.platform.disk.IoCallback;
@@ -122,7 +123,7 @@ final class FileTransfer {
   private void whole(ExtentMap map, boolean write, long offset, MemorySegment memory)
       throws IOException {
     IoWait wait = new IoWait();
-    start(map, write, offset, memory, wait);
+    start(map, write, offset, memory, SectorSet.NONE, wait);
     await(wait, write, offset);
   }
 
@@ -132,20 +133,31 @@ final class FileTransfer {
   }
 
   /** Starts the device I/O for whole sectors in memory that the device can use. */
-  void start(ExtentMap map, boolean write, long offset, MemorySegment memory, IoCallback done) {
+  void start(
+      ExtentMap map,
+      boolean write,
+      long offset,
+      MemorySegment memory,
+      SectorSet unchanged,
+      IoCallback done) {
     long bytes = memory.byteSize();
     int block = (int) (offset / blockBytes);
     int last = (int) ((offset + bytes - 1) / blockBytes);
     int volumeBlock = map.volumeBlock(block);
     if (volumeBlock >= 0 && map.runLength(block, last - block + 1) > last - block) {
-      device(write, deviceOffset(volumeBlock, offset), memory, done);
+      device(write, deviceOffset(volumeBlock, offset), memory, unchanged, done);
     } else {
-      startRuns(map, write, offset, memory, done);
+      startRuns(map, write, offset, memory, unchanged, done);
     }
   }
 
   private void startRuns(
-      ExtentMap map, boolean write, long offset, MemorySegment memory, IoCallback done) {
+      ExtentMap map,
+      boolean write,
+      long offset,
+      MemorySegment memory,
+      SectorSet unchanged,
+      IoCallback done) {
     AtomicInteger left = new AtomicInteger(1);
     AtomicReference<IOException> failure = new AtomicReference<>();
     IoCallback each =
@@ -168,7 +180,12 @@ final class FileTransfer {
       int volumeBlock = map.volumeBlock(block);
       if (volumeBlock >= 0) {
         left.incrementAndGet();
-        device(write, deviceOffset(volumeBlock, at), piece, each);
+        device(
+            write,
+            deviceOffset(volumeBlock, at),
+            piece,
+            unchanged.slice(at - offset, runEnd - at),
+            each);
       } else if (write) {
         failure.compareAndSet(null, new IOException("offset " + at + " has no block to write to"));
       } else {
@@ -179,9 +196,10 @@ final class FileTransfer {
     each.completed(null);
   }
 
-  private void device(boolean write, long offset, MemorySegment memory, IoCallback done) {
+  private void device(
+      boolean write, long offset, MemorySegment memory, SectorSet unchanged, IoCallback done) {
     if (write) {
-      io.writeAsync(offset, memory, done);
+      io.writeAsync(offset, memory, unchanged, done);
     } else {
       io.readAsync(offset, memory, done);
     }

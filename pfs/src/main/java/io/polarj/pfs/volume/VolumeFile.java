@@ -4,6 +4,7 @@ import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.FileStat;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.file.PolarFile;
+import io.polarj.pfs.file.SectorSet;
 import io.polarj.pfs.volume.journal.DataImages;
 import io.polarj.pfs.volume.meta.ExtentMap;
 import io.polarj.pfs.volume.meta.InodeState;
@@ -371,12 +372,22 @@ final class VolumeFile implements PolarFile {
 
   @Override
   public void readAsync(long offset, MemorySegment target, IoCallback done) {
-    startAsync(false, offset, target, metadata.readOnly() ? checked(offset, target, done) : done);
+    startAsync(
+        false,
+        offset,
+        target,
+        SectorSet.NONE,
+        metadata.readOnly() ? checked(offset, target, done) : done);
   }
 
   @Override
   public void writeAsync(long offset, MemorySegment source, IoCallback done) {
-    startAsync(true, offset, source, done);
+    writeAsync(offset, source, SectorSet.NONE, done);
+  }
+
+  @Override
+  public void writeAsync(long offset, MemorySegment source, SectorSet unchanged, IoCallback done) {
+    startAsync(true, offset, source, unchanged, done);
   }
 
   @Override
@@ -414,7 +425,8 @@ final class VolumeFile implements PolarFile {
         Errno.EINVAL, path + ": offset " + offset + " is outside the allocated range");
   }
 
-  private void startAsync(boolean write, long offset, MemorySegment memory, IoCallback done) {
+  private void startAsync(
+      boolean write, long offset, MemorySegment memory, SectorSet unchanged, IoCallback done) {
     try {
       checkRange(offset, memory.byteSize());
       if (write) {
@@ -430,16 +442,17 @@ final class VolumeFile implements PolarFile {
       if (hold == null) {
         // A truncation is in progress. The caller may be the thread that completes its I/O, so it
         // must not block.
-        Thread.startVirtualThread(() -> transferLater(write, offset, memory, done));
+        Thread.startVirtualThread(() -> transferLater(write, offset, memory, unchanged, done));
       } else {
-        transferHeld(hold, write, offset, memory, done);
+        transferHeld(hold, write, offset, memory, unchanged, done);
       }
     } catch (IOException e) {
       done.completed(e);
     }
   }
 
-  private void transferLater(boolean write, long offset, MemorySegment memory, IoCallback done) {
+  private void transferLater(
+      boolean write, long offset, MemorySegment memory, SectorSet unchanged, IoCallback done) {
     FileLocks hold;
     try {
       hold = hold(FileLocks::shared);
@@ -447,11 +460,16 @@ final class VolumeFile implements PolarFile {
       done.completed(e);
       return;
     }
-    transferHeld(hold, write, offset, memory, done);
+    transferHeld(hold, write, offset, memory, unchanged, done);
   }
 
   private void transferHeld(
-      FileLocks hold, boolean write, long offset, MemorySegment memory, IoCallback done) {
+      FileLocks hold,
+      boolean write,
+      long offset,
+      MemorySegment memory,
+      SectorSet unchanged,
+      IoCallback done) {
     InodeState state = hold.state();
     Version version = state.version();
     if (offset + memory.byteSize() > version.size()
@@ -467,6 +485,7 @@ final class VolumeFile implements PolarFile {
           false,
           offset,
           memory,
+          unchanged,
           error -> {
             hold.close();
             if (error != null || inJournal.agreeWith(state.id(), offset, memory)) {
@@ -480,13 +499,14 @@ final class VolumeFile implements PolarFile {
     boolean atOnce = !metadata.isInJournal(state, offset, memory.byteSize());
     SectorLocks.Write sectors = atOnce ? state.writes().tryLock(offset, memory.byteSize()) : null;
     if (sectors != null) {
-      writeHeld(hold, sectors, offset, memory, done);
+      writeHeld(hold, sectors, offset, memory, unchanged, done);
     } else { // For example, another thread is writing part of a sector. The caller must not block.
-      Thread.startVirtualThread(() -> writeLater(hold, offset, memory, done));
+      Thread.startVirtualThread(() -> writeLater(hold, offset, memory, unchanged, done));
     }
   }
 
-  private void writeLater(FileLocks hold, long offset, MemorySegment memory, IoCallback done) {
+  private void writeLater(
+      FileLocks hold, long offset, MemorySegment memory, SectorSet unchanged, IoCallback done) {
     InodeState state = hold.state();
     try {
       metadata.supersede(state, offset, memory.byteSize());
@@ -496,7 +516,7 @@ final class VolumeFile implements PolarFile {
       return;
     }
     SectorLocks.Write sectors = state.writes().lock(offset, memory.byteSize());
-    writeHeld(hold, sectors, offset, memory, done);
+    writeHeld(hold, sectors, offset, memory, unchanged, done);
   }
 
   private void writeHeld(
@@ -504,6 +524,7 @@ final class VolumeFile implements PolarFile {
       SectorLocks.Write sectors,
       long offset,
       MemorySegment memory,
+      SectorSet unchanged,
       IoCallback done) {
     InodeState state = hold.state();
     long reliedOn = state.changedBy();
@@ -512,6 +533,7 @@ final class VolumeFile implements PolarFile {
         true,
         offset,
         memory,
+        unchanged,
         error -> {
           state.written(metadata.nowMillis());
           sectors.close();

@@ -29,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Three fake ChunkServers with shared state and a test-controlled leader, and the network to them.
  * They follow the protocol: only the leader serves, a write is applied once, and stale sequence
- * numbers and epochs are rejected.
+ * numbers and epochs are rejected. They refuse every patch.
  */
 public final class FakeChunkServers implements Network {
   public static final int CHUNK_BYTES = 1 << 20;
@@ -207,6 +207,9 @@ public final class FakeChunkServers implements Network {
     long oldest = chunk.oldest.merge(request.clientId(), request.oldestPending(), Math::max);
     if (request.sequence() < oldest) {
       return Status.STALE_SEQUENCE;
+    }
+    if (request.patch()) {
+      return Status.CONFLICT;
     }
     if (chunk
         .applied

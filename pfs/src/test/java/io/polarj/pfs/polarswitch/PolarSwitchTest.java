@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.PfsException;
+import io.polarj.pfs.file.SectorSet;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
 import io.polarj.storage.protocol.RestoreCount;
+import io.polarj.storage.protocol.SectorPatch;
 import io.polarj.storage.protocol.Status;
 import io.polarj.storage.protocol.WriteRequest;
 import java.io.IOException;
@@ -15,6 +18,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -92,6 +96,35 @@ final class PolarSwitchTest {
     succeeds(read(MIB / 2, target), 100);
     assertThat(target.mismatch(source)).isEqualTo(-1);
     assertThat(servers.bytes(0, 4096)).containsOnly(0);
+  }
+
+  @Test
+  void noPatchIsSentBelowItsFormatLevel() {
+    writeAcrossChunks(filled(32768, 0));
+    device.allowFormats(FormatLevel.V0_3);
+    writeAcrossChunks(filled(32768, 0));
+    assertThat(writesReceived()).hasSize(4).noneMatch(WriteRequest::patch);
+  }
+
+  @Test
+  void refusedPatchIsSentWholeUnderItsSequenceNumber() {
+    device.allowFormats(FormatLevel.V0_4);
+    writeAcrossChunks(filled(32768, 5));
+    assertThat(writesReceived())
+        .filteredOn(WriteRequest::patch)
+        .flatMap(write -> SectorPatch.decode(write.payload()).runs(write.offset()))
+        .extracting(SectorPatch.Run::offset)
+        .containsExactly(MIB - 16384L, 0L, 8192L);
+    assertThat(writesReceived()).extracting(WriteRequest::sequence).containsExactly(1L, 1L, 1L, 1L);
+    assertThat(servers.bytes(MIB - 16384, 32768)).containsOnly(5);
+  }
+
+  /** Changes sector 0 of a chunk's last page, and sectors 0 and 2 of the next chunk's first. */
+  private void writeAcrossChunks(MemorySegment pages) {
+    Outcome outcome = new Outcome();
+    SectorSet unchanged = SectorSet.of(BitSet.valueOf(new long[] {0b1010_1110}));
+    device.write(MIB - 16384, pages, unchanged, outcome::completed);
+    succeeds(outcome, 100);
   }
 
   @Test

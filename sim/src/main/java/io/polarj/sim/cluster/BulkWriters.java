@@ -1,6 +1,8 @@
 package io.polarj.sim.cluster;
 
+import io.polarj.pfs.file.SectorSet;
 import io.polarj.pfs.polarswitch.PolarSwitch;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.random.RandomStream;
 import io.polarj.platform.sim.SimLoop;
 import io.polarj.sim.history.Violation;
@@ -11,14 +13,14 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
  * Writes and discards all over a volume without pause, faster than a paced copy. Requests in flight
- * never overlap and must all succeed, so the expected content of every sector is known.
+ * never overlap and must all succeed, so the expected content of every sector is known. Every
+ * second write leaves some of its sectors unchanged.
  */
 final class BulkWriters {
   private static final int SECTOR = Mount.SECTOR;
@@ -55,6 +57,7 @@ final class BulkWriters {
   }
 
   void start() {
+    device.allowFormats(FormatLevel.NEWEST);
     for (int i = 0; i < WRITERS; i++) {
       loop.execute(this::next);
     }
@@ -118,7 +121,14 @@ final class BulkWriters {
     long number = ++sequence;
     busy.set(first, first + count);
     inFlight.put(number, loop.scheduler().nowNanos());
-    Arrays.fill(expected, first, first + count, discard ? 0 : number);
+    BitSet unchanged = new BitSet();
+    for (int s = 0; s < count; s++) {
+      if (!discard && number % 2 == 0 && s % 3 == 1) {
+        unchanged.set(s);
+      } else {
+        expected[first + s] = discard ? 0 : number;
+      }
+    }
     Consumer<IOException> done =
         error -> {
           busy.clear(first, first + count);
@@ -136,8 +146,8 @@ final class BulkWriters {
     }
     MemorySegment memory = Arena.ofAuto().allocate(bytes, SECTOR);
     for (long at = 0; at < bytes; at += SECTOR) {
-      memory.set(ValueLayout.JAVA_LONG, at, number);
+      memory.set(ValueLayout.JAVA_LONG, at, expected[first + (int) (at / SECTOR)]);
     }
-    device.write((long) first * SECTOR, memory, done::accept);
+    device.write((long) first * SECTOR, memory, SectorSet.of(unchanged), done::accept);
   }
 }

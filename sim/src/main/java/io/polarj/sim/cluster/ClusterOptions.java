@@ -45,7 +45,9 @@ public record ClusterOptions(
     /** An operator takes, reads, deletes, clones and restores snapshots. */
     SNAPSHOTS,
     /** Clients also discard blocks, as a file system does when files are deleted. */
-    DISCARDS
+    DISCARDS,
+    /** A single writer changes some sectors of 16 KiB pages, and sends them as patches. */
+    PAGES
   }
 
   public boolean has(Trait trait) {
@@ -78,6 +80,10 @@ public record ClusterOptions(
   /** Uses one PolarSwitch per epoch. */
   public ClusterOptions singleWriter() {
     return new ClusterOptions(chaosMillis, 1, plan, crash, injectedBugs, flushLies, traits);
+  }
+
+  public ClusterOptions writingPages() {
+    return singleWriter().with(Trait.PAGES);
   }
 
   public ClusterOptions with(Trait trait) {

@@ -360,7 +360,7 @@ public final class ClusterScenario {
             hotspot,
             ofClone,
             violations::add,
-            options.has(Trait.DISCARDS));
+            options);
     mount.start(clone[0]);
     advance(scheduler.nowNanos() + 500 * MILLI);
     mount.stop();
@@ -547,7 +547,7 @@ public final class ClusterScenario {
               hotspot,
               history,
               violations::add,
-              options.has(Trait.DISCARDS));
+              options);
       added.add(mount);
       mount.start(volume);
     }

@@ -2,8 +2,10 @@ package io.polarj.sim.cluster;
 
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.PfsException;
+import io.polarj.pfs.file.SectorSet;
 import io.polarj.pfs.polarswitch.PolarSwitch;
 import io.polarj.pfs.polarswitch.SwitchSettings;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.random.RandomStream;
@@ -13,6 +15,7 @@ import io.polarj.platform.sim.SimNetwork;
 import io.polarj.platform.sim.SimScheduler;
 import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.polarctrl.protocol.VolumeInfo;
+import io.polarj.sim.cluster.ClusterOptions.Trait;
 import io.polarj.sim.fault.Completions;
 import io.polarj.sim.history.Operation;
 import io.polarj.sim.history.Violation;
@@ -22,6 +25,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -49,6 +53,10 @@ final class Mount {
   private final List<Operation> history;
   private final Consumer<Violation> violations;
   private final boolean discards;
+
+  /** Null unless the client writes pages. */
+  private final PageImages pages;
+
   private final List<Request> open = new ArrayList<>();
   private final int depth;
   private long thinkNanos;
@@ -79,12 +87,14 @@ final class Mount {
     final int first;
     final int count;
     final MemorySegment memory;
+    final long[] values;
     final List<Operation> operations = new ArrayList<>();
 
     Request(Kind kind, int first, int count) {
       this.kind = kind;
       this.first = first;
       this.count = count;
+      this.values = new long[count];
       this.memory =
           kind == Kind.DISCARD ? null : Arena.ofAuto().allocate((long) count * SECTOR, SECTOR);
     }
@@ -94,7 +104,6 @@ final class Mount {
     }
   }
 
-  /** If {@code discards} is set, the client also discards blocks. */
   Mount(
       long id,
       long epoch,
@@ -104,7 +113,7 @@ final class Mount {
       Hotspot hotspot,
       List<Operation> history,
       Consumer<Violation> violations,
-      boolean discards) {
+      ClusterOptions options) {
     this.id = id;
     this.epoch = epoch;
     this.scheduler = scheduler;
@@ -112,7 +121,8 @@ final class Mount {
     this.hotspot = hotspot;
     this.history = history;
     this.violations = violations;
-    this.discards = discards;
+    this.discards = options.has(Trait.DISCARDS);
+    this.pages = options.has(Trait.PAGES) ? new PageImages() : null;
     this.loop = scheduler.newLoop("mount" + id, 0);
     this.network = fabric.network(loop, new Address("mount" + id, 1));
     this.polarCtrl = new PolarCtrlClient(loop, network, CtrlHost.ADDRESS, id << 33);
@@ -127,6 +137,7 @@ final class Mount {
         (opened, error) -> {
           if (error == null) {
             device = opened;
+            device.allowFormats(FormatLevel.NEWEST);
             loop.execute(this::think);
           } else if (!stopped) {
             loop.execute(() -> start(volume));
@@ -175,6 +186,10 @@ final class Mount {
     Kind kind = random.chance(0.55) ? Kind.WRITE : Kind.READ;
     int count = 1 + random.nextInt(3);
     int first = hotspot.draw(random, count);
+    if (pages != null) {
+      count = PageImages.SECTORS;
+      first -= first % count;
+    }
     if (discards && kind == Kind.WRITE && random.chance(DISCARDS)) {
       kind = Kind.DISCARD;
       first -= first % BLOCK_SECTORS;
@@ -189,22 +204,34 @@ final class Mount {
       }
       sequence++;
     }
+    long[] stored = pages != null && kind == Kind.WRITE ? pages.stored(first) : null;
+    BitSet unchanged = new BitSet();
     for (int s = 0; s < count; s++) {
       long value = kind == Kind.WRITE ? id << 32 | sequence << 8 | s + 1 : 0;
+      if (stored != null && s > 0 && random.chance(0.6)) {
+        unchanged.set(s);
+        value = stored[s];
+      }
+      request.values[s] = value;
       for (long at = (long) s * SECTOR; at < (s + 1L) * SECTOR && value != 0; at += 8) {
         request.memory.set(ValueLayout.JAVA_LONG, at, value);
       }
       Operation operation =
           new Operation(kind != Kind.READ, epoch, first + s, value, scheduler.nowNanos());
       request.operations.add(operation);
-      history.add(operation);
+      if (!unchanged.get(s)) {
+        history.add(operation);
+      }
+    }
+    if (pages != null && kind != Kind.READ) {
+      pages.changing(first, request.values);
     }
     open.add(request);
     long offset = (long) first * SECTOR;
     IoCallback done = error -> ended(request, error);
     switch (kind) {
       case READ -> device.read(offset, request.memory, done);
-      case WRITE -> device.write(offset, request.memory, done);
+      case WRITE -> device.write(offset, request.memory, SectorSet.of(unchanged), done);
       case DISCARD -> device.discard(offset, (long) count * SECTOR, done);
     }
   }
@@ -215,6 +242,13 @@ final class Mount {
       served++;
       for (int s = 0; s < request.count; s++) {
         finish(request, s);
+      }
+      if (pages != null && request.kind == Kind.WRITE) {
+        pages.written(request.first, request.values);
+      } else if (pages != null && request.kind == Kind.READ) {
+        pages
+            .check(request.operations.stream().mapToLong(read -> read.value).toArray())
+            .ifPresent(violations);
       }
     } else if (error instanceof PfsException refusal) {
       switch (refusal.errno()) {

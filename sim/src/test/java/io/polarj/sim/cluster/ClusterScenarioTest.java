@@ -159,6 +159,15 @@ class ClusterScenarioTest {
     assertRecovers(seed, SNAPSHOTS.with(Trait.DISCARDS));
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void patchedPagesStayWhole(long seed) {
+    ClusterOptions pages = ClusterOptions.DEFAULT.writingPages();
+    assertRecovers(seed, pages.with(Trait.TIGHT_LOG).with(Trait.POWER_CUT));
+    assertRecovers(seed, pages.with(Trait.BIT_ROT));
+    assertRecovers(seed, pages.with(Trait.SNAPSHOTS).with(Trait.DISCARDS));
+  }
+
   /** Some of these runs would pass unless the invariants were checked after every event. */
   @Test
   void violationLastingOneEventIsDetected() {
