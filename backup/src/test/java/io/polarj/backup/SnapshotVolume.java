@@ -70,7 +70,7 @@ final class SnapshotVolume implements AutoCloseable {
                 (PolarFile) proxy,
                 (long) arguments[0],
                 (MemorySegment) arguments[1],
-                (IoCallback) arguments[2]);
+                (IoCallback) arguments[arguments.length - 1]);
             return null;
           }
           synchronized (this) {

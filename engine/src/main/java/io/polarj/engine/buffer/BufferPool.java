@@ -5,6 +5,7 @@ import io.polarj.engine.page.PageBytes;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.page.PageOps;
+import io.polarj.engine.page.PageSectors;
 import io.polarj.engine.page.PageType;
 import io.polarj.engine.redo.RedoGroup;
 import io.polarj.platform.Invariant;
@@ -380,8 +381,9 @@ public final class BufferPool implements AutoCloseable {
     frame.loadError = error;
   }
 
-  /** Records that the group at this LSN changed the exclusively latched page. */
-  public void dirtied(Frame frame, long startLsn) {
+  /** Records that the group at this LSN changed these sectors of the exclusively latched page. */
+  public void dirtied(Frame frame, long startLsn, int sectors) {
+    frame.changedSectors |= sectors;
     flushList.dirtied(frame, startLsn);
   }
 
@@ -422,6 +424,7 @@ public final class BufferPool implements AutoCloseable {
     Invariant.check(!frame.isFixed() && !frame.dirty(), "BufferPool", "a frame in use was reused");
     frame.loadError = null;
     long stamp = frame.latch.writeLock();
+    frame.changedSectors = PageSectors.ALL;
     if (table.insert(pageId, frame) == null) {
       return true;
     }

@@ -98,6 +98,11 @@ public final class DurableCleaner implements PageCleaner {
   }
 
   @Override
+  public long changedBytesWritten() {
+    return 0;
+  }
+
+  @Override
   public long writeRequests() {
     return 0;
   }

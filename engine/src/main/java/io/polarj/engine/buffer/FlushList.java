@@ -68,6 +68,8 @@ final class FlushList {
       return false;
     }
     frame.flushing = true;
+    frame.unwrittenSectors |= frame.changedSectors;
+    frame.changedSectors = 0;
     frame.nextOldestLsn = 0;
     return true;
   }
@@ -78,6 +80,7 @@ final class FlushList {
   synchronized void endFlush(Frame frame, boolean written) {
     Invariant.check(frame.flushing, "BufferPool", "a flush ended that has not begun");
     if (written) {
+      frame.unwrittenSectors = 0;
       long next = frame.nextOldestLsn;
       unlink(frame);
       if (next != 0) {

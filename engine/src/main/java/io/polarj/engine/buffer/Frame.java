@@ -36,6 +36,12 @@ public final class Frame {
   /** Why the page is unusable, or null. Set under the exclusive latch. */
   volatile RuntimeException loadError;
 
+  /**
+   * The mask of sectors that may differ from the image last read or copied for a flush. Changed
+   * under the exclusive latch, and by the one thread that begins a flush.
+   */
+  int changedSectors;
+
   // Guarded by the Lru's lock.
   Frame lruPrevious;
   Frame lruNext;
@@ -51,6 +57,9 @@ public final class Frame {
   volatile long oldestLsn;
   volatile boolean flushing;
   long nextOldestLsn;
+
+  /** The changed sectors of all copies since the last one that was written. */
+  int unwrittenSectors;
 
   public Frame(MemorySegment memory) {
     this.memory = memory;

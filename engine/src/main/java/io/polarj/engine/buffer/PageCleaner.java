@@ -23,6 +23,9 @@ public interface PageCleaner extends AutoCloseable {
 
   long pagesWritten();
 
+  /** The size of the changed sectors of those pages. */
+  long changedBytesWritten();
+
   /** Write requests sent to storage, for one page or several. */
   long writeRequests();
 

@@ -86,6 +86,8 @@ final class PageLoader {
       }
       if (changes != null) {
         applyPending(load);
+      } else if (load.source == Source.STORAGE) {
+        load.frame.changedSectors = 0;
       }
     }
   }

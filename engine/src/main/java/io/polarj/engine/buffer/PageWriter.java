@@ -4,14 +4,17 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.page.PageBytes;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
+import io.polarj.engine.page.PageSectors;
 import io.polarj.engine.redo.LogWriter;
 import io.polarj.engine.redo.OutOfSpaceState.WriteKind;
 import io.polarj.pfs.file.PolarFile;
+import io.polarj.pfs.file.SectorSet;
 import io.polarj.platform.disk.IoCallback;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,8 +31,9 @@ import java.util.concurrent.locks.LockSupport;
  * once redo is durable up to that LSN (E1) and every live replica has applied it (R3), however much
  * the page changes meanwhile. The page leaves the flush list when its copy is durable.
  *
- * <p>Adjacent pages share one request, which may be torn between pages but not within one (S3).
- * Thread-safe. The background flusher may wait for replicas; an evicting thread does not.
+ * <p>Adjacent pages share one request, which may be torn between pages but not within one (S3). It
+ * names the unchanged sectors, which storage need not write. Thread-safe. The background flusher
+ * may wait for replicas; an evicting thread does not.
  */
 final class PageWriter implements PageCleaner {
   static final int BATCH = 64;
@@ -41,7 +45,8 @@ final class PageWriter implements PageCleaner {
   private static final long LATCH_WAIT_MILLIS = 10;
   private static final long BOUND_POLL_NANOS = 500_000;
 
-  private record Copy(Frame frame, long pageId, long lsn, MemorySegment bytes) {}
+  private record Copy(
+      Frame frame, long pageId, long lsn, MemorySegment bytes, int changedSectors) {}
 
   private final BufferPool pool;
   private final FlushList flushList;
@@ -53,6 +58,7 @@ final class PageWriter implements PageCleaner {
   private final int backgroundBatch;
   private final MemorySegment backgroundStaging;
   private final LongAdder pagesWritten = new LongAdder();
+  private final LongAdder changedSectors = new LongAdder();
   private final LongAdder writeRequests = new LongAdder();
   private volatile boolean closed;
 
@@ -82,6 +88,11 @@ final class PageWriter implements PageCleaner {
   @Override
   public long pagesWritten() {
     return pagesWritten.sum();
+  }
+
+  @Override
+  public long changedBytesWritten() {
+    return changedSectors.sum() * SectorSet.SECTOR_BYTES;
   }
 
   @Override
@@ -193,7 +204,7 @@ final class PageWriter implements PageCleaner {
         return null;
       }
       target.copyFrom(frame.memory);
-      return new Copy(frame, frame.pageId, PageBytes.lsn(target), target);
+      return new Copy(frame, frame.pageId, PageBytes.lsn(target), target, frame.unwrittenSectors);
     } finally {
       frame.latch.unlockRead(stamp);
     }
@@ -241,6 +252,7 @@ final class PageWriter implements PageCleaner {
       sync(files);
       written = true;
       pagesWritten.add(copies.size());
+      copies.forEach(copy -> changedSectors.add(Integer.bitCount(copy.changedSectors)));
       log.outOfSpaceState().ended(WriteKind.PAGES);
       return true;
     } catch (IOException e) {
@@ -292,7 +304,20 @@ final class PageWriter implements PageCleaner {
         staging.asSlice(
             first.bytes.address() - staging.address(), (long) run.size() * PageLayout.PAGE_BYTES);
     writeRequests.increment();
-    files.get(space).writeAsync(Tablespace.offset(first.pageId), bytes, done);
+    files
+        .get(space)
+        .writeAsync(Tablespace.offset(first.pageId), bytes, unchangedSectors(run), done);
+  }
+
+  private static SectorSet unchangedSectors(List<Copy> run) {
+    BitSet unchanged = new BitSet();
+    int next = 0;
+    for (Copy copy : run) {
+      for (int sector = 0; sector < PageSectors.COUNT; sector++) {
+        unchanged.set(next++, (copy.changedSectors >>> sector & 1) == 0);
+      }
+    }
+    return SectorSet.of(unchanged);
   }
 
   private void sync(Map<Integer, PolarFile> files) throws IOException {

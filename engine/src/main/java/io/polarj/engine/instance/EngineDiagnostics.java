@@ -36,6 +36,7 @@ public final class EngineDiagnostics {
     counters.putAll(components.tables.counters());
     counters.putAll(transactions.metadataLocks().counters());
     counters.putAll(kernel.log().counters());
+    counters.put("Polarj_flushed_changed_bytes", kernel.changedPageBytesWritten());
     counters.put("Innodb_os_log_written", kernel.durableLsn() - kernel.recoveredLsn());
     counters.put("Innodb_data_writes", kernel.pageWriteRequests());
     counters.putAll(components.binlog.counters());

@@ -548,6 +548,11 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     return cleaner.pagesWritten();
   }
 
+  /** The size of the changed sectors of those pages. */
+  public long changedPageBytesWritten() {
+    return cleaner.changedBytesWritten();
+  }
+
   /** Requests that wrote those pages. */
   public long pageWriteRequests() {
     return cleaner.writeRequests();

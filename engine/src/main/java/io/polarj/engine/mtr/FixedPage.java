@@ -3,6 +3,7 @@ package io.polarj.engine.mtr;
 import io.polarj.engine.buffer.Frame;
 import io.polarj.engine.page.OpBuffer;
 import io.polarj.engine.page.PageBytes;
+import io.polarj.engine.page.PageSectors;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
@@ -20,6 +21,7 @@ final class FixedPage implements PageRef {
   OpBuffer ops;
   int[] stamps;
   int stampCount;
+  int changedSectors = PageSectors.HEADER;
   boolean held = true;
 
   FixedPage(Frame frame, long pageId, Latch latch, long stamp) {

@@ -7,6 +7,7 @@ import io.polarj.engine.page.OpBuffer;
 import io.polarj.engine.page.PageBytes;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageOps;
+import io.polarj.engine.page.PageSectors;
 import io.polarj.engine.page.PageType;
 import io.polarj.engine.redo.LogWriter;
 import io.polarj.engine.redo.RedoFormat;
@@ -180,6 +181,7 @@ public final class PageMtr implements Mtr {
       page = hold(pool.fixNew(pageId), pageId, Latch.EXCLUSIVE);
     }
     PageOps.init(page.writable(), pageId, type.code());
+    page.changedSectors = PageSectors.ALL;
     page.ops().put1(PageOps.INIT).put8(pageId).put2(type.code());
     return page;
   }
@@ -197,7 +199,9 @@ public final class PageMtr implements Mtr {
   private OpBuffer change(PageRef page, int offset, int length) {
     PageOps.checkRange(offset, length);
     requireWritable();
-    return ((FixedPage) page).ops();
+    FixedPage fixed = (FixedPage) page;
+    fixed.changedSectors |= PageSectors.of(offset, length);
+    return fixed.ops();
   }
 
   private void requireWritable() {
@@ -435,7 +439,7 @@ public final class PageMtr implements Mtr {
           page.writable().set(PageBytes.LONG, page.stamps[i], endLsn);
         }
         PageBytes.setLsn(page.writable(), endLsn);
-        pool.dirtied(page.frame, startLsn);
+        pool.dirtied(page.frame, startLsn, page.changedSectors);
       }
     }
     log.publish(position, group.bytes(), length);

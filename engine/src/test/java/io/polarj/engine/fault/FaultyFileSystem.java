@@ -6,6 +6,7 @@ import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.OpenMode;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.file.PolarFile;
+import io.polarj.pfs.file.SectorSet;
 import io.polarj.pfs.file.SpaceStat;
 import io.polarj.platform.disk.IoCallback;
 import java.io.IOException;
@@ -393,6 +394,27 @@ public final class FaultyFileSystem implements FileSystem {
             }
           };
       holder.accept(new HeldWrite(path, offset, source.byteSize(), finish));
+    }
+
+    /** Fails the write if a sector that it calls unchanged differs from the file's. */
+    @Override
+    public void writeAsync(
+        long offset, MemorySegment source, SectorSet unchanged, IoCallback done) {
+      if (unchanged.toBitSet().stream()
+          .allMatch(
+              s -> has((int) offset + s * SECTOR, source.asSlice((long) s * SECTOR, SECTOR)))) {
+        writeAsync(offset, source, done);
+      } else {
+        done.completed(
+            new IOException(path + ": the write at " + offset + " omits a changed sector"));
+      }
+    }
+
+    private boolean has(int offset, MemorySegment sector) {
+      synchronized (node) {
+        return offset + SECTOR <= node.bytes.length
+            && MemorySegment.ofArray(node.bytes).asSlice(offset, SECTOR).mismatch(sector) < 0;
+      }
     }
 
     private void writeNow(long offset, MemorySegment source, IoCallback done) {

@@ -19,7 +19,9 @@ import io.polarj.engine.recovery.RedoRetention;
 import io.polarj.engine.redo.RedoFiles;
 import io.polarj.engine.redo.RedoFormat;
 import io.polarj.engine.redo.RedoReader;
+import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.FileStat;
+import io.polarj.pfs.file.PfsException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -27,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
@@ -421,5 +424,51 @@ final class KernelGuaranteesTest {
     kernel.flushAndCheckpoint();
     assertThat(RedoFiles.existing(fs)).first().isEqualTo(2L);
     kernel.close();
+  }
+
+  @Test
+  void flushNamesOnlyTheSectorsThatChanged() {
+    FaultyFileSystem fs = new FaultyFileSystem();
+    long pageId;
+    try (Kernel kernel = open(fs, TINY, FlushBound.NONE, RedoRetention.NONE)) {
+      Mtr mtr = kernel.begin();
+      pageId = mtr.allocate(SPACE, PageType.BTREE_LEAF).pageId();
+      mtr.commit();
+    }
+    try (Kernel kernel = Kernel.open(fs, TINY, Kernel.Environment.STANDALONE)) {
+      kernel.start();
+      assertThat(sectorsFlushedForChange(kernel, pageId, 4088)).isEqualTo(1);
+      assertThat(sectorsFlushedForChange(kernel, pageId, 8190)).isEqualTo(3);
+      assertThat(sectorsFlushedForChange(kernel, pageId, 16376)).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void sectorsOfARefusedFlushAreWrittenByTheNext() {
+    FaultyFileSystem fs = new FaultyFileSystem();
+    try (Kernel kernel = open(fs, TINY, FlushBound.NONE, RedoRetention.NONE)) {
+      Mtr mtr = kernel.begin();
+      long pageId = mtr.allocate(SPACE, PageType.BTREE_LEAF).pageId();
+      mtr.commit();
+      kernel.flushAndCheckpoint();
+      AtomicBoolean refused = new AtomicBoolean();
+      fs.holdAsyncWrites(write -> {
+        boolean refuse = write.path().startsWith("/data/") && !refused.getAndSet(true);
+        write
+            .finish()
+            .completed(refuse ? new PfsException(Errno.ENOSPC, "the disks are full") : null);
+      });
+      assertThat(sectorsFlushedForChange(kernel, pageId, 8190)).isEqualTo(3);
+      assertThat(refused).isTrue();
+    }
+  }
+
+  private static long sectorsFlushedForChange(Kernel kernel, long pageId, int offset) {
+    long before = kernel.changedPageBytesWritten();
+    Mtr mtr = kernel.begin();
+    mtr.putLong(mtr.fix(pageId, Latch.EXCLUSIVE), offset, -1);
+    mtr.commit();
+    kernel.flushAndCheckpoint();
+    return (kernel.changedPageBytesWritten() - before) / 4096;
   }
 }

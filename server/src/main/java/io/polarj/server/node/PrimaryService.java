@@ -57,6 +57,7 @@ final class PrimaryService implements WriterService {
       if (!node.cluster().multiHost() && shipper.standbys().isEmpty()) {
         engine.raiseFormatLevel(FormatLevel.NEWEST);
       }
+      context.access().allowFormats(engine.formatLevel());
       CopyMarker.consume(
           context.access().fileSystem(), () -> EventScheduler.switchOffInCopy(engine));
     } catch (IOException | RuntimeException e) {

@@ -92,7 +92,10 @@ final class StandbyRequests implements StandbyEndpoint {
         () -> Optional.of(source),
         Optional.empty(),
         changing -> SiteState.ofPrimary(engine.kernel().durableLsn(), changing),
-        engine::raiseFormatLevel,
+        level -> {
+          engine.raiseFormatLevel(level);
+          context.access().allowFormats(engine.formatLevel());
+        },
         () -> ColdReport.ofPrimary(engine));
   }
 

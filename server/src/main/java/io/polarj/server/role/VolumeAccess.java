@@ -17,6 +17,7 @@ import io.polarj.pfs.volume.lock.HostIdentity;
 import io.polarj.pfs.volume.lock.LockRequest;
 import io.polarj.pfs.volume.lock.LockSettings;
 import io.polarj.pfs.volume.lock.VolumeLock;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Network;
@@ -309,6 +310,16 @@ public final class VolumeAccess implements AutoCloseable {
   private synchronized void closeLogStorage() {
     if (logStorage != null) {
       logStorage.close();
+    }
+  }
+
+  /**
+   * Lets writes use the formats of the database's level. A branch's level can be ahead of the
+   * cluster's, whose ChunkServers it shares, so a branch keeps to the oldest formats.
+   */
+  public void allowFormats(FormatLevel level) {
+    if (!cluster.isBranch()) {
+      device.allowFormats(level);
     }
   }
 
