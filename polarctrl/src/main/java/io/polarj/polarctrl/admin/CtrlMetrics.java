@@ -14,6 +14,7 @@ import io.polarj.polarctrl.view.NodeView;
 import io.polarj.polarctrl.view.PlanView;
 import io.polarj.polarctrl.view.StoreView;
 import io.polarj.polarctrl.view.VolumeView;
+import io.polarj.storage.protocol.DiskArea;
 import io.polarj.storage.protocol.DiskState;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,7 @@ final class CtrlMetrics implements AutoCloseable {
    */
   private static final Pattern COUNTER_TYPE =
       Pattern.compile(
-          "(?m)^(# TYPE polarj_(?:node_events|disk_(?:errors|damaged_sectors|repaired_sectors|scrub_passes))) gauge$");
+          "(?m)^(# TYPE polarj_(?:node_events|disk_(?:errors|damaged_sectors|repaired_sectors|scrub_passes|written_bytes))) gauge$");
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -237,12 +238,20 @@ final class CtrlMetrics implements AutoCloseable {
 
   private void events(List<NodeView> nodes) {
     List<Row<?>> events = new ArrayList<>();
+    List<Row<?>> written = new ArrayList<>();
     for (NodeView node : nodes) {
-      node.metrics()
-          .events()
-          .forEach((event, count) -> events.add(Row.of(place(node).and("event", event), count)));
+      Map<String, Long> counters = new TreeMap<>(node.metrics().events());
+      for (DiskArea area : DiskArea.values()) {
+        Long bytes = counters.remove(area.counter());
+        if (bytes != null) {
+          written.add(Row.of(place(node).and("area", area.label()), bytes));
+        }
+      }
+      counters.forEach(
+          (event, count) -> events.add(Row.of(place(node).and("event", event), count)));
     }
     register("polarj.node.events", "occurrences of the event since the server started", events);
+    register("polarj.disk.written.bytes", "bytes written since the server started", written);
   }
 
   private void perNode(
