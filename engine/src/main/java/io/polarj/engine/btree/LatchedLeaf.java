@@ -84,6 +84,10 @@ public final class LatchedLeaf implements IndexLeaf {
         : stored;
   }
 
+  public boolean hasEmptyValue(int slot) {
+    return NodeLayout.valueLength(leaf.page(), NodeLayout.record(leaf.page(), slot)) == 0;
+  }
+
   @Override
   public byte[] lowFence() {
     return leaf.low();

@@ -149,13 +149,13 @@ final class TreeWrite {
     if (wanted == current) {
       return Result.DONE;
     }
+    int before = NodeLayout.used(leaf);
     if (wanted == null) {
-      int before = NodeLayout.used(leaf);
       changed = true;
       NodeEdit.remove(mtr, leaf, slot);
       tree.listener().removed(leaf.pageId(), slot);
       replacedChain = wasLong ? stored : null;
-      merge = leaf.pageId() != tree.root() && TreeMerge.crossed(before, NodeLayout.used(leaf));
+      merge = becameSparse(leaf, before);
       return Result.DONE;
     }
     if (wasLong && OverflowChain.sameTail(current, wanted)) {
@@ -176,8 +176,14 @@ final class TreeWrite {
       if (isLong) {
         chain = null;
       }
+      // An emptied value is a memtable's tombstone, which is unlikely to grow again.
+      merge = slot >= 0 && wanted.length == 0 && becameSparse(leaf, before);
     }
     return result;
+  }
+
+  private boolean becameSparse(PageRef leaf, int usedBefore) {
+    return leaf.pageId() != tree.root() && TreeMerge.crossed(usedBefore, NodeLayout.used(leaf));
   }
 
   private Result store(

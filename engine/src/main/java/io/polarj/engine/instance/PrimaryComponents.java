@@ -148,7 +148,9 @@ final class PrimaryComponents {
             kernel, new PrimaryLsmHost(table, purge, maintenance.treePages), lsmSizes);
     LeafLocks leafLocks = new LeafLocks(transactions.rowLocks(), transactions.rowLocks()::hasLocks);
     ColdObjects cold = new ColdObjects(config.cold(), config.spillDirectory());
-    LsmTrees lsmTrees = new LsmTrees(kernel, kernel.treeLatches(), leafLocks, lsmSizes, cold, lsm);
+    LsmTrees lsmTrees =
+        new LsmTrees(
+            kernel, kernel.treeLatches(), kernel.hooks().watches(), leafLocks, lsmSizes, cold, lsm);
     tables =
         new TableRegistry(
             transactions,

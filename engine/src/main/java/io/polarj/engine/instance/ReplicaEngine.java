@@ -135,6 +135,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
         new LsmTrees(
             kernel,
             kernel.treeLatches(),
+            kernel.hooks().watches(),
             LeafLocks.NONE,
             LsmSizes.forBufferPool(config.bufferPoolBytes()),
             new ColdObjects(config.cold(), config.spillDirectory()),

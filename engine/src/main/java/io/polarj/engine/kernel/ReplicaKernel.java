@@ -94,6 +94,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
             pool,
             pending,
             treeLatches,
+            hooks.watches(),
             (startLsn, endLsn, type, payload) -> {
               if (type == LogicalType.TIMELINE.code()) {
                 fork(LogicalPayload.field(payload, 0), startLsn);

@@ -2,6 +2,7 @@ package io.polarj.engine.lsm;
 
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.mtr.MtrSource;
+import io.polarj.engine.mtr.PageWatches;
 import io.polarj.engine.mtr.TreeLatches;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -131,7 +132,16 @@ public final class ColdObjects implements AutoCloseable {
   /** The objects that a tree's manifest lists. Reads no other page. */
   public static List<String> ofTree(MtrSource mtrs, int spaceId, int rootPageNo, long indexId) {
     TreeLocation tree =
-        new TreeLocation(mtrs, new TreeLatches(), null, null, spaceId, rootPageNo, indexId);
+        new TreeLocation(
+            mtrs,
+            new TreeLatches(),
+            new PageWatches(),
+            new LongAdder(),
+            null,
+            null,
+            spaceId,
+            rootPageNo,
+            indexId);
     return new Manifest(tree)
         .read().entries().stream()
             .filter(entry -> entry.state() == ManifestEntry.State.LEVEL_2)

@@ -1,5 +1,6 @@
 package io.polarj.engine.lsm;
 
+import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.codec.Varint;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -18,6 +19,16 @@ final class Keys {
   /** The lowest key above this one. */
   static byte[] successor(byte[] key) {
     return Arrays.copyOf(key, key.length + 1);
+  }
+
+  /** The range of one key. */
+  static KeyBounds only(byte[] key) {
+    return new KeyBounds(key, successor(key));
+  }
+
+  /** The same range, with a low key that is not null. */
+  static KeyBounds withLow(KeyBounds range) {
+    return range.low() == null ? new KeyBounds(LOWEST, range.high()) : range;
   }
 
   /** Whether the key lies below an exclusive upper bound. */

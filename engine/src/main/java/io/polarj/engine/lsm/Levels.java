@@ -50,6 +50,14 @@ final class Levels {
     changes.incrementAndGet();
   }
 
+  /** Discards all that was derived from the tree's pages. */
+  synchronized void reload() {
+    if (loaded.shape != null) {
+      loaded.shape.tombstoneRanges().close();
+    }
+    manifestChanged();
+  }
+
   Shape shape() {
     Loaded known = loaded;
     return known.changes == changes.get() ? known.shape : load();

@@ -24,9 +24,7 @@ final class LevelsCursor implements IndexCursor {
   private IndexCursor merged;
   private boolean ended;
 
-  /** The last key passed, which may have been that of a tombstone. */
   private byte[] key;
-
   private byte[] value;
 
   LevelsCursor(Levels levels, KeyBounds bounds, boolean reverse) {
@@ -40,7 +38,9 @@ final class LevelsCursor implements IndexCursor {
     while (!ended) {
       if (merged == null || !levels.isCurrent(shape)) {
         shape = levels.shape();
-        merged = shape.scan(remaining(), reverse);
+        merged =
+            new ShapeCursor(
+                shape, new ScanRange(remaining(), reverse), levels.location().tombstonesRead());
       }
       try {
         ended = !merged.next();
@@ -54,9 +54,7 @@ final class LevelsCursor implements IndexCursor {
       }
       if (!ended) {
         key = merged.key();
-        if (!Tombstone.is(value)) {
-          return true;
-        }
+        return true;
       }
     }
     return false;

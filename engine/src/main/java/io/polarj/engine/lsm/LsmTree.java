@@ -337,6 +337,7 @@ public final class LsmTree implements IndexStore {
     }
     Shape shape = levels.loadedShape();
     if (shape != null) {
+      shape.tombstoneRanges().close();
       shape
           .memtables()
           .forEach(memtable -> levels.location().latches().remove(memtable.tree().indexId()));

@@ -4,17 +4,21 @@ import io.polarj.engine.api.LsmIndexStatus;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.MtrSource;
+import io.polarj.engine.mtr.PageWatches;
 import io.polarj.engine.mtr.TreeLatches;
 import io.polarj.engine.schema.TableDef;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 
 /** The open LSM trees of a node, and the block cache that they share. Thread-safe. */
 public final class LsmTrees implements AutoCloseable {
   private final MtrSource mtrs;
   private final TreeLatches latches;
+  private final PageWatches watches;
+  private final LongAdder tombstonesRead = new LongAdder();
   private final LeafLocks locks;
   private final LsmSizes sizes;
   private final BlockCache cache;
@@ -26,12 +30,14 @@ public final class LsmTrees implements AutoCloseable {
   public LsmTrees(
       MtrSource mtrs,
       TreeLatches latches,
+      PageWatches watches,
       LeafLocks locks,
       LsmSizes sizes,
       ColdObjects cold,
       LsmMaintenance maintenance) {
     this.mtrs = mtrs;
     this.latches = latches;
+    this.watches = watches;
     this.locks = locks;
     this.cold = cold;
     this.sizes = sizes;
@@ -49,7 +55,8 @@ public final class LsmTrees implements AutoCloseable {
   }
 
   private TreeLocation location(int spaceId, int rootPageNo, long indexId) {
-    return new TreeLocation(mtrs, latches, cache, cold, spaceId, rootPageNo, indexId);
+    return new TreeLocation(
+        mtrs, latches, watches, tombstonesRead, cache, cold, spaceId, rootPageNo, indexId);
   }
 
   /** Throws {@code ColdStoreFailure} unless cold tables can be stored. */
@@ -90,7 +97,7 @@ public final class LsmTrees implements AutoCloseable {
 
   /** On a replica that may have read pages ahead of its applied LSN: reads all manifests again. */
   public void reload() {
-    open.values().forEach(LsmTree::manifestChanged);
+    open.values().forEach(tree -> tree.levels().reload());
   }
 
   /** Reads the manifest of one of the table's trees, without opening it. */
@@ -115,6 +122,7 @@ public final class LsmTrees implements AutoCloseable {
   public Map<String, Long> counters() {
     Map<String, Long> counters = new TreeMap<>(cache.counters());
     counters.putAll(cold.counters());
+    counters.put("Xengine_tombstones_read", tombstonesRead.sum());
     if (maintenance != null) {
       counters.putAll(maintenance.counters());
     }

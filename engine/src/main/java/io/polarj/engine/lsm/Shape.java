@@ -29,6 +29,7 @@ final class Shape {
   private final SortedRun level2;
   private final List<SortedRun> runs;
   private final List<ManifestEntry> retired;
+  private final TombstoneRanges tombstoneRanges;
 
   /** Shares its memtables and extents with {@code previous}, which may be null. */
   Shape(TreeLocation tree, Manifest.Content content, Shape previous) {
@@ -56,6 +57,20 @@ final class Shape {
             .filter(run -> !run.isEmpty())
             .toList();
     retired = content.entries().stream().filter(entry -> entry.state().isRetired()).toList();
+    tombstoneRanges = inheritTombstoneRanges(tree, previous);
+  }
+
+  /** They survive compactions, which do not change the live records of the older sources. */
+  private TombstoneRanges inheritTombstoneRanges(TreeLocation tree, Shape previous) {
+    if (previous != null) {
+      if (previous.active() == active()
+          && previous.content.totals().flushedBytes() == content.totals().flushedBytes()
+          && !previous.tombstoneRanges.isClosed()) {
+        return previous.tombstoneRanges;
+      }
+      previous.tombstoneRanges.close();
+    }
+    return new TombstoneRanges(tree.watches());
   }
 
   private static Memtable memtable(TreeLocation tree, ManifestEntry entry, Shape previous) {
@@ -82,6 +97,10 @@ final class Shape {
 
   Manifest.Content manifest() {
     return content;
+  }
+
+  TombstoneRanges tombstoneRanges() {
+    return tombstoneRanges;
   }
 
   Memtable active() {

@@ -3,13 +3,17 @@ package io.polarj.engine.lsm;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.mtr.MtrSource;
+import io.polarj.engine.mtr.PageWatches;
 import io.polarj.engine.mtr.TreeLatches;
 import io.polarj.engine.page.PageId;
+import java.util.concurrent.atomic.LongAdder;
 
 /** Where an LSM tree is stored, and the services of the node that reads it. */
 record TreeLocation(
     MtrSource mtrs,
     TreeLatches latches,
+    PageWatches watches,
+    LongAdder tombstonesRead,
     BlockCache cache,
     ColdObjects cold,
     int spaceId,

@@ -8,8 +8,13 @@ import java.util.function.Consumer;
  * page. Both hooks are absent most of the time. Thread-safe.
  */
 public final class PageHooks {
+  private final PageWatches watches = new PageWatches();
   private volatile Consumer<PageRef> beforeChange;
   private volatile DeferredChanges.Source deferred;
+
+  public PageWatches watches() {
+    return watches;
+  }
 
   /** The observer sees each page that is latched exclusively. Null removes it. */
   public void beforeChange(Consumer<PageRef> observer) {

@@ -439,6 +439,7 @@ public final class PageMtr implements Mtr {
           page.writable().set(PageBytes.LONG, page.stamps[i], endLsn);
         }
         PageBytes.setLsn(page.writable(), endLsn);
+        hooks.watches().changed(page.pageId);
         pool.dirtied(page.frame, startLsn, page.changedSectors);
       }
     }

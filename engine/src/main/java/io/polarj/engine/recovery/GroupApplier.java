@@ -4,6 +4,7 @@ import io.polarj.engine.buffer.BufferPool;
 import io.polarj.engine.buffer.Frame;
 import io.polarj.engine.buffer.PendingRedo;
 import io.polarj.engine.mtr.LogicalType;
+import io.polarj.engine.mtr.PageWatches;
 import io.polarj.engine.mtr.TreeLatches;
 import io.polarj.engine.redo.RedoGroup;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ public final class GroupApplier {
   private final BufferPool pool;
   private final PendingRedo pending;
   private final TreeLatches treeLatches;
+  private final PageWatches watches;
   private final LogicalListener listener;
 
   // The parsed sections of the current group.
@@ -39,10 +41,15 @@ public final class GroupApplier {
   private final List<byte[]> logicalPayloads = new ArrayList<>();
 
   public GroupApplier(
-      BufferPool pool, PendingRedo pending, TreeLatches treeLatches, LogicalListener listener) {
+      BufferPool pool,
+      PendingRedo pending,
+      TreeLatches treeLatches,
+      PageWatches watches,
+      LogicalListener listener) {
     this.pool = pool;
     this.pending = pending;
     this.treeLatches = treeLatches;
+    this.watches = watches;
     this.listener = listener;
   }
 
@@ -58,6 +65,9 @@ public final class GroupApplier {
     try {
       pending.add(group);
       applyToCached(group);
+      for (Change change : changes) {
+        watches.changed(change.pageId);
+      }
     } finally {
       for (int i = 0; i < stamps.length; i++) {
         held.get(i).unlockWrite(stamps[i]);
