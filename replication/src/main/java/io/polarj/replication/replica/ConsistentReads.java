@@ -1,10 +1,15 @@
 package io.polarj.replication.replica;
 
+import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.error.EngineException;
 import io.polarj.platform.loop.EventLoop;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Blocks the threads of strict and session reads until the replica is current enough. Thread-safe.
@@ -19,8 +24,9 @@ final class ConsistentReads {
   private final EventLoop loop;
   private final StrictReads strictReads;
   private final ReplicaApplier applier;
+  private final LongAdder reads = new LongAdder();
   private CountDownLatch openBatch;
-  private long joined;
+  private volatile Supplier<Optional<LogPosition>> localPosition = Optional::empty;
   private long sealed;
 
   ConsistentReads(EventLoop loop, StrictReads strictReads, ReplicaApplier applier) {
@@ -29,7 +35,17 @@ final class ConsistentReads {
     this.applier = applier;
   }
 
-  void awaitLatest(Duration timeout, Runnable cancelCheck) {
+  /** Sets the source of the commit position of a primary in this process. */
+  void localPosition(Supplier<Optional<LogPosition>> source) {
+    localPosition = source;
+  }
+
+  /** A replica that is behind sends a request, which makes the primary announce without delay. */
+  void awaitLatest(Duration timeout, Runnable cancelCheck, Predicate<LogPosition> isApplied) {
+    reads.increment();
+    if (localPosition.get().filter(isApplied).isPresent()) {
+      return;
+    }
     CountDownLatch batch = joinBatch();
     if (!await(nanos -> batch.await(nanos, TimeUnit.NANOSECONDS), timeout, cancelCheck)) {
       throw new EngineException.ReplicaBehind("the primary's latest commit", timeout);
@@ -42,17 +58,17 @@ final class ConsistentReads {
     }
   }
 
-  synchronized long strictReads() {
-    return joined;
+  long strictReads() {
+    return reads.sum();
   }
 
-  /** Fewer than {@link #strictReads} when concurrent reads have shared a request. */
+  /** Fewer than {@link #strictReads} when concurrent reads have shared a request or needed none. */
   synchronized long positionRequests() {
     return sealed;
   }
 
   private synchronized CountDownLatch joinBatch() {
-    joined++;
+
     if (openBatch == null) {
       openBatch = new CountDownLatch(1);
       loop.execute(() -> strictReads.open(this::sealBatch));

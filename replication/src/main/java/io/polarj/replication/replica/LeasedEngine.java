@@ -239,7 +239,14 @@ final class LeasedEngine implements ReadOnlyEngine {
 
   @Override
   public void awaitLatestCommit(Duration timeout, Runnable cancelCheck) {
-    consistentReads.awaitLatest(timeout, cancelCheck);
+    consistentReads.awaitLatest(timeout, cancelCheck, this::isApplied);
+  }
+
+  private boolean isApplied(LogPosition position) {
+    ReplicaInstance now = current.get();
+    return now != null
+        && position.lsn() <= applier.appliedLsn()
+        && now.engine().kernel().timelines().contains(position);
   }
 
   @Override

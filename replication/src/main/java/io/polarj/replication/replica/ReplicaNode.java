@@ -31,6 +31,8 @@ public final class ReplicaNode implements AutoCloseable {
   private final ServingGate gate;
   private final ReplicaApplier applier;
   private final ReplicaLink link;
+  private final Supplier<Address> primary;
+  private final ConsistentReads consistentReads;
   private final LeasedEngine engine;
   private final AtomicBoolean reporting = new AtomicBoolean();
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -44,6 +46,7 @@ public final class ReplicaNode implements AutoCloseable {
       EngineConfig config,
       ReplicationSettings settings) {
     this.loop = loop;
+    this.primary = primary;
     leaseMarginNanos = settings.leaseNanos() / 4;
     gate = new ServingGate(loop.clock());
     applier =
@@ -67,9 +70,8 @@ public final class ReplicaNode implements AutoCloseable {
               }
             });
     link = new ReplicaLink(loop, network, primary, settings, identity, applier, gate, applier);
-    engine =
-        new LeasedEngine(
-            gate, applier, new ConsistentReads(loop, link.strictReads(), applier), this::close);
+    consistentReads = new ConsistentReads(loop, link.strictReads(), applier);
+    engine = new LeasedEngine(gate, applier, consistentReads, this::close);
   }
 
   private ReplicaLink link() {
@@ -106,6 +108,11 @@ public final class ReplicaNode implements AutoCloseable {
   /** The read-only engine. It throws {@code NotServing} while the replica cannot serve reads. */
   public Engine engine() {
     return engine;
+  }
+
+  /** Lets strict reads ask the primary directly whenever it is one of these. */
+  public void useLocalPrimaries(LocalPrimaries primaries) {
+    consistentReads.localPosition(() -> primaries.commitPosition(primary.get()));
   }
 
   /** Whether the replica currently serves reads. */

@@ -64,6 +64,7 @@ public final class LocalReplica {
             node.settings().replicaEngine(node.dataDirectory()),
             node.replication());
     replica.waitForLease(node.settings().get(Keys.FAILOVER_READ_WAIT));
+    replica.useLocalPrimaries(node.networks().localPrimaries());
     hasServed = false;
     running =
         new Running(

@@ -33,6 +33,7 @@ final class PrimaryService implements WriterService {
   private final Optional<RedoArchiver> archiver;
   private final StandbyRequests standbyRequests;
   private final PrimaryReplication replication;
+  private final Runnable removeLocalPrimary;
   private final long epoch;
   private final CommitStall stall = new CommitStall();
 
@@ -74,6 +75,10 @@ final class PrimaryService implements WriterService {
             node.primarySqlAddress().toString(),
             !fresh,
             node.replication());
+    removeLocalPrimary =
+        node.networks()
+            .localPrimaries()
+            .add(node.replicationAddress(), context.lease()::held, engine::visiblePosition);
   }
 
   private static PrimaryEngine openEngine(
@@ -164,6 +169,7 @@ final class PrimaryService implements WriterService {
 
   @Override
   public void halt(boolean idle) {
+    removeLocalPrimary.run();
     try {
       engine.halt(idle);
     } finally {
@@ -173,6 +179,7 @@ final class PrimaryService implements WriterService {
 
   @Override
   public void abandon() {
+    removeLocalPrimary.run();
     archiver.ifPresent(RedoArchiver::stop);
     shipper.close();
     engine.abandon();
@@ -188,6 +195,7 @@ final class PrimaryService implements WriterService {
 
   @Override
   public void close() {
+    removeLocalPrimary.run();
     try (shipper) {
       engine.close();
       // With the complete log, a standby can be promoted and this cluster can then follow it.

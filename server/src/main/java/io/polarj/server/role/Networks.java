@@ -27,6 +27,7 @@ import io.polarj.polarctrl.topology.Topology;
 import io.polarj.polarctrl.topology.TopologyCodec;
 import io.polarj.proxy.LocalNodes;
 import io.polarj.replication.protocol.ReplicationCodec;
+import io.polarj.replication.replica.LocalPrimaries;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.LogMemberSpec;
 import io.polarj.server.config.Settings;
@@ -55,6 +56,7 @@ public final class Networks {
   private final Set<Address> members = new TreeSet<>();
   private final Path switchSocket;
   private final LocalNodes localNodes = new LocalNodes();
+  private final LocalPrimaries localPrimaries = new LocalPrimaries();
 
   private Networks(
       ClusterIdentity cluster, Settings settings, InProcessHub hub, Path switchSocket) {
@@ -115,6 +117,10 @@ public final class Networks {
   /** The database nodes that this process's proxy reaches without a socket. */
   public LocalNodes localNodes() {
     return localNodes;
+  }
+
+  public LocalPrimaries localPrimaries() {
+    return localPrimaries;
   }
 
   /** When this host's certificate expires, if the cluster has certificates. */
