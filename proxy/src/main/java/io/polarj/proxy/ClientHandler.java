@@ -23,7 +23,6 @@ import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.sql.protocol.packet.CompressionCodec;
 import io.polarj.sql.protocol.packet.PacketFramer;
 import io.polarj.sql.protocol.packet.PacketFramer.Packet;
-import io.polarj.sql.protocol.proxied.LinkServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,7 +32,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * slow client stops the reading from its node, and a fast one is not read ahead.
  */
 final class ClientHandler extends ChannelInboundHandlerAdapter
-    implements SessionIo, LocalLink.Receiver {
+    implements SessionIo, LocalLink.Receiver, ClientThread.Client {
   private static final Logger LOG = LoggerFactory.getLogger(ClientHandler.class);
 
   /** Drivers send a few commands ahead, and pausing a socket costs a system call. */
@@ -65,7 +63,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
 
   private final Channel client;
   private final Shared shared;
-  private final Supplier<LinkThread> primaryThread;
+  private final ClientThread thread;
   private final List<Link> links = new ArrayList<>();
   private final CompletableFuture<Void> clientClosed = new CompletableFuture<>();
   private final AtomicBoolean tickPending = new AtomicBoolean();
@@ -76,11 +74,11 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
   private boolean draining;
   private volatile boolean idle;
 
-  /** {@code primaryThread} supplies the thread for a link to a primary in this process. */
-  ClientHandler(Channel client, Shared shared, Supplier<LinkThread> primaryThread) {
+  /** {@code thread} is null on a shared loop, which reaches all nodes through sockets. */
+  ClientHandler(Channel client, Shared shared, ClientThread thread) {
     this.client = client;
     this.shared = shared;
-    this.primaryThread = primaryThread;
+    this.thread = thread;
     InetAddress address = ((InetSocketAddress) client.remoteAddress()).getAddress();
     session =
         new ProxySession(
@@ -151,7 +149,13 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
     return clientClosed;
   }
 
-  boolean linksClosed() {
+  @Override
+  public boolean disconnected() {
+    return clientClosed.isDone();
+  }
+
+  @Override
+  public boolean linksClosed() {
     return links.isEmpty() && !client.isRegistered();
   }
 
@@ -215,16 +219,10 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
         shared
             .localNodes()
             .find(node)
-            .map(server -> connectLocally(backend, server))
+            .filter(_ -> thread != null)
+            .<Link>map(server -> new LocalLink(server, thread, this))
             .orElseGet(() -> new SocketLink(node)));
     return links.getLast();
-  }
-
-  private Link connectLocally(Backend backend, LinkServer server) {
-    LinkThread thread = backend.primary() ? primaryThread.get() : new LinkThread.Dedicated();
-    LocalLink link = new LocalLink(client.eventLoop(), thread, this);
-    thread.start(() -> server.run(link.nodeEnd()));
-    return link;
   }
 
   /** Data for a client that has gone is refused, so that its statement waits and finds out. */

@@ -1,58 +1,174 @@
 package io.polarj.proxy;
 
 import io.netty.channel.EventLoop;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.polarj.sql.protocol.packet.OwnedLoop;
-import java.util.ArrayDeque;
+import io.polarj.sql.protocol.proxied.LinkServer;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The thread of one client of a proxy that shares its process with nodes. It runs the client's
- * event loop, and also the session's instance on the primary, which drives that loop whenever it
- * waits. A command for the primary is therefore read, routed, executed and answered on one thread.
- * While it executes, the proxy does nothing else for this client.
+ * The thread of one client of a proxy that shares its process with nodes. It alternates between the
+ * client's event loop and <em>jobs</em>, which are the nodes' work for this client. A command is
+ * therefore read, routed, executed and answered on one thread, whichever node runs it.
+ *
+ * <p>A long job must not hold up a KILL, a disconnect or another node's drain. Its thread is then
+ * <em>replaced</em>: a new one takes over the loop, and the old one ends with its job. Thread-safe.
  */
-final class ClientThread implements LinkThread {
-  private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
+final class ClientThread {
+  private static final Logger LOG = LoggerFactory.getLogger(ClientThread.class);
+  private static final long LINGER_SECONDS = 5;
 
-  private final OwnedLoop loop = new OwnedLoop(EpollIoHandler.newFactory());
-  private final ArrayDeque<Runnable> links = new ArrayDeque<>();
+  /** The state of the client's connections. Called on the loop. */
+  interface Client {
+    boolean disconnected();
 
-  EventLoop eventLoop() {
-    return loop.eventLoop();
+    boolean linksClosed();
   }
 
-  /** Serves the client, and then waits briefly for the last frames of its other links. */
-  void run(BooleanSupplier clientClosed, BooleanSupplier linksClosed) {
-    try {
-      while (!clientClosed.getAsBoolean() || !links.isEmpty()) {
-        if (links.isEmpty()) {
-          loop.run(IDLE_NANOS);
-        } else {
-          links.remove().run();
-        }
+  private final MovableLoop loop = new MovableLoop();
+  private final Queue<Runnable> jobs = new ConcurrentLinkedQueue<>();
+
+  /** The thread that has left the loop for a job. Clearing this grants the loop. */
+  private final AtomicReference<Thread> away = new AtomicReference<>();
+
+  private volatile boolean jobSeenByTick;
+
+  // Confined to the loop.
+  private Client client;
+  private boolean lingering;
+  private boolean lingerEnded;
+
+  EventLoop eventLoop() {
+    return loop;
+  }
+
+  /** Opens the client on the loop, and serves it until its connections have closed. */
+  void start(Supplier<Client> open) {
+    LinkServer.THREADS
+        .newThread(() -> {
+          loop.enter();
+          try {
+            client = open.get();
+          } catch (RuntimeException | Error e) {
+            loop.terminate();
+            throw e;
+          }
+          drive();
+        })
+        .start();
+  }
+
+  private void drive() {
+    loop.enter();
+    while (!jobs.isEmpty() || !finished()) {
+      if (jobs.isEmpty()) {
+        loop.run();
+      } else if (!runJob(jobs.remove())) {
+        return;
       }
+    }
+    loop.terminate();
+    jobs.forEach(Runnable::run); // Closing the last channels may have ended links.
+  }
+
+  /** After the client has gone, its links get a moment to send their last frames. */
+  private boolean finished() {
+    if (!lingering && client.disconnected()) {
+      lingering = true;
+      var _ = loop.schedule(() -> lingerEnded = true, LINGER_SECONDS, TimeUnit.SECONDS);
+    }
+    return lingering && (lingerEnded || client.linksClosed());
+  }
+
+  /** Returns false if this thread was replaced meanwhile. */
+  private boolean runJob(Runnable job) {
+    jobSeenByTick = false;
+    leaveLoop();
+    job.run();
+    return reenterLoop();
+  }
+
+  private void leaveLoop() {
+    loop.leave();
+    away.set(Thread.currentThread());
+  }
+
+  private boolean reenterLoop() {
+    boolean granted = away.compareAndSet(Thread.currentThread(), null);
+    if (granted) {
+      loop.enter();
+    }
+    return granted;
+  }
+
+  void submit(Runnable job) {
+    jobs.add(job);
+    loop.wakeUp();
+  }
+
+  /** For a job: runs the loop's tasks and then this one. Returns false on a replaced thread. */
+  boolean tryRunOnLoop(Runnable task) {
+    if (!reenterLoop()) {
+      return false;
+    }
+    try {
+      loop.runTasks();
+      task.run();
+      return true;
     } finally {
-      loop.shutDown(linksClosed);
+      leaveLoop();
     }
   }
 
-  /** A session closes its link to one primary before it opens the next. */
-  @Override
-  public void start(Runnable work) {
-    links.add(work);
+  /**
+   * For a job that must wait: handles the loop's next events, and waits at most that long for them.
+   * Returns false on a replaced thread.
+   */
+  boolean tryAwaitEvents(long nanos) {
+    if (!jobs.isEmpty()) {
+      replace(Thread.currentThread());
+    }
+    if (!reenterLoop()) {
+      return false;
+    }
+    try {
+      loop.run(nanos);
+      return true;
+    } finally {
+      leaveLoop();
+    }
   }
 
-  @Override
-  public void await(long nanos) {
-    loop.run(nanos);
+  /** Ends the current wait for events, or else the next one. */
+  void wakeUp() {
+    loop.wakeUp();
   }
 
-  @Override
-  public void wakeUp() {
-    if (!eventLoop().inEventLoop()) {
-      loop.wakeUp();
+  /** Replaces a thread whose job has run since the previous tick. */
+  void tick() {
+    if (jobSeenByTick) {
+      replaceIfBusy();
+    } else {
+      jobSeenByTick = true;
+    }
+  }
+
+  void replaceIfBusy() {
+    replace(away.get());
+  }
+
+  private void replace(Thread busy) {
+    if (busy != null && away.compareAndSet(busy, null)) {
+      try {
+        LinkServer.THREADS.newThread(this::drive).start();
+      } catch (OutOfMemoryError e) {
+        away.set(busy); // The next tick tries again.
+        LOG.warn("the proxy cannot start a thread; raise the limit on threads", e);
+      }
     }
   }
 }

@@ -1,12 +1,12 @@
 package io.polarj.proxy;
 
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.channel.EventLoop;
 import io.polarj.proxy.routing.SessionIo;
 import io.polarj.sql.protocol.link.LinkFrame;
 import io.polarj.sql.protocol.packet.PacketChannel.Closed;
 import io.polarj.sql.protocol.proxied.LinkEnd;
 import io.polarj.sql.protocol.proxied.LinkServer;
+import io.polarj.sql.protocol.proxied.ServedLink;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.concurrent.RejectedExecutionException;
@@ -18,7 +18,8 @@ import java.util.function.LongSupplier;
 /**
  * A link to a node in this process: two queues of frames, whose buffers are shared, not copied. As
  * on a socket, each side receives the frames that were sent before the link closed. The proxy's
- * side is confined to the client's event loop. The link's monitor guards the queues.
+ * side is confined to the client's event loop, and the node's side runs as a job of the {@link
+ * ClientThread}. The link's monitor guards the queues.
  */
 final class LocalLink implements SessionIo.Link {
   /** The node waits while the client has not taken this much. */
@@ -33,23 +34,66 @@ final class LocalLink implements SessionIo.Link {
     void closed(SessionIo.Link link);
   }
 
-  private final EventLoop loop;
-  private final LinkThread nodeThread;
+  private final ClientThread thread;
+  private final ServedLink node;
   private final Receiver receiver;
   private final ArrayDeque<LinkFrame> toNode = new ArrayDeque<>();
   private final ArrayDeque<LinkFrame> toProxy = new ArrayDeque<>();
   private final AtomicInteger queuedBytes = new AtomicInteger();
   private volatile boolean closed;
   private boolean closeReported;
+  private boolean woken;
 
-  LocalLink(EventLoop loop, LinkThread nodeThread, Receiver receiver) {
-    this.loop = loop;
-    this.nodeThread = nodeThread;
+  /** Whether the node's job is queued or running. It stays set once the node's side has ended. */
+  private boolean scheduled;
+
+  LocalLink(LinkServer server, ClientThread thread, Receiver receiver) {
+    this.thread = thread;
     this.receiver = receiver;
+    this.node = server.accept(new NodeEnd());
   }
 
-  LinkEnd nodeEnd() {
-    return new NodeEnd();
+  /** Schedules the node's job, or ends its wait. */
+  private synchronized void wakeNode() {
+    if (scheduled) {
+      woken = true;
+      notifyAll();
+      thread.wakeUp();
+    } else {
+      scheduled = true;
+      thread.submit(this::runNode);
+    }
+  }
+
+  private void runNode() {
+    boolean open = true;
+    while (open && staysScheduled()) {
+      open = node.step();
+    }
+  }
+
+  private synchronized boolean staysScheduled() {
+    scheduled = closed || !toNode.isEmpty() || node.mustLeave();
+    return scheduled;
+  }
+
+  /** A wait within the node's job. May return early. */
+  private void await(long nanos) {
+    if (!thread.tryAwaitEvents(nanos)) {
+      awaitWakeUp(nanos);
+    }
+  }
+
+  private synchronized void awaitWakeUp(long nanos) {
+    try {
+      if (!woken) {
+        TimeUnit.NANOSECONDS.timedWait(this, nanos);
+      }
+      woken = false;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("a link's thread was interrupted", e);
+    }
   }
 
   @Override
@@ -59,7 +103,7 @@ final class LocalLink implements SessionIo.Link {
         toNode.add(retained(frame));
       }
     }
-    nodeThread.wakeUp();
+    wakeNode();
   }
 
   @Override
@@ -71,7 +115,7 @@ final class LocalLink implements SessionIo.Link {
   /** Continues the delivery after {@link Receiver#acceptsData} has become true. */
   void deliverLater() {
     try {
-      loop.execute(this::deliver);
+      thread.eventLoop().execute(this::deliver);
     } catch (RejectedExecutionException _) {
       discardUndelivered(); // The proxy has stopped.
     }
@@ -93,7 +137,7 @@ final class LocalLink implements SessionIo.Link {
         return null;
       }
       if (queuedBytes.getAndAdd(-data.bytes().readableBytes()) > MAX_QUEUED_BYTES) {
-        nodeThread.wakeUp();
+        wakeNode();
       }
     }
     return toProxy.poll();
@@ -116,7 +160,7 @@ final class LocalLink implements SessionIo.Link {
     synchronized (this) {
       closed = true;
     }
-    nodeThread.wakeUp();
+    wakeNode();
     deliverLater();
   }
 
@@ -157,7 +201,7 @@ final class LocalLink implements SessionIo.Link {
         if (left <= 0) {
           throw new Closed("timed out waiting for the client", null);
         }
-        nodeThread.await(left);
+        await(left);
       }
       return null;
     }
@@ -177,9 +221,7 @@ final class LocalLink implements SessionIo.Link {
 
     @Override
     public void flush() {
-      if (loop.inEventLoop()) {
-        deliver();
-      } else {
+      if (!thread.tryRunOnLoop(LocalLink.this::deliver)) {
         deliverLater();
       }
     }
@@ -188,6 +230,7 @@ final class LocalLink implements SessionIo.Link {
     public void signal(LinkFrame.Signal signal) {
       write(signal);
       deliverLater();
+      thread.replaceIfBusy(); // A KILL must reach the read that another node is running.
     }
 
     @Override
@@ -204,7 +247,7 @@ final class LocalLink implements SessionIo.Link {
           LocalLink.this.close();
           throw new UncheckedIOException(new Closed("timed out writing to the client", null));
         }
-        nodeThread.await(left);
+        await(left);
       }
       if (closed) {
         throw new UncheckedIOException(new Closed("the client disconnected", null));
@@ -213,7 +256,7 @@ final class LocalLink implements SessionIo.Link {
 
     @Override
     public void pause(long nanos) throws Closed {
-      nodeThread.await(nanos);
+      await(nanos);
       synchronized (LocalLink.this) {
         if (closed || !toNode.isEmpty()) {
           throw new Closed("closed", null);
@@ -223,7 +266,7 @@ final class LocalLink implements SessionIo.Link {
 
     @Override
     public void wakeUp() {
-      nodeThread.wakeUp();
+      wakeNode();
     }
 
     @Override

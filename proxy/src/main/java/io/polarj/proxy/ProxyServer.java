@@ -14,7 +14,6 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.proxy.routing.Backends;
-import io.polarj.sql.protocol.proxied.LinkServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
@@ -25,7 +24,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +46,7 @@ public final class ProxyServer implements AutoCloseable {
   private final EventLoopGroup group;
   private final Channel listener;
   private final Set<ClientHandler> clients = ConcurrentHashMap.newKeySet();
+  private final Set<ClientThread> threads = ConcurrentHashMap.newKeySet();
   private final AtomicLong tickRounds = new AtomicLong();
   private volatile boolean stopping;
 
@@ -72,6 +71,8 @@ public final class ProxyServer implements AutoCloseable {
   private void tick() {
     long round = tickRounds.incrementAndGet();
     clients.forEach(client -> client.requestTick(round));
+    threads.removeIf(thread -> thread.eventLoop().isTerminated());
+    threads.forEach(ClientThread::tick);
   }
 
   public void listen(String host, int port) throws IOException {
@@ -102,10 +103,10 @@ public final class ProxyServer implements AutoCloseable {
   }
 
   /** Called on the loop. */
-  private ClientHandler serve(Channel client, EventLoop loop, Supplier<LinkThread> primaryThread) {
+  private ClientHandler serve(Channel client, EventLoop loop, ClientThread thread) {
     client.config().setOption(ChannelOption.TCP_NODELAY, true);
     client.config().setOption(ChannelOption.SO_KEEPALIVE, true);
-    ClientHandler handler = new ClientHandler(client, shared, primaryThread);
+    ClientHandler handler = new ClientHandler(client, shared, thread);
     handler.start(loop);
     clients.add(handler);
     var _ = handler.clientClosed().thenRun(() -> clients.remove(handler));
@@ -115,10 +116,10 @@ public final class ProxyServer implements AutoCloseable {
     return handler;
   }
 
-  private void serveOnThisThread(Channel client) {
+  private void serveOnOwnThread(Channel client) {
     ClientThread thread = new ClientThread();
-    ClientHandler handler = serve(client, thread.eventLoop(), () -> thread);
-    thread.run(handler.clientClosed()::isDone, handler::linksClosed);
+    threads.add(thread);
+    thread.start(() -> serve(client, thread.eventLoop(), thread));
   }
 
   private final class Acceptor extends ChannelInboundHandlerAdapter {
@@ -127,9 +128,9 @@ public final class ProxyServer implements AutoCloseable {
       Channel client = (Channel) accepted;
       if (shared.localNodes().isEmpty()) {
         EventLoop loop = group.next();
-        loop.execute(() -> serve(client, loop, LinkThread.Dedicated::new));
+        loop.execute(() -> serve(client, loop, null));
       } else {
-        LinkServer.THREADS.newThread(() -> serveOnThisThread(client)).start();
+        serveOnOwnThread(client);
       }
     }
 
@@ -157,11 +158,12 @@ public final class ProxyServer implements AutoCloseable {
     }
   }
 
-  /** Closes the port and all connections. A {@link ClientThread} first finishes its statement. */
+  /** Closes the port and all connections. */
   @Override
   public void close() {
     stopping = true;
     clients.forEach(ClientHandler::disconnect);
+    threads.forEach(ClientThread::replaceIfBusy);
     group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
   }
 }

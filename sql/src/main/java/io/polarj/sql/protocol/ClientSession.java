@@ -23,6 +23,11 @@ public final class ClientSession {
     void run() throws PacketChannel.Closed;
   }
 
+  /** A part of that life. Returns whether the session continues. */
+  public interface Step {
+    boolean run() throws PacketChannel.Closed;
+  }
+
   private final ServerContext server;
   private final Session session;
   private final boolean readOnly;
@@ -47,10 +52,17 @@ public final class ClientSession {
 
   /** Runs the body of a registered session, then unregisters and closes the session. */
   public void run(Body body) {
+    step(() -> {
+      body.run();
+      return false;
+    });
+  }
+
+  /** Runs a step of a registered session. Returns false if it has then closed the session. */
+  public boolean step(Step step) {
+    boolean continues = false;
     try {
-      if (!closed) {
-        body.run();
-      }
+      continues = !closed && step.run();
     } catch (PacketChannel.Closed e) {
       if (e.getCause() != null) {
         LOG.info("connection {} broke: {}", session.connectionId(), e.getMessage());
@@ -60,8 +72,11 @@ public final class ClientSession {
     } catch (RuntimeException e) {
       LOG.error("closing connection {} after an error", session.connectionId(), e);
     } finally {
-      cleanUp();
+      if (!continues) {
+        cleanUp();
+      }
     }
+    return continues;
   }
 
   private void cleanUp() {

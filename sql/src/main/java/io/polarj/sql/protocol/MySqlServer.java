@@ -23,6 +23,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -112,19 +113,27 @@ public final class MySqlServer implements AutoCloseable {
 
   /** Runs the body of a connection that has a thread already, unless new clients are refused. */
   public void runOnThisThread(ServedConnection connection, Runnable body) {
-    CountDownLatch ended = new CountDownLatch(1);
-    synchronized (this) {
-      if (closing) {
-        return;
-      }
-      connections.put(connection, limit -> ended.await(limit.toNanos(), TimeUnit.NANOSECONDS));
+    register(connection)
+        .ifPresent(unregister -> {
+          try {
+            body.run();
+          } finally {
+            unregister.run();
+          }
+        });
+  }
+
+  /** Admits a connection, unless the server is closing. Run the result when it has ended. */
+  public synchronized Optional<Runnable> register(ServedConnection connection) {
+    if (closing) {
+      return Optional.empty();
     }
-    try {
-      body.run();
-    } finally {
+    CountDownLatch ended = new CountDownLatch(1);
+    connections.put(connection, limit -> ended.await(limit.toNanos(), TimeUnit.NANOSECONDS));
+    return Optional.of(() -> {
       connections.remove(connection);
       ended.countDown();
-    }
+    });
   }
 
   public ServerContext context() {

@@ -29,9 +29,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * This node's instance of a proxied session. It runs the commands that the proxy sends, and reports
- * after each how the session's state has changed. Runs on the link's thread.
+ * after each how the session's state has changed. One thread at a time runs its steps.
  */
-final class LinkConnection implements ServedConnection, Runnable {
+final class LinkConnection implements ServedConnection {
   private static final Logger LOG = LoggerFactory.getLogger(LinkConnection.class);
 
   /** The proxy enforces wait_timeout. This margin makes the node only its backstop. */
@@ -70,18 +70,28 @@ final class LinkConnection implements ServedConnection, Runnable {
     packets = new LinkPackets(io, open, session.statistics());
   }
 
-  @Override
-  public void run() {
+  /** Opens the session. Like {@link #step}, it returns false if the session has ended. */
+  boolean begin() {
     SessionRegistry sessions = server.services().sessions();
-    try {
-      if (sessions.tryAdd(session, this::disconnect, this::interrupted)) {
-        client.run(this::serve);
-      } else if (open.purpose() != Purpose.LOGIN) {
-        sessions.disconnect(session); // The proxy has abandoned that link, and will try again.
-      }
-    } finally {
-      packets.shutDown();
+    if (sessions.tryAdd(session, this::disconnect, this::interrupted)) {
+      return client.step(this::admit);
     }
+    if (open.purpose() != Purpose.LOGIN) {
+      sessions.disconnect(session); // The proxy has abandoned that link, and will try again.
+    }
+    return false;
+  }
+
+  boolean step() {
+    return client.step(this::serveFrame);
+  }
+
+  boolean mustLeave() {
+    return draining && !placement.holdsNode();
+  }
+
+  void shutDown() {
+    packets.shutDown();
   }
 
   /** KILL ends the client's connection. A stopping node ends only the link. */
@@ -99,37 +109,42 @@ final class LinkConnection implements ServedConnection, Runnable {
     }
   }
 
-  private void serve() throws PacketChannel.Closed {
-    if (!(open.purpose() == Purpose.LOGIN ? logIn() : resume())) {
+  private boolean admit() throws PacketChannel.Closed {
+    boolean admitted = open.purpose() == Purpose.LOGIN ? logIn() : resume();
+    if (!admitted) {
       packets.send(Signal.CLOSE);
-      return;
     }
-    while (!commands.ended()) {
-      long timeout = session.variable(Variables.WAIT_TIMEOUT) + IDLE_MARGIN_SECONDS;
-      switch (io.read(timeout, () -> draining && !placement.holdsNode())) {
-        case null -> {
-          leave();
-          return;
-        }
-        case LinkFrame.Command command -> {
-          work.open(true);
-          execute(command);
-          work.open(placement.holdsNode());
-          if (commands.dumpRequested()) {
-            commands.dump(() -> draining);
-            packets.send(Signal.CLOSE);
-          }
-        }
-        case LinkFrame.Activity(String node, String sql, long elapsedMillis) ->
-            session.runsElsewhere(node, sql, elapsedMillis);
-        case Signal.CLOSE -> {
-          client.endsInOrder();
-          return;
-        }
-        case LinkFrame other -> throw new IllegalStateException("the proxy sent " + other);
+    return admitted;
+  }
+
+  private boolean serveFrame() throws PacketChannel.Closed {
+    long timeout = session.variable(Variables.WAIT_TIMEOUT) + IDLE_MARGIN_SECONDS;
+    switch (io.read(timeout, this::mustLeave)) {
+      case null -> {
+        leave();
+        return false;
       }
+      case LinkFrame.Command command -> {
+        work.open(true);
+        execute(command);
+        work.open(placement.holdsNode());
+        if (commands.dumpRequested()) {
+          commands.dump(() -> draining);
+          packets.send(Signal.CLOSE);
+        }
+      }
+      case LinkFrame.Activity(String node, String sql, long elapsedMillis) ->
+          session.runsElsewhere(node, sql, elapsedMillis);
+      case Signal.CLOSE -> {
+        client.endsInOrder();
+        return false;
+      }
+      case LinkFrame other -> throw new IllegalStateException("the proxy sent " + other);
     }
-    client.endsInOrder();
+    if (commands.ended()) {
+      client.endsInOrder();
+    }
+    return !commands.ended();
   }
 
   private Handshake handshake() {

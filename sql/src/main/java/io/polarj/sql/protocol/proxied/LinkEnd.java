@@ -6,7 +6,7 @@ import io.polarj.sql.protocol.packet.PacketChannel.Closed;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-/** The node's end of a link, with blocking I/O. Owned by one thread. */
+/** The node's end of a link, with blocking I/O. Owned by one thread at a time. */
 public interface LinkEnd {
   ByteBufAllocator allocator();
 

@@ -10,18 +10,14 @@ import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.protocol.MySqlServer;
 import io.polarj.sql.protocol.link.LinkCodec;
 import io.polarj.sql.protocol.link.LinkFrame;
-import io.polarj.sql.protocol.link.LinkFrame.Purpose;
 import io.polarj.sql.protocol.packet.BlockingChannel;
-import io.polarj.sql.protocol.packet.PacketChannel;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Serves a node's links from the proxy, each of which occupies a thread. A link asserts its
+ * Serves a node's links from the proxy. One on a socket occupies a thread. A link asserts its
  * client's account and address, so the caller must accept only trusted peers. Thread-safe.
  */
 public final class LinkServer {
@@ -32,9 +28,6 @@ public final class LinkServer {
           .daemon(true)
           .stackSize(StatementLimits.STACK_BYTES)
           .factory();
-
-  private static final Logger LOG = LoggerFactory.getLogger(LinkServer.class);
-  private static final long OPEN_TIMEOUT_SECONDS = 10;
 
   private final IoHandlerFactory ioHandlers =
       Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
@@ -67,39 +60,15 @@ public final class LinkServer {
     }
   }
 
-  /** Serves a link until it ends. The calling thread must come from {@link #THREADS}. */
-  public void run(LinkEnd io) {
-    try {
-      switch (io.read(OPEN_TIMEOUT_SECONDS, () -> false)) {
-        case LinkFrame.Open open -> open(io, open);
-        case LinkFrame.Cancel cancel -> cancel(cancel.connectionId());
-        case LinkFrame other -> {
-          release(other);
-          LOG.warn("a proxy link began with {}", other.getClass().getSimpleName());
-        }
-      }
-    } catch (PacketChannel.Closed e) {
-      if (e.getCause() != null) {
-        LOG.warn("refused a proxy link: {}", e.getMessage());
-      }
-    } finally {
-      io.shutDown();
-    }
+  /** Returns the work for a new link, whose steps the caller runs. */
+  public ServedLink accept(LinkEnd io) {
+    return new ServedLink(io, primary, replica);
   }
 
-  /** A refused link is just closed, and the proxy tries again or elsewhere. */
-  private void open(LinkEnd io, LinkFrame.Open open) {
-    MySqlServer server = (open.purpose() == Purpose.OFFLOAD ? replica : primary).get();
-    if (server != null) {
-      LinkConnection connection = new LinkConnection(io, server.context(), open);
-      server.runOnThisThread(connection, connection);
-    }
-  }
-
-  private void cancel(long connectionId) {
-    MySqlServer server = replica.get();
-    if (server != null) {
-      server.context().services().sessions().cancelOffloaded(connectionId);
+  private void run(LinkEnd io) {
+    ServedLink link = accept(io);
+    while (link.step()) {
+      // Each step waits for its frame.
     }
   }
 }
