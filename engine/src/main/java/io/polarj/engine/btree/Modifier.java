@@ -10,7 +10,8 @@ import io.polarj.engine.mtr.Mtr;
 public interface Modifier {
   /**
    * Returns the value to store, null to remove the key, or {@code current} itself to change
-   * nothing. {@code current} is the stored value, or null if the key is absent.
+   * nothing. {@code current} is the stored value, or null if the key is absent. It must not be
+   * changed.
    *
    * <p>A split or a long value causes another call, possibly with a newer value, so no state may
    * carry over from an earlier call. The method may throw, which leaves the tree unchanged.

@@ -90,6 +90,12 @@ final class NodeEdit {
 
   /** Replaces the slot's value. Returns false, and changes nothing, if the new one does not fit. */
   static boolean replace(Mtr mtr, PageRef page, int slot, byte[] value, boolean overflow) {
+    return replace(mtr, page, slot, NodeLayout.storedValue(page, slot), value, overflow);
+  }
+
+  /** For a caller that has an unchanged copy of the stored value. */
+  static boolean replace(
+      Mtr mtr, PageRef page, int slot, byte[] old, byte[] value, boolean overflow) {
     int record = NodeLayout.record(page, slot);
     int keyLength = NodeLayout.keyLength(page, record);
     int oldLength = NodeLayout.valueLength(page, record);
@@ -98,7 +104,7 @@ final class NodeEdit {
       return false;
     }
     if (growth <= 0) {
-      patch(mtr, page, slot, record, value, overflow);
+      patch(mtr, page, slot, record, old, value, overflow);
       if (growth < 0) {
         mtr.putShort(page, NodeLayout.STATE + 6, NodeLayout.garbage(page) - growth);
       }
@@ -116,7 +122,7 @@ final class NodeEdit {
     if (dropsOld || oldLength < MIN_PATCHED_BYTES) {
       putRecord(mtr, page, at, key, value, overflow);
     } else {
-      patch(mtr, page, slot, at, value, overflow);
+      patch(mtr, page, slot, at, old, value, overflow);
     }
     mtr.putShort(page, NodeLayout.slotOffset(slot), at);
     mtr.putLong(
@@ -131,9 +137,8 @@ final class NodeEdit {
    * space. Logs only the bytes that differ.
    */
   private static void patch(
-      Mtr mtr, PageRef page, int slot, int target, byte[] value, boolean overflow) {
+      Mtr mtr, PageRef page, int slot, int target, byte[] old, byte[] value, boolean overflow) {
     int record = NodeLayout.record(page, slot);
-    byte[] old = NodeLayout.storedValue(page, slot);
     int head = NodeLayout.RECORD_HEADER + NodeLayout.keyLength(page, record);
     boolean sameHeader =
         old.length == value.length && overflow == NodeLayout.overflow(page, record);

@@ -34,6 +34,16 @@ final class NodeSearch {
     return -low - 1;
   }
 
+  /** Needs one comparison if the key is in the likely slot, or is appended there. */
+  static int find(PageRef page, byte[] key, int likelySlot) {
+    int count = NodeLayout.count(page);
+    if (likelySlot < count && compare(page, likelySlot, key) == 0) {
+      return likelySlot;
+    }
+    boolean appends = likelySlot == count && count > 0 && compare(page, count - 1, key) < 0;
+    return appends ? -count - 1 : find(page, key);
+  }
+
   /** The first slot whose key is at least that key; the count when there is none. */
   static int lowerBound(PageRef page, byte[] key) {
     int found = find(page, key);

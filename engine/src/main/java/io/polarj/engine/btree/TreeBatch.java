@@ -27,6 +27,9 @@ final class TreeBatch {
   /** The position of the first key that is not done. */
   private int next;
 
+  /** The slot after that of the previous key. */
+  private int likelySlot;
+
   TreeBatch(TreeContext tree, TreeSearch search, List<byte[]> keys) {
     this.tree = tree;
     this.search = search;
@@ -42,6 +45,12 @@ final class TreeBatch {
     return next < keys.size()
         && (leaf.low() == null || Arrays.compareUnsigned(keys.get(next), leaf.low()) >= 0)
         && (leaf.high() == null || Arrays.compareUnsigned(keys.get(next), leaf.high()) < 0);
+  }
+
+  private int find(PageRef leaf, byte[] key) {
+    int slot = NodeSearch.find(leaf, key, likelySlot);
+    likelySlot = slot >= 0 ? slot + 1 : -slot;
+    return slot;
   }
 
   void read(ObjIntConsumer<byte[]> values) {
@@ -94,7 +103,7 @@ final class TreeBatch {
     byte[] current;
     byte[] wanted;
     try {
-      slot = NodeSearch.find(leaf, change.key());
+      slot = find(leaf, change.key());
       if (slot >= 0 && NodeLayout.overflow(leaf, NodeLayout.record(leaf, slot))) {
         return false;
       }
@@ -111,7 +120,9 @@ final class TreeBatch {
     boolean stored =
         wanted != null
             && wanted.length <= NodeLayout.MAX_INLINE
-            && TreeWrite.storeInLeaf(tree, mtr, leaf, slot, change.key(), wanted, false);
+            && (slot >= 0
+                ? NodeEdit.replace(mtr, leaf, slot, current, wanted, false)
+                : TreeWrite.storeInLeaf(tree, mtr, leaf, slot, change.key(), wanted, false));
     if (stored) {
       change.afterChange(mtr);
     }
@@ -141,7 +152,7 @@ final class TreeBatch {
       PageRef page = leaf.page();
       BitSet slots = new BitSet();
       do {
-        int slot = NodeSearch.find(page, keys.get(next));
+        int slot = find(page, keys.get(next));
         if (slot >= 0 && NodeLayout.overflow(page, NodeLayout.record(page, slot))) {
           withChains.add(next);
         } else if (slot >= 0 && test.removes(next, NodeLayout.storedValue(page, slot))) {

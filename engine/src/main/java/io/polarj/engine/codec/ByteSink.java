@@ -4,12 +4,12 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
-/** A growable byte array for encoding keys. Not thread-safe. */
-final class ByteSink {
+/** A growable byte array for encoding keys and undo. Not thread-safe. */
+public final class ByteSink {
   private byte[] bytes;
   private int length;
 
-  ByteSink(int capacity) {
+  public ByteSink(int capacity) {
     bytes = new byte[capacity];
   }
 
@@ -34,11 +34,20 @@ final class ByteSink {
     }
   }
 
-  void putAll(byte[] source) {
+  /** Appends a {@link Varint}. */
+  public void putVarint(long value) {
+    long rest = value;
+    for (; (rest & ~0x7fL) != 0; rest >>>= 7) {
+      put((int) rest | 0x80);
+    }
+    put((int) rest);
+  }
+
+  public void putAll(byte[] source) {
     putAll(source, 0, source.length);
   }
 
-  void putAll(byte[] source, int offset, int count) {
+  public void putAll(byte[] source, int offset, int count) {
     if (length + count > bytes.length) {
       grow(count);
     }
@@ -91,7 +100,7 @@ final class ByteSink {
     }
   }
 
-  byte[] toArray() {
+  public byte[] toArray() {
     return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
   }
 

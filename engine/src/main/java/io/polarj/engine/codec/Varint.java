@@ -9,6 +9,10 @@ public final class Varint {
 
   private Varint() {}
 
+  public static int bytes(long value) {
+    return Math.ceilDiv(Long.SIZE - Long.numberOfLeadingZeros(value | 1), 7);
+  }
+
   public static void put(ByteBuffer out, long value) {
     long rest = value;
     for (; (rest & ~0x7fL) != 0; rest >>>= 7) {

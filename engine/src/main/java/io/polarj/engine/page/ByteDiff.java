@@ -1,5 +1,8 @@
 package io.polarj.engine.page;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /** Finds the bytes in which two versions of a value differ, so that only those are logged. */
@@ -9,6 +12,9 @@ public final class ByteDiff {
   public interface Range {
     void accept(int from, int to);
   }
+
+  private static final VarHandle LONG =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private ByteDiff() {}
 
@@ -39,12 +45,26 @@ public final class ByteDiff {
    */
   public static void ranges(byte[] source, byte[] target, int suffix, int minGap, Range ranges) {
     byte[] aligned = source.length == target.length ? source : aligned(source, target, suffix);
-    int end = target.length;
-    for (int to = 0, equal; (equal = Arrays.mismatch(aligned, to, end, target, to, end)) >= 0; ) {
-      int from = to + equal;
-      to = rangeEnd(aligned, target, from, minGap);
+    for (int from = mismatch(aligned, target, 0); from < target.length; ) {
+      int to = rangeEnd(aligned, target, from, minGap);
       ranges.accept(from, to);
+      from = mismatch(aligned, target, to);
     }
+  }
+
+  /** The next position that differs, or the length. For rows, {@code Arrays.mismatch} is slower. */
+  private static int mismatch(byte[] source, byte[] target, int from) {
+    int at = from;
+    for (; at <= target.length - Long.BYTES; at += Long.BYTES) {
+      long difference = (long) LONG.get(source, at) ^ (long) LONG.get(target, at);
+      if (difference != 0) {
+        return at + Long.numberOfTrailingZeros(difference) / Byte.SIZE;
+      }
+    }
+    while (at < target.length && source[at] == target[at]) {
+      at++;
+    }
+    return at;
   }
 
   /** Looks at the far end of each possible gap first, which mostly skips the bytes before it. */

@@ -17,6 +17,9 @@ public final class OpBuffer {
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN)
           .withInvokeExactBehavior();
 
+  /** A short operation often follows a long one, and should not double the buffer. */
+  private static final int SPARE_BYTES = 32;
+
   private byte[] bytes = new byte[128];
   private int length;
 
@@ -78,7 +81,7 @@ public final class OpBuffer {
   /** Grows the buffer, if necessary, to take this many more bytes. */
   public void ensureCapacity(int count) {
     if (length + count > bytes.length) {
-      bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, length + count));
+      bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, length + count + SPARE_BYTES));
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.polarj.engine.trx;
 
 import io.polarj.engine.btree.BTree;
+import io.polarj.engine.codec.ByteSink;
 import io.polarj.engine.codec.Varint;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.page.ByteDiff;
@@ -20,15 +21,15 @@ import java.util.Arrays;
  */
 public final class BytePatch {
   private static final int MIN_GAP = 4;
+  private static final int INITIAL_BYTES = 16;
 
   private BytePatch() {}
 
   public static byte[] between(byte[] source, byte[] result) {
     int suffix = ByteDiff.shiftedSuffix(source, result);
-    // A range's header is no longer than the gap before it, plus one byte per 128 of its own.
-    ByteBuffer out = ByteBuffer.allocate(result.length + result.length / 64 + 2 * Varint.MAX_BYTES);
-    Varint.put(out, result.length);
-    Varint.put(out, suffix);
+    ByteSink out = new ByteSink(INITIAL_BYTES);
+    out.putVarint(result.length);
+    out.putVarint(suffix);
     int[] done = {0};
     ByteDiff.ranges(
         source,
@@ -36,12 +37,12 @@ public final class BytePatch {
         suffix,
         MIN_GAP,
         (from, to) -> {
-          Varint.put(out, from - done[0]);
-          Varint.put(out, to - from);
-          out.put(result, from, to - from);
+          out.putVarint(from - done[0]);
+          out.putVarint(to - from);
+          out.putAll(result, from, to - from);
           done[0] = to;
         });
-    return Arrays.copyOf(out.array(), out.position());
+    return out.toArray();
   }
 
   /** Throws {@code Corruption} if the patch is malformed or does not fit the source. */

@@ -1,12 +1,12 @@
 package io.polarj.engine.trx;
 
+import io.polarj.engine.codec.ByteSink;
 import io.polarj.engine.codec.Varint;
 import io.polarj.engine.error.EngineException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -142,30 +142,35 @@ public record UndoRecord(
     return bytes;
   }
 
+  /** The capacity is exact for a record without entries, which saves a copy. */
   private byte[] encodePatch() {
     int entryHeader = 2 * Varint.MAX_BYTES;
-    int entries = entryBytes(added, entryHeader) + entryBytes(removed, entryHeader);
-    ByteBuffer out =
-        ByteBuffer.allocate(7 * Varint.MAX_BYTES + key.length + entries + before.length);
+    int entries = 2 + entryBytes(added, entryHeader) + entryBytes(removed, entryHeader);
+    int row = Varint.bytes(tableId) + Varint.bytes(key.length) + key.length;
+    int previous =
+        Varint.bytes(previousTrx) + Varint.bytes(previousPointer) + Varint.bytes(previousFlags);
+    ByteSink out = new ByteSink(row + previous + entries + before.length);
     putKey(out, tableId, key);
-    Varint.put(out, previousTrx);
-    Varint.put(out, previousPointer);
-    Varint.put(out, previousFlags);
+    out.putVarint(previousTrx);
+    out.putVarint(previousPointer);
+    out.putVarint(previousFlags);
     putEntries(out, added);
     putEntries(out, removed);
-    out.put(before);
-    return Arrays.copyOf(out.array(), out.position());
+    out.putAll(before);
+    return out.toArray();
   }
 
-  private static void putKey(ByteBuffer out, long owner, byte[] key) {
-    Varint.put(out, owner);
-    Varint.put(out, key.length);
-    out.put(key);
+  private static void putKey(ByteSink out, long owner, byte[] key) {
+    out.putVarint(owner);
+    out.putVarint(key.length);
+    out.putAll(key);
   }
 
-  private static void putEntries(ByteBuffer out, List<IndexEntry> entries) {
-    Varint.put(out, entries.size());
-    entries.forEach(entry -> putKey(out, entry.indexId, entry.key));
+  private static void putEntries(ByteSink out, List<IndexEntry> entries) {
+    out.putVarint(entries.size());
+    for (int i = 0; i < entries.size(); i++) {
+      putKey(out, entries.get(i).indexId, entries.get(i).key);
+    }
   }
 
   static UndoRecord decode(int code, long trxId, byte[] body) {

@@ -80,7 +80,7 @@ public abstract sealed class TextCodec permits UnicodeCodec, CodePageCodec {
 
   /** The index of the first raw byte or character outside the character set, or -1. */
   public final int firstInvalid(String text) {
-    for (int i = 0; i < text.length(); i++) {
+    for (int i = asciiPrefixLength(text); i < text.length(); i++) {
       if (text.charAt(i) >= 0x80) {
         int codePoint = text.codePointAt(i);
         if (!contains(codePoint)) {
@@ -90,6 +90,17 @@ public abstract sealed class TextCodec permits UnicodeCodec, CodePageCodec {
       }
     }
     return -1;
+  }
+
+  /** A loop with a constant step, which the compiler unrolls. */
+  private static int asciiPrefixLength(String text) {
+    int length = text.length();
+    for (int i = 0; i < length; i++) {
+      if (text.charAt(i) >= 0x80) {
+        return i;
+      }
+    }
+    return length;
   }
 
   /** Replaces raw bytes and characters outside the character set with question marks. */

@@ -422,6 +422,11 @@ public final class Lexer {
       bodyStart = position + 1;
     }
     position++;
+    // Most literals have no escape, and indexOf is vectorized.
+    int close = source.indexOf(delimiter, position);
+    if (close >= 0 && source.indexOf('\\', position, close) < 0) {
+      position = close;
+    }
     while (position < length) {
       char c = source.charAt(position);
       if (c == '\\' && escapes) {
@@ -470,7 +475,9 @@ public final class Lexer {
   private void scanOperator() {
     char c = source.charAt(position);
     kind = TokenKind.OPERATOR;
-    for (String candidate : LONG_OPERATORS) {
+    boolean punctuation = c == ',' || c == '(' || c == ')';
+    for (int i = 0; !punctuation && i < LONG_OPERATORS.length; i++) {
+      String candidate = LONG_OPERATORS[i];
       if (candidate.charAt(0) == c && source.startsWith(candidate, position)) {
         operator = candidate;
         position += candidate.length();
