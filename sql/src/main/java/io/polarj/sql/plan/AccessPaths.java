@@ -47,6 +47,7 @@ final class AccessPaths {
   private static final double SORT_COST = 0.3;
   private static final double UNWANTED_COST = 1e15;
   private static final double SHORT_SCAN_ROWS = 16;
+  private static final double MAX_PREFERRED_LOOKUP_COST = 5000;
   private static final double MIN_ROWS = 0.1;
 
   /** Testing one row against the result of an IN subquery. */
@@ -201,13 +202,30 @@ final class AccessPaths {
     // All paths return the same rows, and the narrowest ranges limit their number.
     double maxRows = paths.stream().mapToDouble(AccessPath::scanned).min().orElseThrow();
     paths.replaceAll(path -> path.returningAtMost(Math.max(MIN_ROWS, maxRows)));
-    AccessPath best =
-        Collections.min(paths, Comparator.comparingDouble(path -> rank(path, order, rowsRead)));
+    AccessPath best = choose(paths, order, rowsRead);
     if (context.prefersIndexes() || paths.stream().anyMatch(path -> isRival(path, best, goal))) {
       context.values().hasRival();
     }
     // Queries rely on the relevance order of a search, so only a lookup is preferred to it.
     return known.isEmpty() ? search(conditions).orElse(best) : best;
+  }
+
+  /**
+   * A scan that LIMIT ends is cheap only if the matching rows are spread evenly, but in a queue
+   * they follow all finished ones. A lookup that ends as early has no such risk.
+   */
+  private AccessPath choose(
+      List<AccessPath> paths, List<Request.FieldOrder> order, double rowsRead) {
+    Comparator<AccessPath> byRank = Comparator.comparingDouble(path -> rank(path, order, rowsRead));
+    AccessPath cheapest = Collections.min(paths, byRank);
+    if (cheapest.keyed() || rowsRead >= cheapest.rows()) {
+      return cheapest;
+    }
+    return paths.stream()
+        .filter(path -> path.type() == AccessType.LOOKUP && (order.isEmpty() || path.ordered()))
+        .filter(path -> rank(path, order, rowsRead) <= MAX_PREFERRED_LOOKUP_COST)
+        .min(byRank)
+        .orElse(cheapest);
   }
 
   private boolean canSearch(KeyLayout layout, ImmutableBitSet restricted) {

@@ -207,6 +207,34 @@ class XengineTest {
     return rows;
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"InnoDB", "XENGINE"})
+  void headOfAQueueIsFoundWithoutReadingTheFinishedRows(String engine) throws SQLException {
+    run(
+        "CREATE TABLE t (id INT PRIMARY KEY, status INT, job INT, KEY (status, id)) ENGINE="
+            + engine);
+    run(
+        "INSERT INTO t WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 900)"
+            + " SELECT i, 0, i FROM n");
+    run("ANALYZE TABLE t");
+    for (int finished : List.of(0, 50, 400)) {
+      run("UPDATE t SET status = 1 WHERE id <= " + finished);
+      for (String rest :
+          List.of(
+              "LIMIT 1",
+              "ORDER BY id LIMIT 1",
+              "AND job > 0 ORDER BY id LIMIT 1",
+              "ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED")) {
+        long before = server.engine.status().counters().get("Innodb_rows_read");
+        assertThat(run("SELECT job FROM t WHERE status = 0 " + rest))
+            .containsExactly(String.valueOf(finished + 1));
+        assertThat(server.engine.status().counters().get("Innodb_rows_read") - before)
+            .as(rest)
+            .isOne();
+      }
+    }
+  }
+
   @Test
   void tableThatAnEarlierReleaseCalledXengineStaysABtreeUntilItIsConverted() throws SQLException {
     run("CREATE TABLE other (id INT PRIMARY KEY)");
