@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 
@@ -90,6 +91,11 @@ final class OperatorHistory implements AutoCloseable {
     level = random.nextInt(4) == 0 ? FormatLevel.V0_3 : FormatLevel.NEWEST;
     clusters.add(LocalCluster.create(mounts, level, anyArchive()));
     clusters.getFirst().register();
+    statement(clusters.getFirst());
+    if (random.nextBoolean()) {
+      // Later, branches and other clusters protect most objects, which hides an unprotected backup.
+      backUp(clusters.getFirst());
+    }
     for (int step = 0; step < STEPS; step++) {
       any(operations).run(any(clusters));
     }
@@ -152,6 +158,19 @@ final class OperatorHistory implements AutoCloseable {
     if (random.nextInt(3) == 0) {
       pruneBackups(target);
     }
+    if (!cluster.isStandby() && random.nextBoolean()) {
+      releaseColdObjects(cluster);
+    }
+  }
+
+  /** Leaves the cluster's cold objects to whatever else refers to them. */
+  private void releaseColdObjects(LocalCluster cluster) throws IOException {
+    for (String table : new TreeSet<>(cluster.tables.rows().keySet())) {
+      sql("drop table", cluster, (tables, engine) -> tables.drop(engine, table));
+    }
+    archive(cluster); // A prune refuses while the configured archive is empty.
+    pruneColdEverywhere();
+    statement(cluster);
   }
 
   private void archive(LocalCluster cluster) throws IOException {
@@ -165,10 +184,23 @@ final class OperatorHistory implements AutoCloseable {
     String detail = cluster.name + " " + target;
     if (used.contains(Map.entry(cluster, target))) {
       command(name, detail, false, action);
-    } else if (!mounts.isMissing(target) && attempt(name, detail, mounts.anyMissing(), action)) {
+    } else if (!mounts.isMissing(target) && firstWrite(name, detail, action)) {
       used.add(Map.entry(cluster, target));
     }
     RestoreOracle.endMillisecond();
+  }
+
+  /** The cold store is often missing when it should record a target. A failed write is repeated. */
+  private boolean firstWrite(String name, String detail, Action action) throws IOException {
+    if (!mounts.anyMissing() && random.nextBoolean()) {
+      mounts.unmount(mounts.cold);
+      boolean succeeded = attempt(name, detail + ", without the cold store", true, action);
+      mounts.mountAll();
+      if (succeeded) {
+        return true;
+      }
+    }
+    return attempt(name, detail, mounts.anyMissing(), action);
   }
 
   private void pruneColdEverywhere() throws IOException {
@@ -397,18 +429,20 @@ final class OperatorHistory implements AutoCloseable {
     if (!forgottenTargets.contains(target)) {
       assertThat(damage).isEmpty();
     }
+    List<Map.Entry<RestoreOracle.Offer, Path>> needs = new ArrayList<>();
     for (RestoreOracle.Offer offer : oracle.offers(inventory.get())) {
       log.add("check " + offer.description() + " in " + target);
-      try {
-        oracle.check(offer);
-        counts.merge("checked restores", 1, Integer::sum);
-      } catch (IOException e) {
-        if (damage.isEmpty() || offer.selfContained()) {
-          throw e;
-        }
-        assertThat(e).hasMessageContaining("cold rows cannot be restored");
-        counts.merge("refused restores", 1, Integer::sum);
-      }
+      Optional<List<Path>> objects = oracle.checkUnlessDamaged(offer, damage);
+      counts.merge(objects.isPresent() ? "checked restores" : "refused restores", 1, Integer::sum);
+      objects.orElse(List.of()).forEach(object -> needs.add(Map.entry(offer, object)));
+    }
+    if (!needs.isEmpty()) {
+      Map.Entry<RestoreOracle.Offer, Path> need = any(needs);
+      attempt(
+          "damage cold object",
+          need.getValue() + " of " + need.getKey().description(),
+          false,
+          () -> oracle.checkWithDamage(inventory.get(), need.getKey(), need.getValue()));
     }
   }
 

@@ -118,11 +118,38 @@ final class RestoreOracle {
         .toList();
   }
 
+  /** Deletes or corrupts a cold object for one verification and one restore. */
+  void checkWithDamage(Inventory inventory, Offer offer, Path object) throws IOException {
+    byte[] intact = Files.readAllBytes(object);
+    if (random.nextBoolean()) {
+      Files.delete(object);
+    } else {
+      byte[] corrupt = intact.clone();
+      corrupt[(int) (random.nextDouble() * corrupt.length)] ^= 1;
+      Files.write(object, corrupt);
+    }
+    checkUnlessDamaged(offer, damage(inventory));
+    Files.write(object, intact);
+  }
+
+  /** Like {@link #check}, but empty if the restore refuses after verification has found damage. */
+  Optional<List<Path>> checkUnlessDamaged(Offer offer, List<String> damage) throws IOException {
+    try {
+      return Optional.of(check(offer));
+    } catch (IOException e) {
+      if (damage.isEmpty() || offer.selfContained()) {
+        throw e;
+      }
+      assertThat(e).hasMessageContaining("cold rows cannot be restored");
+      return Optional.empty();
+    }
+  }
+
   /**
    * Restores the offer into a scratch directory. One that is self-contained gets no access to the
-   * cold store.
+   * cold store. Returns the files of the shared cold store that the restored engine uses.
    */
-  void check(Offer offer) throws IOException {
+  List<Path> check(Offer offer) throws IOException {
     Path data = Files.createTempDirectory(mounts.root, "trial");
     RestoredFiles restored = new RestoredFiles(data);
     String cold = offer.selfContained ? data.resolve("cold").toString() : mounts.cold;
@@ -137,10 +164,16 @@ final class RestoreOracle {
               files, LocalCluster.config(mounts, ColdTarget.open(cold, S3Settings.NONE)));
       try {
         assertThat(ModelTables.read(engine)).as(offer.description).isIn(offer.allowed);
+        return engine.diagnostics().coldUse().objects().stream()
+            .sorted()
+            .map(name -> Path.of(mounts.cold, name))
+            .filter(Files::exists)
+            .toList();
       } finally {
         engine.abandon();
       }
+    } finally {
+      Directories.delete(data);
     }
-    Directories.delete(data);
   }
 }
