@@ -16,17 +16,23 @@ import io.polarj.sql.ast.PartitionAction;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.Statement.AlterAction;
 import io.polarj.sql.ast.Statement.AlterAction.PutColumn;
+import io.polarj.sql.bind.TableExpressions;
 import io.polarj.sql.catalog.TypeText;
 import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.exec.write.GeneratedColumns;
 import io.polarj.sql.expr.EvalContext;
+import io.polarj.sql.expr.Expr;
+import io.polarj.sql.expr.compile.RexCompiler;
+import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.Variables;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -38,6 +44,9 @@ import java.util.stream.Stream;
 final class ComputedValues {
   /** {@code rows} tests the rows before the statement. */
   private record Doubt(String column, String cause, Predicate<Object[]> rows) {}
+
+  /** The lowest, default and highest div_precision_increment. */
+  private static final List<Long> PRECISION_INCREMENTS = List.of(0L, 4L, 30L);
 
   private final Statement.AlterTable alter;
   private final TableDef table;
@@ -141,10 +150,7 @@ final class ComputedValues {
 
   private void examineExpression(ColumnDef column, String sql) {
     DdlExpression expression = new DdlExpression(sql);
-    expression
-        .unloggedInput()
-        .ifPresent(input ->
-            doubt(column, "they depend on " + input + ", which is not in the log", _ -> true));
+    expression.unloggedInput().ifPresent(input -> doubtUnlogged(column, input, _ -> true));
     if (modes.mariadb()) {
       expression
           .specificToProduct()
@@ -160,6 +166,52 @@ final class ComputedValues {
     if (column.type().kind() == TypeKind.TIMESTAMP || expression.calls("UNIX_TIMESTAMP")) {
       expression.inputs(table).forEach(input -> examineLocalTimes(column, input));
     }
+    examineSettings(column, sql);
+  }
+
+  /** The source computes a virtual column with the settings of its reader. */
+  private void examineSettings(ColumnDef column, String sql) {
+    if (column.virtual()) {
+      return;
+    }
+    DdlExpression expression = new DdlExpression(sql);
+    expression.unloggedSetting().ifPresent(setting -> doubtUnlogged(column, setting, _ -> true));
+    if (expression.divides()) {
+      doubtUnlogged(
+          column,
+          Variables.DIV_PRECISION_INCREMENT.name(),
+          redefinesInput(expression) ? _ -> true : dependsOnPrecision(column, sql));
+    }
+  }
+
+  private boolean redefinesInput(DdlExpression expression) {
+    return alter.actions().stream()
+        .anyMatch(action ->
+            switch (action) {
+              case PutColumn put -> expression.names(put.column().name());
+              case AlterAction.RenameColumn rename -> expression.names(rename.to());
+              default -> false;
+            });
+  }
+
+  /** Most quotients have more digits than their column keeps, under any setting. */
+  private Predicate<Object[]> dependsOnPrecision(ColumnDef column, String sql) {
+    if (!MySqlTypes.isNumeric(column.type())) {
+      return _ -> true;
+    }
+    Expr value = new RexCompiler(null).toStore(TableExpressions.bind(sql, table, session));
+    return row -> {
+      long own = session.variable(Variables.DIV_PRECISION_INCREMENT);
+      Set<Object> results = new HashSet<>();
+      for (long digits : PRECISION_INCREMENTS) {
+        session.variables().set(Variables.DIV_PRECISION_INCREMENT, digits);
+        results.add(
+            StoreConversion.toColumn(
+                value.eval(row, new EvalContext(null, session)), column, session, 1, true));
+      }
+      session.variables().set(Variables.DIV_PRECISION_INCREMENT, own);
+      return results.size() > 1;
+    };
   }
 
   private void examineConversion(ColumnDef column, int source) {
@@ -205,26 +257,31 @@ final class ComputedValues {
     boolean copies =
         alter.method().algorithm() == AlterMethod.Algorithm.COPY
             || alter.actions().stream().anyMatch(this::changesKind);
-    if (copies && !modes.mariadb() && zone.exact()) {
+
+    if (!copies && alter.actions().stream().noneMatch(action -> mayCopy(action, usedZone))) {
       return;
     }
-    if (!copies && alter.actions().stream().noneMatch(action -> mayCopy(action, usedZone))) {
+    List<ColumnDef> stored =
+        table.columns().stream()
+            .filter(column -> column.generated() && !column.virtual() && !isDropped(column))
+            .toList();
+    stored.forEach(column -> examineSettings(column, column.generation().sql()));
+    if (copies && !modes.mariadb() && zone.exact()) {
       return;
     }
     GeneratedColumns generated = new GeneratedColumns(table, session);
     EvalContext context = new EvalContext(null, session);
-    for (ColumnDef column : table.columns()) {
+    for (ColumnDef column : stored) {
       int ordinal = table.column(column.name());
-      if (column.generated() && !column.virtual() && !isDropped(column)) {
-        doubt(
-            column,
-            "the stored values differ from those that the statement's session computes here, and the log does not say which the source has now",
-            row -> {
-              Object[] computed = row.clone();
-              generated.compute(computed, context, 1, true);
-              return !Objects.deepEquals(computed[ordinal], row[ordinal]);
-            });
-      }
+
+      doubt(
+          column,
+          "the stored values differ from those that the statement's session computes here, and the log does not say which the source has now",
+          row -> {
+            Object[] computed = row.clone();
+            generated.compute(computed, context, 1, true);
+            return !Objects.deepEquals(computed[ordinal], row[ordinal]);
+          });
     }
   }
 
@@ -258,6 +315,10 @@ final class ComputedValues {
       case AlterAction.Rebuild _, AlterAction.Options _ -> usedZone;
       default -> false;
     };
+  }
+
+  private void doubtUnlogged(ColumnDef column, String input, Predicate<Object[]> rows) {
+    doubt(column, "they depend on " + input + ", which is not in the log", rows);
   }
 
   private void doubtMode(ColumnDef column, SqlMode mode, Predicate<Object[]> rows) {

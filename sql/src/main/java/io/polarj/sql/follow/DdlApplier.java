@@ -11,6 +11,8 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.follow.event.QueryEvent;
 import io.polarj.sql.lex.EncryptionOption;
+import io.polarj.sql.lex.Lexer;
+import io.polarj.sql.lex.Token;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.RowCollector;
@@ -134,10 +136,17 @@ final class DdlApplier {
     String sql = withoutEncryption(text(event, statement), statement);
     Statement parsed =
         ofTable ? MySqlParser.parse(sql, ParserOptions.of(session)).statement() : null;
+    if (!event.atomic()
+        && parsed instanceof Statement.CreateTable create
+        && !create.options().containsKey("ENGINE")) {
+      sql = withSourceEngine(sql, statement);
+      parsed = MySqlParser.parse(sql, ParserOptions.of(session)).statement();
+    }
     DefinitionChecks checks = new DefinitionChecks(statement, old);
     checks.checkModes(modes);
     checks.checkTimes(zone);
     checks.checkEngine(parsed);
+    checks.checkSchedule();
     if (!event.explicitTimestamps(source.mariadb())) {
       checks.checkImplicitTimestamps();
     }
@@ -146,6 +155,27 @@ final class DdlApplier {
           .check(engine.engine(), statement.has("ORDER"), event.timeZone() != null);
     }
     execute(sql);
+  }
+
+  /** The log omits default_storage_engine. A new table records it for the checks of later DDL. */
+  private String withSourceEngine(String sql, LoggedStatement statement) {
+    String name = sourceCatalog.engine(statement.objectName(statement.targets().getFirst()));
+    if (ComputedValues.isClustered(name)) {
+      return sql;
+    }
+    int depth = 0;
+    for (Token token : Lexer.tokens(sql, ParserOptions.of(session).lexer())) {
+      if (token.isOperator("(")) {
+        depth++;
+      } else if (token.isOperator(")") && --depth == 0) {
+        return sql.substring(0, token.end())
+            + " ENGINE = `"
+            + name.replace("`", "``")
+            + "` "
+            + sql.substring(token.end());
+      }
+    }
+    return sql;
   }
 
   private String withoutEncryption(String sql, LoggedStatement statement) {

@@ -47,7 +47,11 @@ final class DdlExpression {
   private final List<Token> tokens;
 
   DdlExpression(String sql) {
-    tokens = Lexer.tokens(sql, LexerOptions.DEFAULT);
+    this(Lexer.tokens(sql, LexerOptions.DEFAULT));
+  }
+
+  DdlExpression(List<Token> tokens) {
+    this.tokens = tokens;
   }
 
   /** The ordinals of the columns that it names. */
@@ -97,6 +101,43 @@ final class DdlExpression {
         .findFirst();
   }
 
+  /** A session setting that one of its functions reads, and that the log omits. */
+  Optional<String> unloggedSetting() {
+    if (calls("AES_ENCRYPT") || calls("AES_DECRYPT")) {
+      return Optional.of("block_encryption_mode");
+    }
+    return IntStream.range(0, tokens.size() - 1).anyMatch(this::isWeekWithoutMode)
+        ? Optional.of("default_week_format")
+        : Optional.empty();
+  }
+
+  private boolean isWeekWithoutMode(int at) {
+    if (!tokens.get(at).text().equalsIgnoreCase("WEEK")) {
+      return false;
+    }
+    if (!isCall(at)) {
+      return tokens.get(at + 1).is("FROM");
+    }
+    int depth = 1;
+    for (int i = at + 2; depth > 0; i++) {
+      Token token = tokens.get(i);
+      if (depth == 1 && token.isOperator(",")) {
+        return false;
+      }
+      depth += token.isOperator("(") ? 1 : token.isOperator(")") ? -1 : 0;
+    }
+    return true;
+  }
+
+  boolean divides() {
+    return tokens.stream().anyMatch(token -> token.isOperator("/"));
+  }
+
+  boolean names(String column) {
+    return tokens.stream()
+        .anyMatch(token -> token.isName() && token.text().equalsIgnoreCase(column));
+  }
+
   private static boolean isUnlogged(String name) {
     FunctionDef function = FunctionRegistry.find(name);
     return function != null
@@ -106,7 +147,7 @@ final class DdlExpression {
 
   /** A function or an operator for which MariaDB may have another result. */
   Optional<String> specificToProduct() {
-    return tokens.stream().anyMatch(token -> token.isOperator("/"))
+    return divides()
         ? Optional.of("a division")
         : functions()
             .filter(name -> !COMMON.matcher(name).matches() && !LOGGED_STATE.contains(name))

@@ -10,7 +10,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Refuses CREATE and ALTER that PolarJ would accept, but with another meaning than the source's.
@@ -93,6 +95,30 @@ record DefinitionChecks(LoggedStatement statement, TableDef old) {
     refuseIf(
         at < statement.tokens().size() && !zone.agreesOn(statement.token(at).value()),
         zone.disagreement());
+  }
+
+  /** The schedule of an event is logged as written, and each server evaluates it. */
+  void checkSchedule() {
+    if (!statement.object().equals("EVENT")) {
+      return;
+    }
+    int[] positions =
+        IntStream.range(1, statement.tokens().size())
+            .takeWhile(i -> !statement.word(i).equals("DO"))
+            .dropWhile(
+                i -> !statement.word(i - 1).equals("ON") || !statement.word(i).equals("SCHEDULE"))
+            .toArray();
+    if (positions.length > 0) {
+      DdlExpression schedule =
+          new DdlExpression(
+              statement.tokens().subList(positions[0], positions[positions.length - 1] + 1));
+      Optional<String> input = schedule.unloggedInput().or(schedule::unloggedSetting);
+      refuseIf(
+          input.isPresent() || schedule.divides(),
+          "the schedule depends on "
+              + input.orElse("div_precision_increment")
+              + ", which PolarJ cannot repeat");
+    }
   }
 
   /** PolarJ stores every table like InnoDB. */

@@ -13,7 +13,7 @@ import java.util.Map;
 
 /**
  * Asks the source for what its log omits. Each question opens a connection, because the dump
- * occupies the first one, and the answers are cached. Used by one thread.
+ * occupies the first one, and most answers are cached. Used by one thread.
  */
 final class SourceCatalog {
   /** The text of a trigger, a view or a routine. It is empty if the account may not read it. */
@@ -75,6 +75,17 @@ final class SourceCatalog {
             ConnectionCharsets.UTF8));
   }
 
+  /** The present engine of a table, or the global default if the account sees no such table. */
+  String engine(ObjectName name) {
+    String query =
+        """
+        SELECT COALESCE(MAX(engine), @@global.default_storage_engine) FROM information_schema.tables
+        WHERE table_schema = %s AND table_name = %s
+        """
+            .formatted(TypeText.quote(name.schema()), TypeText.quote(name.table()));
+    return ask(connection -> connection.row(query)[0]);
+  }
+
   void definitionsChanged() {
     bodies.clear();
   }
@@ -108,15 +119,15 @@ final class SourceCatalog {
     if (cache.size() > MAX_CACHED) {
       cache.clear();
     }
-    return cache.computeIfAbsent(
-        key,
-        _ -> {
-          try (SourceConnection connection = new SourceConnection(channel)) {
-            connection.logIn(clock);
-            return question.ask(connection);
-          } catch (IOException e) {
-            throw Failure.ofSource(channel, false, e);
-          }
-        });
+    return cache.computeIfAbsent(key, _ -> ask(question));
+  }
+
+  private <T> T ask(Question<T> question) {
+    try (SourceConnection connection = new SourceConnection(channel)) {
+      connection.logIn(clock);
+      return question.ask(connection);
+    } catch (IOException e) {
+      throw Failure.ofSource(channel, false, e);
+    }
   }
 }

@@ -28,6 +28,7 @@ public final class QueryEvent {
   private long sqlMode;
   private long options;
   private boolean explicitTimestamps = true;
+  private boolean atomic;
   private String timeZone;
   private int clientCollationId = Collation.DEFAULT.id();
   private int utf8mb4CollationId;
@@ -77,7 +78,11 @@ public final class QueryEvent {
       case 6 -> in.skip(in.u8()); // catalog
       case 7 -> variables.put("lc_time_names", in.u16());
       case 8 -> in.skip(2); // collation of the database
-      case 9, 17, 129 -> in.skip(8); // tables of an UPDATE, transaction ids
+      case 17 -> {
+        in.skip(8);
+        atomic = true;
+      }
+      case 9, 129 -> in.skip(8); // tables of an UPDATE, transaction ids
       case 11 -> invoker = new AccountName(in.text(in.u8()), in.text(in.u8()));
       case 12 -> skipDatabases(in);
       case 13, 128 -> micros = in.unsigned(3);
@@ -142,6 +147,11 @@ public final class QueryEvent {
   /** The id of default_collation_for_utf8mb4, or 0 if the event lacks it. */
   public int utf8mb4CollationId() {
     return utf8mb4CollationId;
+  }
+
+  /** Whether MySQL has committed the DDL as a transaction, which only InnoDB's tables allow. */
+  public boolean atomic() {
+    return atomic;
   }
 
   /** The meaning of CURRENT_USER, or null. */
