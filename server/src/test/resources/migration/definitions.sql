@@ -23,6 +23,18 @@ CREATE TABLE places (p POINT NOT NULL, s TEXT, SPATIAL KEY (p), FULLTEXT (s));
 CREATE TABLE listed (a VARCHAR(5)) PARTITION BY LIST COLUMNS (a) (PARTITION p VALUES IN ('🙂', 'é', NULL));
 CREATE TABLE ranged (a DATE) PARTITION BY RANGE (YEAR(a)) SUBPARTITION BY KEY (a) SUBPARTITIONS 2
   (PARTITION p VALUES LESS THAN (2000), PARTITION q VALUES LESS THAN MAXVALUE);
+CREATE TABLE keyed (a INT PRIMARY KEY) PARTITION BY KEY () PARTITIONS 2;
+CREATE TABLE pairs (a INT, `é` INT) PARTITION BY LINEAR KEY (`é`, a);
+CREATE TABLE hashed (a INT, `é` DATE) PARTITION BY HASH (MOD(a, 7) * 2 + TO_DAYS(`é`) DIV 3);
+CREATE TABLE quoted (a VARCHAR(9) DEFAULT 'it''s\n', e ENUM('a''b', 'C "') DEFAULT 'a''b',
+  x VARCHAR(20) DEFAULT (CONCAT(a, 'x')), y CHAR(3) DEFAULT ('y'), z CHAR(3) DEFAULT 5, n INT DEFAULT (-1),
+  v VARCHAR(20) AS (CONCAT(a, 'it''s')), w VARCHAR(20) AS (IF(a = '', 'A', 'b')), dt DATETIME DEFAULT NOW(),
+  u CHAR(36) DEFAULT (UUID()), b ENUM('a') CHARSET binary DEFAULT 'a', CHECK (a NOT IN ('', 'b')));
+CREATE VIEW quotes AS SELECT 'it''s' a, _latin1'b' b FROM quoted;
+CREATE VIEW introduced AS SELECT _latin1'b' COLLATE latin1_bin b, _binary'c' c, x'41' d FROM quoted;
+CREATE PROCEDURE literals(a BOOL, INOUT b NUMERIC(3), c INTEGER UNSIGNED)
+  SELECT 'it''s', _latin1'b', N'c', _binary 0x41, "d" /* e */ /*!50000 , 1 */ /*!99999 , 2 */ FROM `quoted`;
+CREATE PROCEDURE escapes() SELECT 'a\nb';
 CREATE VIEW totals AS SELECT c.size, COUNT(*) n, '🙂' face, GROUP_CONCAT(DISTINCT a ORDER BY a) names
   FROM computed c LEFT JOIN defaults ON defaults.id = c.parent
   WHERE c.net IS NOT NULL AND c.ts > NOW() - INTERVAL 1 DAY GROUP BY c.size HAVING n > 0;

@@ -82,7 +82,8 @@ final class CatalogFacts {
               "table",
               """
               SELECT table_name n, CONCAT_WS(' ', 'partition', partition_name, subpartition_name) part,
-                partition_method method, partition_description bounds
+                partition_method method, subpartition_method `subpartition method`,
+                partition_ordinal_position `position`, partition_description bounds
               FROM information_schema.partitions WHERE table_schema = %1$s AND partition_name IS NOT NULL
               """),
           new Listing(
@@ -99,6 +100,8 @@ FROM information_schema.columns WHERE table_schema = %1$s ORDER BY ordinal_posit
 """),
           routines("function"),
           routines("procedure"),
+          parameters("function"),
+          parameters("procedure"),
           new Listing(
               "trigger",
               """
@@ -127,6 +130,17 @@ FROM information_schema.columns WHERE table_schema = %1$s ORDER BY ordinal_posit
         SELECT routine_name n, dtd_identifier `type`, security_type security, definer `definer`,
           sql_mode `sql_mode`, database_collation `database collation`
         FROM information_schema.routines WHERE routine_schema = %1$s AND routine_type =
+        """
+            + Client.quote(kind.toUpperCase(Locale.ROOT)));
+  }
+
+  private static Listing parameters(String kind) {
+    return new Listing(
+        kind,
+        """
+        SELECT specific_name n, CONCAT('parameter ', ordinal_position) part, parameter_name `name`,
+          parameter_mode `mode`, data_type `type`
+        FROM information_schema.parameters WHERE specific_schema = %1$s AND ordinal_position > 0 AND routine_type =
         """
             + Client.quote(kind.toUpperCase(Locale.ROOT)));
   }
@@ -162,7 +176,8 @@ FROM information_schema.columns WHERE table_schema = %1$s ORDER BY ordinal_posit
               .replaceFirst("(?s)^(enum|set)\\(.*", "$1")
               .replaceFirst("^(?!tinyint\\(1\\)$)(\\w*int|year)\\(\\d+\\)(?!.*zerofill)", "$1")
               .replace("geometrycollection", "geomcollection");
-      case "collation", "database collation" -> value.replaceFirst("^utf8_", "utf8mb3_");
+      case "collation", "database collation" ->
+          value.replaceFirst("^utf8_", "utf8mb3_").replaceFirst("^binary$", "");
       case "attributes" ->
           ATTRIBUTE
               .matcher(value.toLowerCase(Locale.ROOT))

@@ -145,13 +145,18 @@ final class Client implements AutoCloseable {
   /** A value of the first row, without conversion to the session's character set. */
   byte[] unconverted(String sql, String label) {
     List<byte[]> values = new ArrayList<>();
+    withoutConversion(() -> scan(sql, row -> values.add(row.getBytes(label))));
+    return values.getFirst();
+  }
+
+  /** Runs queries whose text arrives as it is stored. */
+  void withoutConversion(Runnable queries) {
     execute(UNCONVERTED_RESULTS);
     try {
-      scan(sql, row -> values.add(row.getBytes(label)));
+      queries.run();
     } finally {
       execute("SET character_set_results = utf8mb4");
     }
-    return values.getFirst();
   }
 
   /** Streams the rows. */

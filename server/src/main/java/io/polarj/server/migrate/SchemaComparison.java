@@ -1,8 +1,10 @@
 package io.polarj.server.migrate;
 
 import com.google.common.base.Utf8;
+import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import io.polarj.server.migrate.Definition.Kind;
+import io.polarj.server.migrate.ListedTexts.Place;
 import io.polarj.server.migrate.TableText.Element;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -70,8 +72,49 @@ final class SchemaComparison {
           .forEach((attribute, value) ->
               compare(part, attribute, value, here.get(part).getOrDefault(attribute, "")));
     }
+    compareListedTexts(objects);
     // Later reads of definitions must print qualified names again.
     source.execute("USE information_schema");
+  }
+
+  private void compareListedTexts(Set<String> objects) {
+    SetMultimap<Place, String> copies = ListedTexts.read(target, database);
+    ListedTexts.read(source, database)
+        .forEach((place, there) -> {
+          String label = place.kind() + " " + database + "." + place.object();
+          Set<String> here = copies.get(place);
+          if (objects.contains(label)
+              && !ListedTexts.mayBeGarbled(place, there)
+              && !here.contains(there)
+              && here.stream().noneMatch(copy -> agree(place, there, copy))) {
+            onOtherText.accept(
+                describe(
+                    label + (place.column() == null ? "" : ", column " + place.column()),
+                    place.attribute(),
+                    there,
+                    String.join(", ", here)));
+          }
+        });
+  }
+
+  /** A source resolves the escapes in a body, so a body with escapes has no second reading. */
+  private boolean agree(Place place, String there, String here) {
+    String name = Client.name(database) + "." + Client.name(place.object());
+    return switch (place.kind()) {
+      case TABLE -> expressions.same(there, here, name);
+      case VIEW -> isListingOf(there, body(source, Kind.VIEW, name));
+      default ->
+          here.contains("\\") || ListedTexts.skeleton(there).equals(ListedTexts.skeleton(here));
+    };
+  }
+
+  /** A listed view lacks its introducers, so it can only confirm the text that was compared. */
+  private boolean isListingOf(String listed, String shown) {
+    String qualifier = Client.name(database) + ".";
+    return shown.contains("\\")
+        || ListedTexts.skeleton(listed.replace(qualifier, ""))
+            .equals(ListedTexts.skeleton(shown.replace(qualifier, "")))
+        || expressions.sameQuery(listed, shown);
   }
 
   /** Servers differ in when they add or drop the index of a foreign key by themselves. */

@@ -55,6 +55,9 @@ class ExactMigrationTest {
       ALTER TABLE t# MODIFY n INT DEFAULT 1 | nullability
       ALTER TABLE t# MODIFY e ENUM('a', '?') | members
       ALTER TABLE t# ALTER n SET DEFAULT 2 | column n has the default
+      ALTER TABLE t# ALTER n SET DEFAULT 3 | column n has the listed default
+      ALTER TABLE t# MODIFY v INT AS (n + 2) | listed expression
+      ALTER TABLE t# DROP CHECK c# | listed check
       ALTER TABLE t# ALTER n DROP DEFAULT | column n has the default
       ALTER TABLE t# ALTER s SET DEFAULT '?' | column s has the default
       ALTER TABLE t# ALTER b SET DEFAULT x'00fe' | column b has the default
@@ -187,7 +190,12 @@ class ExactMigrationTest {
         source,
         "CREATE TABLE d.t (j JSON, one JSON AS (j->'$[0]') STORED, plain JSON DEFAULT (JSON_ARRAY('2024-01-02')))",
         insert);
-    assertThat(copy(source).done()).contains("JSON column j").doesNotContain("JSON column plain");
+    assertThat(copy(source).done())
+        .contains(
+            "values in the JSON column j",
+            "decimals in the JSON column j",
+            "decimals in the JSON column one")
+        .doesNotContain("JSON column plain");
     run(source, "DELETE FROM d.t WHERE CAST(j AS CHAR) = '[10.50]'", insert);
     migrate(port, "verify").done();
     assertSame(source, "SELECT CONCAT(j, one) FROM d.t ORDER BY 1");
@@ -200,6 +208,27 @@ class ExactMigrationTest {
         "CREATE TABLE d.t (s CHAR(3), n INT AS (s + 0))",
         "INSERT INTO d.t (s) VALUES ('1x')");
     assertThat(copy(mysql.port()).failed()).contains("cannot store a row of d.t", "1x");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void checkNamesTheCodesThatCannotBeStored(Product product) {
+    run(
+        product.port(),
+        "SET sql_mode = ''",
+        "CREATE TABLE d.t (a TEXT CHARSET sjis, b CHAR(1) CHARSET cp1251, c TEXT CHARSET cp932, d TEXT CHARSET ucs2, valid TEXT CHARSET sjis)",
+        "INSERT INTO d.t VALUES (x'41815F', x'98', x'8790', x'D800', x'82A05C')",
+        "CREATE TABLE d.u (e TEXT, valid TEXT)",
+        "INSERT INTO d.u VALUES (x'EDA080', NULL), (NULL, '한')");
+    // Only MariaDB has stored the surrogate in UTF-8.
+    assertThat(copy(product.port()).failed())
+        .contains(
+            "0x815F in column `a`",
+            "0x98 in column `b`",
+            "`c`",
+            "`d`",
+            "problems above (" + (product == Product.MARIADB ? 5 : 4))
+        .doesNotContain("`valid`");
   }
 
   @Test
@@ -274,6 +303,7 @@ class ExactMigrationTest {
         "CREATE PROCEDURE p () SELECT 'a'",
         "CREATE TRIGGER g BEFORE INSERT ON parent FOR EACH ROW SET @a = 1",
         "CREATE EVENT e ON SCHEDULE AT '2037-01-01' DO SET @a = 1",
+        "CREATE TABLE spread (a INT, b INT, e ENUM('x')) PARTITION BY LIST (a) SUBPARTITION BY KEY (a) (PARTITION p VALUES IN (1))",
         "CREATE TABLE parts (n INT) PARTITION BY HASH (n) PARTITIONS 2");
     for (int i = 0; i < cases.size(); i++) {
       run(
@@ -300,6 +330,8 @@ class ExactMigrationTest {
         "DROP TRIGGER g",
         "CREATE TRIGGER g BEFORE INSERT ON parent FOR EACH ROW SET @a = 2",
         "ALTER EVENT e ON SCHEDULE AT '2037-01-02'",
+        "ALTER TABLE spread MODIFY e ENUM('y')",
+        "ALTER TABLE spread PARTITION BY LIST (a + 1) SUBPARTITION BY LINEAR KEY (b) (PARTITION p VALUES IN (1))",
         "ALTER TABLE parts COALESCE PARTITION 1",
         "ALTER DATABASE d COLLATE utf8mb4_bin");
     String report = migrate(port, "verify").failed();
@@ -310,6 +342,11 @@ class ExactMigrationTest {
             "procedure d.p has the text",
             "trigger d.g has the text",
             "event d.e has the schedule",
+            "trigger d.g has the listed text",
+            "column e has the listed members",
+            "d.spread has the partition expression",
+            "d.spread has the subpartition expression",
+            "subpartition method",
             "partition p1 is missing",
             "database d has the collation");
   }
