@@ -205,3 +205,26 @@ INSERT INTO shelf SELECT * FROM (SELECT 2 AS k, 'new' AS l) d ON DUPLICATE KEY U
 SELECT pages, label FROM book, shelf WHERE book.id = 1 AND shelf.id = 2;
 = pages | label
 = 752 | new
+
+-- A table with a column list can have the name of a function with special syntax.
+-- MySQL reserves these names under IGNORE_SPACE, which the driver sets.
+SET sql_mode = DEFAULT;
+= rows 0
+CREATE TABLE position (a INT);
+= rows 0
+INSERT INTO position (a) VALUE (POSITION('b' IN 'ab'));
+= rows 1
+INSERT IGNORE position (a) SELECT TRIM(' 3');
+= rows 1
+REPLACE position (SELECT 4);
+= rows 1
+WITH trim (b) AS (SELECT a FROM position), cast (c, d) AS (SELECT b, 1 FROM trim) SELECT SUM(c) n FROM cast;
+= n
+= 9
+SELECT * FROM (SELECT 1) extract (a), (SELECT 2) AS substring (b);
+= a | b
+= 1 | 2
+CREATE TABLE value (a INT);
+= rows 0
+INSERT INTO value (a) VALUE (1);
+= rows 1

@@ -302,3 +302,16 @@ SELECT b, AVG(a) * 100 AS share FROM (SELECT 1 AS a, 1 AS b UNION ALL SELECT 0, 
 = b | share
 = 1 | 33.3333
 = 2 | 100.0000
+
+-- IN compares a DOUBLE with the BIGINT of a subquery as = does.
+CREATE TABLE near (d DOUBLE, b BIGINT, KEY (b));
+= rows 0
+INSERT INTO near VALUES (9007199254740992, 9007199254740993), (2.5, 3), (1e30, 2);
+= rows 3
+SELECT COUNT(*) n FROM near WHERE d IN (SELECT b FROM near IGNORE INDEX (b));
+= n
+= 1
+SELECT COUNT(*) n FROM near WHERE d IN (SELECT b FROM near FORCE INDEX (b));
+differs: MySQL converts the DOUBLE to BIGINT when it uses the index
+= n
+= 1

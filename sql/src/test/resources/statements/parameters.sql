@@ -162,3 +162,40 @@ EXECUTE s USING @v;
 differs: MySQL keeps the type that the parameter had before the DDL
 = a
 = 10
+
+-- The parameter of a stored routine is the context of its argument.
+CREATE FUNCTION f(a DECIMAL(36,18), b BIGINT, c TEXT) RETURNS TEXT DETERMINISTIC RETURN CONCAT_WS(' ', a, b, c);
+= rows 0
+CREATE PROCEDURE p(a DECIMAL(36,18), b BIGINT, c TEXT) SET @r = CONCAT_WS(' ', a, b, c);
+= rows 0
+SET @a = '0.1', @b = '0.2', @big = '9007199254740993', @nine = '9', @ten = '10';
+= rows 0
+PREPARE s FROM 'SELECT f(? + ?, ? + ?, ? + ?) a, f(?, GREATEST(?, ?), GREATEST(?, ?)) b';
+= rows 0
+EXECUTE s USING @a, @b, @big, @ten, @nine, @ten, @a, @nine, @ten, @nine, @ten;
+= a | b
+= 0.300000000000000000 9007199254741003 19 | 0.100000000000000000 10 9
+PREPARE s FROM 'CALL p(? + ?, ? + ?, ? + ?)';
+= rows 0
+EXECUTE s USING @a, @b, @big, @ten, @nine, @ten;
+= rows 0
+SELECT @r;
+= @r
+= 0.300000000000000000 9007199254741003 19
+PREPARE s FROM 'CALL p(?, GREATEST(?, ?), GREATEST(?, ?))';
+= rows 0
+EXECUTE s USING @a, @nine, @ten, @nine, @ten;
+= rows 0
+SELECT @r;
+= @r
+= 0.100000000000000000 10 9
+
+-- IN finds the times that = finds.
+SET @a = '10:00:00', @b = '11:00:00';
+= rows 0
+PREPARE s FROM 'SELECT CAST(TIME(TIMESTAMP(dt)) AS TIME(1)) = ? a, CAST(TIME(TIMESTAMP(dt)) AS TIME(1)) IN (?, ?) b FROM (SELECT TIMESTAMP ''2020-01-02 10:00:00'' dt) x';
+= rows 0
+EXECUTE s USING @a, @a, @b;
+differs: MySQL's IN misses a TIME that equals one of its parameters
+= a | b
+= 1 | 1

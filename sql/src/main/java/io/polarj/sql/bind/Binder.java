@@ -9,6 +9,7 @@ import io.polarj.sql.ast.MySqlOperators;
 import io.polarj.sql.ast.MySqlUpdate;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.program.VariableTarget;
 import io.polarj.sql.rel.BufferedResult;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.session.SessionContext;
@@ -126,7 +127,13 @@ public final class Binder {
   private static BoundQuery query(
       Statement.Query statement, BindSession bind, QueryBinder queries) {
     SqlNode query = statement.node();
-    QueryResult result = queries.bind(bind.validator.query(query), null, true);
+    SqlNode validated = bind.validator.query(query);
+    for (VariableTarget target : statement.targets()) {
+      if (target instanceof VariableTarget.Caller caller && caller.type() != null) {
+        bind.validator.parameters().inserted(validated, List.of(caller.type()));
+      }
+    }
+    QueryResult result = queries.bind(validated, null, true);
     List<ResultColumn> columns = new ArrayList<>();
     for (Field field : result.fields()) {
       columns.add(column(field));

@@ -75,7 +75,7 @@ public final class CatalogTables implements TableLookup {
     Program program = Programs.of(function);
     return new ProgramOperator.FunctionCall(
         function,
-        program.parameters().size(),
+        program.parameters().stream().map(parameter -> parameter.variable().type()).toList(),
         program.result().type().withCoercibility(Coercibility.COERCIBLE));
   }
 }

@@ -70,7 +70,9 @@ final class ProcedureCall {
         frame.assign(
             parameter.variable(),
             runtime.evaluate(
-                argument.value(),
+                argument.parameterCount() == 0
+                    ? argument.value()
+                    : argument.value().assignedTo(parameter.variable().type()),
                 Arrays.copyOfRange(bound, position, position + argument.parameterCount())),
             session);
       }

@@ -265,7 +265,11 @@ final class MySqlTokenSource extends SqlParserImplTokenManager
     options = word.equals("SELECT") || (options && isSelectOption(word));
     int special = call ? function(word) : withoutCall(word);
     if (special >= 0) {
-      return special;
+      return call
+              && !token.isReserved()
+              && ColumnLists.followsTable(i -> i < 0 ? before(-i) : ahead(i))
+          ? SqlParserImplConstants.IDENTIFIER
+          : special;
     }
     if (KEYWORDS.contains(word)) {
       return keyword(word);

@@ -3,6 +3,7 @@ package io.polarj.sql.program;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.type.MySqlTypes;
+import java.util.List;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.SqlSyntax;
@@ -45,17 +46,17 @@ public abstract sealed class ProgramOperator extends SqlOperator {
   /** Calls a stored function, as it was defined when the statement was bound. */
   public static final class FunctionCall extends ProgramOperator {
     private final Routine function;
-    private final int parameterCount;
+    private final List<ColumnType> parameterTypes;
     private final AccountName viewDefiner;
     private final boolean cached;
 
-    public FunctionCall(Routine function, int parameterCount, ColumnType returns) {
-      this(function, parameterCount, returns, null, false);
+    public FunctionCall(Routine function, List<ColumnType> parameterTypes, ColumnType returns) {
+      this(function, parameterTypes, returns, null, false);
     }
 
     private FunctionCall(
         Routine function,
-        int parameterCount,
+        List<ColumnType> parameterTypes,
         ColumnType returns,
         AccountName viewDefiner,
         boolean cached) {
@@ -67,19 +68,19 @@ public abstract sealed class ProgramOperator extends SqlOperator {
       this.viewDefiner = viewDefiner;
       this.cached = cached;
       this.function = function;
-      this.parameterCount = parameterCount;
+      this.parameterTypes = parameterTypes;
     }
 
     /** This call inside a view that runs as {@code definer}, which may be null. */
     public FunctionCall inViewOf(AccountName definer) {
       return function.characteristics().invoker()
-          ? new FunctionCall(function, parameterCount, type(), definer, cached)
+          ? new FunctionCall(function, parameterTypes, type(), definer, cached)
           : this;
     }
 
     /** This call, made only once per statement. Its arguments must be constant. */
     public FunctionCall cached() {
-      return new FunctionCall(function, parameterCount, type(), viewDefiner, true);
+      return new FunctionCall(function, parameterTypes, type(), viewDefiner, true);
     }
 
     public boolean isCached() {
@@ -95,8 +96,8 @@ public abstract sealed class ProgramOperator extends SqlOperator {
       return function;
     }
 
-    public int parameterCount() {
-      return parameterCount;
+    public List<ColumnType> parameterTypes() {
+      return parameterTypes;
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.ast.CastType;
 import io.polarj.sql.ast.MySqlOperators;
 import io.polarj.sql.ast.WindowCall;
+import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.type.NumericTypes;
 import io.polarj.sql.type.ParameterContext;
@@ -67,7 +68,7 @@ public final class ParameterInference {
     }
   }
 
-  /** The same for the validated query of INSERT ... SELECT. */
+  /** The same for the validated query of INSERT ... SELECT, or of an argument of CALL. */
   public void inserted(SqlNode query, List<ColumnType> columns) {
     if (query instanceof SqlSelect select) {
       for (int i = 0; i < Math.min(columns.size(), select.getSelectList().size()); i++) {
@@ -82,6 +83,12 @@ public final class ParameterInference {
       return;
     }
     List<SqlNode> operands = call.getOperandList();
+    if (call.getOperator() instanceof ProgramOperator.FunctionCall stored) {
+      for (int i = 0; i < operands.size(); i++) {
+        assigned(operands.get(i), stored.parameterTypes().get(i));
+      }
+      return;
+    }
     if (operands.size() == 2 && operands.stream().anyMatch(Expressions::isInterval)) {
       int interval = Expressions.isInterval(operands.getFirst()) ? 0 : 1;
       SqlCall amount = call.operand(interval);

@@ -39,9 +39,9 @@ final class StoredFunctions {
     if (call.getFunctionQuantifier() != null) {
       throw SqlError.PARSE.with("DISTINCT and ALL are allowed only in aggregates");
     }
-    if (call.operandCount() != function.parameterCount()) {
+    if (call.operandCount() != function.parameterTypes().size()) {
       throw SqlError.SP_WRONG_NO_OF_ARGS.with(
-          "FUNCTION", name, function.parameterCount(), call.operandCount());
+          "FUNCTION", name, function.parameterTypes().size(), call.operandCount());
     }
     return function
         .inViewOf(views.definer())
