@@ -56,7 +56,9 @@ public final class Outline {
     /** ALGORITHM or LOCK. */
     METHOD,
     /** VALUES LESS THAN or VALUES IN. */
-    PARTITION_VALUES
+    PARTITION_VALUES,
+    /** An assignment in a stored program, under the name of its variable. */
+    SYSTEM_VARIABLE
   }
 
   /** {@code name} is the column or partition of COLUMN, SET_DEFAULT and PARTITION_VALUES. */

@@ -15,8 +15,12 @@ public final class ReferenceSystems {
 
   private ReferenceSystems() {}
 
+  public static boolean isKnown(int srid) {
+    return srid == 0 || srid == WEB_MERCATOR || srid == WGS_84;
+  }
+
   public static boolean isGeographic(int srid) {
-    if (srid != 0 && srid != WEB_MERCATOR && srid != WGS_84) {
+    if (!isKnown(srid)) {
       throw SqlError.NOT_SUPPORTED_YET.with(
           "coordinates in SRID " + Integer.toUnsignedString(srid));
     }

@@ -323,6 +323,7 @@ final class BodyParser {
     Assignment assignment = others.assignment();
     if (assignment instanceof Assignment.ToSystemVariable system) {
       VariableCatalog.require(system.name());
+      tokens.outline().add(Outline.Kind.SYSTEM_VARIABLE, system.name(), tokens.spanFrom(start));
     }
     return checked(
         new Instruction.Sql(

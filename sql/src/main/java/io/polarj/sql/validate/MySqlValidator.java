@@ -75,6 +75,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
   private final SessionContext session;
   private final List<ParameterType> parameterTypes;
   private final ParameterInference parameters;
+  private final QueryExtensions extensions = new QueryExtensions();
   private final ExpressionTypes types;
   private final IdentityHashMap<SqlNode, FromColumns> columns = new IdentityHashMap<>();
   private final IdentityHashMap<SqlNode, Boolean> feeds = new IdentityHashMap<>();
@@ -298,6 +299,10 @@ public final class MySqlValidator extends SqlValidatorImpl {
 
   public ParameterInference parameters() {
     return parameters;
+  }
+
+  public QueryExtensions extensions() {
+    return extensions;
   }
 
   /** Null while the parameter has no value. */

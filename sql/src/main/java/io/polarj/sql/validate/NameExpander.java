@@ -76,6 +76,7 @@ final class NameExpander extends SqlShuttle {
       return scope.aggregate(() -> isCountStar(call) ? validator.resolved(call) : operands(call));
     }
     SqlCall expanded = operands(call);
+    validator.extensions().call(expanded);
     if ("CURRENT_USER".equals(Expressions.function(expanded))
         && validator.views().definer() != null) {
       return viewDefiner(expanded);

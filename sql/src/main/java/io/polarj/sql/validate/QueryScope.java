@@ -125,6 +125,9 @@ final class QueryScope {
       }
     }
     SqlNode column = column(name, clause);
+    if (column != null && clause == Clause.HAVING && !insideAggregate) {
+      validator.extensions().columnInHaving(name, column, this);
+    }
     return column == null && clause.seesAliases() ? alias(name) : column;
   }
 
@@ -136,6 +139,9 @@ final class QueryScope {
     SqlNode selected = alias(name);
     if (selected == null && name.table() == null && isLaterAlias(name.name())) {
       throw SqlError.ILLEGAL_REFERENCE.with(name, "forward reference in item list");
+    }
+    if (selected != null && containsAggregate(selected)) {
+      validator.extensions().aggregateAliasInSubQuery(name);
     }
     return selected;
   }

@@ -112,6 +112,13 @@ public final class ChangeCapture {
     }
   }
 
+  /** Reports the constructs in a view's query that only PolarJ accepts. */
+  public static void describeView(List<String> extensions) {
+    if (PENDING.isBound()) {
+      PENDING.get().view(extensions);
+    }
+  }
+
   /** An event's schedule is logged as evaluated, because it may read variables. */
   public static void describeSchedule(String schedule) {
     if (PENDING.isBound()) {

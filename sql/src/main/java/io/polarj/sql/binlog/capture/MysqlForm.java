@@ -6,7 +6,10 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.Outline;
 import io.polarj.sql.ast.Outline.Kind;
 import io.polarj.sql.ast.Statement;
+import io.polarj.sql.lex.TokenKind;
+import io.polarj.sql.parse.ColumnLists;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Rewrites a statement into a form that MySQL 8.4 accepts with the same result. The rest of its
@@ -25,7 +28,11 @@ final class MysqlForm {
 
   /** After these words, a name with a parenthesis is no call of a function. */
   private static final String[] BEFORE_OBJECT_NAME =
-      "AS CALL EXISTS FUNCTION IGNORE INSERT INTO PROCEDURE RECURSIVE REPLACE VIEW WITH".split(" ");
+      "CALL EXISTS FUNCTION PROCEDURE VIEW".split(" ");
+
+  /** The type names that only PolarJ accepts in a cast, and MySQL's for the same result. */
+  private static final Map<String, String> CAST_TYPES =
+      Map.of("VARCHAR", "CHAR", "NUMERIC", "DECIMAL", "FIXED", "DECIMAL", "TIMESTAMP", "DATETIME");
 
   private final Statement statement;
   private final Outline outline;
@@ -91,10 +98,24 @@ final class MysqlForm {
         text.insertAfter(i, "`");
       } else if (text.at(i + 1).isOperator("(") && text.isAny(i, SPACE_SENSITIVE) && isCall(i)) {
         text.removeSpaceBefore(i + 1);
+      } else if (text.at(i).kind() == TokenKind.WORD
+          && CAST_TYPES.containsKey(text.at(i).upper())
+          && isCastType(i)) {
+        text.replace(i, i, CAST_TYPES.get(text.at(i).upper()));
       }
     }
     options.correctSyntax();
     table.correctSyntax();
+  }
+
+  private boolean isCastType(int position) {
+    int open = position;
+    for (int depth = 1; depth > 0 && open > 0; ) {
+      open--;
+      depth += text.at(open).isOperator(")") ? 1 : text.at(open).isOperator("(") ? -1 : 0;
+    }
+    return (text.at(open - 1).is("CAST") && text.at(position - 1).is("AS"))
+        || (text.at(open - 1).is("CONVERT") && text.at(position - 1).isOperator(","));
   }
 
   /** The statements of a program's body are left to their own rewriting. */
@@ -105,6 +126,7 @@ final class MysqlForm {
             || outline.clauses(Kind.EXPRESSION).stream()
                 .anyMatch(each -> each.span().contains(name))
         : !text.isAny(position - 1, BEFORE_OBJECT_NAME)
+            && !ColumnLists.followsTable(i -> text.at(position + i))
             && outline.nested().stream().noneMatch(each -> each.span().contains(name));
   }
 

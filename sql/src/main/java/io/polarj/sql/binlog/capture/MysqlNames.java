@@ -2,6 +2,7 @@ package io.polarj.sql.binlog.capture;
 
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
+import io.polarj.sql.variable.VariableCatalog;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -11,7 +12,16 @@ public final class MysqlNames {
   private static final Set<String> NEWLY_RESERVED =
       Set.of("MANUAL", "PARALLEL", "QUALIFY", "TABLESAMPLE");
 
+  private static final Pattern OWN_VARIABLE =
+      Pattern.compile(
+          "(?i)(polarj|tx|query_cache)_.*|have_(open)?ssl|storage_engine|default_authentication_plugin");
+
   private MysqlNames() {}
+
+  /** Whether MySQL is known to have the system variable. */
+  static boolean isVariable(String name) {
+    return VariableCatalog.find(name).isPresent() && !OWN_VARIABLE.matcher(name).matches();
+  }
 
   public static boolean isValid(String name) {
     return VALID.matcher(name).matches();

@@ -20,6 +20,7 @@ import io.polarj.sql.variable.SqlModes;
 import io.polarj.sql.variable.Variables;
 import java.time.ZoneId;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -37,6 +38,7 @@ final class PendingStatement {
   private final Set<String> reported = new HashSet<>();
   private Supplier<TableEffect> table;
   private String schedule;
+  private List<String> extensions = List.of();
 
   PendingStatement(Statement statement, Outline outline, SessionContext session) {
     this.statement = statement;
@@ -47,6 +49,10 @@ final class PendingStatement {
 
   void table(Supplier<TableEffect> effect) {
     table = effect;
+  }
+
+  void view(List<String> used) {
+    extensions = used;
   }
 
   void schedule(String evaluated) {
@@ -124,6 +130,8 @@ final class PendingStatement {
       }
     } else {
       AccountClauses.nameDefiner(text, account);
+      BodyObstacles.of(outline).forEach(this::warn);
+      extensions.forEach(extension -> warn("MySQL refuses " + extension));
     }
     if (schedule != null) {
       int first = text.find(0, "ON") + 2;

@@ -13,6 +13,8 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.bind.TableExpressions;
 import io.polarj.sql.binlog.capture.MysqlNames;
+import io.polarj.sql.geometry.GeometryType;
+import io.polarj.sql.geometry.ReferenceSystems;
 import io.polarj.sql.lex.ExpressionCalls;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
@@ -143,6 +145,10 @@ final class MysqlLimits {
     ColumnType type = column.type();
     String of = " of the column '" + column.name() + "'";
     checkName(column.name());
+    Long srid = GeometryType.srid(type);
+    refuseIf(
+        srid != null && !ReferenceSystems.isKnown(srid.intValue()),
+        "SRID " + srid + " unless its ST_SPATIAL_REFERENCE_SYSTEMS lists it");
     boolean misusesDocumentId =
         column.name().equalsIgnoreCase("FTS_DOC_ID")
             && (!column.name().equals("FTS_DOC_ID")

@@ -129,6 +129,11 @@ record ReplicaEffects(Catalog catalog, SessionContext session) {
 
   private List<String> valueObstacles(ColumnMapping columns, List<Token> evaluated) {
     List<String> obstacles = new ArrayList<>();
+    // The order on a replica also depends on earlier keys and the order of commits.
+    if (columns.addsAutoIncrement() && columns.before().effectivePrimary().columns().isEmpty()) {
+      obstacles.add(
+          "without a primary key, MySQL may number the existing rows in another order; assign the ids with UPDATE first");
+    }
     if (uses(evaluated, "/") && isChanged(Variables.DIV_PRECISION_INCREMENT)) {
       obstacles.add("the log cannot carry div_precision_increment");
     }
