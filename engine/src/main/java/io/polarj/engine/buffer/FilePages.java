@@ -26,6 +26,11 @@ public record FilePages(Tablespaces tablespaces) implements PageSource {
   }
 
   @Override
+  public boolean recoversFromPendingRedo() {
+    return true;
+  }
+
+  @Override
   public PageCleaner cleaner(BufferPool pool, LogWriter log, FlushBound bound) {
     return new PageWriter(pool, tablespaces, log, bound);
   }

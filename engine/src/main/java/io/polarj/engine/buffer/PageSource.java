@@ -29,6 +29,9 @@ public interface PageSource {
    */
   void recover(RedoGroup group, PendingRedo pending, InheritedPages inherited);
 
+  /** Whether {@link #recover} only makes the group pending. */
+  boolean recoversFromPendingRedo();
+
   /** Creates the cleaner of a primary's pool. */
   PageCleaner cleaner(BufferPool pool, LogWriter log, FlushBound bound);
 }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -24,7 +25,7 @@ public final class PendingRedo implements AutoCloseable {
   private record Pin(RedoSegment segment, int mark) {}
 
   /** The changes of one page. They survive {@link #dropBelow} until this object is closed. */
-  final class Changes implements AutoCloseable {
+  static final class Changes implements AutoCloseable {
     private final long pageId;
     private final List<Pin> chains;
     private long initLsn;
@@ -69,8 +70,10 @@ public final class PendingRedo implements AutoCloseable {
 
   /** Adds the next group of the log. Throws {@code StorageFailure} if it cannot be spilled. */
   public synchronized void add(RedoGroup group) {
-    if (segments.isEmpty() || !segments.getLast().accepts(group)) {
-      segments.add(new RedoSegment(memory.acquire(), group.startLsn()));
+    if (segments.isEmpty()
+        || segments.getLast().owner != memory
+        || !segments.getLast().accepts(group)) {
+      segments.add(new RedoSegment(memory, group.startLsn()));
     }
     RedoSegment segment = segments.getLast();
     int start = segment.append(group.bytes());
@@ -97,7 +100,7 @@ public final class PendingRedo implements AutoCloseable {
     }
   }
 
-  boolean contains(long pageId) {
+  public boolean contains(long pageId) {
     if (empty) {
       return false;
     }
@@ -128,10 +131,7 @@ public final class PendingRedo implements AutoCloseable {
 
   /** Passes the groups from the LSN on to the action, in order. */
   public void forEachGroup(long fromLsn, Consumer<RedoGroup> action) {
-    List<Pin> pinned;
-    synchronized (this) {
-      pinned = segments.stream().map(segment -> pin(segment, segment.redoBytes())).toList();
-    }
+    List<Pin> pinned = pinAll();
     try {
       pinned.forEach(pin -> pin.segment.forEachGroup(fromLsn, pin.mark, action));
     } finally {
@@ -139,19 +139,56 @@ public final class PendingRedo implements AutoCloseable {
     }
   }
 
+  /**
+   * Continues this redo, from a group's LSN on, with the completed segments of a replica's. They
+   * are shared and not copied, and stay valid when the replica closes. Returns the LSN reached.
+   *
+   * @param logicalGroups receives the groups that have logical records, in order
+   * @param newPages receives each page that becomes pending, and an LSN at or before its change
+   */
+  public synchronized long share(
+      PendingRedo replica,
+      long fromLsn,
+      Consumer<RedoGroup> logicalGroups,
+      BiConsumer<Long, Long> newPages) {
+    List<Pin> pinned = replica.pinAll();
+    long reached = fromLsn;
+    try {
+      for (int i = 0; i < pinned.size() - 1; i++) {
+        RedoSegment segment = pinned.get(i).segment;
+        long lsn = reached;
+        if (segment.startLsn() <= lsn && lsn < segment.endLsn()) {
+          segment.retain();
+          segments.add(segment);
+          segment.outline(
+              lsn,
+              pageId -> {
+                if (pages.add(pageId)) {
+                  newPages.accept(pageId, lsn);
+                }
+              },
+              logicalGroups);
+          reached = segment.endLsn();
+        }
+      }
+    } finally {
+      unpin(pinned);
+    }
+    empty = pages.size() == 0;
+    return reached;
+  }
+
+  private synchronized List<Pin> pinAll() {
+    return segments.stream().map(segment -> pin(segment, segment.redoBytes())).toList();
+  }
+
   private static Pin pin(RedoSegment segment, int mark) {
-    segment.references++;
+    segment.retain();
     return new Pin(segment, mark);
   }
 
-  private synchronized void unpin(List<Pin> pinned) {
-    pinned.forEach(pin -> release(pin.segment));
-  }
-
-  private void release(RedoSegment segment) {
-    if (--segment.references == 0) {
-      memory.release(segment.block);
-    }
+  private static void unpin(List<Pin> pinned) {
+    pinned.forEach(pin -> pin.segment.release());
   }
 
   /** Recovery has applied the page's changes. */
@@ -169,7 +206,7 @@ public final class PendingRedo implements AutoCloseable {
   /** Drops the segments that end at or below the LSN: storage has their changes. */
   public synchronized void dropBelow(long lsn) {
     while (!segments.isEmpty() && segments.getFirst().endLsn() <= lsn) {
-      release(segments.removeFirst());
+      segments.removeFirst().release();
     }
     if (segments.isEmpty()) {
       pages.clear();

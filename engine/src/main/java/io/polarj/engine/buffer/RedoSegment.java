@@ -10,7 +10,9 @@ import io.polarj.engine.redo.RedoFormat;
 import io.polarj.engine.redo.RedoGroup;
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * Consecutive redo groups in one block of memory, with a hash index from page id to changes.
@@ -40,20 +42,36 @@ final class RedoSegment {
 
   private static final int SECTION_PAGE_ID = -8;
 
-  final SegmentMemory.Block block;
+  final SegmentMemory owner;
+  private final SegmentMemory.Block block;
   private final MemorySegment memory;
   private final long startPosition;
   private int groupsEnd;
   private int linksStart = BUCKETS;
 
-  /** The list of segments holds one reference, and each reader another. */
-  int references = 1;
+  /** Each list of segments holds one reference, and each reader another. */
+  private final AtomicInteger references = new AtomicInteger(1);
 
-  RedoSegment(SegmentMemory.Block block, long startLsn) {
-    this.block = block;
+  RedoSegment(SegmentMemory owner, long startLsn) {
+    this.owner = owner;
+    this.block = owner.acquire();
     this.memory = block.memory();
     this.startPosition = RedoFormat.position(startLsn);
     memory.asSlice(BUCKETS).fill((byte) 0);
+  }
+
+  void retain() {
+    references.incrementAndGet();
+  }
+
+  void release() {
+    if (references.decrementAndGet() == 0) {
+      owner.release(block);
+    }
+  }
+
+  long startLsn() {
+    return lsnAt(0);
   }
 
   long endLsn() {
@@ -150,13 +168,39 @@ final class RedoSegment {
 
   /** Passes copies of the groups that start at or after the LSN and below the offset. */
   void forEachGroup(long fromLsn, int end, Consumer<RedoGroup> action) {
-    for (int at = 0; at < end; ) {
+    for (int at = lsnAt(end) <= fromLsn ? end : 0; at < end; ) {
       int length = memory.get(INT, at);
       if (lsnAt(at) >= fromLsn) {
-        byte[] bytes = memory.asSlice(at, length).toArray(BYTE);
-        action.accept(new RedoGroup(lsnAt(at), lsnAt(at + length), bytes));
+        action.accept(copy(at, length));
       }
       at += length;
     }
+  }
+
+  /**
+   * Reports the changed pages from a group's LSN on, and copies only the groups with logical
+   * records.
+   */
+  void outline(long fromLsn, LongConsumer pages, Consumer<RedoGroup> logicalGroups) {
+    for (int group = (int) (RedoFormat.position(fromLsn) - startPosition); group < groupsEnd; ) {
+      int end = group + memory.get(INT, group);
+      boolean logical = false;
+      for (int at = group + RedoFormat.GROUP_HEADER; at + RedoFormat.SECTION_HEADER <= end; ) {
+        int kind = memory.get(INT, at);
+        if (kind == RedoFormat.PAGE_SECTION) {
+          pages.accept(memory.get(LONG, at + RedoFormat.SECTION_HEADER));
+        }
+        logical |= kind == RedoFormat.LOGICAL_SECTION;
+        at += RedoFormat.SECTION_HEADER + memory.get(INT, at + Integer.BYTES);
+      }
+      if (logical) {
+        logicalGroups.accept(copy(group, end - group));
+      }
+      group = end;
+    }
+  }
+
+  private RedoGroup copy(int at, int length) {
+    return new RedoGroup(lsnAt(at), lsnAt(at + length), memory.asSlice(at, length).toArray(BYTE));
   }
 }

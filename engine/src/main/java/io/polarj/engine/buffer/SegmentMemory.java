@@ -12,7 +12,7 @@ import java.util.Deque;
 
 /**
  * The blocks that hold {@link RedoSegment}s, outside the heap. Blocks up to the memory limit are
- * anonymous memory and are reused. Each further block is a mapped temporary file. Not thread-safe.
+ * anonymous memory and are reused. Each further block is a mapped temporary file. Thread-safe.
  */
 final class SegmentMemory implements AutoCloseable {
   record Block(MemorySegment memory, Arena arena, boolean spilled) {}
@@ -30,7 +30,7 @@ final class SegmentMemory implements AutoCloseable {
   }
 
   /** Throws {@code StorageFailure} if a temporary file is needed and cannot be written. */
-  Block acquire() {
+  synchronized Block acquire() {
     if (!unused.isEmpty()) {
       return unused.pop();
     }
@@ -50,7 +50,7 @@ final class SegmentMemory implements AutoCloseable {
     }
   }
 
-  void release(Block block) {
+  synchronized void release(Block block) {
     if (block.spilled) {
       spilledBytes -= RedoSegment.BYTES;
       block.arena.close();
@@ -62,17 +62,17 @@ final class SegmentMemory implements AutoCloseable {
     }
   }
 
-  long memoryBytes() {
+  synchronized long memoryBytes() {
     return memoryBytes;
   }
 
-  long spilledBytes() {
+  synchronized long spilledBytes() {
     return spilledBytes;
   }
 
   /** Frees the unused blocks now, and the others when they are released. */
   @Override
-  public void close() {
+  public synchronized void close() {
     closed = true;
     while (!unused.isEmpty()) {
       release(unused.pop());

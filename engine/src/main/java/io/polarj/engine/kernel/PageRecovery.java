@@ -3,10 +3,12 @@ package io.polarj.engine.kernel;
 import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.background.BackgroundThreads;
 import io.polarj.engine.buffer.BufferPool;
+import io.polarj.engine.buffer.Frame;
 import io.polarj.engine.buffer.PendingRedo;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.page.PageId;
 import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +20,7 @@ final class PageRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(PageRecovery.class);
 
   private static final long RECHECK_NANOS = 100_000_000L;
+  private static final int BATCH_PAGES = 128;
 
   private final BufferPool pool;
   private final PendingRedo pending;
@@ -56,16 +59,40 @@ final class PageRecovery {
   /** Returns the last error, or null. One unreadable page does not hold up the others. */
   private RuntimeException loadPending() {
     RuntimeException failure = null;
-    for (long pageId = pending.nextPage(0);
-        pageId != PageId.NONE && !thread.stopping();
-        pageId = pending.nextPage(pageId + 1)) {
-      try {
-        pool.unfix(pool.fix(pageId));
-      } catch (RuntimeException e) {
-        failure = e;
+    for (long[] batch = batchFrom(0); batch.length > 0 && !thread.stopping(); ) {
+      long[] next = batchFrom(batch[batch.length - 1] + 1);
+      pool.prefetch(next);
+      for (int i = 0; i < batch.length && !thread.stopping(); i++) {
+        try {
+          if (pending.contains(batch[i])) {
+            load(batch[i]);
+          }
+        } catch (RuntimeException e) {
+          failure = e;
+        }
       }
+      batch = next;
     }
     return failure;
+  }
+
+  /** Also waits for a load that read-ahead has begun. */
+  private void load(long pageId) {
+    Frame frame = pool.fix(pageId);
+    long stamp = frame.latch().readLock();
+    try {
+      pool.requireValid(frame);
+    } finally {
+      frame.latch().unlockRead(stamp);
+      pool.unfix(frame);
+    }
+  }
+
+  private long[] batchFrom(long from) {
+    return LongStream.iterate(
+            pending.nextPage(from), id -> id != PageId.NONE, id -> pending.nextPage(id + 1))
+        .limit(Math.min(BATCH_PAGES, pool.prefetchLimit()))
+        .toArray();
   }
 
   /** A kernel that is closing still completes the current pass. */

@@ -64,6 +64,11 @@ record ServerPages(LogStorage storage, Tablespaces tablespaces) implements PageS
   }
 
   @Override
+  public boolean recoversFromPendingRedo() {
+    return false;
+  }
+
+  @Override
   public PageCleaner cleaner(BufferPool pool, LogWriter log, FlushBound bound) {
     return new DurableCleaner(pool, log, bound, storage::releaseVersionsBelow);
   }

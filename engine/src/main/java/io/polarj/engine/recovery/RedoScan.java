@@ -51,6 +51,9 @@ public final class RedoScan {
     timelines = checkpoint.timelines();
     scannedLsn = checkpoint.lsn();
     if (cached != null) {
+      if (pages.recoversFromPendingRedo()) {
+        scannedLsn = pending.share(cached, scannedLsn, this::examine, this::checkFile);
+      }
       cached.forEachGroup(
           scannedLsn,
           group -> {
@@ -103,18 +106,26 @@ public final class RedoScan {
   private void add(RedoGroup group) {
     pages.recover(group, pending, inherited);
     scannedLsn = group.endLsn();
+    examine(group);
+  }
+
+  private void checkFile(long pageId, long lsn) {
+    int spaceId = PageId.space(pageId);
+    if (!spaces.computeIfAbsent(spaceId, tablespaces::exists)) {
+      absent.add(spaceId);
+      if (!timelines.isInitial(lsn)) { // Format 1 has no FILE_DROP.
+        lost.add(spaceId);
+      }
+    }
+  }
+
+  private void examine(RedoGroup group) {
     group.visit(
         new RedoGroup.Visitor() {
           @Override
           public void page(long pageId, byte[] bytes, int offset, int length) {
 
-            int spaceId = PageId.space(pageId);
-            if (!spaces.computeIfAbsent(spaceId, tablespaces::exists)) {
-              absent.add(spaceId);
-              if (!timelines.isInitial(group.endLsn())) { // Format 1 has no FILE_DROP.
-                lost.add(spaceId);
-              }
-            }
+            checkFile(pageId, group.endLsn());
           }
 
           @Override

@@ -90,6 +90,7 @@ final class PendingRedoLimitTest {
   void recoveryKeepsTheLimitAndFreesItsMemoryAfterwards() {
     try (Kernel kernel =
         Kernel.open(volume(), settings(16, directory), Kernel.Environment.STANDALONE)) {
+      assertSpilled(kernel);
       assertRecovers(kernel);
     }
   }
@@ -108,6 +109,8 @@ final class PendingRedoLimitTest {
               settings(16, directory),
               Kernel.Environment.STANDALONE,
               warm)) {
+        assertSpilled(replica);
+        assertThat(counter(kernel, "spilled_bytes")).as("shared, not copied").isZero();
         assertRecovers(kernel);
       }
     }
@@ -122,13 +125,13 @@ final class PendingRedoLimitTest {
         .hasMessageContainingAll("redo.pending.memory", file.toString(), "spill.directory");
     try (Kernel kernel =
         Kernel.open(volume, settings(16, directory), Kernel.Environment.STANDALONE)) {
+      assertSpilled(kernel);
       assertRecovers(kernel);
     }
   }
 
   private static void assertRecovers(Kernel kernel) {
     assertThat(kernel.recoveredLsn()).isEqualTo(endLsn);
-    assertSpilled(kernel);
     assertPages(kernel);
     kernel.start();
     await().until(() -> counter(kernel, "memory_bytes") + counter(kernel, "spilled_bytes") == 0);
