@@ -1,5 +1,7 @@
 package io.polarj.engine.buffer;
 
+import io.polarj.engine.background.BackgroundThreads;
+import io.polarj.engine.buffer.EvictionCleaner.Round;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.page.PageBytes;
 import io.polarj.engine.page.PageId;
@@ -13,8 +15,6 @@ import io.polarj.platform.memory.LazyMemory;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -67,8 +67,7 @@ import java.util.function.LongConsumer;
  * </ul>
  */
 public final class BufferPool implements AutoCloseable {
-  private static final int QUICK_SCAN = 128;
-  private static final int EVICTION_BATCH = PageWriter.BATCH;
+
   private static final long EXHAUSTED_NANOS = 30_000_000_000L;
 
   private final Arena arena = Arena.ofShared();
@@ -84,7 +83,8 @@ public final class BufferPool implements AutoCloseable {
   private final PageLoader loader;
   private final ReadAhead readAhead;
   private final LongAdder requests = new LongAdder();
-  private volatile PageCleaner cleaner;
+  private final LongAdder frameWaits = new LongAdder();
+  private volatile EvictionCleaner cleaner;
   private volatile Consumer<Frame> evictionListener = _ -> {};
 
   /**
@@ -125,9 +125,10 @@ public final class BufferPool implements AutoCloseable {
     evictionListener = listener;
   }
 
-  /** Sets the cleaner of dirty pages. Without one, they cannot be evicted. */
-  public void cleaner(PageCleaner pageCleaner) {
-    cleaner = pageCleaner;
+  /** Makes dirty pages evictable. The caller closes the result. */
+  EvictionCleaner startCleaning(PageCleaner pageCleaner, BackgroundThreads threads) {
+    cleaner = new EvictionCleaner(lru, frames.length, freeCount::get, pageCleaner, threads);
+    return cleaner;
   }
 
   /** Uses a replica's pages, none older than the checkpoint. Call it before any page is fixed. */
@@ -223,6 +224,8 @@ public final class BufferPool implements AutoCloseable {
         reads(),
         "Innodb_buffer_pool_read_ahead",
         pagesReadAhead(),
+        "Innodb_buffer_pool_wait_free",
+        frameWaits.sum(),
         "Innodb_data_reads",
         readRequests(),
         "Innodb_page_size",
@@ -483,34 +486,39 @@ public final class BufferPool implements AutoCloseable {
 
   /** A free or evicted frame. Null if every page is fixed, or dirty and not yet writable. */
   Frame tryObtainFrame() {
-    List<Frame> dirty = new ArrayList<>();
-    int steps = Math.min(QUICK_SCAN, frames.length);
-    while (true) {
-      Frame frame = pollFree();
-      if (frame != null) {
-        return frame;
-      }
-      dirty.clear();
-      frame = lru.takeVictim(steps, dirty, EVICTION_BATCH);
-      if (frame != null) {
-        long pageId = frame.pageId;
-        if (pageId != PageId.NONE) {
-          if (frame.loadError == null) {
-            versions.evicted(pageId, PageBytes.lsn(frame.memory));
-            evictionListener.accept(frame);
-          }
-          table.remove(frame, pageId);
-          frame.pageId = PageId.NONE;
-        }
-        return frame;
-      }
-      PageCleaner pageCleaner = cleaner;
-      boolean cleaned = pageCleaner != null && !dirty.isEmpty() && pageCleaner.cleanNow(dirty) > 0;
-      if (!cleaned && steps == frames.length) {
-        return null;
-      }
-      steps = frames.length;
+    EvictionCleaner cleaning = cleaner;
+    if (cleaning == null) {
+      return takeFrame(frames.length);
     }
+    cleaning.wakeIfDue();
+    Frame frame = takeFrame(Lru.QUICK_SCAN);
+    for (Round round = Round.CLEANED; frame == null && round != Round.FRUITLESS; ) {
+      frameWaits.increment();
+      round = cleaning.awaitRound();
+      // While pages cannot be written, reads must use any clean frame.
+      frame = takeFrame(round == Round.CLEANED ? Lru.QUICK_SCAN : frames.length);
+    }
+    if (frame == null) {
+      cleaning.requireHealthy();
+    }
+    return frame;
+  }
+
+  private Frame takeFrame(int maxSteps) {
+    Frame frame = pollFree();
+    if (frame != null) {
+      return frame;
+    }
+    frame = lru.takeVictim(maxSteps);
+    if (frame != null && frame.pageId != PageId.NONE) {
+      if (frame.loadError == null) {
+        versions.evicted(frame.pageId, PageBytes.lsn(frame.memory));
+        evictionListener.accept(frame);
+      }
+      table.remove(frame, frame.pageId);
+      frame.pageId = PageId.NONE;
+    }
+    return frame;
   }
 
   /**

@@ -14,9 +14,6 @@ public final class DurableCleaner implements PageCleaner {
   /** Short, so that the checkpoint follows the log closely and recovery scans little. */
   private static final long TARGET_AGE_BYTES = 1 << 20;
 
-  /** Bounds how long the flush list is locked, and how many pages are fixed. */
-  private static final int BATCH = 256;
-
   private final BufferPool pool;
   private final LogWriter log;
   private final FlushBound bound;
@@ -36,14 +33,13 @@ public final class DurableCleaner implements PageCleaner {
   }
 
   @Override
-  public int cleanOldest(long belowLsn) {
+  public int cleanOldest(long belowLsn, int maxPages) {
     // Read before the bound: a replica that attaches later starts to serve at or after it.
     long durableLsn = log.durableLsn();
     horizon.accept(Math.min(durableLsn, bound.lsn()));
     List<Frame> fixed = new ArrayList<>();
     pool.flushList()
-        .collect(
-            fixed, Math.clamp(pool.frameCount() / 8, 1, BATCH), Math.min(belowLsn, durableLsn));
+        .collect(fixed, Math.min(pool.frameCount() / 8, maxPages), Math.min(belowLsn, durableLsn));
     return clean(fixed, durableLsn);
   }
 
@@ -58,7 +54,8 @@ public final class DurableCleaner implements PageCleaner {
   }
 
   /**
-   * Not the end of the log, which may include a group that the calling thread has yet to publish.
+   * Not the end of the log, which may include a group that a thread waiting for a frame has yet to
+   * publish.
    */
   private static long newestChange(List<Frame> frames) {
     long newest = 0;

@@ -5,7 +5,10 @@ import io.polarj.engine.redo.LogWriter;
 import io.polarj.engine.redo.OutOfSpaceState.WriteKind;
 import java.util.concurrent.locks.LockSupport;
 
-/** The background thread that cleans the dirty pages that {@link FlushPace} selects. */
+/**
+ * Cleans dirty pages in the background: the oldest at the {@link FlushPace}, and the coldest
+ * through an {@link EvictionCleaner}.
+ */
 public final class Flusher implements AutoCloseable {
 
   private static final long TICK_NANOS = 50_000_000L;
@@ -14,6 +17,7 @@ public final class Flusher implements AutoCloseable {
   private final PageCleaner cleaner;
   private final LogWriter log;
   private final FlushPace pace;
+  private final EvictionCleaner evictionCleaner;
   private final BackgroundThread thread;
   private volatile long requestedLsn;
 
@@ -27,15 +31,33 @@ public final class Flusher implements AutoCloseable {
     this.cleaner = cleaner;
     this.log = log;
     int targetDirty = Math.max(1, (int) ((long) pool.frameCount() * dirtyPercent / 100));
-    this.pace = new FlushPace(cleaner.targetAgeBytes(maxCheckpointAge), targetDirty);
+    this.pace =
+        new FlushPace(
+            cleaner.targetAgeBytes(maxCheckpointAge),
+            targetDirty,
+            log.newestLsn(),
+            System.nanoTime());
+    this.evictionCleaner = pool.startCleaning(cleaner, log.threads());
     this.thread = log.threads().essential("page-flusher", this::flushSome);
     thread.start();
   }
 
   private long flushSome() {
-    long below = Math.max(requestedLsn, pace.writeBelow(log.newestLsn(), pool.dirtyCount()));
+    long oldest = pool.oldestDirtyLsn();
+    long newest = log.newestLsn();
+    int due = pace.due(System.nanoTime(), newest, newest - oldest, pool.dirtyCount());
     // When out of space, write all pages, so that old redo files can be recycled.
-    if (cleaner.cleanOldest(log.outOfSpaceState().message() == null ? below : Long.MAX_VALUE) > 0) {
+    long urgentBelow =
+        log.outOfSpaceState().message() == null
+            ? Math.max(requestedLsn, pace.overdueBelow(newest))
+            : Long.MAX_VALUE;
+    boolean urgent = oldest < urgentBelow;
+    int cleaned =
+        urgent
+            ? cleaner.cleanOldest(urgentBelow, PageCleaner.MAX_BATCH)
+            : cleaner.cleanOldest(Long.MAX_VALUE, Math.min(due, PageCleaner.batchFor(due)));
+    pace.written(cleaned);
+    if (cleaned > 0 && (urgent || cleaned < due)) {
       return 0;
     }
     if (pool.dirtyCount() == 0) {
@@ -58,7 +80,7 @@ public final class Flusher implements AutoCloseable {
   /** Writes all pages that were dirtied below the LSN. */
   public void flushBelow(long lsn) {
     while (!thread.stopping() && pool.oldestDirtyLsn() < lsn) {
-      if (cleaner.cleanOldest(lsn) == 0) {
+      if (cleaner.cleanOldest(lsn, PageCleaner.MAX_BATCH) == 0) {
         LockSupport.parkNanos(
             this, 1_000_000L); // The remaining pages are latched or being written.
       }
@@ -70,5 +92,6 @@ public final class Flusher implements AutoCloseable {
     thread.stop();
     cleaner.stop();
     thread.join();
+    evictionCleaner.close();
   }
 }

@@ -46,6 +46,7 @@ public final class Frame {
   Frame lruPrevious;
   Frame lruNext;
   boolean inLru;
+  boolean cold;
   volatile boolean old;
   volatile boolean unused;
   volatile long tick;

@@ -6,28 +6,37 @@ import java.util.List;
 /**
  * An LRU list with midpoint insertion, so that a scan does not evict the working set. A page enters
  * the old sublist, which is the last three eighths. It becomes young if it is used again more than
- * a second after its first use.
+ * a second after its first use. The <i>cold</i> end of the old sublist has been handed to the
+ * {@link EvictionCleaner}.
  *
  * <p>A hit takes the lock only if the page must move, which is rare: a young page moves only after
  * a quarter of the list has overtaken it.
  */
 final class Lru {
+  /** How far from the end of the list eviction looks for a clean page before it waits. */
+  static final int QUICK_SCAN = 128;
+
+  /** Bounds how long {@link #cool} holds the lock. */
+  private static final int MAX_MOVES = 1024;
+
   private static final long OLD_NANOS = 1_000_000_000L;
 
   // Circular lists. A sentinel's successor is the newest page.
   private final Frame young = new Frame(java.lang.foreign.MemorySegment.NULL);
   private final Frame aged = new Frame(java.lang.foreign.MemorySegment.NULL);
+  private final Frame cold = new Frame(java.lang.foreign.MemorySegment.NULL);
   private final int movesBeforeRefresh;
   private int youngCount;
   private int oldCount;
+  private volatile int coldCount;
   private volatile long ticks;
 
   Lru(int frames) {
     movesBeforeRefresh = Math.max(1, frames / 4);
-    young.lruNext = young;
-    young.lruPrevious = young;
-    aged.lruNext = aged;
-    aged.lruPrevious = aged;
+    for (Frame list : List.of(young, aged, cold)) {
+      list.lruNext = list;
+      list.lruPrevious = list;
+    }
   }
 
   void touch(Frame frame) {
@@ -48,11 +57,11 @@ final class Lru {
       return;
     }
     unlink(frame);
-    link(frame, young, false);
+    link(frame, young);
     while (youngCount > (youngCount + oldCount) * 5 / 8 + 1) {
       Frame last = young.lruPrevious;
       unlink(last);
-      link(last, aged, true);
+      link(last, aged);
       last.firstUseNanos = System.nanoTime() - OLD_NANOS;
     }
   }
@@ -61,7 +70,7 @@ final class Lru {
   synchronized void add(Frame frame, boolean used) {
     frame.unused = !used;
     frame.firstUseNanos = System.nanoTime();
-    link(frame, aged, true);
+    link(frame, aged);
   }
 
   synchronized void remove(Frame frame) {
@@ -73,7 +82,7 @@ final class Lru {
   /** The frames, from the most to the least recently used. */
   synchronized List<Frame> newestFirst() {
     List<Frame> frames = new ArrayList<>(youngCount + oldCount);
-    for (Frame list : List.of(young, aged)) {
+    for (Frame list : List.of(young, aged, cold)) {
       for (Frame at = list.lruNext; at != list; at = at.lruNext) {
         frames.add(at);
       }
@@ -82,21 +91,24 @@ final class Lru {
   }
 
   @SuppressWarnings("NonAtomicVolatileUpdate") // Updated under the lock.
-  private void link(Frame frame, Frame list, boolean old) {
+  private void link(Frame frame, Frame list) {
     frame.lruNext = list.lruNext;
     frame.lruPrevious = list;
     list.lruNext.lruPrevious = frame;
     list.lruNext = frame;
-    frame.old = old;
+    frame.old = list != young;
+    frame.cold = list == cold;
     frame.inLru = true;
-    frame.tick = ++ticks;
-    if (old) {
+    if (frame.old) {
       oldCount++;
+      coldCount += frame.cold ? 1 : 0;
     } else {
+      frame.tick = ++ticks;
       youngCount++;
     }
   }
 
+  @SuppressWarnings("NonAtomicVolatileUpdate") // Updated under the lock.
   private void unlink(Frame frame) {
     frame.lruPrevious.lruNext = frame.lruNext;
     frame.lruNext.lruPrevious = frame.lruPrevious;
@@ -105,35 +117,78 @@ final class Lru {
     frame.inLru = false;
     if (frame.old) {
       oldCount--;
+      coldCount -= frame.cold ? 1 : 0;
     } else {
       youngCount--;
     }
   }
 
+  int coldCount() {
+    return coldCount;
+  }
+
+  /** The next more recently used frame, or null. The sentinel {@link #cold} precedes all frames. */
+  private Frame warmer(Frame frame) {
+    Frame next = frame.lruPrevious;
+    next = next == cold ? aged.lruPrevious : next;
+    next = next == aged ? young.lruPrevious : next;
+    return next == young ? null : next;
+  }
+
   /**
-   * Removes and returns the least recently used page that is clean and unfixed, or returns null.
-   * Adds up to {@code maxDirty} of the dirty pages that it passes to {@code dirty}.
+   * Makes up to {@code count} more old pages cold. Returns up to {@code maxDirty} cold pages that
+   * need cleaning, beginning with any that are dirty again on reaching the end of the list.
    */
-  synchronized Frame takeVictim(int maxSteps, List<Frame> dirty, int maxDirty) {
-    int steps = 0;
-    for (Frame list = aged; ; list = young) {
-      for (Frame at = list.lruPrevious; at != list && steps < maxSteps; at = at.lruPrevious) {
-        steps++;
-        if (at.dirty()) {
-          if (dirty.size() < maxDirty && !at.isFixed()) {
-            dirty.add(at);
-          }
-        } else if (at.tryTake()) {
-          if (!at.dirty()) {
-            unlink(at);
-            return at;
-          }
-          at.open(0);
-        }
-      }
-      if (list == young) {
-        return null;
+  synchronized List<Frame> cool(int count, int maxDirty) {
+    List<Frame> dirty = coldestDirty(maxDirty, Math.min(coldCount, QUICK_SCAN));
+    int moves = Math.min(Math.min(count, MAX_MOVES), oldCount - coldCount);
+    for (int i = 0; i < moves && dirty.size() < maxDirty; i++) {
+      Frame frame = aged.lruPrevious;
+      unlink(frame);
+      link(frame, cold);
+      if (needsCleaning(frame)) {
+        dirty.add(frame);
       }
     }
+    return dirty;
+  }
+
+  /** The least recently used pages that are dirty and unfixed. */
+  synchronized List<Frame> coldestDirty(int max) {
+    return coldestDirty(max, Integer.MAX_VALUE);
+  }
+
+  private List<Frame> coldestDirty(int max, int maxSteps) {
+    List<Frame> dirty = new ArrayList<>();
+    Frame at = warmer(cold);
+    for (int step = 0;
+        at != null && step < maxSteps && dirty.size() < max;
+        step++, at = warmer(at)) {
+      if (needsCleaning(at)) {
+        dirty.add(at);
+      }
+    }
+    return dirty;
+  }
+
+  private static boolean needsCleaning(Frame frame) {
+    return frame.dirty() && !frame.isFixed();
+  }
+
+  /**
+   * Removes and returns the least recently used page that is clean and unfixed, or returns null.
+   */
+  synchronized Frame takeVictim(int maxSteps) {
+    Frame at = warmer(cold);
+    for (int step = 0; at != null && step < maxSteps; step++, at = warmer(at)) {
+      if (!at.dirty() && at.tryTake()) {
+        if (!at.dirty()) {
+          unlink(at);
+          return at;
+        }
+        at.open(0);
+      }
+    }
+    return null;
   }
 }

@@ -19,8 +19,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -33,15 +31,9 @@ import java.util.concurrent.locks.LockSupport;
  *
  * <p>Adjacent pages share one request, which may be torn between pages but not within one (S3). It
  * names the unchanged sectors, which storage need not write. Thread-safe. The background flusher
- * may wait for replicas; an evicting thread does not.
+ * may wait for replicas; the eviction cleaner does not.
  */
 final class PageWriter implements PageCleaner {
-  static final int BATCH = 64;
-
-  /** The flusher keeps several full write requests in flight. */
-  private static final int MAX_BACKGROUND_BATCH = 4 * BATCH;
-
-  private static final int SHARED_STAGINGS = 2;
   private static final long LATCH_WAIT_MILLIS = 10;
   private static final long BOUND_POLL_NANOS = 500_000;
 
@@ -54,8 +46,8 @@ final class PageWriter implements PageCleaner {
   private final LogWriter log;
   private final FlushBound bound;
   private final Arena arena = Arena.ofShared();
-  private final BlockingQueue<MemorySegment> stagings = new ArrayBlockingQueue<>(SHARED_STAGINGS);
-  private final int backgroundBatch;
+  private final int batchPages;
+  private final MemorySegment evictionStaging;
   private final MemorySegment backgroundStaging;
   private final LongAdder pagesWritten = new LongAdder();
   private final LongAdder changedSectors = new LongAdder();
@@ -68,11 +60,9 @@ final class PageWriter implements PageCleaner {
     this.tablespaces = tablespaces;
     this.log = log;
     this.bound = bound;
-    this.backgroundBatch = Math.clamp(pool.frameCount() / 16, BATCH, MAX_BACKGROUND_BATCH);
-    this.backgroundStaging = staging(backgroundBatch);
-    for (int i = 0; i < SHARED_STAGINGS; i++) {
-      stagings.add(staging(BATCH));
-    }
+    this.batchPages = Math.clamp(pool.frameCount() / 16, 2 * MIN_BATCH, MAX_BATCH);
+    this.backgroundStaging = staging(batchPages);
+    this.evictionStaging = staging(batchPages);
   }
 
   private MemorySegment staging(int pages) {
@@ -101,9 +91,9 @@ final class PageWriter implements PageCleaner {
   }
 
   @Override
-  public synchronized int cleanOldest(long belowLsn) {
-    List<Frame> fixed = new ArrayList<>(backgroundBatch);
-    flushList.collect(fixed, backgroundBatch, belowLsn);
+  public synchronized int cleanOldest(long belowLsn, int maxPages) {
+    List<Frame> fixed = new ArrayList<>();
+    flushList.collect(fixed, Math.min(batchPages, maxPages), belowLsn);
     return write(fixed, backgroundStaging, true);
   }
 
@@ -111,33 +101,11 @@ final class PageWriter implements PageCleaner {
   public int cleanNow(List<Frame> frames) {
     List<Frame> fixed = new ArrayList<>(frames.size());
     for (Frame frame : frames) {
-      if (frame.tryFix()) {
+      if (fixed.size() < batchPages && frame.tryFix()) {
         fixed.add(frame);
       }
     }
-    MemorySegment staging = takeStaging();
-    try {
-      return write(fixed, staging, false);
-    } finally {
-      stagings.add(staging);
-    }
-  }
-
-  private MemorySegment takeStaging() {
-    boolean interrupted = false;
-    try {
-      while (true) {
-        try {
-          return stagings.take();
-        } catch (InterruptedException e) {
-          interrupted = true;
-        }
-      }
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
-    }
+    return write(fixed, evictionStaging, false);
   }
 
   private int write(List<Frame> fixed, MemorySegment staging, boolean mayWait) {

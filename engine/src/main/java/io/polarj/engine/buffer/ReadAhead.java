@@ -133,7 +133,9 @@ final class ReadAhead implements AutoCloseable {
     }
   }
 
-  /** Obtains all frames first: eviction may write pages, and readers wait for a claimed page. */
+  /**
+   * Obtains all frames first: eviction may wait for writes, and readers wait for a claimed page.
+   */
   private void claim(long[] run, List<Load> loads) {
     long[] missing = Arrays.stream(run).filter(pageId -> !pool.probablyCached(pageId)).toArray();
     Deque<Frame> frames = new ArrayDeque<>();

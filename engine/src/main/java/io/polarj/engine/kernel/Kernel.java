@@ -189,7 +189,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     cleaner =
         pages.cleaner(
             pool, log, () -> Math.min(environment.flushBound().lsn(), log.remote().confirmedLsn()));
-    pool.cleaner(cleaner);
+
     allocator = new SpaceAllocator(tablespaces, reserve, this::innerMtr);
     flusher =
         new Flusher(pool, cleaner, log, settings.maxCheckpointAgeBytes(), settings.dirtyPercent());

@@ -20,6 +20,8 @@ import java.util.function.Supplier;
  */
 final class WriteThrottle {
   private static final long CHECKPOINT_WAIT_NANOS = 1_000_000_000L;
+  private static final long FIRST_PAUSE_NANOS = 10_000L;
+  private static final int PAUSE_DOUBLINGS = 10;
   private static final long SPACE_WAIT_NANOS = 5_000_000_000L;
 
   private final LogWriter log;
@@ -56,13 +58,31 @@ final class WriteThrottle {
       throw new EngineException.StorageFailure(
           "the engine has stopped after a storage failure; restart it", log.failure());
     }
-    if (checkpointLags()) {
-      awaitEnd(this::checkpointLags, CHECKPOINT_WAIT_NANOS, 1_000_000L);
+    long pause = pauseNanos();
+    if (pause > 0) {
+      long begin = System.nanoTime();
+      awaitEnd(() -> System.nanoTime() - begin < pauseNanos(), pause, Math.min(pause, 1_000_000L));
     }
   }
 
-  private boolean checkpointLags() {
-    return log.newestLsn() - checkpointer.current().lsn() > maxCheckpointAgeBytes;
+  private long pauseNanos() {
+    return pauseNanos(log.newestLsn() - checkpointer.current().lsn(), maxCheckpointAgeBytes);
+  }
+
+  /**
+   * The pause before a mini-transaction. It grows exponentially over the last quarter of the
+   * allowed age, so writers settle at the rate that flushing sustains and stop only if flushing
+   * does.
+   */
+  static long pauseNanos(long ageBytes, long maxAgeBytes) {
+    long quarter = maxAgeBytes / 4;
+    long excess = ageBytes - (maxAgeBytes - quarter);
+    if (excess <= 0) {
+      return 0;
+    }
+    return excess > quarter
+        ? CHECKPOINT_WAIT_NANOS
+        : (long) (FIRST_PAUSE_NANOS * Math.pow(2, (double) PAUSE_DOUBLINGS * excess / quarter));
   }
 
   /** Whether new work must wait. Waits until that is known. */

@@ -2,6 +2,8 @@ package io.polarj.engine.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.PageRef;
@@ -12,7 +14,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -59,6 +63,50 @@ final class PoolPressureTest {
       again.start();
       again.close();
     }
+  }
+
+  @Test
+  void aThreadThatNeedsAFrameWritesNoPage() throws IOException {
+    KernelSettings settings = new KernelSettings(24L * 16384, 1 << 20, 4 << 20, 1 << 30, 95);
+    FaultyFileSystem fs = new FaultyFileSystem();
+    Kernel.format(fs, settings, 1, 2);
+    try (Kernel kernel = Kernel.open(fs, settings, Kernel.Environment.STANDALONE)) {
+      kernel.createSpace(SPACE);
+      kernel.pages().tablespaces().of(SPACE).ensurePages(2 * PAGES);
+      Set<String> writers = ConcurrentHashMap.newKeySet();
+      fs.observe((path, _, _) -> {
+        if (path.equals(Tablespaces.path(SPACE))) {
+          writers.add(Thread.currentThread().getName());
+        }
+      });
+      List<Long> ids = new ArrayList<>();
+      for (int i = 0; i < PAGES; i++) {
+        Mtr mtr = kernel.begin();
+        ids.add(mtr.allocate(SPACE, PageType.UNDO).pageId());
+        mtr.commit();
+      }
+      AtomicLongArray model = new AtomicLongArray(PAGES);
+      increments(kernel, ids, model, new Random(1));
+      check(kernel, ids, model);
+      assertThat(writers)
+          .contains("eviction-cleaner")
+          .isSubsetOf("eviction-cleaner", "page-flusher");
+    }
+  }
+
+  @Test
+  void writersSlowDownGraduallyBeforeTheAgeLimit() {
+    long limit = 512 << 20;
+    long start = limit / 4 * 3;
+    assertThat(WriteThrottle.pauseNanos(start, limit)).isZero();
+    long pause = WriteThrottle.pauseNanos(start + 1, limit);
+    assertThat(pause).isBetween(1L, 20_000L);
+    for (long age = start + (1 << 20); age <= limit; age += 1 << 20) {
+      long next = WriteThrottle.pauseNanos(age, limit);
+      assertThat(next).isStrictlyBetween(pause, pause + pause / 10);
+      pause = next;
+    }
+    assertThat(WriteThrottle.pauseNanos(limit + 1, limit)).isEqualTo(1_000_000_000L);
   }
 
   private static Void increments(
