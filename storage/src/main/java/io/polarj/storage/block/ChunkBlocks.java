@@ -6,6 +6,7 @@ import io.polarj.platform.loop.EventLoop;
 import io.polarj.storage.disk.BufferPool;
 import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.protocol.ChunkId;
+import io.polarj.storage.protocol.SectorPatch;
 import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.apply.ChunkStore;
 import io.polarj.storage.raft.apply.Era;
@@ -284,8 +285,13 @@ public final class ChunkBlocks implements ChunkStore {
 
   @Override
   public void write(long offset, byte[] payload, Era era, IoCallback done) {
-    checkRange(offset, payload.length);
-    writer.write(offset, payload, era, done);
+    write(new SectorPatch.Run(offset, payload), era, done);
+  }
+
+  @Override
+  public void write(SectorPatch.Run run, Era era, IoCallback done) {
+    checkRange(run.offset(), run.length());
+    writer.write(run, era, done);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.polarj.storage.block;
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.storage.disk.Checksum;
 import io.polarj.storage.disk.DiskGeometry;
+import io.polarj.storage.protocol.SectorPatch;
 import io.polarj.storage.raft.apply.Era;
 
 /**
@@ -28,26 +29,27 @@ final class EraWriter {
     this.copies = map.copies();
   }
 
-  void write(long offset, byte[] payload, Era era, IoCallback done) {
-    writeFrom(0, offset, payload, era, later(done));
+  void write(SectorPatch.Run run, Era era, IoCallback done) {
+    writeFrom(0, run, era, later(done));
   }
 
-  /** Continues a write at position {@code from} of the payload. */
-  private void writeFrom(int from, long offset, byte[] payload, Era era, IoCallback done) {
-    for (int at = from; at < payload.length; ) {
+  /** Continues a write at position {@code from} of the run. */
+  private void writeFrom(int from, SectorPatch.Run run, Era era, IoCallback done) {
+    long offset = run.offset();
+    for (int at = from; at < run.length(); ) {
       int logical = ChunkMap.logical(offset + at);
       int resume = at;
-      int end = (int) Math.min(payload.length, (logical + 1L) * DiskGeometry.BLOCK_BYTES - offset);
+      int end = (int) Math.min(run.length(), (logical + 1L) * DiskGeometry.BLOCK_BYTES - offset);
       int rest = ChunkMap.ALL_SECTORS & ~mask(offset + at, end - at);
-      if (!prepare(logical, era, rest, () -> writeFrom(resume, offset, payload, era, done))) {
+      if (!prepare(logical, era, rest, () -> writeFrom(resume, run, era, done))) {
         return;
       }
       int block = versions.at(logical, era.number());
       for (; at < end; at += SECTOR_BYTES) {
         if (block >= 0) {
           int sector = ChunkMap.sector(offset + at);
-          disk.table().put(block, sector, Checksum.of(payload, at, SECTOR_BYTES));
-          disk.dirty().put(block, sector, payload, at);
+          disk.table().put(block, sector, Checksum.of(run.source(), run.from() + at, SECTOR_BYTES));
+          disk.dirty().put(block, sector, run.source(), run.from() + at);
         }
       }
     }

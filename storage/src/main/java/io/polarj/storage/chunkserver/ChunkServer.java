@@ -359,6 +359,9 @@ public final class ChunkServer {
       if (group == null || (flooded && PeerBundle.carriesData(message))) {
         continue; // treated as lost; the leader sends it again
       }
+      if (PeerBundle.carriesData(message)) {
+        scrubber.clientActive();
+      }
       group.replica().onMessage(message);
     }
   }
@@ -395,7 +398,12 @@ public final class ChunkServer {
     if (disk.freeBlocks() < 2L * config.reserveBlocks()) {
       disk.reclaim();
     }
-    keepLogShort();
+    // A trim during a checkpoint would request another, although this one is about to cover it.
+    if (!disk.checkpointRunning() || disk.logPinned(clients.neededLogBytes())) {
+      keepLogShort();
+    } else {
+      unpinnedNanos = loop.clock().nanoTime();
+    }
     clients.resume();
     peers.announceSpace(disk.walBytes() / 8);
     upkeep = loop.schedule(UPKEEP_NANOS, this::upkeep);

@@ -21,8 +21,16 @@ public final class SectorPatch {
   /** Enough for the WAL's headers, which would otherwise take a sector of their own. */
   private static final int MIN_SAVED_BYTES = 256;
 
-  /** Consecutive changed sectors, at an offset of the chunk. */
-  public record Run(long offset, byte[] bytes) {}
+  /** Consecutive changed sectors, at an offset of the chunk. They are a part of {@code source}. */
+  public record Run(long offset, byte[] source, int from, int length) {
+    public Run(long offset, byte[] bytes) {
+      this(offset, bytes, 0, bytes.length);
+    }
+
+    public byte[] bytes() {
+      return Arrays.copyOfRange(source, from, from + length);
+    }
+  }
 
   /** The content to which a patch is about to be applied. */
   @FunctionalInterface
@@ -110,10 +118,17 @@ public final class SectorPatch {
     while (from < sectors) {
       int next = unchanged.nextSetBit(from);
       int to = next < 0 ? sectors : next;
-      // Copying past the end of the array restores the omitted zeros.
-      byte[] bytes = Arrays.copyOfRange(encoded, at, at + (to - from) * SECTOR_BYTES);
-      runs.add(new Run(offset + (long) from * SECTOR_BYTES, bytes));
-      at += bytes.length;
+      long start = offset + (long) from * SECTOR_BYTES;
+      int length = (to - from) * SECTOR_BYTES;
+      int whole = at + length <= encoded.length ? length : length - SECTOR_BYTES;
+      if (whole > 0) {
+        runs.add(new Run(start, encoded, at, whole));
+      }
+      if (whole < length) {
+        // Copying past the end of the array restores the omitted zeros.
+        runs.add(new Run(start + whole, Arrays.copyOfRange(encoded, at + whole, at + length)));
+      }
+      at += length;
       from = unchanged.nextClearBit(to);
     }
     return runs;

@@ -75,7 +75,7 @@ public final class Scrubber {
     }
   }
 
-  /** Records a client request. */
+  /** Records a client request, or a write that this node receives as a follower. */
   public void clientActive() {
     busy = true;
   }

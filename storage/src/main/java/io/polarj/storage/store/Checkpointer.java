@@ -58,6 +58,10 @@ final class Checkpointer {
     return writtenBytes;
   }
 
+  boolean running() {
+    return running;
+  }
+
   long completed() {
     return completed;
   }
@@ -258,6 +262,7 @@ final class Checkpointer {
     disk.wal().checkpointed(generation);
     disk.wal().trim(cutAt);
     disk.table.free(retired);
+    disk.replicas.values().forEach(replica -> replica.diskLog().checkpointed());
     completed++;
     running = false;
     List<IoCallback> done = served;

@@ -398,6 +398,10 @@ public final class Disk {
     return space.underPressure();
   }
 
+  public boolean checkpointRunning() {
+    return checkpointer.running();
+  }
+
   /** Whether retained entries are about to block clients, or block a write of this size. */
   public boolean logPinned(long neededBytes) {
     return space.pinned(neededBytes);
@@ -499,7 +503,7 @@ public final class Disk {
       DiskLog log = replica.diskLog();
       states.add(
           new CheckpointImage.ReplicaState(
-              replica.info(), log.hardState(), log.snapshot(), log.applied()));
+              replica.info(), log.hardState(), log.snapshot(), log.captureApplied()));
     }
     return states;
   }

@@ -59,6 +59,8 @@ final class DiskLog implements RaftLog {
   private final TreeMap<Long, List<EntryCallback>> fetching = new TreeMap<>();
   private LostEntries source = (header, wanted, found) -> {};
   private Wal wal;
+  private long capturedIndex;
+  private long checkpointedIndex;
   private HardState hardState = HardState.INITIAL;
   private Snapshot snapshot = Snapshot.EMPTY;
   private Supplier<AppliedEntries> applied = () -> AppliedEntries.NONE;
@@ -310,6 +312,23 @@ final class DiskLog implements RaftLog {
 
   AppliedEntries applied() {
     return applied.get();
+  }
+
+  /** Returns the applied entries for a checkpoint that begins now. */
+  AppliedEntries captureApplied() {
+    AppliedEntries captured = applied();
+    capturedIndex = captured.through();
+    return captured;
+  }
+
+  /** The checkpoint that began last is in effect. */
+  void checkpointed() {
+    checkpointedIndex = capturedIndex;
+  }
+
+  @Override
+  public long checkpointedIndex() {
+    return checkpointedIndex;
   }
 
   HardState hardState() {

@@ -31,6 +31,8 @@ import java.util.function.Consumer;
  */
 public final class Wal {
   private static final int SMALLEST_BUFFER_BYTES = 64 * 1024;
+  private static final byte[] PADDING = new byte[WalFormat.BLOCK_BYTES];
+
   private final WalArea area;
   private final EventLoop loop;
   private final BufferPool buffers;
@@ -49,7 +51,7 @@ public final class Wal {
   private boolean startScheduled;
   private boolean confirmsUnflushed;
 
-  /** The size of the last batch, so that the next buffer rarely has to grow. */
+  /** The size of the largest batch, so that the next buffer rarely has to grow. */
   private int nextBufferBytes = SMALLEST_BUFFER_BYTES;
 
   private IOException failure;
@@ -343,11 +345,9 @@ public final class Wal {
 
     int seal(long sequence, int previous) {
       int length = WalFormat.roundUp(buffer.position());
-      nextBufferBytes = Math.max(SMALLEST_BUFFER_BYTES, length);
+      nextBufferBytes = Math.max(nextBufferBytes, length);
       buffer.limit(length);
-      while (buffer.hasRemaining()) {
-        buffer.put((byte) 0);
-      }
+      buffer.put(PADDING, 0, buffer.remaining());
       buffer.position(0);
       return WalFormat.sealBatch(
           buffer,

@@ -15,12 +15,14 @@ import io.polarj.storage.fixture.StepLoop;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.CreateChunk;
 import io.polarj.storage.protocol.DiscardRequest;
+import io.polarj.storage.protocol.DiskArea;
 import io.polarj.storage.protocol.GroupMember;
 import io.polarj.storage.protocol.ReadReply;
 import io.polarj.storage.protocol.ReadRequest;
 import io.polarj.storage.protocol.Status;
 import io.polarj.storage.protocol.WriteReply;
 import io.polarj.storage.protocol.WriteRequest;
+import io.polarj.storage.store.Disk;
 import io.polarj.storage.store.DiskFormatter;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,6 +100,21 @@ class LogPressureTest {
     everyReplicaHasEverything();
     assertThat(longestNanos).as("the longest write").isLessThan(1_000 * MILLI);
     assertThat(busy).as("writes refused").isZero();
+  }
+
+  @Test
+  void trimmingAddsNoCheckpointsToTheRegularOnes() {
+    VirtualCluster cluster =
+        new VirtualCluster(
+            builder -> builder.raft = VirtualCluster.SHORT_LOG.with(raft -> raft.trimBatch = 40));
+    for (int i = 0; i < 640; i++) {
+      cluster.write(i % 64 * 4096L, VirtualCluster.page(i, 4096));
+    }
+    for (int node = 1; node <= NODES; node++) {
+      Disk disk = cluster.servers[node].disk();
+      long quarters = disk.writtenBytes(DiskArea.WAL) / (WAL_BYTES / 4);
+      assertThat(disk.checkpoints()).isBetween(quarters - 2, quarters + 2);
+    }
   }
 
   @Test

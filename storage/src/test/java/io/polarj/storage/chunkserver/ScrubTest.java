@@ -48,6 +48,20 @@ class ScrubTest {
   }
 
   @Test
+  void followersYieldToClientsAsTheLeaderDoes() {
+    VirtualCluster busy =
+        new VirtualCluster(builder -> builder.scrub = new ScrubSettings(60_000, 1 << 20));
+    // The second pass begins after a minute, and would take under a second at the rate limit.
+    busy.loop.advance(57 * SECOND - busy.loop.clock().nanoTime());
+    for (int i = 0; busy.loop.clock().nanoTime() < 65 * SECOND; i++) {
+      busy.writeSlowly(i % 9 * 65536L, page(i, 4096), SECOND / 50);
+    }
+    for (int node = 1; node <= NODES; node++) {
+      assertThat(busy.servers[node].scrubber().progressPermille()).isLessThan(500);
+    }
+  }
+
+  @Test
   void aRepairIsOnDiskAsSoonAsItIsCounted() {
     cluster.write(0, page(1, 65536));
     cluster.settle();

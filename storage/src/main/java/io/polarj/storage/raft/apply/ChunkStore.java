@@ -61,7 +61,11 @@ public interface ChunkStore {
   /** Writes one or more runs that do not overlap. */
   default void write(List<SectorPatch.Run> runs, Era era, IoCallback done) {
     IoCallback each = new JoinedCallback(runs.size(), done);
-    runs.forEach(run -> write(run.offset(), run.bytes(), era, each));
+    runs.forEach(run -> write(run, era, each));
+  }
+
+  default void write(SectorPatch.Run run, Era era, IoCallback done) {
+    write(run.offset(), run.bytes(), era, done);
   }
 
   /** Discards the range from the given era on. */

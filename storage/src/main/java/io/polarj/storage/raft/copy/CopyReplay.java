@@ -142,7 +142,7 @@ final class CopyReplay {
       } else if (header.kind().writes()) {
         // The sectors that a patch omits must still come from a piece.
         List<SectorPatch.Run> runs = entry.runs();
-        runs.forEach(run -> markReplayed(run.offset(), run.bytes().length));
+        runs.forEach(run -> markReplayed(run.offset(), run.length()));
         changes.add(ended -> replica.store().write(runs, era, ended));
       }
     }

@@ -149,6 +149,11 @@ public final class Journal {
     return log.whole();
   }
 
+  /** See {@link RaftLog#checkpointedIndex}. */
+  public long checkpointedIndex() {
+    return log.checkpointedIndex();
+  }
+
   public boolean readable(long index) {
     return log.readable(index);
   }

@@ -43,7 +43,7 @@ public record LogEntry(EntryHeader header, byte[] payload) {
   public byte[] sectorAt(long offset) {
     for (SectorPatch.Run run : runs()) {
       long from = offset - run.offset();
-      if (from >= 0 && from < run.bytes().length) {
+      if (from >= 0 && from < run.length()) {
         return Arrays.copyOfRange(run.bytes(), (int) from, (int) from + StorageLimits.SECTOR_BYTES);
       }
     }

@@ -45,6 +45,11 @@ public interface RaftLog {
     return true;
   }
 
+  /** An index up to which the blocks hold all entries durably, so that a trim needs no sync. */
+  default long checkpointedIndex() {
+    return 0;
+  }
+
   /** Reads an entry that was appended and has not been removed. */
   void read(long index, EntryCallback done);
 

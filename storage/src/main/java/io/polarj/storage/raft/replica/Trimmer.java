@@ -26,10 +26,12 @@ final class Trimmer {
 
   /** Trims the log if it holds more applied entries than the settings allow. */
   void trimIfLong() {
-    long excess =
-        core.applies.applied() - core.journal.snapshot().index() - core.settings.retainedEntries();
-    if (excess >= core.settings.trimBatch()) {
-      trimUpTo(core.applies.applied() - core.settings.retainedEntries(), false);
+    long wanted = core.applies.applied() - core.settings.retainedEntries();
+    long first = core.journal.snapshot().index();
+    if (wanted - first >= core.settings.trimBatch()) {
+      // A sync is a checkpoint of the whole disk, so the last one is used if it covers enough.
+      long covered = Math.min(wanted, core.journal.checkpointedIndex());
+      trimUpTo(covered - first > core.settings.trimBatch() / 8 ? covered : wanted, false);
     }
   }
 
@@ -40,7 +42,7 @@ final class Trimmer {
     }
     trimming = true;
     core.journal.record(1);
-    if (core.injects(InjectedBug.TRIM_BEFORE_DURABLE)) {
+    if (upTo <= core.journal.checkpointedIndex() || core.injects(InjectedBug.TRIM_BEFORE_DURABLE)) {
       core.journal.trim(upTo, () -> trimming = false);
       return;
     }
