@@ -116,15 +116,17 @@ public final class Keys {
           "redo.age.max",
           size("1M"),
           "128M",
-          "Redo since the last checkpoint at which writers wait. Page flushing targets half"
-              + " of it.");
+          "Redo since the last checkpoint at which writers wait. Page flushing targets half of it, and"
+              + " writers slow down from three quarters on. By default buffer.pool.size, limited to 1/16"
+              + " of volume.size and disk.size, and between 128M and 1G. In log mode 128M.");
   public static final Setting<Long> REDO_PENDING_MEMORY =
       declare(
           "redo.pending.memory",
           size("4M"),
           "160M",
           "Memory outside the heap for the redo since the last checkpoint, on each replica and during"
-              + " recovery. More redo goes to files in spill.directory.");
+              + " recovery. More redo goes to files in spill.directory. By default 5/4 of redo.age.max,"
+              + " between 160M and 1280M.");
   public static final Setting<Long> CHANGE_BUFFER_SIZE =
       declare(
           "change.buffer.size",
@@ -437,7 +439,7 @@ public final class Keys {
           size("8M"),
           "64M",
           "Write-ahead log of each disk, at most half of disk.size. Fixed when the disk is"
-              + " created.");
+              + " created. By default 1/128 of disk.size, between 64M and 2G.");
   public static final Setting<String> DISK_WAL_DIRECTORY =
       declare(
           "disk.wal.directory",

@@ -69,7 +69,8 @@ final class SettingValues {
   }
 
   String text(Setting<?> setting) {
-    return texts.getOrDefault(setting.name(), setting.defaultText());
+    String given = texts.get(setting.name());
+    return given != null ? given : ScaledDefaults.text(setting, this);
   }
 
   /** Checks a rule between two settings. The defaults satisfy it, so one of them has a line. */

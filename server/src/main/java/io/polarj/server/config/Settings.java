@@ -237,6 +237,8 @@ public final class Settings {
         .with(builder -> {
           builder.lookBehind = get(Keys.RAFT_LOOK_BEHIND);
           builder.inOrder = strict;
+          // Enough page writes to fill the WAL between two regular checkpoints.
+          builder.trimBatch = Math.clamp(walBytes() >> 14, builder.trimBatch, 1 << 15);
           builder.leaseReads = lease;
           builder.clockDriftPercent = get(Keys.RAFT_CLOCK_DRIFT);
         });
@@ -319,7 +321,7 @@ public final class Settings {
         get(Keys.REDO_FILE_SIZE),
         16 << 20,
         get(Keys.REDO_AGE_MAX),
-        75,
+        90,
         Math.toIntExact(get(Keys.LOCK_WAIT_TIMEOUT).toSeconds()),
         get(Keys.REDO_PENDING_MEMORY),
         spillDirectory(dataDirectory),

@@ -51,6 +51,25 @@ final class SettingsTest {
     assertThat(settings.warnings()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "'', 512, 640, 192",
+    "buffer.pool.size = 32M, 128, 160, 192",
+    "buffer.pool.size = 64G, 1024, 1280, 192",
+    "volume.size = 4G, 256, 320, 192",
+    "disk.size = 1G, 128, 160, 64",
+    "disk.size = 4000G, 512, 640, 2048",
+    "storage.mode = log, 128, 160, 192",
+    "redo.age.max = 200M, 200, 250, 192"
+  })
+  void defaultsFollowThePoolAndTheDisk(String text, long age, long pending, long wal)
+      throws IOException {
+    Settings settings = read(text);
+    assertThat(settings.get(Keys.REDO_AGE_MAX)).isEqualTo(age << 20);
+    assertThat(settings.get(Keys.REDO_PENDING_MEMORY)).isEqualTo(pending << 20);
+    assertThat(settings.walBytes()).isEqualTo(wal << 20);
+  }
+
   @Test
   void wordsIgnoreCaseButUserNamesAndPasswordsDoNot() throws IOException {
     Settings settings =

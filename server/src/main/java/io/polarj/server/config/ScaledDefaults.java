@@ -1,0 +1,38 @@
+package io.polarj.server.config;
+
+import io.polarj.platform.disk.ByteSize;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+
+/** The sizes whose defaults follow other settings. The default in {@link Keys} is their minimum. */
+final class ScaledDefaults {
+  private static final long MAX_REDO_AGE = 1L << 30;
+  private static final long MAX_WAL = 2L << 30;
+
+  private static final Map<Setting<Long>, ToLongFunction<SettingValues>> RULES =
+      Map.of(
+          Keys.REDO_AGE_MAX, ScaledDefaults::redoAge,
+          Keys.REDO_PENDING_MEMORY,
+              values -> Math.min(values.get(Keys.REDO_AGE_MAX), MAX_REDO_AGE) / 4 * 5,
+          Keys.DISK_WAL_SIZE, values -> Math.min(values.get(Keys.DISK_SIZE) / 128, MAX_WAL));
+
+  private ScaledDefaults() {}
+
+  /** The default of any setting, spelled as in the file. */
+  static String text(Setting<?> setting, SettingValues values) {
+    ToLongFunction<SettingValues> rule = RULES.get(setting);
+    if (rule == null) {
+      return setting.defaultText();
+    }
+    return (Math.max(ByteSize.parse(setting.defaultText()), rule.applyAsLong(values)) >> 20) + "M";
+  }
+
+  /** Log mode flushes no pages, so it gains nothing from a longer age. */
+  private static long redoAge(SettingValues values) {
+    if (values.get(Keys.STORAGE_MODE) == StorageMode.LOG) {
+      return 0;
+    }
+    long space = Math.min(values.get(Keys.VOLUME_SIZE), values.get(Keys.DISK_SIZE));
+    return Math.min(values.get(Keys.BUFFER_POOL_SIZE), Math.min(space / 16, MAX_REDO_AGE));
+  }
+}
