@@ -26,10 +26,13 @@ public final class MetadataLocks {
    */
   public static final ObjectName GLOBAL = ObjectName.ofSchema("");
 
+  static final int MIN_LOCKS_BEFORE_SWEEP = 1024;
+
   private final ConcurrentHashMap<ObjectName, MetadataLock> locks = new ConcurrentHashMap<>();
   private final WaitForGraph graph;
   private final LongAdder immediate = new LongAdder();
   private final LongAdder waited = new LongAdder();
+  private volatile int sweepAt = MIN_LOCKS_BEFORE_SWEEP;
 
   public MetadataLocks(WaitForGraph graph) {
     this.graph = graph;
@@ -81,7 +84,20 @@ public final class MetadataLocks {
 
   private MetadataLock lookUp(ObjectName name) {
     MetadataLock lock = locks.get(name);
-    return lock != null ? lock : locks.computeIfAbsent(name, MetadataLock::new);
+    return lock != null ? lock : add(name);
+  }
+
+  /** Evicts the unused locks whenever the table has doubled, because DML alone evicts none. */
+  private MetadataLock add(ObjectName name) {
+    if (size() >= sweepAt) {
+      locks.keySet().forEach(this::evictIfUnused);
+      sweepAt = Math.max(MIN_LOCKS_BEFORE_SWEEP, 2 * size());
+    }
+    return locks.computeIfAbsent(name, MetadataLock::new);
+  }
+
+  int size() {
+    return locks.size();
   }
 
   /** Adds a name that the owner holds exclusively to its session's LOCK TABLES. */

@@ -1,16 +1,31 @@
 package io.polarj.engine.mtr;
 
+import java.lang.ref.ReferenceQueue;
+import java.lang.ref.WeakReference;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.StampedLock;
 
 /**
  * The latches of every tree, by index id. They are taken before page latches, the leaf structure
  * latch first, and are not reentrant. Thread-safe.
+ *
+ * <p>A latch exists only while it is referenced, so its holder must keep the reference. A replica
+ * latches trees that it never opens, and is not notified when they are dropped.
  */
 public final class TreeLatches {
-  private record Latches(StampedLock tree, StampedLock leafStructure) {}
+  private record Key(long indexId, boolean leafStructure) {}
 
-  private final ConcurrentHashMap<Long, Latches> latches = new ConcurrentHashMap<>();
+  private static final class Entry extends WeakReference<StampedLock> {
+    final Key key;
+
+    Entry(Key key, StampedLock latch, ReferenceQueue<StampedLock> queue) {
+      super(latch, queue);
+      this.key = key;
+    }
+  }
+
+  private final ConcurrentHashMap<Key, Entry> latches = new ConcurrentHashMap<>();
+  private final ReferenceQueue<StampedLock> unused = new ReferenceQueue<>();
 
   /**
    * The tree latch. A descent holds it in shared mode until its leaf is latched, and so does a
@@ -18,23 +33,39 @@ public final class TreeLatches {
    * exclusively. A replica applies every structure change under the exclusive latch (R4).
    */
   public StampedLock of(long indexId) {
-    return latchesOf(indexId).tree;
+    return latch(new Key(indexId, false));
   }
 
   /** Shared by splits and merges of leaves. Held exclusively, it postpones them. */
   public StampedLock leafStructureOf(long indexId) {
-    return latchesOf(indexId).leafStructure;
+    return latch(new Key(indexId, true));
   }
 
-  private Latches latchesOf(long indexId) {
-    Latches known = latches.get(indexId);
-    return known != null
-        ? known
-        : latches.computeIfAbsent(indexId, _ -> new Latches(new StampedLock(), new StampedLock()));
+  private StampedLock latch(Key key) {
+    StampedLock known = find(key);
+    return known != null ? known : create(key);
+  }
+
+  private StampedLock find(Key key) {
+    Entry entry = latches.get(key);
+    return entry == null ? null : entry.get();
+  }
+
+  private synchronized StampedLock create(Key key) {
+    while (unused.poll() instanceof Entry entry) {
+      latches.remove(entry.key, entry);
+    }
+    StampedLock latch = find(key);
+    if (latch == null) {
+      latch = new StampedLock();
+      latches.put(key, new Entry(key, latch, unused));
+    }
+    return latch;
   }
 
   /** Forgets the latches of a tree that was dropped and is no longer in use. */
   public void remove(long indexId) {
-    latches.remove(indexId);
+    latches.remove(new Key(indexId, false));
+    latches.remove(new Key(indexId, true));
   }
 }

@@ -49,6 +49,17 @@ class MetadataLocksTest {
   }
 
   @Test
+  void unusedNamesAreEvictedAndHeldOnesAreKept() {
+    locks.acquire(reader, A, MetadataMode.SHARED_WRITE);
+    for (int i = 0; i < 3 * MetadataLocks.MIN_LOCKS_BEFORE_SWEEP; i++) {
+      locks.acquire(late, new ObjectName("s", "t" + i), MetadataMode.SHARED_WRITE);
+      locks.releaseAll(late);
+    }
+    assertThat(locks.size()).isLessThanOrEqualTo(MetadataLocks.MIN_LOCKS_BEFORE_SWEEP);
+    assertThat(available(MetadataMode.EXCLUSIVE)).isFalse();
+  }
+
+  @Test
   void modesHaveMySqlCompatibility() {
     StringBuilder matrix = new StringBuilder();
     for (MetadataMode held : MetadataMode.values()) {
