@@ -64,6 +64,10 @@ final class CatalogUsed {
     return true;
   }
 
+  boolean hasStoredTables() {
+    return !tables.isEmpty();
+  }
+
   private boolean exists(TableDef used) {
     TableDef stored = catalog.table(used.schema(), used.name());
     return stored != null && stored.id() == used.id() && stored.version() == used.version();

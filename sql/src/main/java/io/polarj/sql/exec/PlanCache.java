@@ -3,12 +3,16 @@ package io.polarj.sql.exec;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Plans of all sessions. An outdated plan stays until it is replaced or evicted. Thread-safe. */
+/** Plans of all sessions. Thread-safe. */
 final class PlanCache {
   /** A longer statement counts as several entries, because its plan is proportionally larger. */
   private static final int ENTRY_CHARACTERS = 256;
+
+  /** Outdated entries are looked for once in this many additions, and only after DDL. */
+  private static final int ADDITIONS_PER_SWEEP = 256;
 
   private record Text(String session, String sql, int parameterCount) {}
 
@@ -16,6 +20,9 @@ final class PlanCache {
   private final Cache<Text, ParameterContexts> contexts;
   private final LongAdder hits = new LongAdder();
   private final LongAdder misses = new LongAdder();
+
+  private final AtomicLong additions = new AtomicLong();
+  private volatile long sweptVersion;
 
   PlanCache(int entriesMax) {
     plans =
@@ -50,6 +57,22 @@ final class PlanCache {
 
   void put(String sql, ParameterContexts inferred) {
     contexts.put(new Text(inferred.sessionKey(), sql, inferred.list().size()), inferred);
+  }
+
+  /**
+   * Counts an addition, and occasionally removes the outdated entries. They would otherwise keep
+   * the definitions of dropped tables, and past versions of the catalog, until the cache is full.
+   */
+  void sweepIfDue(long catalogVersion) {
+    if (additions.incrementAndGet() % ADDITIONS_PER_SWEEP == 0 && catalogVersion != sweptVersion) {
+      sweptVersion = catalogVersion;
+      plans.asMap().values().removeIf(plan -> !plan.basis().catalog().current());
+      contexts.asMap().values().removeIf(inferred -> inferred.catalogVersion() < catalogVersion);
+    }
+  }
+
+  long size() {
+    return plans.estimatedSize();
   }
 
   void remove(PlanKey key) {

@@ -104,6 +104,10 @@ final class PlanProvider {
       plan = create(session, statement.get(), parameters);
       if (plan.basis().cacheable()) {
         cache.put(key, plan);
+        // A sweep reads the catalog, for which a replica needs its lease.
+        if (plan.basis().catalog().hasStoredTables()) {
+          cache.sweepIfDue(engine.catalog().version());
+        }
       }
     }
     return plan;
@@ -140,6 +144,10 @@ final class PlanProvider {
       }
     }
     throw SqlError.TABLE_DEF_CHANGED.with();
+  }
+
+  long cachedPlans() {
+    return cache.size();
   }
 
   long cacheHits() {

@@ -214,7 +214,12 @@ public final class SqlEngine {
   /** The status variables of the plan cache. */
   public Map<String, Long> status() {
     return Map.of(
-        "Polarj_plan_cache_hits", planCacheHits(), "Polarj_plan_cache_misses", planCacheMisses());
+        "Polarj_plan_cache_hits",
+        planCacheHits(),
+        "Polarj_plan_cache_misses",
+        planCacheMisses(),
+        "Polarj_plan_cache_size",
+        plans.cachedPlans());
   }
 
   /** Returns the storage for a cursor, which the caller must close. */

@@ -51,7 +51,14 @@ public final class TableActivity {
 
   public Counts of(TableDef table) {
     Counts counts = table.temporary() ? unreported : byTable.get(table.id());
-    return counts != null ? counts : add(table);
+    if (counts == null) {
+      return add(table);
+    }
+    if (counts.byIndex.size() > table.indexes().size()) {
+      // An index was dropped or renamed.
+      counts.byIndex.keySet().retainAll(table.indexes().stream().map(IndexDef::name).toList());
+    }
+    return counts;
   }
 
   /** Forgets the dropped tables whenever the number of entries has doubled. */

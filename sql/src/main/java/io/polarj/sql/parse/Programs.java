@@ -12,6 +12,7 @@ import io.polarj.sql.program.Routine;
 import io.polarj.sql.program.RoutineKind;
 import io.polarj.sql.program.Trigger;
 import io.polarj.sql.type.Collations;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 
@@ -19,6 +20,9 @@ import java.util.function.Function;
 public final class Programs {
   private static final int CACHED_CHARACTERS = 2 << 20;
   private static final int ENTRY_OVERHEAD = 256;
+
+  /** Releases the programs that were dropped or replaced. */
+  private static final Duration MAX_IDLE = Duration.ofMinutes(10);
 
   private record EventKey(String body, CreationContext context) {}
 
@@ -34,6 +38,7 @@ public final class Programs {
   private static <K> Cache<K, Program> cache(Function<K, String> body) {
     return Caffeine.newBuilder()
         .executor(Runnable::run)
+        .expireAfterAccess(MAX_IDLE)
         .maximumWeight(CACHED_CHARACTERS)
         .<K, Program>weigher(
             (key, _) -> ENTRY_OVERHEAD + Math.min(body.apply(key).length(), CACHED_CHARACTERS / 8))

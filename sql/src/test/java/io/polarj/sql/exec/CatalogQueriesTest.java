@@ -142,6 +142,35 @@ class CatalogQueriesTest {
   }
 
   @Test
+  void plansOfADroppedTableLeaveTheCache() throws SQLException {
+    long before = client.status("Polarj_plan_cache_size");
+    for (int round = 0; round < 6; round++) {
+      client.run("CREATE TABLE brief (id INT PRIMARY KEY)");
+      for (int i = 0; i < 100; i++) {
+        client.rows("SELECT id AS a%d_%d FROM brief".formatted(round, i));
+      }
+      client.run("DROP TABLE brief");
+    }
+    assertThat(client.status("Polarj_plan_cache_size")).isBetween(100L, before + 400);
+  }
+
+  @Test
+  void usageCountsEndWithTheirIndex() throws SQLException {
+    client.run("CREATE TABLE counted (id INT PRIMARY KEY, k INT, KEY i (k))");
+    client.run("INSERT INTO counted VALUES (1, 1)");
+    client.rows("SELECT * FROM counted FORCE INDEX (i) WHERE k = 1");
+    String fetched =
+        "SELECT COUNT_FETCH FROM performance_schema.table_io_waits_summary_by_index_usage"
+            + " WHERE OBJECT_NAME = 'counted' AND INDEX_NAME = 'i'";
+    assertThat(client.rows(fetched)).containsExactly("1");
+    client.run("DROP INDEX i ON counted");
+    client.rows("SELECT * FROM counted WHERE id = 1");
+    client.run("CREATE INDEX i ON counted (k)");
+    assertThat(client.rows(fetched)).containsExactly("0");
+    client.run("DROP TABLE counted");
+  }
+
+  @Test
   void ddlReplacesOnlyThePlansThatDependOnIt() throws SQLException {
     client.run("CREATE TABLE kept (id INT PRIMARY KEY)");
     client.run("CREATE VIEW over_kept AS SELECT 1 AS n FROM kept");
