@@ -15,8 +15,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -38,8 +36,8 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = {
       "Compare servers on sysbench, TPC-C, TPC-H and bulk work, and write an HTML report.",
-      "Loads the same data into each server, warms them up, measures them in alternating rounds,"
-          + " checks the data and drops it."
+      "Loads the same data into each server, warms each up until its background work runs,"
+          + " measures it, checks the data and drops it."
     })
 public final class CompareCommand implements Callable<Integer> {
   private record Selection(List<Workload> throughput, List<TimedWorkload> timed) {
@@ -79,26 +77,7 @@ public final class CompareCommand implements Callable<Integer> {
       description = "Thread counts to measure (default: 8).")
   private List<Integer> threadCounts;
 
-  @Option(
-      names = "--rounds",
-      paramLabel = "N",
-      defaultValue = "3",
-      description = "Runs per server, workload and thread count (default: 3).")
-  private int rounds;
-
-  @Option(
-      names = "--time",
-      paramLabel = "SECONDS",
-      defaultValue = "10",
-      description = "Duration of each run (default: 10).")
-  private int seconds;
-
-  @Option(
-      names = "--warmup",
-      paramLabel = "SECONDS",
-      defaultValue = "20",
-      description = "Duration of the unmeasured run before the rounds (default: 20).")
-  private int warmupSeconds;
+  @Mixin private ScheduleOptions schedule;
 
   @Option(
       names = "--report",
@@ -109,6 +88,9 @@ public final class CompareCommand implements Callable<Integer> {
 
   @Option(names = "--json", paramLabel = "FILE", description = "Also write all results as JSON.")
   private Path json;
+
+  @Option(names = "--svg", paramLabel = "FILE", description = "Also draw throughput over time.")
+  private Path svg;
 
   @Option(
       names = "--reuse",
@@ -147,15 +129,25 @@ public final class CompareCommand implements Callable<Integer> {
     arguments.check(
         !space || !workloads.datasets().isEmpty(),
         "--space needs a workload that keeps its tables, such as oltp_point_select or tpch");
-    Comparison.Method method = method(targets.getFirst(), arguments);
+    Comparison.Method method =
+        schedule.method(
+            !workloads.throughput().isEmpty(),
+            targets.getFirst().endpoint().prepared(),
+            client.seed(),
+            arguments);
     threadCounts.forEach(threads -> arguments.atLeast(1, threads, "--threads"));
     arguments.checkWritable(report, "--report");
     if (json != null) {
       arguments.checkWritable(json, "--json");
     }
+    if (svg != null) {
+      arguments.check(!workloads.throughput().isEmpty(), "--svg needs a throughput workload");
+      arguments.checkWritable(svg, "--svg");
+    }
     Comparison comparison =
         new Comparison(
             method,
+            new ArrayList<>(),
             new ArrayList<>(),
             new ArrayList<>(),
             new ArrayList<>(),
@@ -181,12 +173,14 @@ public final class CompareCommand implements Callable<Integer> {
     for (Target target : targets) {
       comparison.servers().add(target.open());
     }
+    Capacity.describe(comparison.servers()).forEach(System.out::println);
+    Settling settling = new Settling(targets, comparison.method().settleSeconds(), System.out);
     TestData data = new TestData(targets, workloads.datasets(), reuse, System.out);
-    data.load(client.seed());
-    Rounds schedule = new Rounds(targets, comparison.method(), System.out);
+    comparison.loads().addAll(data.load(client.seed(), settling));
+    Rounds rounds = new Rounds(targets, comparison.method(), settling, System.out);
     for (Workload workload : workloads.throughput()) {
       for (int threads : threadCounts) {
-        comparison.results().add(schedule.measure(workload, threads));
+        comparison.results().add(rounds.measure(workload, threads));
       }
     }
     TimedRounds timed =
@@ -215,6 +209,9 @@ public final class CompareCommand implements Callable<Integer> {
       System.out.println("Report: " + report.toAbsolutePath());
       if (json != null) {
         new ObjectMapper().writerWithDefaultPrettyPrinter().writeValue(json.toFile(), comparison);
+      }
+      if (svg != null) {
+        Files.writeString(svg, ThroughputChart.of(comparison.results()));
       }
     } catch (IOException e) {
       comparison.problems().add("cannot write the results: " + e.getMessage());
@@ -265,23 +262,5 @@ public final class CompareCommand implements Callable<Integer> {
         .distinct()
         .flatMap(name -> available.stream().filter(workload -> nameOf.apply(workload).equals(name)))
         .toList();
-  }
-
-  private Comparison.Method method(Target baseline, Arguments arguments) {
-    String machine =
-        "%s %s with %d processors, Java %s"
-            .formatted(
-                System.getProperty("os.name"),
-                System.getProperty("os.arch"),
-                Runtime.getRuntime().availableProcessors(),
-                System.getProperty("java.version"));
-    return new Comparison.Method(
-        Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
-        machine,
-        arguments.atLeast(1, rounds, "--rounds"),
-        arguments.atLeast(0, warmupSeconds, "--warmup"),
-        arguments.atLeast(1, seconds, "--time"),
-        baseline.endpoint().prepared(),
-        client.seed());
   }
 }

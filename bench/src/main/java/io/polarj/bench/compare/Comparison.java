@@ -14,6 +14,7 @@ import java.util.function.ToDoubleFunction;
  * @param results the throughput workloads
  * @param timings the timed workloads
  * @param space by server; empty unless it was measured
+ * @param loads the data sets that were loaded, without the reused ones
  * @param problems failed consistency checks, results that differ between servers, and the error
  *     that ended the comparison early
  */
@@ -23,15 +24,20 @@ record Comparison(
     List<Result> results,
     List<Timing> timings,
     List<Space> space,
+    List<Load> loads,
     List<String> problems) {
   record Method(
       String startedAt,
       String client,
       int rounds,
       int warmupSeconds,
+      int maxWarmupSeconds,
+      int settleSeconds,
       int seconds,
       boolean prepared,
       long seed) {}
+
+  record Load(String server, List<String> tables, int threads, double seconds) {}
 
   record Server(String name, String url, Map<String, String> variables) {}
 
@@ -40,11 +46,20 @@ record Comparison(
       String workload, String description, String unit, int threads, List<Series> series) {}
 
   /** One server's measurements. {@code ratio} is null if the baseline completed no transaction. */
-  record Series(String server, double median, Double ratio, List<Measurement> rounds) {
-    static Series of(String server, List<Measurement> rounds, List<Measurement> baseline) {
+  record Series(
+      String server,
+      double median,
+      Double ratio,
+      List<Measurement> rounds,
+      List<Conditions> conditions) {
+    static Series of(
+        String server,
+        List<Measurement> rounds,
+        List<Conditions> conditions,
+        List<Measurement> baseline) {
       double median = medianOf(rounds, Measurement::throughput);
       double base = medianOf(baseline, Measurement::throughput);
-      return new Series(server, median, base == 0 ? null : median / base, rounds);
+      return new Series(server, median, base == 0 ? null : median / base, rounds, conditions);
     }
 
     @JsonProperty
@@ -55,6 +70,20 @@ record Comparison(
     @JsonProperty
     double max() {
       return rounds.stream().mapToDouble(Measurement::throughput).max().orElseThrow();
+    }
+
+    @JsonProperty
+    double worstSecond() {
+      return rounds.stream().mapToDouble(Measurement::worstSecond).min().orElseThrow();
+    }
+
+    /** A series is sustained only if all its rounds are. */
+    String label() {
+      return conditions.stream()
+          .filter(round -> !round.sustained())
+          .findFirst()
+          .orElse(conditions.getFirst())
+          .label();
     }
 
     double median(ToDoubleFunction<Measurement> value) {

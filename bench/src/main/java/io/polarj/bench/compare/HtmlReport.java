@@ -37,6 +37,10 @@ final class HtmlReport {
       report.element("h2", "Space");
       report.table(TextReport.space(comparison));
     }
+    if (!comparison.loads().isEmpty()) {
+      report.element("h2", "Load");
+      report.table(TextReport.loads(comparison));
+    }
     report.servers(comparison.servers());
     try (InputStream page = HtmlReport.class.getResourceAsStream("report.html")) {
       return new String(page.readAllBytes(), StandardCharsets.UTF_8)
@@ -48,7 +52,7 @@ final class HtmlReport {
     Comparison.Method method = comparison.method();
     element(
         "p",
-        "Medians of %d alternating round(s), after a warm-up of %d s. Ratios are to %s."
+        "Medians of %d alternating round(s), after a warm-up of at least %d s. Ratios are to %s."
             .formatted(
                 method.rounds(), method.warmupSeconds(), comparison.servers().getFirst().name()));
     element(
@@ -59,6 +63,7 @@ final class HtmlReport {
                 method.client(),
                 method.prepared() ? "prepared" : "text",
                 method.seed()));
+    Capacity.describe(comparison.servers()).forEach(line -> element("p", line));
     if (!comparison.problems().isEmpty()) {
       html.append("<aside><strong>This comparison did not complete successfully.</strong><ul>");
       comparison.problems().forEach(problem -> element("li", problem));
@@ -67,6 +72,7 @@ final class HtmlReport {
     if (!comparison.results().isEmpty()) {
       element("p", "Each throughput round lasts %d s.".formatted(method.seconds()));
       table(TextReport.summary(comparison));
+      table(TextReport.steadiness(comparison));
     }
   }
 
@@ -199,8 +205,11 @@ final class HtmlReport {
 
   /** All text enters the page here, as escaped element content. */
   private void element(String tag, String text) {
-    String escaped = text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
-    html.append("<%s>%s</%s>".formatted(tag, escaped, tag));
+    html.append("<%s>%s</%s>".formatted(tag, escape(text), tag));
+  }
+
+  static String escape(String text) {
+    return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
   }
 
   private static String percent(double fraction) {

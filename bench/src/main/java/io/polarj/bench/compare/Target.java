@@ -1,7 +1,9 @@
 package io.polarj.bench.compare;
 
 import io.polarj.bench.jdbc.Endpoint;
+import io.polarj.bench.jdbc.ServerStatus;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -18,8 +20,12 @@ record Target(String name, Endpoint endpoint) {
           "default_storage_engine",
           "rocksdb_block_cache_size",
           "rocksdb_default_cf_options",
+          "rocksdb_max_total_wal_size",
           "rocksdb_flush_log_at_trx_commit",
           "innodb_buffer_pool_size",
+          "innodb_redo_log_capacity",
+          "innodb_log_file_size",
+          "innodb_log_files_in_group",
           "innodb_doublewrite",
           "innodb_flush_log_at_trx_commit",
           "log_bin",
@@ -37,6 +43,32 @@ record Target(String name, Endpoint endpoint) {
     } catch (SQLException e) {
       throw new SQLException(name + ": " + e.getMessage(), e.getSQLState(), e.getErrorCode(), e);
     }
+  }
+
+  ServerStatus status() throws SQLException, InterruptedException {
+    return call(server -> {
+      try (Connection connection = server.connect()) {
+        return ServerStatus.read(connection);
+      }
+    });
+  }
+
+  String engine(String table) throws SQLException, InterruptedException {
+    return call(server -> {
+      try (Connection connection = server.connect();
+          PreparedStatement query =
+              connection.prepareStatement(
+                  "SELECT ENGINE FROM information_schema.TABLES"
+                      + " WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = ?")) {
+        query.setString(1, table);
+        try (ResultSet rows = query.executeQuery()) {
+          if (!rows.next()) {
+            throw new SQLException("table " + table + " is missing. Load the data again.");
+          }
+          return rows.getString(1);
+        }
+      }
+    });
   }
 
   /** Creates the target's database if necessary and reads the server's configuration. */

@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** The data sets on all targets. Tables that existed before the comparison are never dropped. */
 final class TestData {
@@ -34,14 +35,23 @@ final class TestData {
     }
   }
 
-  void load(long seed) throws SQLException, InterruptedException {
+  List<Comparison.Load> load(long seed, Settling settling)
+      throws SQLException, InterruptedException {
+    int threads = Runtime.getRuntime().availableProcessors();
+    List<Comparison.Load> loads = new ArrayList<>();
     for (Copy copy : missing) {
+      settling.before(copy.target);
       out.println("Loading data into " + copy.target.name());
+      long start = System.nanoTime();
       copy.target.call(endpoint -> {
-        copy.dataset.load(endpoint, Runtime.getRuntime().availableProcessors(), seed, out);
+        copy.dataset.load(endpoint, threads, seed, out);
         return null;
       });
+      double seconds = (System.nanoTime() - start) / 1e9;
+      out.printf(Locale.ROOT, "Loaded %s in %.1f s%n", copy.target.name(), seconds);
+      loads.add(new Comparison.Load(copy.target.name(), copy.dataset.tables(), threads, seconds));
     }
+    return loads;
   }
 
   List<String> violations() throws SQLException, InterruptedException {

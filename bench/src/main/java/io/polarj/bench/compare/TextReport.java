@@ -2,6 +2,7 @@ package io.polarj.bench.compare;
 
 import io.polarj.bench.compare.Comparison.Result;
 import io.polarj.bench.compare.Comparison.Series;
+import io.polarj.bench.jdbc.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +20,60 @@ final class TextReport {
     if (!comparison.space().isEmpty()) {
       tables.add(table(space(comparison)));
     }
+    if (!comparison.results().isEmpty()) {
+      tables.add(table(steadiness(comparison)));
+    }
+    if (!comparison.loads().isEmpty()) {
+      tables.add(table(loads(comparison)));
+    }
     return String.join("\n", tables);
+  }
+
+  /** A header row, then one row for each workload, thread count and server. */
+  static List<List<String>> steadiness(Comparison comparison) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(
+        List.of(
+            "Server",
+            "Workload",
+            "Threads",
+            "Mean",
+            "Worst second",
+            "/ mean",
+            "p99 ms",
+            "Warm-up s",
+            "Kind"));
+    for (Result result : comparison.results()) {
+      for (Series series : result.series()) {
+        rows.add(
+            List.of(
+                series.server(),
+                result.workload(),
+                Integer.toString(result.threads()),
+                number(series.median()),
+                number(series.worstSecond()),
+                series.median() == 0 ? "n/a" : number(series.worstSecond() / series.median()),
+                number(series.median(Workload.Measurement::p99Millis)),
+                Integer.toString(series.conditions().getFirst().warmupSeconds()),
+                series.label()));
+      }
+    }
+    return rows;
+  }
+
+  /** A header row, then one row for each server and data set. */
+  static List<List<String>> loads(Comparison comparison) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("Load", "First table", "Threads", "Seconds"));
+    for (Comparison.Load load : comparison.loads()) {
+      rows.add(
+          List.of(
+              load.server(),
+              load.tables().getFirst(),
+              Integer.toString(load.threads()),
+              number(load.seconds())));
+    }
+    return rows;
   }
 
   /** A header row, then one row for each server. */

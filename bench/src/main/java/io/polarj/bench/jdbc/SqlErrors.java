@@ -8,7 +8,7 @@ public final class SqlErrors {
   static final int UNKNOWN_DATABASE = 1049;
   private static final int UNKNOWN_TABLE = 1146;
   private static final int LOCK_WAIT_TIMEOUT = 1205;
-  private static final int DEADLOCK = 1213;
+  public static final int DEADLOCK = 1213;
 
   private SqlErrors() {}
 

@@ -27,9 +27,19 @@ public final class TimedRun implements AutoCloseable {
     /** Discards everything counted so far. */
     void reset();
 
+    /** A counter whose increase per second is the throughput. */
+    long progress();
+
     /** Adds the interval since the previous call to the totals and returns its progress line. */
     String endInterval(long sinceStartMicros, int second);
   }
+
+  /** The work of the calling thread while the clients run. */
+  public interface Observer {
+    void observe() throws SQLException, InterruptedException;
+  }
+
+  private static final Duration SECOND = Duration.ofSeconds(1);
 
   private final List<Client> clients = new ArrayList<>();
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
@@ -45,14 +55,29 @@ public final class TimedRun implements AutoCloseable {
     return !ended.await(time.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  public void run(RunPlan plan, Meter meter, PrintStream out)
+  /** Returns the throughput of each measured second. */
+  public List<Double> run(RunPlan plan, Warmup warmup, Meter meter, PrintStream out)
       throws SQLException, InterruptedException {
+    List<Double> perSecond = new ArrayList<>();
+    run(() -> {
+      for (int second = 0; !warmup.isOver(second); second++) {
+        if (!pause(SECOND)) {
+          return;
+        }
+      }
+      measure(plan, meter, out, perSecond);
+    });
+    return perSecond;
+  }
+
+  /** Runs the clients until the observer returns. */
+  public void run(Observer observer) throws SQLException, InterruptedException {
     List<Thread> threads = new ArrayList<>();
     try {
       for (Client client : clients) {
         threads.add(Thread.ofPlatform().name("client-" + threads.size()).start(() -> work(client)));
       }
-      measure(plan, meter, out);
+      observer.observe();
     } finally {
       ended.countDown();
       for (Thread thread : threads) {
@@ -67,23 +92,24 @@ public final class TimedRun implements AutoCloseable {
     }
   }
 
-  private void measure(RunPlan plan, Meter meter, PrintStream out) throws InterruptedException {
-    if (!pause(Duration.ofSeconds(plan.warmupSeconds()))) {
-      return;
-    }
+  private void measure(RunPlan plan, Meter meter, PrintStream out, List<Double> perSecond)
+      throws InterruptedException {
     meter.reset();
     long start = System.nanoTime();
-    int interval = plan.intervalSeconds() == 0 ? plan.seconds() : plan.intervalSeconds();
-    int second = 0;
-    while (second < plan.seconds()) {
-      int step = Math.min(interval, plan.seconds() - second);
-      if (!pause(Duration.ofSeconds(step))) {
-        return;
-      }
-      second += step;
-      String line = meter.endInterval((System.nanoTime() - start) / 1000, second);
-      if (plan.intervalSeconds() != 0) {
-        out.println(line);
+    long previousNanos = start;
+    long previousProgress = meter.progress();
+    for (int second = 1; second <= plan.seconds() && pause(SECOND); second++) {
+      long progress = meter.progress();
+      long now = System.nanoTime();
+      perSecond.add((progress - previousProgress) * 1e9 / (now - previousNanos));
+      previousNanos = now;
+      previousProgress = progress;
+      boolean reports = plan.intervalSeconds() != 0;
+      if (second == plan.seconds() || (reports && second % plan.intervalSeconds() == 0)) {
+        String line = meter.endInterval((now - start) / 1000, second);
+        if (reports) {
+          out.println(line);
+        }
       }
     }
   }

@@ -74,13 +74,19 @@ final class Report implements TimedRun.Meter {
     return sample(sinceStartMicros).line(second, counts.size());
   }
 
-  Workload.Measurement measurement() {
+  @Override
+  public long progress() {
+    return sum(c -> c.transactions);
+  }
+
+  Workload.Measurement measurement(List<Double> perSecond) {
     return new Workload.Measurement(
         transactionsPerSecond(),
         latencyMicros.getValueAtPercentile(50) / 1e3,
         latencyMicros.getValueAtPercentile(95) / 1e3,
         latencyMicros.getValueAtPercentile(99) / 1e3,
-        latest.minus(origin).retried);
+        latest.minus(origin).retried,
+        perSecond);
   }
 
   /** Returns the interval since the previous call, and adds it to the total. */

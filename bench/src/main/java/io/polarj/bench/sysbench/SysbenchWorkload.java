@@ -3,6 +3,7 @@ package io.polarj.bench.sysbench;
 import io.polarj.bench.jdbc.Endpoint;
 import io.polarj.bench.jdbc.RunPlan;
 import io.polarj.bench.jdbc.TimedRun;
+import io.polarj.bench.jdbc.Warmup;
 import io.polarj.bench.jdbc.Workload;
 import java.io.PrintStream;
 import java.sql.SQLException;
@@ -34,22 +35,34 @@ record SysbenchWorkload(OltpTest test, Tables dataset, int rangeSize) implements
   }
 
   @Override
-  public Measurement measure(Endpoint endpoint, RunPlan plan)
+  public boolean writes() {
+    return test != OltpTest.OLTP_POINT_SELECT && test != OltpTest.OLTP_READ_ONLY;
+  }
+
+  @Override
+  public Measurement measure(Endpoint endpoint, RunPlan plan, Warmup warmup)
       throws SQLException, InterruptedException {
-    return run(endpoint, plan, System.out).measurement();
+    try (TimedRun run = new TimedRun()) {
+      Report report = addClients(run, endpoint, plan);
+      return report.measurement(run.run(plan, warmup, report, System.out));
+    }
   }
 
   Report run(Endpoint endpoint, RunPlan plan, PrintStream out)
       throws SQLException, InterruptedException {
-    List<Counts> counts = Stream.generate(Counts::new).limit(plan.threads()).toList();
-    Report report = new Report(counts);
-    SplittableRandom seeds = new SplittableRandom(plan.seed());
     try (TimedRun run = new TimedRun()) {
-      for (Counts own : counts) {
-        run.add(new Client(this, endpoint, seeds.split(), own));
-      }
-      run.run(plan, report, out);
+      Report report = addClients(run, endpoint, plan);
+      run.run(plan, Warmup.of(plan.warmupSeconds()), report, out);
+      return report;
     }
-    return report;
+  }
+
+  private Report addClients(TimedRun run, Endpoint endpoint, RunPlan plan) throws SQLException {
+    List<Counts> counts = Stream.generate(Counts::new).limit(plan.threads()).toList();
+    SplittableRandom seeds = new SplittableRandom(plan.seed());
+    for (Counts own : counts) {
+      run.add(new Client(this, endpoint, seeds.split(), own));
+    }
+    return new Report(counts);
   }
 }

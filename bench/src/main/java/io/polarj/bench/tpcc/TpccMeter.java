@@ -47,6 +47,13 @@ final class TpccMeter implements TimedRun.Meter {
   }
 
   @Override
+  public synchronized long progress() {
+    return 60
+        * (totals.get(TransactionType.NEW_ORDER).count()
+            + interval.get(TransactionType.NEW_ORDER).count());
+  }
+
+  @Override
   public synchronized String endInterval(long sinceStartMicros, int second) {
     double seconds = (sinceStartMicros - measuredMicros) / 1e6;
     measuredMicros = sinceStartMicros;

@@ -3,6 +3,7 @@ package io.polarj.bench.tpcc;
 import io.polarj.bench.jdbc.Endpoint;
 import io.polarj.bench.jdbc.RunPlan;
 import io.polarj.bench.jdbc.TimedRun;
+import io.polarj.bench.jdbc.Warmup;
 import io.polarj.bench.jdbc.Workload;
 import java.io.PrintStream;
 import java.sql.SQLException;
@@ -12,6 +13,8 @@ import java.util.SplittableRandom;
 /** Runs one terminal per thread against loaded data. */
 record TpccWorkload(TpccDataset dataset, Isolation isolation, boolean thinkTime)
     implements Workload {
+  private record Outcome(TpccReport report, List<Double> perSecond) {}
+
   @Override
   public String name() {
     return "tpcc";
@@ -33,7 +36,12 @@ record TpccWorkload(TpccDataset dataset, Isolation isolation, boolean thinkTime)
   }
 
   @Override
-  public Measurement measure(Endpoint endpoint, RunPlan plan)
+  public boolean writes() {
+    return true;
+  }
+
+  @Override
+  public Measurement measure(Endpoint endpoint, RunPlan plan, Warmup warmup)
       throws SQLException, InterruptedException {
     TpccDataset loaded = TpccDataset.loadedIn(endpoint);
     if (!loaded.equals(dataset)) {
@@ -42,14 +50,28 @@ record TpccWorkload(TpccDataset dataset, Isolation isolation, boolean thinkTime)
               .formatted(
                   loaded.scale().warehouses(), loaded.foreignKeys() ? " --foreign-keys" : ""));
     }
-    TpccReport report = run(endpoint, List.of(), plan, System.out);
+    Outcome outcome = run(endpoint, List.of(), plan, warmup, System.out);
+    TpccReport report = outcome.report();
     TpccReport.Latency newOrder = report.transactions().getFirst().latencyMillis();
     long retries = report.transactions().stream().mapToLong(TpccReport.Row::retries).sum();
-    return new Measurement(report.tpmC(), newOrder.p50(), newOrder.p95(), newOrder.p99(), retries);
+    return new Measurement(
+        report.tpmC(),
+        newOrder.p50(),
+        newOrder.p95(),
+        newOrder.p99(),
+        retries,
+        outcome.perSecond());
   }
 
   TpccReport run(Endpoint primary, List<Endpoint> replicas, RunPlan plan, PrintStream out)
       throws SQLException, InterruptedException {
+    return run(primary, replicas, plan, Warmup.of(plan.warmupSeconds()), out).report();
+  }
+
+  private Outcome run(
+      Endpoint primary, List<Endpoint> replicas, RunPlan plan, Warmup warmup, PrintStream out)
+      throws SQLException, InterruptedException {
+    List<Double> perSecond;
     TpccMeter meter = new TpccMeter();
     SplittableRandom seeds = new SplittableRandom(plan.seed());
     try (TimedRun run = new TimedRun()) {
@@ -62,9 +84,9 @@ record TpccWorkload(TpccDataset dataset, Isolation isolation, boolean thinkTime)
           terminal.readFrom(replicas.get(i % replicas.size()), isolation.onReplica());
         }
       }
-      run.run(plan, meter, out);
+      perSecond = run.run(plan, warmup, meter, out);
     }
-    return meter.report(
+    TpccReport.Setup setup =
         new TpccReport.Setup(
             primary.toString(),
             dataset.scale().warehouses(),
@@ -74,6 +96,7 @@ record TpccWorkload(TpccDataset dataset, Isolation isolation, boolean thinkTime)
             thinkTime,
             replicas.size(),
             plan.warmupSeconds(),
-            plan.seed()));
+            plan.seed());
+    return new Outcome(meter.report(setup), perSecond);
   }
 }

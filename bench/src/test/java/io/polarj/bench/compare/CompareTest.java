@@ -42,17 +42,18 @@ class CompareTest {
 
   private static List<Measurement> rounds(double... throughputs) {
     return Arrays.stream(throughputs)
-        .mapToObj(value -> new Measurement(value, 1, 2, 3, 0))
+        .mapToObj(value -> new Measurement(value, 1, 2, 3, 0, List.of(value)))
         .toList();
   }
 
   @Test
   void ratioComparesMedians() {
     Comparison.Series series =
-        Comparison.Series.of("b", rounds(900, 10, 30), rounds(25, 1, 15, 70));
+        Comparison.Series.of("b", rounds(900, 10, 30), List.of(), rounds(25, 1, 15, 70));
     assertThat(series.median()).isEqualTo(30);
     assertThat(series.ratioText()).isEqualTo("1.50");
-    assertThat(Comparison.Series.of("b", rounds(1), rounds(0)).ratioText()).isEqualTo("n/a");
+    assertThat(Comparison.Series.of("b", rounds(1), List.of(), rounds(0)).ratioText())
+        .isEqualTo("n/a");
   }
 
   @Test
@@ -207,7 +208,7 @@ class CompareTest {
     List<String> problems = new ArrayList<>();
     new TimedRounds(
             targets,
-            new Comparison.Method("", "", 2, 0, 1, false, 1),
+            new Comparison.Method("", "", 2, 0, 0, 0, 1, false, 1),
             problems,
             new PrintStream(OutputStream.nullOutputStream()))
         .measure(workload);
@@ -227,6 +228,7 @@ class CompareTest {
         "--workloads=oltp_read_write",
         "--table-size=100",
         "--threads=2",
+        "--svg=" + directory.resolve("chart.svg"),
         "--rounds=1",
         "--time=1",
         "--warmup=0",
@@ -236,9 +238,17 @@ class CompareTest {
       assertThat(bench(compare)).as("%s", errors).isZero();
       assertThat(first.existing(List.of("sbtest1"))).isEmpty();
       assertThat(Files.readString(html))
-          .contains("<svg", "&lt;script&gt; / a", "oltp_read_write")
+          .contains(
+              "<svg", "&lt;script&gt; / a", "burst: only 1 s, not warmed up", "oltp_read_write")
           .doesNotContain("<script", "secret", "src=", "href=");
-      assertThat(new ObjectMapper().readTree(json.toFile()).at("/results/0/series")).hasSize(2);
+      JsonNode results = new ObjectMapper().readTree(json.toFile());
+      assertThat(results.at("/results/0/series")).hasSize(2);
+      assertThat(results.at("/results/0/series/0/rounds/0/perSecond")).hasSize(1);
+      assertThat(results.at("/results/0/series/0/conditions/0/sustained").asText())
+          .isEqualTo("false");
+      assertThat(results.at("/loads/1/seconds").asDouble()).isPositive();
+      assertThat(Files.readString(directory.resolve("chart.svg")))
+          .contains("<polyline", "&lt;script&gt;: mean", "burst");
 
       assertThat(
               bench("sysbench", "oltp_insert", "prepare", "--table-size=1", "--url=" + first.url()))
