@@ -29,6 +29,7 @@ import io.polarj.server.migrate.MigrateCommand;
 import io.polarj.server.pfs.PfsCommand;
 import io.polarj.server.security.CertsCommand;
 import io.polarj.server.setup.InitCommand;
+import io.polarj.server.soak.SoakCommand;
 import io.polarj.server.sql.SqlCommand;
 import io.polarj.server.trial.FailoverCommand;
 import io.polarj.server.trial.FaultsCommand;
@@ -144,6 +145,7 @@ public final class PolarJ implements Runnable {
     bench.addSubcommand(new HopCommand());
     bench.addSubcommand(new RecoveryCommand());
     bench.addSubcommand(new RestartCommand());
+    bench.addSubcommand(new SoakCommand());
     line.getSubcommands().get("sim").setUnmatchedOptionsArePositionalParams(true);
     return line;
   }

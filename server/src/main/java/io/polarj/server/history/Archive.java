@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** The backup target of a campaign, and its faults. */
-final class Archive {
+public final class Archive {
   private final Path directory;
   private final Repository repository;
 
-  Archive(Path directory) {
+  public Archive(Path directory) {
     this.directory = directory;
     repository = new Repository(BackupTargets.open(directory.toString(), Settings.defaults()));
   }
@@ -33,17 +33,17 @@ final class Archive {
     return directory;
   }
 
-  void backUp(Path data) throws IOException {
+  public void backUp(Path data) throws IOException {
     SnapshotBackup.create(
         data, repository, new BackupWriter.Options(0, false, false, false), _ -> {});
   }
 
-  void prune() throws IOException {
+  public void prune() throws IOException {
     new Retention(1, System.currentTimeMillis())
         .prune(repository, BackupTargets.access(Settings.defaults()), false, false);
   }
 
-  List<String> problems() throws IOException {
+  public List<String> problems() throws IOException {
     return Inventory.ofRanges(repository).problems();
   }
 
