@@ -7,6 +7,7 @@ import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.OpenMode;
 import io.polarj.pfs.file.PfsException;
 import java.io.IOException;
+import java.util.BitSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -22,7 +23,10 @@ public final class Tablespaces implements AutoCloseable {
   private final boolean readOnly;
   private final boolean holdPages;
   private final ConcurrentHashMap<Integer, Tablespace> open = new ConcurrentHashMap<>();
-  private final Set<Integer> dropped = ConcurrentHashMap.newKeySet();
+
+  /** Ids are consecutive and never reused, so each costs one bit. Guarded by itself. */
+  private final BitSet dropped = new BitSet();
+
   private final Set<Integer> toRemove = ConcurrentHashMap.newKeySet();
 
   public Tablespaces(FileSystem fileSystem, boolean readOnly) {
@@ -53,7 +57,7 @@ public final class Tablespaces implements AutoCloseable {
     if (open.containsKey(spaceId)) {
       return true;
     }
-    if (dropped.contains(spaceId)) {
+    if (isDropped(spaceId)) {
       return false;
     }
     try {
@@ -85,7 +89,7 @@ public final class Tablespaces implements AutoCloseable {
 
   private Tablespace openFile(int spaceId, boolean create) {
     String path = path(spaceId);
-    if (dropped.contains(spaceId)) {
+    if (isDropped(spaceId)) {
       throw new EngineException.TableChanged("in tablespace " + path);
     }
     try {
@@ -117,13 +121,17 @@ public final class Tablespaces implements AutoCloseable {
    * open, and otherwise null. Its file stays open for current users until {@link #closeFile}.
    */
   Tablespace forget(int spaceId) {
-    dropped.add(spaceId);
+    synchronized (dropped) {
+      dropped.set(spaceId);
+    }
     return open.remove(spaceId);
   }
 
   /** Permanent, because ids are never reused. */
   boolean isDropped(int spaceId) {
-    return dropped.contains(spaceId);
+    synchronized (dropped) {
+      return spaceId >= 0 && dropped.get(spaceId);
+    }
   }
 
   void refresh() throws IOException {
