@@ -26,7 +26,7 @@ public record DiskOptions(
     Set<InjectedBug> injectedBugs) {
   private static final int DEFAULT_SLOW_MILLIS = 500;
   private static final int DEFAULT_IDLE_MILLIS = 60_000;
-  public static final DiskOptions DEFAULT = new DiskOptions(64L << 20, 16L << 20);
+  public static final DiskOptions DEFAULT = new DiskOptions(8L << 20, 4L << 20);
 
   public DiskOptions(long logCacheBytes, long writeBackBytes) {
     this(
