@@ -1,5 +1,6 @@
 package io.polarj.engine.kernel;
 
+import io.polarj.engine.background.Backpressure;
 import io.polarj.engine.buffer.BufferPool;
 import io.polarj.engine.buffer.Flusher;
 import io.polarj.engine.error.EngineException;
@@ -19,9 +20,6 @@ import java.util.function.Supplier;
  * buffer pool serve commits, checkpoints, DROP and TRUNCATE. Every wait is bounded. Thread-safe.
  */
 final class WriteThrottle {
-  private static final long CHECKPOINT_WAIT_NANOS = 1_000_000_000L;
-  private static final long FIRST_PAUSE_NANOS = 10_000L;
-  private static final int PAUSE_DOUBLINGS = 10;
   private static final long SPACE_WAIT_NANOS = 5_000_000_000L;
 
   private final LogWriter log;
@@ -66,23 +64,8 @@ final class WriteThrottle {
   }
 
   private long pauseNanos() {
-    return pauseNanos(log.newestLsn() - checkpointer.current().lsn(), maxCheckpointAgeBytes);
-  }
-
-  /**
-   * The pause before a mini-transaction. It grows exponentially over the last quarter of the
-   * allowed age, so writers settle at the rate that flushing sustains and stop only if flushing
-   * does.
-   */
-  static long pauseNanos(long ageBytes, long maxAgeBytes) {
-    long quarter = maxAgeBytes / 4;
-    long excess = ageBytes - (maxAgeBytes - quarter);
-    if (excess <= 0) {
-      return 0;
-    }
-    return excess > quarter
-        ? CHECKPOINT_WAIT_NANOS
-        : (long) (FIRST_PAUSE_NANOS * Math.pow(2, (double) PAUSE_DOUBLINGS * excess / quarter));
+    return Backpressure.pauseNanos(
+        log.newestLsn() - checkpointer.current().lsn(), maxCheckpointAgeBytes);
   }
 
   /** Whether new work must wait. Waits until that is known. */

@@ -1,5 +1,6 @@
 package io.polarj.engine.lsm;
 
+import io.polarj.engine.background.Backpressure;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -42,10 +43,11 @@ final class CompactionPolicy {
     return memtable.tombstones() >= MIN_TOMBSTONES || memtable.bytes() >= sizes.memtableBytes() / 4;
   }
 
-  /** Whether flushes or compactions have fallen too far behind the writers. */
-  boolean throttles(Shape shape) {
-    return weight(shape.active()) >= 2 * sizes.memtableBytes()
-        || shape.level0().size() >= LEVEL0_RUNS_TO_THROTTLE;
+  /** A writer's pause before a row, which is zero unless flushes or compactions lag. */
+  long pauseNanos(Shape shape) {
+    return Math.max(
+        Backpressure.pauseNanos(weight(shape.active()), 2 * sizes.memtableBytes()),
+        Backpressure.pauseNanos(shape.level0().size(), LEVEL0_RUNS_TO_THROTTLE));
   }
 
   /**

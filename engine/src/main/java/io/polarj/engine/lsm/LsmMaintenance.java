@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * start with the first tree. Thread-safe.
  */
 public final class LsmMaintenance {
-  private static final long MAX_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
   private final Kernel kernel;
@@ -108,21 +108,25 @@ public final class LsmMaintenance {
     if (tree.needsFlush()) {
       flusher.wake();
     }
-    if (!lags(tree)) {
+    long pause = pauseNanos(tree);
+    if (pause == 0) {
       return;
     }
     long begin = System.nanoTime();
-    while (lags(tree) && System.nanoTime() - begin < MAX_DELAY_NANOS) {
-      LockSupport.parkNanos(this, POLL_NANOS);
+    for (; System.nanoTime() - begin < pause; pause = pauseNanos(tree)) {
+      LockSupport.parkNanos(this, Math.min(pause, POLL_NANOS));
     }
     throttledNanos.add(System.nanoTime() - begin);
   }
 
-  private boolean lags(TreeMaintenance tree) {
-    return tree.throttlesWriters()
-        && !tree.closing()
-        && !flusher.isFailing(tree)
-        && !compactorOf(tree).isFailing(tree);
+  private long pauseNanos(TreeMaintenance tree) {
+    long pause = tree.writerPauseNanos();
+    boolean lags =
+        pause > 0
+            && !tree.closing()
+            && !flusher.isFailing(tree)
+            && !compactorOf(tree).isFailing(tree);
+    return lags ? pause : 0;
   }
 
   /** Flushes the memtables of all open trees to L0, on this thread. */

@@ -135,8 +135,9 @@ final class TreeMaintenance {
   }
 
   /** The compactions of cold trees take turns, so a stalled store holds up all of them. */
-  boolean throttlesWriters() {
-    return policy.throttles(levels.shape()) && !(isCold() && tree.cold().stalled());
+  long writerPauseNanos() {
+    long pause = policy.pauseNanos(levels.shape());
+    return pause > 0 && isCold() && tree.cold().stalled() ? 0 : pause;
   }
 
   /** Flushes a memtable if one is due. Returns whether it did. */

@@ -2,6 +2,7 @@ package io.polarj.engine.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.engine.background.Backpressure;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.mtr.Latch;
@@ -98,15 +99,15 @@ final class PoolPressureTest {
   void writersSlowDownGraduallyBeforeTheAgeLimit() {
     long limit = 512 << 20;
     long start = limit / 4 * 3;
-    assertThat(WriteThrottle.pauseNanos(start, limit)).isZero();
-    long pause = WriteThrottle.pauseNanos(start + 1, limit);
+    assertThat(Backpressure.pauseNanos(start, limit)).isZero();
+    long pause = Backpressure.pauseNanos(start + 1, limit);
     assertThat(pause).isBetween(1L, 20_000L);
-    for (long age = start + (1 << 20); age <= limit; age += 1 << 20) {
-      long next = WriteThrottle.pauseNanos(age, limit);
+    for (long age = start + (1 << 20); age < limit; age += 1 << 20) {
+      long next = Backpressure.pauseNanos(age, limit);
       assertThat(next).isStrictlyBetween(pause, pause + pause / 10);
       pause = next;
     }
-    assertThat(WriteThrottle.pauseNanos(limit + 1, limit)).isEqualTo(1_000_000_000L);
+    assertThat(Backpressure.pauseNanos(limit + 1, limit)).isEqualTo(1_000_000_000L);
   }
 
   private static Void increments(
