@@ -85,15 +85,17 @@ final class MixedClient implements TimedRun.Client {
     reader().run("SELECT id, note FROM " + table("account") + " WHERE " + range);
   }
 
-  /** The alias gives the statement a digest and a plan of its own. */
+  /**
+   * The alias gives the statement a digest and a plan of its own. DDL keeps outdating these plans.
+   * The plan caches would otherwise take an hour to fill.
+   */
   private void newStatement() throws SQLException {
-    String sql =
-        "SELECT balance + 1 AS " + newName() + " FROM " + table("account") + " WHERE id = ";
+    String sql = "SELECT id + 1 AS " + newName() + " FROM " + table("altered") + " WHERE id = ";
     if (random.nextBoolean()) {
-      reader().value(sql + account());
+      reader().value(sql + random.nextInt(SoakData.ALTERED_ROWS));
     } else {
       try (PreparedStatement statement = reader().connection().prepareStatement(sql + "?")) {
-        statement.setInt(1, account());
+        statement.setInt(1, random.nextInt(SoakData.ALTERED_ROWS));
         statement.execute();
       }
     }

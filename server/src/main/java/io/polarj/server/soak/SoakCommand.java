@@ -43,7 +43,7 @@ public final class SoakCommand implements Callable<Integer> {
   private int seconds = 3600;
 
   @Option(names = "--rate", paramLabel = "N", description = "Operations per second, besides DDL.")
-  private int rate = 200;
+  private int rate = 100;
 
   @Option(names = "--rows", paramLabel = "N", description = "Rows of each engine's main table.")
   private int rows = 40_000;

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 final class SoakData {
   static final List<String> ENGINES = List.of("innodb", "xengine");
   static final int DOCUMENTS = 32;
+  static final int ALTERED_ROWS = 100;
   static final int BRANCHES = 1000;
 
   private static final int QUEUE_LENGTH = 500;
@@ -82,7 +83,7 @@ final class SoakData {
             id -> id + "," + random.nextInt(BRANCHES) + ",0,0,'" + note(random) + "'");
         fill(statement, "queue_" + engine, QUEUE_LENGTH, _ -> "NULL,'" + note(random) + "'");
         fill(statement, "document_" + engine, DOCUMENTS, id -> id + ",0,''");
-        fill(statement, "altered_" + engine, 100, String::valueOf);
+        fill(statement, "altered_" + engine, ALTERED_ROWS, String::valueOf);
       }
     }
   }
