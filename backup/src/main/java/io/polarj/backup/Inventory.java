@@ -127,9 +127,14 @@ public final class Inventory {
     return leaves;
   }
 
-  /** The backups in the history of a head, oldest first. */
+  /**
+   * The backups in the history of a head, by LSN. That of a lagging standby precedes older ones.
+   */
   List<Manifest> backupsOf(TimelineHead head) {
-    return backups.stream().filter(backup -> head.includes(TimelineHead.of(backup))).toList();
+    return backups.stream()
+        .filter(backup -> head.includes(TimelineHead.of(backup)))
+        .sorted(Comparator.comparingLong(Manifest::endLsn))
+        .toList();
   }
 
   /** The damage, and the gaps that keep the end of a history from being restored. */
@@ -165,18 +170,27 @@ public final class Inventory {
         Optional<Segment> gap = new ArchivedRedo(this, head, backup.endLsn()).missing();
         covered = gap.map(Segment::startLsn).orElse(head.endLsn());
         if (gap.isEmpty() || covered > backup.endLsn()) {
+          long fromMillis = earliestBackupMillis(head, backup.endLsn(), covered);
           long toMillis = gap.isEmpty() ? head.endMillis() : timeBefore(head, covered);
           windows.add(
               new Window(
                   head.name(),
-                  backup.millis(),
+                  fromMillis,
                   backup.endLsn(),
-                  Math.max(backup.millis(), toMillis),
+                  Math.max(fromMillis, toMillis),
                   covered));
         }
       }
     }
     return windows;
+  }
+
+  private long earliestBackupMillis(TimelineHead head, long fromLsn, long toLsn) {
+    return backupsOf(head).stream()
+        .filter(backup -> backup.endLsn() >= fromLsn && backup.endLsn() <= toLsn)
+        .mapToLong(Manifest::millis)
+        .min()
+        .orElseThrow();
   }
 
   /**

@@ -83,6 +83,21 @@ class ColdBackupTest {
   }
 
   @Test
+  void aLaterBackupOfALaggingStandbyDoesNotReplaceThePrimarysAsTheBase() throws IOException {
+    try (LocalCluster standby = cluster.createStandby(2)) {
+      cluster.run((tables, engine) -> tables.insert(engine, "t", List.of(3L)));
+      Manifest ahead = cluster.backUp(target, false);
+      RestoreOracle.endMillisecond();
+      assertThat(standby.backUp(target, false).endLsn()).isLessThan(ahead.endLsn());
+      RestorePlan latest =
+          RestorePlan.of(
+              inventory(), new RestorePoint.Latest(), Optional.empty(), Optional.empty());
+      assertThat(latest.backup().id()).isEqualTo(ahead.id());
+      assertThat(inventory().problems()).isEmpty();
+    }
+  }
+
+  @Test
   void onlyThePointsThatNeedALostObjectAreRefused() throws IOException {
     cluster.restart(Optional.of(target));
     cluster.backUp(target, false);

@@ -100,8 +100,18 @@ final class RestoreOracle {
     return offers;
   }
 
+  /**
+   * An idle cluster's later marks lie before the forks of its copies, and say nothing about them.
+   */
   private Stream<Mark> marksOf(Timelines history) {
-    return marks.stream().filter(mark -> history.contains(mark.position));
+    List<Mark> ascending = new ArrayList<>();
+    for (Mark mark : marks) {
+      if (history.contains(mark.position)
+          && (ascending.isEmpty() || mark.position.lsn() >= ascending.getLast().position.lsn())) {
+        ascending.add(mark);
+      }
+    }
+    return ascending.stream();
   }
 
   private ModelTables rowsAt(Timelines history, long lsn) {
