@@ -30,7 +30,7 @@ public record Retention(int count, long sinceMillis) {
         throw new IOException(
             repository.location() + " has no complete backup, so nothing was pruned");
       }
-      Inventory inventory = new Inventory(repository);
+      Inventory inventory = stableInventory(repository, manifests.size());
       Set<String> kept = kept(inventory, manifests);
       List<String> expired = manifests.stream().filter(key -> !kept.contains(key)).toList();
       List<List<String>> unused = unused(inventory, kept);
@@ -54,6 +54,22 @@ public record Retention(int count, long sinceMillis) {
           expired.stream().map(key -> key.substring(Manifest.PREFIX.length())).toList(),
           unused.stream().mapToInt(List::size).sum());
     }
+  }
+
+  /** An object that was unreadable only for a moment may belong to a history that must be kept. */
+  private static Inventory stableInventory(Repository repository, int manifests)
+      throws IOException {
+    Inventory inventory = new Inventory(repository);
+    if (inventory.backups().size() != manifests || !inventory.damage().isEmpty()) {
+      Inventory again = new Inventory(repository);
+      if (again.backups().size() != inventory.backups().size()
+          || !again.damage().equals(inventory.damage())) {
+        throw new IOException(
+            repository.location()
+                + " changed while it was read, so nothing was pruned; check its mount and retry");
+      }
+    }
+    return inventory;
   }
 
   /**
