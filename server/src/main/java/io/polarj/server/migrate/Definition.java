@@ -61,6 +61,11 @@ record Definition(
       this.column = column;
     }
 
+    /** The column of SHOW CREATE that has the statement. */
+    String column() {
+      return column;
+    }
+
     /** The row of SHOW CREATE, whose statement has its meaning in a utf8mb4 session. */
     private Map<String, String> show(Client server, String name) {
       String query = "SHOW CREATE " + this + " " + name;

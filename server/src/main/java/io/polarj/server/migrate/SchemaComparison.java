@@ -151,9 +151,18 @@ final class SchemaComparison {
   }
 
   private void compareText(Kind kind, String label, String name) {
+    if (kind == Kind.DATABASE) {
+      return;
+    }
+    List<String> missing =
+        NonAsciiText.read(source, kind, name)
+            .missingIn(NonAsciiText.read(target, kind, name), database);
+    if (!missing.isEmpty()) {
+      onOtherText.accept(label + " lacks the characters " + missing + " in PolarJ");
+    }
     if (kind == Kind.TABLE) {
       compareTable(label, name);
-    } else if (kind != Kind.DATABASE) {
+    } else {
       String there = body(source, kind, name);
       String here = body(target, kind, name);
       if (!(kind == Kind.VIEW
@@ -271,6 +280,9 @@ final class SchemaComparison {
       case "float", "double" -> Double.valueOf(probe.ofDefault("%s * 1e0")).toString();
       case "char", "varchar", "enum", "set" ->
           Client.quote(probe.ofDefault("CONVERT(%s USING utf8mb4)"));
+      case "bit" -> probe.ofDefault("BIN(%s)");
+      case "timestamp" ->
+          printed.startsWith("'0000") ? printed : probe.ofDefault("UNIX_TIMESTAMP(%s)");
       case "binary", "varbinary" -> "x'" + probe.ofDefault("HEX(%s)") + "'";
       case String type when type.matches(".*int|decimal|year") -> printed.replace("'", "");
       case String type when type.matches(".*(text|blob)") -> textLiteral(printed);

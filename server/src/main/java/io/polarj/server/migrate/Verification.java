@@ -46,9 +46,11 @@ final class Verification {
       List<SourceTable> tables = SourceTable.readAll(source, databases);
       try (Snapshot snapshot = openSnapshots(state, following, tables)) {
         databases.forEach(database ->
-            target.run(session ->
-                new SchemaComparison(source, session, database, differences::add, differences::add)
-                    .run()));
+            target.run(session -> {
+              new SchemaComparison(source, session, database, differences::add, differences::add)
+                  .run();
+              Stopwords.compare(source, session, database, differences::add);
+            }));
         Counters counters = target.call(session -> new Counters(source, session, databases));
         counters.compare(
             state.plan().audit().counters(),

@@ -42,6 +42,7 @@ class ExactMigrationTest {
       """
       (id INT AUTO_INCREMENT PRIMARY KEY, n INT NOT NULL DEFAULT 1, s VARCHAR(9) DEFAULT '🙂',
        b BINARY(2) DEFAULT x'00ff', f FLOAT DEFAULT 1.2345678, e ENUM('a', '👍'), d DATE DEFAULT (CURDATE()),
+       bits BIT(3) DEFAULT 5, ts TIMESTAMP NULL DEFAULT '2020-01-01', w TEXT AS (CONCAT(n, 'é')),
        u DATETIME ON UPDATE NOW(), v INT AS (n * 2), j JSON, p INT, UNIQUE k (n, s(3)),
        CONSTRAINT c# CHECK (n > 0), CONSTRAINT f# FOREIGN KEY (p) REFERENCES parent (id)) AUTO_INCREMENT = 50
       """;
@@ -63,6 +64,9 @@ class ExactMigrationTest {
       ALTER TABLE t# ALTER b SET DEFAULT x'00fe' | column b has the default
       ALTER TABLE t# ALTER f SET DEFAULT 1.23457 | column f has the default
       ALTER TABLE t# ALTER d SET DEFAULT (UTC_DATE()) | column d has the default
+      ALTER TABLE t# ALTER bits SET DEFAULT 4 | column bits has the default
+      ALTER TABLE t# ALTER ts SET DEFAULT '2020-01-01 01:00' | column ts has the default
+      ALTER TABLE t# MODIFY w TEXT AS (CONCAT(n, 'Ã©')) | lacks the characters .é.
       ALTER TABLE t# MODIFY u DATETIME | attributes
       ALTER TABLE t# MODIFY id INT | attributes
       ALTER TABLE t# MODIFY v INT AS (n + 1) | expression
@@ -179,6 +183,21 @@ class ExactMigrationTest {
     copy(source).done();
     migrate(port, "verify").done();
     assertSame(source, "SELECT CONCAT(d.f(), ' ', d.g())");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void verifyFindsAnIndexWithOtherStopwords(Product product) {
+    String off = "SET innodb_ft_enable_stopword = OFF";
+    copy(product.port()).done();
+    run(
+        product.port(),
+        off,
+        "CREATE TABLE d.t (s TEXT, FULLTEXT (s))",
+        "INSERT INTO d.t VALUES ('about time')");
+    assertThat(migrate(port, "verify").failed()).contains("key s has other stopwords", "= OFF");
+    run(port, "MIGRATION ATTACH", off, "DROP INDEX s ON d.t", "CREATE FULLTEXT INDEX s ON d.t (s)");
+    assertThat(migrate(port, "verify").done()).contains("equal");
   }
 
   @Test
