@@ -74,16 +74,15 @@ final class ComputedValues {
     return Stream.of("InnoDB", "XENGINE").anyMatch(engine::equalsIgnoreCase);
   }
 
-  /**
-   * {@code ordered} is set for ORDER BY, and {@code usedZone} if the source has logged its zone.
-   */
-  void check(Engine engine, boolean ordered, boolean usedZone) {
+  /** {@code usedZone} is set if the source has logged its zone. */
+  void check(Engine engine, LoggedStatement statement, boolean usedZone) {
     for (AlterAction action : alter.actions()) {
       if (action instanceof PutColumn put) {
-        examine(put, ordered);
+        examine(put, statement.has("ORDER"));
       }
     }
-    examineStoredColumns(usedZone);
+    examineStoredColumns(
+        usedZone, Stream.of("INSTANT", "INPLACE", "NOCOPY").anyMatch(statement::has));
     if (!doubts.isEmpty()) {
       scan(engine);
     }
@@ -253,22 +252,42 @@ final class ComputedValues {
    * choose differently. That matters for a value that this session would not compute, such as one
    * written in another time zone.
    */
-  private void examineStoredColumns(boolean usedZone) {
+  private void examineStoredColumns(boolean usedZone, boolean sourceInPlace) {
     boolean copies =
         alter.method().algorithm() == AlterMethod.Algorithm.COPY
             || alter.actions().stream().anyMatch(this::changesKind);
 
-    if (!copies && alter.actions().stream().noneMatch(action -> mayCopy(action, usedZone))) {
-      return;
-    }
     List<ColumnDef> stored =
         table.columns().stream()
             .filter(column -> column.generated() && !column.virtual() && !isDropped(column))
             .toList();
-    stored.forEach(column -> examineSettings(column, column.generation().sql()));
-    if (copies && !modes.mariadb() && zone.exact()) {
+    if (copies || alter.actions().stream().anyMatch(action -> mayCopy(action, usedZone))) {
+      stored.forEach(column -> examineSettings(column, column.generation().sql()));
+      if (!copies || modes.mariadb() || !zone.exact()) {
+        compareStored(stored);
+      }
+    } else if (!sourceInPlace) {
+      // Under old_alter_table or alter_algorithm, which the log omits, the source copies for any
+      // change.
+      compareStored(stored.stream().filter(column -> usedZone || !dependsOnZone(column)).toList());
+    }
+  }
+
+  private boolean dependsOnZone(ColumnDef generated) {
+    DdlExpression expression = new DdlExpression(generated.generation().sql());
+    return generated.type().kind() == TypeKind.TIMESTAMP
+        || expression.dependsOnZone(table)
+        || expression.inputs(table).stream()
+            .filter(input -> input < table.column(generated.name()))
+            .map(table.columns()::get)
+            .anyMatch(input -> input.generated() && dependsOnZone(input));
+  }
+
+  private void compareStored(List<ColumnDef> stored) {
+    if (stored.isEmpty()) {
       return;
     }
+
     GeneratedColumns generated = new GeneratedColumns(table, session);
     EvalContext context = new EvalContext(null, session);
     for (ColumnDef column : stored) {

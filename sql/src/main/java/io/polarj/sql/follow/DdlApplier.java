@@ -19,6 +19,7 @@ import io.polarj.sql.result.RowCollector;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.type.Collations;
 import io.polarj.sql.variable.CharsetVariables;
+import io.polarj.sql.variable.TableVariables;
 import io.polarj.sql.variable.Variables;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -118,11 +119,45 @@ final class DdlApplier {
         .set(
             Variables.SQL_MODE,
             statement.object().equals("TABLE") ? modes.forValues() : modes.local());
-    if (!statement.changesAccounts() && Set.of("CREATE", "ALTER").contains(statement.verb())) {
+    if (statement.has("FULLTEXT")) {
+      session.variables().set(TableVariables.FT_ENABLE_STOPWORD, sourceCatalog.omitsStopwords());
+    }
+    if (statement.object().equals("INDEX")) {
+      changeIndex(event, statement, modes);
+    } else if (!statement.changesAccounts()
+        && Set.of("CREATE", "ALTER").contains(statement.verb())) {
       define(event, statement, modes);
     } else {
       execute(text(event, statement));
     }
+  }
+
+  /** CREATE INDEX and DROP INDEX can copy the table, as ALTER TABLE can. */
+  private void changeIndex(QueryEvent event, LoggedStatement statement, SourceModes modes) {
+    String sql = text(event, statement);
+    Statement.AlterTable alter =
+        switch (MySqlParser.parse(sql, ParserOptions.of(session)).statement()) {
+          case Statement.CreateIndex create ->
+              new Statement.AlterTable(
+                  create.table(),
+                  List.of(new Statement.AlterAction.AddIndex(create.index())),
+                  create.method());
+          case Statement.DropIndex drop ->
+              new Statement.AlterTable(
+                  drop.table(),
+                  List.of(new Statement.AlterAction.DropIndex(drop.index())),
+                  drop.method());
+          default -> throw new IllegalStateException("not DDL of an index: " + sql);
+        };
+    TableDef old = table(statement);
+    SourceZone zone = zone(event, old);
+    session.variables().set(Variables.TIME_ZONE, zone.local());
+    new DefinitionChecks(statement, old).checkModes(modes);
+    if (old != null) {
+      new ComputedValues(alter, old, modes, zone, session)
+          .check(engine.engine(), statement, event.timeZone() != null);
+    }
+    execute(sql);
   }
 
   /** Runs CREATE or ALTER, unless its result could differ from the source's. */
@@ -147,12 +182,15 @@ final class DdlApplier {
     checks.checkTimes(zone);
     checks.checkEngine(parsed);
     checks.checkSchedule();
+    if (source.mariadb()) {
+      checks.checkUtf8(sourceCatalog);
+    }
     if (!event.explicitTimestamps(source.mariadb())) {
       checks.checkImplicitTimestamps();
     }
     if (old != null && parsed instanceof Statement.AlterTable alter) {
       new ComputedValues(alter, old, modes, zone, session)
-          .check(engine.engine(), statement.has("ORDER"), event.timeZone() != null);
+          .check(engine.engine(), statement, event.timeZone() != null);
     }
     execute(sql);
   }

@@ -6,6 +6,7 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.follow.SourceModes.Mariadb;
+import io.polarj.sql.lex.Token;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -119,6 +120,24 @@ record DefinitionChecks(LoggedStatement statement, TableDef old) {
               + input.orElse("div_precision_increment")
               + ", which PolarJ cannot repeat");
     }
+  }
+
+  /** In MariaDB, old_mode decides whether utf8 means utf8mb3, and the log omits it. */
+  void checkUtf8(SourceCatalog source) {
+    if (IntStream.range(1, statement.tokens().size()).anyMatch(this::namesUtf8)) {
+      refuseIf(
+          source.utf8IsUtf8mb4()
+              || (statement.object().equals("TABLE")
+                  && source.hasOnlyUtf8mb4(statement.objectName(statement.targets().getFirst()))),
+          "under MariaDB's old_mode, utf8 may have meant utf8mb4");
+    }
+  }
+
+  private boolean namesUtf8(int at) {
+    Token name = statement.token(at);
+    return Set.of("SET", "CHARSET", "COLLATE")
+            .contains(statement.word(statement.isSymbol(at - 1, "=") ? at - 2 : at - 1))
+        && (name.value() instanceof String text ? text : name.text()).matches("(?i)utf8(_\\w+)?");
   }
 
   /** PolarJ stores every table like InnoDB. */

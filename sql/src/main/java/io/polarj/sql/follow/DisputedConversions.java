@@ -26,6 +26,9 @@ final class DisputedConversions {
 
   /** Tests the values that are not NULL. Empty if no value is disputed. */
   static Optional<Predicate<Object>> of(ColumnType from, ColumnType to, boolean mariadb) {
+    if (mariadb && from.kind() == TypeKind.TIME && MySqlTypes.hasDate(to)) {
+      return Optional.of(_ -> true); // the date depends on old_mode, which the log omits
+    }
     Predicate<Object> byMariadb =
         mariadb && !productsAlwaysAgree(from, to) ? value -> !productsAgree(value, to) : null;
     return Stream.of(byMysql(from, to), byMariadb).filter(Objects::nonNull).reduce(Predicate::or);

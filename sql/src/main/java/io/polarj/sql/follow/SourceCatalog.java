@@ -86,6 +86,30 @@ final class SourceCatalog {
     return ask(connection -> connection.row(query)[0]);
   }
 
+  boolean omitsStopwords() {
+    return holds("@@global.innodb_ft_enable_stopword");
+  }
+
+  boolean utf8IsUtf8mb4() {
+    return holds("CHARSET(CONVERT('' USING utf8)) = 'utf8mb4'");
+  }
+
+  /** Whether a table now uses utf8mb4, and utf8mb3 neither for a column nor as its default. */
+  boolean hasOnlyUtf8mb4(ObjectName name) {
+    return holds(
+        """
+        (SELECT MIN(c LIKE 'utf8mb4%%') FROM (
+          SELECT table_collation c FROM information_schema.tables WHERE table_schema = %1$s AND table_name = %2$s
+          UNION SELECT collation_name FROM information_schema.columns WHERE table_schema = %1$s AND table_name = %2$s
+        ) used WHERE c LIKE 'utf8%%')
+        """
+            .formatted(TypeText.quote(name.schema()), TypeText.quote(name.table())));
+  }
+
+  private boolean holds(String condition) {
+    return ask(connection -> connection.row("SELECT IF(" + condition + ", 1, 0)")[0].equals("1"));
+  }
+
   void definitionsChanged() {
     bodies.clear();
   }
