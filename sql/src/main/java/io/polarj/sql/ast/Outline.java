@@ -64,14 +64,20 @@ public final class Outline {
   /** {@code name} is the column or partition of COLUMN, SET_DEFAULT and PARTITION_VALUES. */
   public record Clause(Kind kind, String name, Span span) {}
 
-  /** A statement in the body of a stored program. */
-  public record Nested(Statement statement, Outline outline, Span span) {}
+  /**
+   * A statement in the body of a stored program, or the ALTER TABLE that ends with a variable's
+   * type.
+   *
+   * @param offset where the program's own text begins in that of the statement
+   */
+  public record Nested(Statement statement, Outline outline, Span span, int offset) {}
 
   private final String text;
   private final LexerOptions lexerOptions;
   private final List<Option> options = new ArrayList<>();
   private final List<Clause> clauses = new ArrayList<>();
   private final List<Nested> nested = new ArrayList<>();
+  private final List<Statement> trees = new ArrayList<>();
 
   public Outline(String text, LexerOptions lexerOptions) {
     this.text = text;
@@ -88,6 +94,15 @@ public final class Outline {
 
   public void add(Nested statement) {
     nested.add(statement);
+  }
+
+  public void addTree(Statement tree) {
+    trees.add(tree);
+  }
+
+  /** The statements of a stored program, and the queries that evaluate its expressions. */
+  public List<Statement> trees() {
+    return Collections.unmodifiableList(trees);
   }
 
   public String text() {

@@ -16,6 +16,9 @@ public interface VariableResolver {
   /** Receives each item of a FROM clause. Only a stored program has a use for them. */
   default void tableParsed(SqlNode item) {}
 
+  /** Receives each statement of the generated parser, also one that evaluates an expression. */
+  default void statementParsed(Statement statement) {}
+
   /** Replaces a name by the variable that it refers to, if any. */
   default SqlNode resolve(SqlNode expression) {
     ProgramVariable variable =

@@ -83,6 +83,7 @@ final class BindSession {
   PolarTable reference(PolarTable table, SqlIdentifier name) {
     PolarTable referenced = table.referencedBy(name);
     PartitionNames.leaves(table.def(), referenced.partitions());
+    validator.extensions().table(referenced);
     if (referenced.lockingClause() != null && !table.virtual()) {
       lockedTables.add(referenced);
     }

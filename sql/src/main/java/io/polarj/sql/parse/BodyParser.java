@@ -72,6 +72,7 @@ final class BodyParser {
     kind = programKind;
     Instruction body = instruction();
     scope.tables().assignLocks();
+    scope.parsed().forEach(tokens.outline()::addTree);
     return new Program(parameters, result, scope.rowFields(), scope.slots(), body);
   }
 
@@ -344,7 +345,9 @@ final class BodyParser {
     String text = tokens.textFrom(start);
     MySqlParser.Parsed parsed = MySqlParser.parse(text, tokens.options());
     Statement statement = parsed.statement();
-    tokens.outline().add(new Outline.Nested(statement, parsed.outline(), tokens.spanFrom(start)));
+    tokens
+        .outline()
+        .add(new Outline.Nested(statement, parsed.outline(), tokens.spanFrom(start), 0));
     scope.tables().addTargets(statement);
     return new Instruction.Sql(parsed.outline(), ProgramScope.uniquePlanKey(), statement);
   }

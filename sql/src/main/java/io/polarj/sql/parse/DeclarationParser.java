@@ -5,6 +5,7 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.ast.Expression;
 import io.polarj.sql.ast.Instruction;
+import io.polarj.sql.ast.Outline;
 import io.polarj.sql.ast.Program;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.program.ProgramVariable;
@@ -16,6 +17,8 @@ import java.util.stream.Stream;
 
 /** Parses the parameters, result types and variables of stored programs. */
 final class DeclarationParser {
+  private static final String TYPE_PREFIX = "ALTER TABLE t ADD `variable` ";
+
   /** Words that can follow the first word of a type. */
   private static final Set<String> TYPE_WORDS =
       Set.of(
@@ -85,11 +88,14 @@ final class DeclarationParser {
   private ColumnType type() {
     int start = tokens.mark();
     skipType();
-    Statement.AlterTable alter =
-        (Statement.AlterTable)
-            new GeneratedParser(
-                    "ALTER TABLE t ADD `variable` " + tokens.textFrom(start), tokens.options())
-                .statement();
+    GeneratedParser parser =
+        new GeneratedParser(TYPE_PREFIX + tokens.textFrom(start), tokens.options());
+    Statement.AlterTable alter = (Statement.AlterTable) parser.statement();
+    tokens
+        .outline()
+        .add(
+            new Outline.Nested(
+                alter, parser.outline(), tokens.spanFrom(start), TYPE_PREFIX.length()));
     Statement.AlterAction.PutColumn column =
         (Statement.AlterAction.PutColumn) alter.actions().getFirst();
     ColumnType type = column.column().type();

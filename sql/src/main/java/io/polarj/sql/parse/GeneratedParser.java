@@ -74,6 +74,7 @@ final class GeneratedParser {
         && !(statement instanceof Statement.Query || statement instanceof Statement.Explain)) {
       throw SqlError.MISPLACED_INTO.with();
     }
+    source.statementParsed(statement);
     return partitions.completion().apply(HintResolver.apply(statement, outline(), tokens));
   }
 

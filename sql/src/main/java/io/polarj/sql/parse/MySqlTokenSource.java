@@ -2,6 +2,7 @@ package io.polarj.sql.parse;
 
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.sql.ast.Outline;
+import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.VariableResolver;
 import io.polarj.sql.charset.ConnectionCharsets;
 import io.polarj.sql.error.SqlError;
@@ -168,12 +169,17 @@ final class MySqlTokenSource extends SqlParserImplTokenManager
         introducer);
   }
 
-  /** The expressions in a table definition refer to its columns, even inside a stored program. */
+  @Override
+  public void statementParsed(Statement statement) {
+    variables.statementParsed(statement);
+  }
+
   @Override
   public void tableParsed(SqlNode item) {
     variables.tableParsed(item);
   }
 
+  /** The expressions in a table definition refer to its columns, even inside a stored program. */
   @Override
   public ProgramVariable variable(List<String> name) {
     return definition ? null : variables.variable(name);

@@ -5,12 +5,14 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.ast.Instruction;
 import io.polarj.sql.ast.Program;
 import io.polarj.sql.ast.ProgramTables;
+import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.VariableResolver;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.program.ProgramVariable;
 import io.polarj.sql.program.Trigger;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,7 @@ final class ProgramScope implements VariableResolver {
   private final Deque<Level> levels = new ArrayDeque<>();
   private final Map<String, Program.RowField> rowFields = byName();
   private final ProgramTables tables = new ProgramTables();
+  private final List<Statement> parsed = new ArrayList<>();
   private final Trigger.Point point;
   private final List<ColumnDef> columns;
   private int slots;
@@ -76,6 +79,15 @@ final class ProgramScope implements VariableResolver {
   @Override
   public void tableParsed(SqlNode item) {
     tables.addReference(item);
+  }
+
+  @Override
+  public void statementParsed(Statement statement) {
+    parsed.add(statement);
+  }
+
+  List<Statement> parsed() {
+    return parsed;
   }
 
   int slots() {

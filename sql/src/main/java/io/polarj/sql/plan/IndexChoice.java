@@ -7,6 +7,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.operator.AccessType;
 import io.polarj.sql.validate.PolarTable;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -21,13 +22,9 @@ record IndexChoice(List<IndexHint> hints, List<AccessHint> accessHints) {
       Set.of(AccessHint.Kind.GROUP_INDEX, AccessHint.Kind.ORDER_INDEX);
 
   static IndexChoice of(PolarTable table) {
-    for (IndexHint hint : table.indexHints()) {
-      for (String name : hint.indexes()) {
-        if (table.def().indexes().stream()
-            .noneMatch(index -> index.options().visible() && index.name().equalsIgnoreCase(name))) {
-          throw SqlError.KEY_DOES_NOT_EXIST.with(name, table.def().name());
-        }
-      }
+    Optional<String> unknown = table.unknownHintedIndex();
+    if (unknown.isPresent()) {
+      throw SqlError.KEY_DOES_NOT_EXIST.with(unknown.get(), table.def().name());
     }
     List<AccessHint> resolved =
         table.accessHints().stream()

@@ -1,6 +1,5 @@
 package io.polarj.sql.session;
 
-import io.polarj.sql.error.SqlError;
 import io.polarj.sql.variable.ReplicationVariables;
 import io.polarj.sql.variable.SystemVariable;
 import io.polarj.sql.variable.VariableCatalog;
@@ -21,13 +20,8 @@ public final class ReportedVariables {
   /** The value of {@code @@name}. */
   static Object value(Session session, VariableReference reference) {
     SystemVariable<?> variable = reference.variable();
-    VariableScope scope = reference.scope();
-    if (scope != VariableScope.BOTH
-        && variable.scope() != VariableScope.BOTH
-        && scope != variable.scope()) {
-      throw SqlError.INCORRECT_GLOBAL_LOCAL_VAR.with(variable, variable.scope());
-    }
-    return source(session, variable, scope, true).toSql(variable);
+    reference.requireScope();
+    return source(session, variable, reference.scope(), true).toSql(variable);
   }
 
   /** The rows of SHOW VARIABLES, ordered by name. */

@@ -116,7 +116,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
 
   /** A validated copy of a query. */
   public SqlNode query(SqlNode query) {
-    return validate(Rewriter.requireQuery(query.accept(new Rewriter(views()))));
+    return validate(Rewriter.requireQuery(query.accept(new Rewriter(views()::expand))));
   }
 
   /**
@@ -183,7 +183,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
         (commonTables.isEmpty()
                 ? written
                 : new SqlWith(pos, new SqlNodeList(commonTables, pos), written))
-            .accept(new Rewriter(views()));
+            .accept(new Rewriter(views()::expand));
     SqlSelect select = (SqlSelect) (query instanceof SqlWith with ? with.body : query);
     feeds.put(select, preferFirst);
     validate(query);

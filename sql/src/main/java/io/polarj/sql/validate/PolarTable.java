@@ -14,6 +14,7 @@ import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import org.apache.calcite.plan.RelOptAbstractTable;
 import org.apache.calcite.prepare.Prepare;
 import org.apache.calcite.rel.RelNode;
@@ -103,6 +104,17 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
 
   public List<IndexHint> indexHints() {
     return reference == null ? List.of() : reference.indexHints();
+  }
+
+  /** The first name in USE, FORCE or IGNORE INDEX that no visible index has. */
+  public Optional<String> unknownHintedIndex() {
+    return indexHints().stream()
+        .flatMap(hint -> hint.indexes().stream())
+        .filter(name ->
+            def.indexes().stream()
+                .noneMatch(
+                    index -> index.options().visible() && index.name().equalsIgnoreCase(name)))
+        .findFirst();
   }
 
   /** The names in the PARTITION clause. */

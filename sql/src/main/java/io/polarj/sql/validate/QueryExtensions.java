@@ -19,6 +19,13 @@ public final class QueryExtensions {
     return List.copyOf(used);
   }
 
+  /** Only the planner checks index hints, and a view's query is not planned when it is defined. */
+  public void table(PolarTable referenced) {
+    referenced
+        .unknownHintedIndex()
+        .ifPresent(name -> used.add("a hint for the missing index '" + name + "'"));
+  }
+
   void columnInHaving(ColumnName name, SqlNode column, QueryScope scope) {
     if (Stream.concat(
             scope.groups.stream(),

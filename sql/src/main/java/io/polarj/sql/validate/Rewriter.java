@@ -7,6 +7,7 @@ import io.polarj.sql.lex.StatementLimits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlHint;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -35,16 +36,17 @@ final class Rewriter extends SqlShuttle {
   private int height;
   private int nestedRepeats;
   private long calls;
-  private final ViewExpansion views;
+  private final BiFunction<TableReference, Rewriter, SqlNode> views;
 
-  Rewriter(ViewExpansion views) {
+  /** {@code views} replaces a name in FROM by the query of its view, if it has one. */
+  Rewriter(BiFunction<TableReference, Rewriter, SqlNode> views) {
     this.views = views;
   }
 
   @Override
   public SqlNode visit(SqlIdentifier id) {
     if (id instanceof TableReference table && !commonTables.reference(id)) {
-      return views.expand(table, this);
+      return views.apply(table, this);
     }
     if (id instanceof TableReference common && !common.partitions().isEmpty()) {
       throw PartitionError.PARTITION_CLAUSE_ON_NONPARTITIONED.with();

@@ -74,7 +74,7 @@ final class WindowValidation {
     return window.calling(written.function(), arguments).toNode();
   }
 
-  private static void checkArguments(String function, List<SqlNode> arguments) {
+  static void checkArguments(String function, List<SqlNode> arguments) {
     int count = arguments.size();
     boolean valid =
         switch (function) {

@@ -22,4 +22,13 @@ public record VariableReference(SystemVariable<?> variable, VariableScope scope)
         };
     return new VariableReference(VariableCatalog.require(text.substring(point + 1)), scope);
   }
+
+  /** Throws error 1238 if the variable has no value in the named scope. */
+  public void requireScope() {
+    if (scope != VariableScope.BOTH
+        && variable.scope() != VariableScope.BOTH
+        && scope != variable.scope()) {
+      throw SqlError.INCORRECT_GLOBAL_LOCAL_VAR.with(variable, variable.scope());
+    }
+  }
 }

@@ -73,7 +73,7 @@ final class MysqlForm {
     for (Outline.Nested nested : outline.nested()) {
       String rewritten = new MysqlForm(nested.statement(), nested.outline()).ofCommand().toString();
       if (!rewritten.equals(nested.outline().text())) {
-        text.replace(nested.span(), rewritten);
+        text.replace(nested.span(), rewritten.substring(nested.offset()));
       }
     }
     return tidied();

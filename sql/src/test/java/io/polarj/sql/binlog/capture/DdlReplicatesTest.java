@@ -1,7 +1,11 @@
 package io.polarj.sql.binlog.capture;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.parse.MySqlParser;
+import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.protocol.ServerFixture;
 import io.polarj.sql.reference.PrivateReplica;
 import java.io.IOException;
@@ -14,12 +18,15 @@ import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -85,6 +92,58 @@ class DdlReplicatesTest {
   void ddlThatAReplicaCannotRepeatGivesAWarning(String statements) throws SQLException {
     assertThat(warningsOf(statements)).as(statements).contains(1592);
     assertThat(faultsOfReplica()).as(statements).isNotEmpty();
+  }
+
+  /** MySQL parses a program before it looks for the database, so nothing is created. */
+  @Test
+  void corpusStatementInAProgramIsAcceptedOrGivesAWarning() throws Exception {
+    List<String> refused = new ArrayList<>();
+    int accepted = 0;
+    try (Connection mysql = DriverManager.getConnection(replica.mysql().url("mariadb"));
+        Statement sql = mysql.createStatement()) {
+      sql.setEscapeProcessing(false);
+      sql.execute("SET sql_mode = DEFAULT");
+      for (String program : corpusPrograms()) {
+        SQLException answer = catchThrowableOfType(SQLException.class, () -> sql.execute(program));
+        if (answer.getErrorCode() == 1049) {
+          accepted++;
+        } else {
+          refused.add("%s: %d %s%n".formatted(program, answer.getErrorCode(), answer.getMessage()));
+        }
+      }
+    }
+    assertThat(refused).isEmpty();
+    assertThat(accepted).isGreaterThan(5000);
+  }
+
+  /**
+   * The corpus's one-line statements as the bodies of programs that are logged without a warning.
+   */
+  private static List<String> corpusPrograms() throws Exception {
+    Set<String> lines = new TreeSet<>();
+    try (Stream<Path> files =
+        Files.list(Path.of(DdlReplicatesTest.class.getResource("/statements").toURI()))) {
+      for (Path file : files.filter(each -> each.toString().endsWith(".sql")).toList()) {
+        lines.addAll(Files.readAllLines(file));
+      }
+    }
+    return lines.stream()
+        .filter(line -> line.matches("[A-Z(].*;"))
+        .flatMap(line -> logged("CREATE PROCEDURE absent.p() BEGIN " + line + " END"))
+        .toList();
+  }
+
+  private static Stream<String> logged(String program) {
+    MySqlParser.Parsed parsed;
+    try {
+      parsed = MySqlParser.parse(program, ParserOptions.DEFAULT);
+      parsed.requireNoParameters();
+    } catch (SqlException refusedByPolarj) {
+      return Stream.empty();
+    }
+    return BodyObstacles.of(parsed.outline()).isEmpty()
+        ? Stream.of(new MysqlForm(parsed.statement(), parsed.outline()).ofCommand().toString())
+        : Stream.empty();
   }
 
   private static List<Integer> warningsOf(String statements) throws SQLException {
