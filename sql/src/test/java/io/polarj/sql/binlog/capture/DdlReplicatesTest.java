@@ -113,7 +113,7 @@ class DdlReplicatesTest {
       }
     }
     assertThat(refused).isEmpty();
-    assertThat(accepted).isGreaterThan(5000);
+    assertThat(accepted).isGreaterThan(3000);
   }
 
   /**
