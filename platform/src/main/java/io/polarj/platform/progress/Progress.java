@@ -1,0 +1,91 @@
+package io.polarj.platform.progress;
+
+import io.polarj.platform.clock.Clock;
+import io.polarj.platform.clock.SystemClock;
+import io.polarj.platform.disk.ByteSize;
+import java.time.Duration;
+
+/**
+ * Reports how many bytes an operation has processed, and estimates the time left from the average
+ * rate. An operation that ends within the display's interval reports nothing. Thread-safe.
+ */
+public final class Progress implements AutoCloseable {
+  private final String label;
+  private final ProgressDisplay display;
+  private final Clock clock;
+  private final long startNanos;
+  private long shownNanos;
+  private long totalBytes;
+  private long doneBytes;
+  private boolean closed;
+
+  /** A total of 0 means unknown. */
+  public Progress(String label, long totalBytes, ProgressDisplay display, Clock clock) {
+    this.label = label;
+    this.totalBytes = totalBytes;
+    this.display = display;
+    this.clock = clock;
+    startNanos = clock.nanoTime();
+    shownNanos = startNanos;
+  }
+
+  /** Reports on standard error, so that a command's output stays parseable. */
+  public static Progress start(String label, long totalBytes) {
+    return new Progress(label, totalBytes, ProgressDisplay.standardError(), SystemClock.INSTANCE);
+  }
+
+  /** Counts without reporting. */
+  public static Progress silent() {
+    return new Progress("", 0, _ -> {}, SystemClock.INSTANCE);
+  }
+
+  /** For work that is discovered after the start. A negative amount withdraws work. */
+  public synchronized void addTotal(long bytes) {
+    totalBytes += bytes;
+  }
+
+  public synchronized void advance(long bytes) {
+    doneBytes += bytes;
+    long now = clock.nanoTime();
+    if (!closed && now - shownNanos >= display.interval().toNanos()) {
+      shownNanos = now;
+      display.show(label + ": " + describe(now - startNanos));
+    }
+  }
+
+  public synchronized long doneBytes() {
+    return doneBytes;
+  }
+
+  public synchronized long totalBytes() {
+    return totalBytes;
+  }
+
+  private String describe(long elapsedNanos) {
+    String done = ByteSize.format(doneBytes);
+    if (doneBytes == 0 || doneBytes > totalBytes) {
+      return done + " in " + format(elapsedNanos / 1e9);
+    }
+    double secondsLeft = elapsedNanos / 1e9 * (totalBytes - doneBytes) / doneBytes;
+    return "%s of %s (%s%%), %s left"
+        .formatted(
+            done, ByteSize.format(totalBytes), 100 * doneBytes / totalBytes, format(secondsLeft));
+  }
+
+  private static String format(double seconds) {
+    Duration time = Duration.ofSeconds((long) Math.ceil(seconds));
+    if (time.toHours() > 0) {
+      return time.toHours() + " h " + time.toMinutesPart() + " min";
+    }
+    return (time.toMinutes() > 0 ? time.toMinutes() + " min " : "") + time.toSecondsPart() + " s";
+  }
+
+  /** Call it before printing the result, which would otherwise share a terminal's line. */
+  @Override
+  public synchronized void close() {
+    if (!closed && shownNanos != startNanos) {
+      display.clear();
+    }
+    closed = true;
+  }
+}

@@ -1,0 +1,2 @@
+/** Progress reports of long operations. */
+package io.polarj.platform.progress;
