@@ -24,6 +24,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 
 /**
  * The page cache of a node: off-heap frames, a page table, an LRU list and a flush list.
@@ -320,11 +321,16 @@ public final class BufferPool implements AutoCloseable {
    * or the redo has each of them after a crash, which is not true of new pages and undo pages.
    */
   public long[] hotPages(long durableLsn) {
-    return lru.newestFirst().stream()
-        .filter(frame -> isTreePage(frame.memory) && PageBytes.lsn(frame.memory) <= durableLsn)
-        .mapToLong(frame -> frame.pageId)
-        .filter(pageId -> pageId != PageId.NONE)
-        .toArray();
+    LongStream.Builder hot = LongStream.builder();
+    lru.forEachNewestFirst(frame -> {
+      long pageId = frame.pageId;
+      if (pageId != PageId.NONE
+          && isTreePage(frame.memory)
+          && PageBytes.lsn(frame.memory) <= durableLsn) {
+        hot.add(pageId);
+      }
+    });
+    return hot.build().toArray();
   }
 
   private static boolean isTreePage(MemorySegment page) {
@@ -523,25 +529,21 @@ public final class BufferPool implements AutoCloseable {
 
   /**
    * Discards a tablespace's pages without writing them. It does not wait: a page that is still
-   * fixed stays until it is evicted. With {@code unlink}, the file is removed too.
+   * fixed stays until it is evicted. With {@code unlink}, the file is removed too. The cost follows
+   * the size of the tablespace or of the pool, whichever is smaller.
    */
   public void dropSpace(int spaceId, boolean unlink) {
     Tablespace space = tablespaces.forget(spaceId);
     pending.dropSpace(spaceId);
-    for (Frame frame : frames) {
-      long pageId = frame.pageId;
-      if (pageId == PageId.NONE || PageId.space(pageId) != spaceId || !frame.tryTake()) {
-        continue;
+    long pages = table.forgetSpace(spaceId);
+    if (pages < frames.length) {
+      for (int pageNo = 0; pageNo < pages; pageNo++) {
+        discardIfIn(spaceId, table.findLocked(PageId.of(spaceId, pageNo)));
       }
-      if (frame.pageId != pageId) {
-        frame.open(0);
-        continue;
+    } else {
+      for (Frame frame : frames) {
+        discardIfIn(spaceId, frame);
       }
-      flushList.discard(frame);
-      lru.remove(frame);
-      table.remove(frame, pageId);
-      frame.pageId = PageId.NONE;
-      addFree(frame);
     }
     try {
       if (unlink) {
@@ -552,6 +554,22 @@ public final class BufferPool implements AutoCloseable {
         Tablespaces.closeFile(space);
       }
     }
+  }
+
+  private void discardIfIn(int spaceId, Frame frame) {
+    long pageId = frame == null ? PageId.NONE : frame.pageId;
+    if (pageId == PageId.NONE || PageId.space(pageId) != spaceId || !frame.tryTake()) {
+      return;
+    }
+    if (frame.pageId != pageId) {
+      frame.open(0);
+      return;
+    }
+    flushList.discard(frame);
+    lru.remove(frame);
+    table.remove(frame, pageId);
+    frame.pageId = PageId.NONE;
+    addFree(frame);
   }
 
   /** No page may be fixed any more. */

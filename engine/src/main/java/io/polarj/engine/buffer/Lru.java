@@ -2,6 +2,7 @@ package io.polarj.engine.buffer;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * An LRU list with midpoint insertion, so that a scan does not evict the working set. A page enters
@@ -16,7 +17,7 @@ final class Lru {
   /** How far from the end of the list eviction looks for a clean page before it waits. */
   static final int QUICK_SCAN = 128;
 
-  /** Bounds how long {@link #cool} holds the lock. */
+  /** Bounds how long {@link #cool} and {@link #forEachNewestFirst} hold the lock. */
   private static final int MAX_MOVES = 1024;
 
   private static final long OLD_NANOS = 1_000_000_000L;
@@ -30,6 +31,10 @@ final class Lru {
   private int oldCount;
   private volatile int coldCount;
   private volatile long ticks;
+  private final Object walking = new Object();
+
+  /** The next frame or sentinel of the walk in progress. A frame that is unlinked passes it on. */
+  private Frame walkNext;
 
   Lru(int frames) {
     movesBeforeRefresh = Math.max(1, frames / 4);
@@ -79,15 +84,31 @@ final class Lru {
     }
   }
 
-  /** The frames, from the most to the least recently used. */
-  synchronized List<Frame> newestFirst() {
-    List<Frame> frames = new ArrayList<>(youngCount + oldCount);
-    for (Frame list : List.of(young, aged, cold)) {
-      for (Frame at = list.lruNext; at != list; at = at.lruNext) {
-        frames.add(at);
+  /**
+   * Visits the frames from the most to the least recently used. The action runs without the lock,
+   * so a frame that moves meanwhile may be missed or visited again.
+   */
+  void forEachNewestFirst(Consumer<Frame> action) {
+    synchronized (walking) {
+      for (Frame list : List.of(young, aged, cold)) {
+        beginWalk(list);
+        for (List<Frame> slice = nextSlice(list); !slice.isEmpty(); slice = nextSlice(list)) {
+          slice.forEach(action);
+        }
       }
     }
-    return frames;
+  }
+
+  private synchronized void beginWalk(Frame list) {
+    walkNext = list.lruNext;
+  }
+
+  private synchronized List<Frame> nextSlice(Frame list) {
+    List<Frame> slice = new ArrayList<>(MAX_MOVES);
+    for (; walkNext != list && slice.size() < MAX_MOVES; walkNext = walkNext.lruNext) {
+      slice.add(walkNext);
+    }
+    return slice;
   }
 
   @SuppressWarnings("NonAtomicVolatileUpdate") // Updated under the lock.
@@ -110,6 +131,9 @@ final class Lru {
 
   @SuppressWarnings("NonAtomicVolatileUpdate") // Updated under the lock.
   private void unlink(Frame frame) {
+    if (frame == walkNext) {
+      walkNext = frame.lruNext;
+    }
     frame.lruPrevious.lruNext = frame.lruNext;
     frame.lruNext.lruPrevious = frame.lruPrevious;
     frame.lruNext = null;

@@ -1,5 +1,9 @@
 package io.polarj.engine.buffer;
 
+import io.polarj.engine.page.PageId;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
@@ -12,12 +16,15 @@ final class PageTable {
 
   private final AtomicReferenceArray<Frame> heads;
   private final Object[] locks = new Object[LOCKS];
-  private final int mask;
+  private final int shift;
+
+  /** For each tablespace, a page number above all that have been inserted. */
+  private final Map<Integer, Long> spaceEnds = new ConcurrentHashMap<>();
 
   PageTable(int frames) {
     int size = Math.max(LOCKS, Integer.highestOneBit(Math.max(1, frames)) * 2);
     heads = new AtomicReferenceArray<>(size);
-    mask = size - 1;
+    shift = Long.SIZE - Integer.numberOfTrailingZeros(size);
     for (int i = 0; i < LOCKS; i++) {
       locks[i] = new Object();
     }
@@ -25,7 +32,7 @@ final class PageTable {
 
   private int chain(long pageId) {
     long h = pageId * 0x9E3779B97F4A7C15L;
-    return (int) (h >>> 40) & mask;
+    return (int) (h >>> shift);
   }
 
   /**
@@ -61,6 +68,10 @@ final class PageTable {
 
   /** Assigns the frame to the page with a fix count of 1, or returns the page's existing frame. */
   Frame insert(long pageId, Frame fresh) {
+    long end = Integer.toUnsignedLong(PageId.pageNo(pageId)) + 1;
+    if (end > spaceEnds.getOrDefault(PageId.space(pageId), 0L)) {
+      spaceEnds.merge(PageId.space(pageId), end, Math::max);
+    }
     int chain = chain(pageId);
     synchronized (locks[chain % LOCKS]) {
       Frame present = scan(chain, pageId);
@@ -88,5 +99,12 @@ final class PageTable {
       }
       at.hashNext = frame.hashNext;
     }
+  }
+
+  /**
+   * Returns a page number above all cached pages of a dropped tablespace. The caller removes them.
+   */
+  long forgetSpace(int spaceId) {
+    return Objects.requireNonNullElse(spaceEnds.remove(spaceId), 0L);
   }
 }

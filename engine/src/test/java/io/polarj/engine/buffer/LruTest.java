@@ -3,6 +3,7 @@ package io.polarj.engine.buffer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,9 @@ class LruTest {
       assertThat(clean(lru.cool(1000, 50))).isEqualTo(frames.subList(from, from + 50));
     }
     assertThat(lru.coldCount()).isEqualTo(500);
-    assertThat(lru.newestFirst()).isEqualTo(frames.reversed());
+    List<Frame> walked = new ArrayList<>();
+    lru.forEachNewestFirst(walked::add);
+    assertThat(walked).isEqualTo(frames.reversed());
     frames.subList(0, 500).forEach(frame -> assertThat(lru.takeVictim(1)).isSameAs(frame));
     assertThat(lru.coldCount()).isZero();
     assertThat(lru.takeVictim(1000)).isNull();
@@ -52,5 +55,23 @@ class LruTest {
     clean(List.of(frames.getLast()));
     assertThat(lru.takeVictim(Lru.QUICK_SCAN)).isNull();
     assertThat(lru.takeVictim(1000)).isSameAs(frames.getLast());
+  }
+
+  @Test
+  void aWalkReleasesTheLockAndContinuesPastRemovedFrames() {
+    List<Frame> newer = Stream.generate(this::addDirty).limit(4000).toList();
+    List<Frame> walked = new ArrayList<>();
+
+    lru.forEachNewestFirst(frame -> {
+      assertThat(Thread.holdsLock(lru)).isFalse();
+      if (walked.isEmpty()) {
+        newer.forEach(lru::remove);
+      }
+      walked.add(frame);
+    });
+
+    assertThat(walked)
+        .hasSizeLessThan(newer.size())
+        .endsWith(frames.reversed().toArray(Frame[]::new));
   }
 }

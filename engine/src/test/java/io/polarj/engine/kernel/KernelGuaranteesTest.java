@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.polarj.engine.buffer.BufferPool;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
@@ -32,7 +33,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The guarantees E1 to E4 and R3, each observed from outside the kernel. */
 final class KernelGuaranteesTest {
@@ -386,6 +390,22 @@ final class KernelGuaranteesTest {
     Kernel again = Kernel.open(fs, KernelSettings.small(), Kernel.Environment.STANDALONE);
     assertThat(again.pagesToRecover()).isZero();
     again.abandon();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 10, 100})
+  void aDropFreesTheFramesOfATablespaceSmallerOrLargerThanThePool(int pages) {
+    try (Kernel kernel = open(new FaultyFileSystem(), TINY, FlushBound.NONE, RedoRetention.NONE)) {
+      BufferPool pool = kernel.pool();
+      List<Long> dropped = IntStream.range(0, pages).mapToObj(page -> PageId.of(11, page)).toList();
+      dropped.forEach(pageId -> pool.unfix(pool.fixNew(pageId)));
+      pool.unfix(pool.fixNew(PageId.of(12, 0)));
+
+      kernel.dropSpace(11);
+
+      assertThat(dropped).noneMatch(pool::isCached);
+      assertThat(pool.isCached(PageId.of(12, 0))).isTrue();
+    }
   }
 
   /** Otherwise a full volume, whose writers wait for a free redo file, would stay full. */
