@@ -3,8 +3,10 @@ package io.polarj.server.migrate;
 import io.polarj.server.config.StartException;
 import io.polarj.server.migrate.MigrationState.Phase;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -37,13 +39,9 @@ final class Cutover {
       return;
     }
     if (plan.audit().differences() > 0) {
-      String failure =
-          "the last `polarj migrate verify` found differences (" + plan.audit().differences() + ")";
-      if (!ignoreDifferences) {
-        throw new StartException(
-            failure + "; correct them and verify again, or accept them with --ignore-differences");
-      }
-      output.accept("warning: " + failure);
+      reportDifferences(
+          "the last `polarj migrate verify` found differences (" + plan.audit().differences() + ")",
+          ignoreDifferences);
     }
     List<String> events = List.of();
     if (force) {
@@ -52,6 +50,7 @@ final class Cutover {
     } else {
       try (Client source = state.connectToSource(password)) {
         awaitLastChange(source);
+        compareStopwords(source, plan, ignoreDifferences);
         Findings findings = new Findings();
         target.run(session -> {
           new Counters(source, session, state.plan().databases()).raise(session);
@@ -85,6 +84,26 @@ final class Cutover {
         () ->
             output.accept(
                 "PolarJ writes no binlog, so the source cannot follow it; the setting is `binlog`"));
+  }
+
+  /** Replication cannot detect this difference, and the operator need not have run verify. */
+  private void compareStopwords(Client source, Plan plan, boolean ignoreDifferences) {
+    Set<String> differences = new LinkedHashSet<>();
+    for (String database : plan.databases()) {
+      target.run(session -> Stopwords.compare(source, session, database, differences::add));
+    }
+    if (!differences.isEmpty()) {
+      differences.forEach(text -> output.accept("differs: " + text));
+      reportDifferences("full-text indexes have differences", ignoreDifferences);
+    }
+  }
+
+  private void reportDifferences(String failure, boolean ignored) {
+    if (!ignored) {
+      throw new StartException(
+          failure + "; correct them and verify again, or accept them with --ignore-differences");
+    }
+    output.accept("warning: " + failure);
   }
 
   /** ALTER EVENT would otherwise make this session's account the definer. */

@@ -187,7 +187,7 @@ class ExactMigrationTest {
 
   @ParameterizedTest
   @EnumSource
-  void verifyFindsAnIndexWithOtherStopwords(Product product) {
+  void finishAndVerifyFindAnIndexWithOtherStopwords(Product product) {
     String off = "SET innodb_ft_enable_stopword = OFF";
     copy(product.port()).done();
     run(
@@ -195,6 +195,7 @@ class ExactMigrationTest {
         off,
         "CREATE TABLE d.t (s TEXT, FULLTEXT (s))",
         "INSERT INTO d.t VALUES ('about time')");
+    assertThat(migrate(port, "finish").failed()).contains("key s has other stopwords");
     assertThat(migrate(port, "verify").failed()).contains("key s has other stopwords", "= OFF");
     run(port, "MIGRATION ATTACH", off, "DROP INDEX s ON d.t", "CREATE FULLTEXT INDEX s ON d.t (s)");
     assertThat(migrate(port, "verify").done()).contains("equal");

@@ -13,7 +13,6 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.AlterMethod;
 import io.polarj.sql.ast.PartitionAction;
-import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.Statement.AlterAction;
 import io.polarj.sql.ast.Statement.AlterAction.PutColumn;
 import io.polarj.sql.bind.TableExpressions;
@@ -48,7 +47,8 @@ final class ComputedValues {
   /** The lowest, default and highest div_precision_increment. */
   private static final List<Long> PRECISION_INCREMENTS = List.of(0L, 4L, 30L);
 
-  private final Statement.AlterTable alter;
+  private final List<AlterAction> actions;
+  private final AlterMethod method;
   private final TableDef table;
   private final SourceModes modes;
   private final SourceZone zone;
@@ -58,12 +58,14 @@ final class ComputedValues {
 
   /** The session has the settings under which the statement will run. */
   ComputedValues(
-      Statement.AlterTable alter,
+      List<AlterAction> actions,
+      AlterMethod method,
       TableDef table,
       SourceModes modes,
       SourceZone zone,
       Session session) {
-    this.alter = alter;
+    this.actions = actions;
+    this.method = method;
     this.table = table;
     this.modes = modes;
     this.zone = zone;
@@ -74,9 +76,13 @@ final class ComputedValues {
     return Stream.of("InnoDB", "XENGINE").anyMatch(engine::equalsIgnoreCase);
   }
 
+  static boolean hasStoredColumns(TableDef table) {
+    return table.columns().stream().anyMatch(column -> column.generated() && !column.virtual());
+  }
+
   /** {@code usedZone} is set if the source has logged its zone. */
   void check(Engine engine, LoggedStatement statement, boolean usedZone) {
-    for (AlterAction action : alter.actions()) {
+    for (AlterAction action : actions) {
       if (action instanceof PutColumn put) {
         examine(put, statement.has("ORDER"));
       }
@@ -123,7 +129,7 @@ final class ComputedValues {
           row -> source < 0 ? scannedRows > 1 : numbered.test(row));
     }
     if (source < 0
-        && alter.method().algorithm() != AlterMethod.Algorithm.COPY
+        && method.algorithm() != AlterMethod.Algorithm.COPY
         && session.variable(Variables.AUTO_INCREMENT_INCREMENT) > 1) {
       doubt(
           column,
@@ -132,7 +138,7 @@ final class ComputedValues {
     }
     int counted = table.autoIncrementColumn();
     if (counted >= 0
-        && alter.actions().stream()
+        && actions.stream()
             .anyMatch(action -> action instanceof PutColumn put && source(put) == counted)) {
       doubt(
           column,
@@ -184,7 +190,7 @@ final class ComputedValues {
   }
 
   private boolean redefinesInput(DdlExpression expression) {
-    return alter.actions().stream()
+    return actions.stream()
         .anyMatch(action ->
             switch (action) {
               case PutColumn put -> expression.names(put.column().name());
@@ -254,14 +260,14 @@ final class ComputedValues {
    */
   private void examineStoredColumns(boolean usedZone, boolean sourceInPlace) {
     boolean copies =
-        alter.method().algorithm() == AlterMethod.Algorithm.COPY
-            || alter.actions().stream().anyMatch(this::changesKind);
+        method.algorithm() == AlterMethod.Algorithm.COPY
+            || actions.stream().anyMatch(this::changesKind);
 
     List<ColumnDef> stored =
         table.columns().stream()
             .filter(column -> column.generated() && !column.virtual() && !isDropped(column))
             .toList();
-    if (copies || alter.actions().stream().anyMatch(action -> mayCopy(action, usedZone))) {
+    if (copies || actions.stream().anyMatch(action -> mayCopy(action, usedZone))) {
       stored.forEach(column -> examineSettings(column, column.generation().sql()));
       if (!copies || modes.mariadb() || !zone.exact()) {
         compareStored(stored);
@@ -269,6 +275,7 @@ final class ComputedValues {
     } else if (!sourceInPlace) {
       // Under old_alter_table or alter_algorithm, which the log omits, the source copies for any
       // change.
+      stored.forEach(column -> examineSettings(column, column.generation().sql()));
       compareStored(stored.stream().filter(column -> usedZone || !dependsOnZone(column)).toList());
     }
   }
@@ -305,7 +312,7 @@ final class ComputedValues {
   }
 
   private boolean isDropped(ColumnDef column) {
-    return alter.actions().stream()
+    return actions.stream()
         .anyMatch(action ->
             action instanceof AlterAction.DropColumn drop
                 && drop.name().equalsIgnoreCase(column.name()));

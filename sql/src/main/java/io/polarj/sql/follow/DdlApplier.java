@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.ast.AlterMethod;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.dispatch.StatementExecutor;
 import io.polarj.sql.error.ReplicationError;
@@ -122,13 +123,25 @@ final class DdlApplier {
     if (statement.has("FULLTEXT")) {
       session.variables().set(TableVariables.FT_ENABLE_STOPWORD, sourceCatalog.omitsStopwords());
     }
-    if (statement.object().equals("INDEX")) {
+    if (statement.isMaintenance()) {
+      checkMaintenance(event, statement, modes);
+    } else if (statement.object().equals("INDEX")) {
       changeIndex(event, statement, modes);
     } else if (!statement.changesAccounts()
         && Set.of("CREATE", "ALTER").contains(statement.verb())) {
       define(event, statement, modes);
     } else {
       execute(text(event, statement));
+    }
+  }
+
+  /** OPTIMIZE and REPAIR are not repeated here, but the source may have copied the tables. */
+  private void checkMaintenance(QueryEvent event, LoggedStatement statement, SourceModes modes) {
+    for (TableDef table : filter.targetsWithStoredColumns(statement)) {
+      SourceZone zone = zone(event, table);
+      session.variables().set(Variables.TIME_ZONE, zone.local());
+      new ComputedValues(List.of(), AlterMethod.DEFAULT, table, modes, zone, session)
+          .check(engine.engine(), statement, event.timeZone() != null);
     }
   }
 
@@ -154,7 +167,7 @@ final class DdlApplier {
     session.variables().set(Variables.TIME_ZONE, zone.local());
     new DefinitionChecks(statement, old).checkModes(modes);
     if (old != null) {
-      new ComputedValues(alter, old, modes, zone, session)
+      new ComputedValues(alter.actions(), alter.method(), old, modes, zone, session)
           .check(engine.engine(), statement, event.timeZone() != null);
     }
     execute(sql);
@@ -189,7 +202,7 @@ final class DdlApplier {
       checks.checkImplicitTimestamps();
     }
     if (old != null && parsed instanceof Statement.AlterTable alter) {
-      new ComputedValues(alter, old, modes, zone, session)
+      new ComputedValues(alter.actions(), alter.method(), old, modes, zone, session)
           .check(engine.engine(), statement, event.timeZone() != null);
     }
     execute(sql);
@@ -232,8 +245,7 @@ final class DdlApplier {
     if (event.timeZone() != null) {
       return sourceCatalog.zone(event.timeZone());
     }
-    return old != null
-            && old.columns().stream().anyMatch(column -> column.generated() && !column.virtual())
+    return old != null && ComputedValues.hasStoredColumns(old)
         ? sourceCatalog.zone(source.zone())
         : SourceZone.of(session.variable(Variables.TIME_ZONE));
   }

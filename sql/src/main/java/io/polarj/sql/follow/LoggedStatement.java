@@ -202,9 +202,13 @@ final class LoggedStatement {
         || (isDdl() && Set.of("USER", "ROLE").contains(object()));
   }
 
+  boolean isMaintenance() {
+    return Set.of("OPTIMIZE", "REPAIR").contains(verb());
+  }
+
   /** Whether it changes neither data nor definitions. Row events never name temporary tables. */
   boolean isWithoutEffect() {
-    return Set.of("FLUSH", "OPTIMIZE", "REPAIR").contains(verb())
+    return verb().equals("FLUSH")
         || (verb().equals("ANALYZE") && object().startsWith("TABLE"))
         || tokens.isEmpty()
         || (isDdl() && (word(objectAt - 1).equals("TEMPORARY") || object().equals("INSTANCE")));

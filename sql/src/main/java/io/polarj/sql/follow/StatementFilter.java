@@ -9,7 +9,9 @@ import io.polarj.sql.expr.function.FunctionRegistry;
 import io.polarj.sql.follow.LoggedStatement.Name;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Decides which of the source's statements concern the followed databases. Used by one thread. */
 final class StatementFilter {
@@ -38,6 +40,9 @@ final class StatementFilter {
     if (statement.isWithoutEffect()) {
       return false;
     }
+    if (statement.isMaintenance()) {
+      return !targetsWithStoredColumns(statement).isEmpty();
+    }
     if (statement.changesAccounts()) {
       return followsAll;
     }
@@ -51,6 +56,19 @@ final class StatementFilter {
       sourceCatalog.definitionsChanged();
     }
     return concerns;
+  }
+
+  /** The followed tables whose values can change if the source copies them. */
+  List<TableDef> targetsWithStoredColumns(LoggedStatement statement) {
+    UnaryOperator<String> stored =
+        name -> source.lowerCaseTableNames() == 1 ? name.toLowerCase(Locale.ROOT) : name;
+    return statement.targets().stream()
+        .filter(name -> follows(name.schema()))
+        .map(statement::objectName)
+        .map(
+            name -> engine.catalog().table(stored.apply(name.schema()), stored.apply(name.table())))
+        .filter(table -> table != null && ComputedValues.hasStoredColumns(table))
+        .toList();
   }
 
   private boolean definesFollowed(LoggedStatement statement) {
