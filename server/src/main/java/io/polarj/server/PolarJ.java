@@ -27,6 +27,7 @@ import io.polarj.server.history.BinlogChainCommand;
 import io.polarj.server.history.HistoryCommand;
 import io.polarj.server.migrate.MigrateCommand;
 import io.polarj.server.pfs.PfsCommand;
+import io.polarj.server.scale.ScaleCommand;
 import io.polarj.server.security.CertsCommand;
 import io.polarj.server.setup.InitCommand;
 import io.polarj.server.soak.SoakCommand;
@@ -145,6 +146,8 @@ public final class PolarJ implements Runnable {
     bench.addSubcommand(new HopCommand());
     bench.addSubcommand(new RecoveryCommand());
     bench.addSubcommand(new RestartCommand());
+    bench.addSubcommand(
+        new CommandLine(new ScaleCommand()).setCaseInsensitiveEnumValuesAllowed(true));
     bench.addSubcommand(new SoakCommand());
     line.getSubcommands().get("sim").setUnmatchedOptionsArePositionalParams(true);
     return line;

@@ -15,13 +15,13 @@ import java.util.stream.Stream;
  *
  * @param scratch a file for the output of the programs that measure
  */
-record ProcessProbe(ProcessHandle process, Path scratch) {
+public record ProcessProbe(ProcessHandle process, Path scratch) {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Pattern HISTOGRAM_ROW =
       Pattern.compile("(?m)^ *\\d+: +\\d+ +(\\d+) +(\\S+)");
 
   /** Collects all garbage, and returns the bytes of the remaining objects by class. */
-  Map<String, Long> liveHeap() throws IOException, InterruptedException {
+  public Map<String, Long> liveHeap() throws IOException, InterruptedException {
     Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
     String output =
         run(
@@ -43,7 +43,7 @@ record ProcessProbe(ProcessHandle process, Path scratch) {
     return bytes;
   }
 
-  long residentBytes() throws IOException {
+  public long residentBytes() throws IOException {
     return number("VmRSS:\\s*(\\d+)", Files.readString(proc("status"))) << 10;
   }
 
@@ -58,7 +58,7 @@ record ProcessProbe(ProcessHandle process, Path scratch) {
   }
 
   /** Excludes the holes of sparse files, and the files that are deleted during the count. */
-  long allocatedBytes(Path directory) throws IOException, InterruptedException {
+  public long allocatedBytes(Path directory) throws IOException, InterruptedException {
     return number("(?m)^(\\d+)\\t", run("du", "-sk", directory.toString())) << 10;
   }
 
