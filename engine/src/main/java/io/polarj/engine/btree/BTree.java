@@ -283,8 +283,8 @@ public final class BTree implements IndexStore {
   }
 
   @Override
-  public TreeCheck.Report check() {
-    return new TreeCheck(tree, search).run();
+  public TreeCheck.Report check(CheckListener listener) {
+    return new TreeCheck(tree, search, listener).run();
   }
 
   /** The bytes of overflow pages that a value of this length takes. */

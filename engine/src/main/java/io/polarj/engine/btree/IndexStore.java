@@ -175,5 +175,9 @@ public interface IndexStore {
   List<TreeSample.Leaf> sample(int count);
 
   /** Verifies the whole store and lists its pages. */
-  TreeCheck.Report check();
+  TreeCheck.Report check(CheckListener listener);
+
+  default TreeCheck.Report check() {
+    return check(CheckListener.NONE);
+  }
 }

@@ -1,6 +1,8 @@
 package io.polarj.engine.btree;
 
 import io.polarj.engine.mtr.PageRef;
+import io.polarj.engine.page.PageLayout;
+import io.polarj.engine.page.PageType;
 import java.util.stream.IntStream;
 
 /** The pages that a tree node owns. Links between neighbours confer no ownership. */
@@ -21,5 +23,14 @@ public final class NodeReferences {
 
   public static boolean childrenAreLeaves(PageRef innerNode) {
     return NodeLayout.level(innerNode) == 1;
+  }
+
+  /** Whether the page is a node or an overflow page of that index. */
+  public static boolean belongsTo(PageRef page, long indexId) {
+    PageType type = PageType.of(page.getShort(PageLayout.TYPE));
+    return (type == PageType.BTREE_INNER
+            || type == PageType.BTREE_LEAF
+            || type == PageType.OVERFLOW)
+        && page.getLong(NodeLayout.INDEX_ID) == indexId;
   }
 }

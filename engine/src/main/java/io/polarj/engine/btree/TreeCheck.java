@@ -6,11 +6,10 @@ import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
+import io.polarj.engine.page.PageSet;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Verifies a tree: key order within pages and against separators, levels, sibling links, heap
@@ -22,13 +21,13 @@ public final class TreeCheck {
    * The result of a check.
    *
    * @param findings empty if the tree is valid
-   * @param pages the page numbers of the tree's nodes
-   * @param overflowPages the page numbers of its long values
+   * @param pages the pages of the tree's nodes
+   * @param overflowPages the pages of its long values
    */
   public record Report(
       List<String> findings,
-      TreeSet<Integer> pages,
-      TreeSet<Integer> overflowPages,
+      PageSet pages,
+      PageSet overflowPages,
       int height,
       long records,
       long leaves,
@@ -38,8 +37,9 @@ public final class TreeCheck {
     }
 
     /** The nodes and the overflow pages. */
-    public Set<Integer> allPages() {
-      Set<Integer> all = new TreeSet<>(pages);
+    public PageSet allPages() {
+      PageSet all = new PageSet();
+      all.addAll(pages);
       all.addAll(overflowPages);
       return all;
     }
@@ -51,21 +51,24 @@ public final class TreeCheck {
   }
 
   private static final int MAX_FINDINGS = 100;
+  private static final int BATCH_PAGES = 128;
 
   private final TreeContext tree;
   private final TreeSearch search;
+  private final CheckListener listener;
   private final List<String> findings = new ArrayList<>();
-  private final TreeSet<Integer> pages = new TreeSet<>();
-  private final TreeSet<Integer> overflowPages = new TreeSet<>();
+  private final PageSet pages = new PageSet();
+  private final PageSet overflowPages = new PageSet();
   private int[] previousOfLevel = new int[0];
   private int[] nextOfLevel = new int[0];
   private long records;
   private long leaves;
   private long usedLeafBytes;
 
-  TreeCheck(TreeContext tree, TreeSearch search) {
+  TreeCheck(TreeContext tree, TreeSearch search, CheckListener listener) {
     this.tree = tree;
     this.search = search;
+    this.listener = listener;
   }
 
   Report run() {
@@ -110,10 +113,11 @@ public final class TreeCheck {
 
   /** The parent's separators: all keys must be at least {@code low} and below {@code high}. */
   private void walk(int pageNo, int level, byte[] low, byte[] high) {
-    if (!pages.add(pageNo)) {
+    if (!pages.add(tree.page(pageNo))) {
       report(pageNo, "is in the tree twice");
       return;
     }
+    listener.advanced(PageLayout.PAGE_BYTES);
     List<Integer> children = new ArrayList<>();
     List<byte[]> keys = new ArrayList<>();
     Mtr mtr = tree.mtrs().read();
@@ -121,7 +125,10 @@ public final class TreeCheck {
       PageRef page = mtr.fix(tree.page(pageNo), Latch.SHARED);
       search.check(page, level);
       neighbours(page, pageNo, level);
-      records(mtr, page, pageNo, level, low, high, keys);
+      records(page, pageNo, level, low, high, keys);
+      if (level == 0) {
+        values(mtr, page, keys);
+      }
       for (int slot = 0; level > 0 && slot < keys.size(); slot++) {
         children.add(NodeLayout.child(page, slot));
       }
@@ -134,9 +141,26 @@ public final class TreeCheck {
     if (level > 0 && children.isEmpty()) {
       report(pageNo, "is an inner page without children");
     }
+    int loaded = 0;
     for (int i = 0; i < children.size() && findings.size() < MAX_FINDINGS; i++) {
+      if (level == 1 && i == loaded) {
+        loaded += loadBatch(children.subList(i, children.size()));
+      }
       byte[] upper = i + 1 < keys.size() ? keys.get(i + 1) : high;
       walk(children.get(i), level - 1, keys.get(i), upper);
+    }
+  }
+
+  /** Loads the first leaves and returns their number. The next batch loads in the background. */
+  private int loadBatch(List<Integer> pageNos) {
+    Mtr mtr = tree.mtrs().read();
+    try {
+      int batch = Math.clamp(mtr.prefetchLimit() / 2, 1, BATCH_PAGES);
+      mtr.prefetch(pageNos.stream().skip(batch).limit(batch).mapToLong(tree::page).toArray());
+      mtr.loadAll(pageNos.stream().limit(batch).mapToLong(tree::page).toArray());
+      return batch;
+    } finally {
+      mtr.commit();
     }
   }
 
@@ -158,7 +182,7 @@ public final class TreeCheck {
   }
 
   private void records(
-      Mtr mtr, PageRef page, int pageNo, int level, byte[] low, byte[] high, List<byte[]> keys) {
+      PageRef page, int pageNo, int level, byte[] low, byte[] high, List<byte[]> keys) {
     int count = NodeLayout.count(page);
     int heap = 0;
     byte[] previous = null;
@@ -176,9 +200,6 @@ public final class TreeCheck {
       }
       previous = key;
       keys.add(key);
-      if (level == 0 && NodeLayout.overflow(page, record)) {
-        overflow(mtr, NodeLayout.storedValue(page, slot));
-      }
     }
     boundaries(pageNo, level, low, high, keys);
     int expected = PageLayout.PAGE_BYTES - NodeLayout.heapTop(page) - NodeLayout.garbage(page);
@@ -209,13 +230,31 @@ public final class TreeCheck {
     }
   }
 
-  private void overflow(Mtr mtr, byte[] reference) {
-    new OverflowChain(tree)
+  private void values(Mtr mtr, PageRef leaf, List<byte[]> keys) {
+    boolean prefetched = false;
+    for (int slot = 0; slot < keys.size(); slot++) {
+      byte[] value = NodeLayout.storedValue(leaf, slot);
+      if (NodeLayout.overflow(leaf, NodeLayout.record(leaf, slot))) {
+        if (!prefetched) {
+          mtr.prefetch(Arrays.stream(NodeReferences.of(leaf)).mapToLong(tree::page).toArray());
+          prefetched = true;
+        }
+        value = overflow(mtr, value);
+      }
+      if (findings.isEmpty()) {
+        listener.record(keys.get(slot), value);
+      }
+    }
+  }
+
+  private byte[] overflow(Mtr mtr, byte[] reference) {
+    return new OverflowChain(tree)
         .read(
             mtr,
             reference,
             pageNo -> {
-              if (!overflowPages.add(pageNo) || pages.contains(pageNo)) {
+              listener.advanced(PageLayout.PAGE_BYTES);
+              if (!overflowPages.add(tree.page(pageNo)) || pages.contains(tree.page(pageNo))) {
                 report(pageNo, "is in two overflow chains, or also a page of the tree");
               }
             });

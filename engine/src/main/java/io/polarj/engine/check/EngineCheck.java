@@ -1,16 +1,16 @@
 package io.polarj.engine.check;
 
 import io.polarj.engine.btree.TreeCheck;
-import io.polarj.engine.buffer.PageSource;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.changebuffer.ChangeBuffer;
 import io.polarj.engine.dictionary.CatalogView;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.error.EngineException;
-import io.polarj.engine.mtr.MtrSource;
+import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.page.PageId;
-import io.polarj.engine.page.PageLayout;
+import io.polarj.engine.page.PageSet;
+import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.PartitionName;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.space.SpaceMap;
@@ -18,19 +18,18 @@ import io.polarj.engine.space.SpaceShrinker;
 import io.polarj.engine.table.TableCheck;
 import io.polarj.engine.table.TableRegistry;
 import io.polarj.engine.trx.Transactions;
+import io.polarj.platform.progress.Progress;
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
+import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.zip.CRC32C;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,64 +40,118 @@ import org.slf4j.LoggerFactory;
  */
 public final class EngineCheck {
   private static final Logger LOG = LoggerFactory.getLogger(EngineCheck.class);
-  private static final ValueLayout.OfInt INT =
-      ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
-  private static final int ATTEMPTS = 5;
 
-  private final PageSource source;
+  /** The pages that one table's check reads ahead. */
+  private static final int PREFETCH_PAGES = 256;
+
+  /** An LSM tree is read by extent, in key order, and for its page checksums. */
+  private static final int LSM_PASSES = 3;
+
+  private final Kernel kernel;
   private final Dictionary dictionary;
   private final Transactions transactions;
   private final TableRegistry tables;
-  private final MtrSource mtrs;
   private final ChangeBuffer changeBuffer;
   private final SpaceShrinker undoShrinker;
-  private final Map<String, Integer> unreachable = new TreeMap<>();
+  private final Map<String, Integer> unreachable = new ConcurrentSkipListMap<>();
   private final List<String> findings = new ArrayList<>();
 
   public EngineCheck(
-      PageSource source,
+      Kernel kernel,
       Dictionary dictionary,
       Transactions transactions,
       TableRegistry tables,
-      MtrSource mtrs,
       ChangeBuffer changeBuffer,
       SpaceShrinker undoShrinker) {
-    this.source = source;
+    this.kernel = kernel;
     this.dictionary = dictionary;
     this.transactions = transactions;
     this.tables = tables;
-    this.mtrs = mtrs;
     this.changeBuffer = changeBuffer;
     this.undoShrinker = undoShrinker;
   }
 
-  public List<String> run() {
-    return changeBuffer.paused(this::checkAll);
+  public List<String> run(Progress progress) {
+    return changeBuffer.paused(() -> checkAll(progress));
   }
 
-  private List<String> checkAll() {
-    runCheck("dictionary", this::dictionary);
-    runCheck("change buffer", () -> findings.addAll(changeBuffer.checkLeaves()));
-    runCheck("undo", () -> findings.addAll(transactions.segments().check()));
-    runCheck(Tablespaces.path(Tablespaces.DICTIONARY), () -> pages(Tablespaces.DICTIONARY));
-    runCheck(Tablespaces.path(Tablespaces.UNDO), () -> pages(Tablespaces.UNDO));
-    CatalogView view = dictionary.load();
-    for (StoredTable table : view.byId().values()) {
-      String name = table.def().schema() + "." + table.def().name();
-      runCheck(name, () -> pages(table.spaceId()));
-      runCheck(
-          name,
-          () -> {
-            TableCheck check = new TableCheck(tables.of(table).data(), transactions.table());
-            List<String> found = check.run();
-            findings.addAll(found);
-            if (found.isEmpty()) {
-              space(table.spaceId(), check.pages());
-            }
-          });
+  private List<String> checkAll(Progress progress) {
+    runCheck("dictionary", findings, this::dictionary);
+    runCheck("change buffer", findings, () -> findings.addAll(changeBuffer.checkLeaves()));
+    runCheck("undo", findings, () -> findings.addAll(transactions.segments().check()));
+    List<Supplier<List<String>>> checks = new ArrayList<>();
+    for (int spaceId : List.of(Tablespaces.DICTIONARY, Tablespaces.UNDO)) {
+      Progress.Part part = progress.part(fileBytes(spaceId));
+      checks.add(() -> systemFile(spaceId, part));
     }
-    runCheck(Tablespaces.path(Tablespaces.UNDO), this::undoSpace);
+    for (StoredTable table : dictionary.load().byId().values()) {
+      Progress.Part part =
+          progress.part(fileBytes(table.spaceId()) * (isLsm(table) ? LSM_PASSES : 1));
+      checks.add(() -> table(table, part));
+    }
+    runConcurrently(checks);
+    runCheck(Tablespaces.path(Tablespaces.UNDO), findings, this::undoSpace);
     return findings;
+  }
+
+  private void runConcurrently(List<Supplier<List<String>>> checks) {
+    int threads =
+        Math.clamp(
+            kernel.pool().prefetchLimit() / PREFETCH_PAGES,
+            1,
+            Runtime.getRuntime().availableProcessors());
+    try (ExecutorService workers =
+        Executors.newFixedThreadPool(threads, Thread.ofPlatform().name("check-", 0).factory())) {
+      List<CompletableFuture<List<String>>> results =
+          checks.stream().map(check -> CompletableFuture.supplyAsync(check, workers)).toList();
+      results.forEach(result -> findings.addAll(result.join()));
+    }
+  }
+
+  private long fileBytes(int spaceId) {
+    try {
+      return kernel.pages().tablespaces().of(spaceId).file().size();
+    } catch (IOException | EngineException e) {
+      return 0; // The check of its pages reports the error.
+    }
+  }
+
+  private static boolean isLsm(StoredTable table) {
+    return IndexStructure.of(table.def()) == IndexStructure.LSM;
+  }
+
+  private List<String> systemFile(int spaceId, Progress.Part progress) {
+    List<String> found =
+        new StoredPageCheck(kernel.pages(), spaceId).run(_ -> true, progress::advance);
+    progress.finish();
+    return found;
+  }
+
+  /**
+   * The pool verifies each page that it loads. Only the pages that are cached already, and those
+   * that the trees and the free list do not reach, need a read of their own.
+   */
+  private List<String> table(StoredTable table, Progress.Part progress) {
+    StoredPageCheck stored = new StoredPageCheck(kernel.pages(), table.spaceId());
+    List<String> found = new ArrayList<>(stored.run(kernel.pool()::isCached, _ -> {}));
+    PageSet loaded = new PageSet();
+    runCheck(
+        table.def().schema() + "." + table.def().name(),
+        found,
+        () -> {
+          TableCheck check =
+              new TableCheck(tables.of(table).data(), transactions.table(), progress::advance);
+          found.addAll(check.run());
+          if (found.isEmpty()) {
+            loaded.addAll(space(table.spaceId(), check.pages(), found).free());
+            if (!isLsm(table)) {
+              loaded.addAll(check.pages());
+            }
+          }
+        });
+    found.addAll(stored.run(pageId -> !loaded.contains(pageId), progress::advance));
+    progress.finish();
+    return found;
   }
 
   /**
@@ -110,31 +163,29 @@ public final class EngineCheck {
   }
 
   private void undoSpace() {
-    NavigableSet<Integer> unlisted = transactions.segments().pages();
+    PageSet unlisted = PageSet.of(Tablespaces.UNDO, transactions.segments().pages());
     undoShrinker
         .withheldPages()
-        .filter(page -> !unlisted.add(page))
+        .filter(page -> !unlisted.add(PageId.of(Tablespaces.UNDO, page)))
         .forEach(page -> findings.add("undo page " + page + " is in use and withheld"));
-    space(Tablespaces.UNDO, unlisted);
+    space(Tablespaces.UNDO, unlisted, findings);
   }
 
-  private void space(int spaceId, NavigableSet<Integer> used) {
-    SpaceMap map = SpaceMap.read(mtrs, spaceId);
-    for (int page : used) {
-      if (map.free().contains(page) || page >= map.highWater()) {
-        findings.add(Tablespaces.path(spaceId) + " page " + page + " is in use and free");
-        return;
-      }
-    }
-    int lost = map.unreachable(used);
-    if (lost > 0) {
-      unreachable.put(Tablespaces.path(spaceId), lost);
+  private SpaceMap space(int spaceId, PageSet used, List<String> found) {
+    SpaceMap map = SpaceMap.read(kernel, spaceId);
+    OptionalLong unallocated = used.stream().filter(pageId -> !map.isAllocated(pageId)).findFirst();
+    long lost = map.unreachable(used);
+    if (unallocated.isPresent()) {
+      found.add(StoredPageCheck.name(unallocated.getAsLong()) + " is in use and free");
+    } else if (lost > 0) {
+      unreachable.put(Tablespaces.path(spaceId), Math.clamp(lost, 0, Integer.MAX_VALUE));
       LOG.info("{}: {} leaked pages have not been reclaimed yet", Tablespaces.path(spaceId), lost);
     }
+    return map;
   }
 
   /** Records an exception as a finding, so that the remaining checks still run. */
-  private void runCheck(String what, Runnable check) {
+  private static void runCheck(String what, List<String> findings, Runnable check) {
     try {
       check.run();
     } catch (EngineException e) {
@@ -143,12 +194,12 @@ public final class EngineCheck {
   }
 
   private void dictionary() {
-    NavigableSet<Integer> used = new TreeSet<>();
+    PageSet used = new PageSet();
     boolean valid = collect("dictionary", dictionary.tree().check(), used);
     valid &=
         changeBuffer.checkTree().map(tree -> collect("change buffer", tree, used)).orElse(true);
     if (valid) {
-      space(Tablespaces.DICTIONARY, used);
+      space(Tablespaces.DICTIONARY, used, findings);
     }
     dictionary.requireComplete();
     CatalogView view = dictionary.load();
@@ -168,57 +219,10 @@ public final class EngineCheck {
   }
 
   /** Adds the tree's findings and pages. Returns whether it is valid. */
-  private boolean collect(String name, TreeCheck.Report tree, Set<Integer> used) {
+  private boolean collect(String name, TreeCheck.Report tree, PageSet used) {
     tree.findings().forEach(finding -> findings.add(name + ": " + finding));
     used.addAll(tree.pages());
     used.addAll(tree.overflowPages());
     return tree.valid();
-  }
-
-  /** Verifies the checksums of a file's pages. A page that was never written is all zeros. */
-  private void pages(int spaceId) {
-    String path = Tablespaces.path(spaceId);
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment page = arena.allocate(PageLayout.PAGE_BYTES, 4096);
-      long count = source.tablespaces().of(spaceId).file().size() / PageLayout.PAGE_BYTES;
-      for (long number = 0; number < count; number++) {
-        String finding = null;
-        // A read that overlaps a flush of the page can be torn, so retry.
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-          if (source.read(PageId.of(spaceId, (int) number), 0, Long.MAX_VALUE, page) == 0) {
-            return; // The file has been truncated meanwhile.
-          }
-          finding = finding(page, spaceId, number);
-          if (finding == null) {
-            break;
-          }
-        }
-        if (finding != null) {
-          findings.add(path + " page " + number + ": " + finding);
-        }
-      }
-    } catch (IOException | EngineException.StorageFailure e) {
-      findings.add(path + " cannot be read: " + e.getMessage());
-    }
-  }
-
-  private static String finding(MemorySegment page, int spaceId, long number) {
-    byte[] bytes = page.toArray(ValueLayout.JAVA_BYTE);
-    boolean zeros = true;
-    for (byte b : bytes) {
-      zeros &= b == 0;
-    }
-    if (zeros) {
-      return null;
-    }
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, PageLayout.MAGIC, bytes.length - PageLayout.MAGIC);
-    if (page.get(INT, PageLayout.CRC) != (int) crc.getValue()) {
-      return "wrong checksum";
-    }
-    boolean own =
-        page.get(INT, PageLayout.SPACE) == spaceId
-            && page.get(INT, PageLayout.PAGE_NO) == (int) number;
-    return own ? null : "wrong page id";
   }
 }

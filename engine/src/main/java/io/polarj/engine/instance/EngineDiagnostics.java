@@ -6,6 +6,7 @@ import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.lsm.ColdUse;
 import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.trx.Transactions;
+import io.polarj.platform.progress.Progress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -59,14 +60,15 @@ public final class EngineDiagnostics {
         errors);
   }
 
-  List<String> check() {
-    List<String> findings = new ArrayList<>(run(newCheck()));
+  /** Verifies all stored data and returns the findings. No table may change meanwhile. */
+  public List<String> check(Progress progress) {
+    List<String> findings = new ArrayList<>(run(newCheck(), progress));
     findings.addAll(components.binlog.check());
     return findings;
   }
 
-  private List<String> run(EngineCheck check) {
-    return components.purge.paused(() -> components.lsm.paused(check::run));
+  private List<String> run(EngineCheck check, Progress progress) {
+    return components.purge.paused(() -> components.lsm.paused(() -> check.run(progress)));
   }
 
   /**
@@ -75,18 +77,18 @@ public final class EngineDiagnostics {
    */
   public Map<String, Integer> unreachablePages() {
     components.maintenance.reclaimer.await();
+    components.maintenance.freeQueue.drain();
     EngineCheck check = newCheck();
-    run(check);
+    run(check, Progress.silent());
     return check.unreachablePages();
   }
 
   private EngineCheck newCheck() {
     return new EngineCheck(
-        components.kernel.pages(),
+        components.kernel,
         components.dictionary,
         components.transactions,
         components.tables,
-        components.kernel,
         components.maintenance.changeBuffer,
         components.maintenance.undoShrinker);
   }

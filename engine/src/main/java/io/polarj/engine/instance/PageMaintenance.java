@@ -7,6 +7,7 @@ import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.dictionary.StoredTable.StoredIndex;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.lock.RowLocks;
+import io.polarj.engine.reclaim.FreeQueue;
 import io.polarj.engine.reclaim.PageReclaimer;
 import io.polarj.engine.space.DatabaseHeader;
 import io.polarj.engine.space.SpaceShrinker;
@@ -20,7 +21,7 @@ import java.util.TreeMap;
 final class PageMaintenance {
   final PageReclaimer reclaimer;
   final ChangeBuffer changeBuffer;
-  final TreePages treePages;
+  final FreeQueue freeQueue;
   final SpaceShrinker undoShrinker;
   private final Kernel kernel;
   private final int changeBufferRoot;
@@ -28,7 +29,7 @@ final class PageMaintenance {
   /** Must be created before any page is changed and any table is read. */
   PageMaintenance(Kernel kernel, EngineConfig config) {
     this.kernel = kernel;
-    treePages = new TreePages(kernel);
+    freeQueue = new FreeQueue(kernel);
     undoShrinker = kernel.newUndoShrinker();
     changeBufferRoot = DatabaseHeader.CHANGE_BUFFER_ROOT.read(kernel);
     reclaimer = new PageReclaimer(kernel);
@@ -45,12 +46,12 @@ final class PageMaintenance {
       roots.put(table.spaceId(), table.indexes().stream().map(StoredIndex::rootPageNo).toList());
     }
     reclaimer.start(roots);
+    freeQueue.start();
     changeBuffer.start(rowLocks::hasLocks);
   }
 
   /** Purge must be paused. */
   void afterPurge(UndoSegments segments) {
-    treePages.freePostponed();
     // Replicas of earlier releases do not expect a file to be truncated.
     if (kernel.formatLevel().atLeast(FormatLevel.V0_3)) {
       undoShrinker.run(segments::vacateFrom, () -> kernel.closing() || kernel.outOfSpace());
@@ -60,14 +61,16 @@ final class PageMaintenance {
   Map<String, Long> counters() {
     Map<String, Long> counters = new TreeMap<>(changeBuffer.counters());
     counters.put("Polarj_reclaimed_pages", reclaimer.reclaimedPages());
+    counters.put("Polarj_free_queue_length", freeQueue.length());
     return counters;
   }
 
   /** Call it after purge, rollbacks and DDL have ended, and before the kernel closes. */
   void close() {
     reclaimer.stop();
+    boolean allFreed = freeQueue.stop();
     changeBuffer.stop();
-    if (kernel.healthy() && treePages.allFreed() && undoShrinker.tryFinish()) {
+    if (kernel.healthy() && allFreed && undoShrinker.tryFinish()) {
       reclaimer.recordCleanShutdown();
     }
   }

@@ -145,7 +145,7 @@ final class PrimaryComponents {
     lsmSizes = LsmSizes.forBufferPool(config.bufferPoolBytes());
     lsm =
         new LsmMaintenance(
-            kernel, new PrimaryLsmHost(table, purge, maintenance.treePages), lsmSizes);
+            kernel, new PrimaryLsmHost(table, purge, maintenance.freeQueue), lsmSizes);
     LeafLocks leafLocks = new LeafLocks(transactions.rowLocks(), transactions.rowLocks()::hasLocks);
     ColdObjects cold = new ColdObjects(config.cold(), config.spillDirectory());
     LsmTrees lsmTrees =
@@ -191,7 +191,7 @@ final class PrimaryComponents {
             dictionary,
             catalog,
             tables,
-            new TableFiles(kernel, lsm, lsmTrees, maintenance.treePages),
+            new TableFiles(kernel, lsm, lsmTrees, maintenance.freeQueue),
             purge,
             binlog,
             ddlStatements,

@@ -42,6 +42,7 @@ import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.Transactions;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.FormatLevel;
+import io.polarj.platform.progress.Progress;
 import io.polarj.platform.spill.SpillSpace;
 import java.time.Duration;
 import java.util.List;
@@ -458,6 +459,10 @@ public final class PrimaryEngine implements Engine {
     return tables;
   }
 
+  PageMaintenance maintenance() {
+    return components.maintenance;
+  }
+
   FileSystem fileSystem() {
     return components.fileSystem;
   }
@@ -482,7 +487,7 @@ public final class PrimaryEngine implements Engine {
 
   /** Verifies all stored data and returns the findings. No table may change meanwhile. */
   public List<String> check() {
-    return diagnostics.check();
+    return diagnostics.check(Progress.silent());
   }
 
   /** Shuts down cleanly. Open transactions are rolled back by the next start, as after a crash. */

@@ -1,12 +1,15 @@
 package io.polarj.engine.instance;
 
 import io.polarj.engine.lsm.LsmHost;
+import io.polarj.engine.page.PageSet;
+import io.polarj.engine.reclaim.FreeQueue;
+import io.polarj.engine.reclaim.UnusedPages;
 import io.polarj.engine.trx.Purge;
 import io.polarj.engine.trx.TransactionTable;
 import java.util.Collection;
 
 /** The primary's purge and page maintenance, as its LSM trees see them. */
-record PrimaryLsmHost(TransactionTable transactions, Purge purge, TreePages pages)
+record PrimaryLsmHost(TransactionTable transactions, Purge purge, FreeQueue pages)
     implements LsmHost {
   @Override
   public boolean isSeenByAll(long trxId) {
@@ -27,11 +30,16 @@ record PrimaryLsmHost(TransactionTable transactions, Purge purge, TreePages page
 
   @Override
   public void freeNodes(int spaceId, Collection<Integer> pageNos) {
-    pages.freeNodes(spaceId, pageNos);
+    pages.freeNow(UnusedPages.ofNodes(spaceId, PageSet.of(spaceId, pageNos)));
   }
 
   @Override
   public void freeData(int spaceId, Collection<Integer> pageNos) {
-    pages.freeData(spaceId, pageNos);
+    pages.freeNow(UnusedPages.ofData(spaceId, PageSet.of(spaceId, pageNos)));
+  }
+
+  @Override
+  public void freeDataSoon(int spaceId, PageSet extentPages) {
+    pages.freeSoon(UnusedPages.ofData(spaceId, extentPages));
   }
 }

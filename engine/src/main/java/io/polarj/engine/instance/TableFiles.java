@@ -8,6 +8,8 @@ import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.lsm.LsmMaintenance;
 import io.polarj.engine.lsm.LsmTrees;
 import io.polarj.engine.mtr.Mtr;
+import io.polarj.engine.reclaim.FreeQueue;
+import io.polarj.engine.reclaim.UnusedPages;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.TableDef;
@@ -33,9 +35,9 @@ final class TableFiles {
   private final Kernel kernel;
   private final LsmMaintenance lsm;
   private final LsmTrees lsmTrees;
-  private final TreePages pages;
+  private final FreeQueue pages;
 
-  TableFiles(Kernel kernel, LsmMaintenance lsm, LsmTrees lsmTrees, TreePages pages) {
+  TableFiles(Kernel kernel, LsmMaintenance lsm, LsmTrees lsmTrees, FreeQueue pages) {
     this.kernel = kernel;
     this.lsm = lsm;
     this.lsmTrees = lsmTrees;
@@ -105,9 +107,7 @@ final class TableFiles {
     if (IndexStructure.of(table.def()) == IndexStructure.LSM) {
       lsmTrees.destroy(table.spaceId(), index.rootPageNo(), index.indexId());
     } else {
-      pages.free(
-          new BTree(
-              kernel, kernel.treeLatches(), table.spaceId(), index.rootPageNo(), index.indexId()));
+      pages.freeSoon(UnusedPages.ofTree(table.spaceId(), index.rootPageNo(), index.indexId()));
     }
     kernel.treeLatches().remove(index.indexId());
   }

@@ -2,6 +2,8 @@ package io.polarj.engine.lsm;
 
 import io.polarj.engine.btree.BTree;
 import io.polarj.engine.btree.TreeCheck;
+import io.polarj.engine.page.PageId;
+import io.polarj.engine.page.PageSet;
 import java.util.Arrays;
 
 /** Frees the pages of memtables and extents. */
@@ -18,7 +20,7 @@ record EntryPages(TreeLocation tree, LsmHost host) {
     unlist.run();
     // A damaged memtable may refer to pages of other structures.
     if (report.valid()) {
-      host.freeNodes(tree.spaceId(), report.allPages());
+      host.freeNodes(tree.spaceId(), report.allPages().stream().mapToObj(PageId::pageNo).toList());
     }
     tree.latches().remove(memtable.indexId());
   }
@@ -27,6 +29,15 @@ record EntryPages(TreeLocation tree, LsmHost host) {
   void freeTree() {
     Manifest.Content content = new Manifest(tree).read();
     host.freeNodes(tree.spaceId(), content.pageNos());
-    content.entries().forEach(entry -> free(entry, () -> {}));
+    PageSet extentPages = new PageSet();
+    for (ManifestEntry entry : content.entries()) {
+      if (entry.state().isMemtable()) {
+        free(entry, () -> {});
+      } else {
+        Arrays.stream(entry.pageNos())
+            .forEach(pageNo -> extentPages.add(PageId.of(tree.spaceId(), pageNo)));
+      }
+    }
+    host.freeDataSoon(tree.spaceId(), extentPages);
   }
 }

@@ -1,13 +1,15 @@
 package io.polarj.engine.lsm;
 
+import io.polarj.engine.btree.CheckListener;
 import io.polarj.engine.btree.IndexCursor;
 import io.polarj.engine.btree.TreeCheck;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.page.PageId;
+import io.polarj.engine.page.PageSet;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 
 /**
  * Verifies an LSM tree and lists its pages: the manifest, the memtables, the order of each run, and
@@ -17,11 +19,13 @@ final class LsmCheck {
   private static final int MAX_FINDINGS = 100;
 
   private final Levels levels;
+  private final CheckListener listener;
   private final TreeLocation tree;
   private final List<String> findings = new ArrayList<>();
-  private final TreeSet<Integer> pages = new TreeSet<>();
+  private final PageSet pages = new PageSet();
 
-  LsmCheck(Levels levels) {
+  LsmCheck(Levels levels, CheckListener listener) {
+    this.listener = listener;
     this.levels = levels;
     this.tree = levels.location();
   }
@@ -35,25 +39,29 @@ final class LsmCheck {
       shape.runs().forEach(this::checkRun);
       for (IndexCursor all = levels.scan(null, null, false); findings.isEmpty() && all.next(); ) {
         records++;
+        byte[] key = all.key();
+        byte[] value = all.value();
+        listener.record(key, value);
+        listener.advanced((long) key.length + value.length);
       }
     } catch (EngineException.Corruption e) {
       findings.add(e.getMessage());
     }
-    return new TreeCheck.Report(List.copyOf(findings), pages, new TreeSet<>(), 0, records, 0, 0);
+    return new TreeCheck.Report(List.copyOf(findings), pages, new PageSet(), 0, records, 0, 0);
   }
 
   private void claimPages(ManifestEntry entry) {
     if (entry.state().isMemtable()) {
       TreeCheck.Report report = new Memtable(tree, entry.id(), entry.pageNos()[0]).tree().check();
       report.findings().forEach(finding -> report("memtable " + entry.id() + ": " + finding));
-      report.allPages().forEach(this::claim);
+      report.allPages().stream().mapToInt(PageId::pageNo).forEach(this::claim);
     } else {
       Arrays.stream(entry.pageNos()).forEach(this::claim);
     }
   }
 
   private void claim(int pageNo) {
-    if (!pages.add(pageNo)) {
+    if (!pages.add(PageId.of(tree.spaceId(), pageNo))) {
       report("page " + pageNo + " is used twice");
     }
   }
@@ -76,11 +84,12 @@ final class LsmCheck {
     }
   }
 
-  private static Optional<String> defect(Extent extent) {
+  private Optional<String> defect(Extent extent) {
     ExtentIndex index = extent.index();
     byte[] previous = null;
     int tombstones = 0;
     for (int number = 0; number < index.blocks(); number++) {
+      listener.advanced(extent.info().blockBytes() / index.blocks());
       Block block = new Block(extent.readBlock(number));
       for (int record = 0; record < block.count(); record++) {
         block.moveTo(record);

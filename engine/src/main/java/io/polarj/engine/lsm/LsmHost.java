@@ -1,5 +1,6 @@
 package io.polarj.engine.lsm;
 
+import io.polarj.engine.page.PageSet;
 import java.util.Collection;
 
 /** What the LSM trees of a primary need from its transactions and its page maintenance. */
@@ -18,4 +19,7 @@ public interface LsmHost {
 
   /** Like {@link #freeNodes}, for pages without references. They are not read. */
   void freeData(int spaceId, Collection<Integer> pageNos);
+
+  /** Like {@link #freeData}, but a large set is freed in the background. */
+  void freeDataSoon(int spaceId, PageSet extentPages);
 }

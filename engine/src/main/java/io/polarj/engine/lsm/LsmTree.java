@@ -1,6 +1,7 @@
 package io.polarj.engine.lsm;
 
 import io.polarj.engine.btree.BTree;
+import io.polarj.engine.btree.CheckListener;
 import io.polarj.engine.btree.IndexCursor;
 import io.polarj.engine.btree.IndexLeaf;
 import io.polarj.engine.btree.IndexLoader;
@@ -310,8 +311,8 @@ public final class LsmTree implements IndexStore {
 
   /** The background work must be {@linkplain LsmMaintenance#paused paused}. */
   @Override
-  public TreeCheck.Report check() {
-    return new LsmCheck(levels).run();
+  public TreeCheck.Report check(CheckListener listener) {
+    return new LsmCheck(levels, listener).run();
   }
 
   /** The size of the memtables and the extents. */

@@ -1,8 +1,10 @@
 package io.polarj.engine.page;
 
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /** A set of page ids that takes one bit per page of the files involved. Not thread-safe. */
 public final class PageSet {
@@ -11,6 +13,21 @@ public final class PageSet {
 
   private final TreeMap<Long, BitSet> chunks = new TreeMap<>();
   private long size;
+
+  public static PageSet of(int spaceId, Collection<Integer> pageNos) {
+    PageSet set = new PageSet();
+    pageNos.forEach(pageNo -> set.add(PageId.of(spaceId, pageNo)));
+    return set;
+  }
+
+  public void addAll(PageSet other) {
+    other.stream().forEach(this::add);
+  }
+
+  /** The ids in ascending order. */
+  public LongStream stream() {
+    return LongStream.iterate(next(0), id -> id != PageId.NONE, id -> next(id + 1));
+  }
 
   /** Returns false if the page was in the set. */
   public boolean add(long pageId) {
@@ -55,6 +72,19 @@ public final class PageSet {
     for (Map.Entry<Long, BitSet> chunk : chunks.tailMap(from >>> CHUNK_BITS).entrySet()) {
       long base = chunk.getKey() << CHUNK_BITS;
       int found = chunk.getValue().nextSetBit(from > base ? bit(from) : 0);
+      if (found >= 0) {
+        return base + found;
+      }
+    }
+    return PageId.NONE;
+  }
+
+  /** The highest id in the set that is at most {@code from}, or {@link PageId#NONE}. */
+  public long previous(long from) {
+    for (Map.Entry<Long, BitSet> chunk :
+        chunks.headMap(from >> CHUNK_BITS, true).reversed().entrySet()) {
+      long base = chunk.getKey() << CHUNK_BITS;
+      int found = chunk.getValue().previousSetBit((int) Math.min(from - base, IN_CHUNK));
       if (found >= 0) {
         return base + found;
       }

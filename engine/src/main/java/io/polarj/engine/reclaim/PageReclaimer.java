@@ -1,6 +1,7 @@
 package io.polarj.engine.reclaim;
 
 import io.polarj.engine.background.BackgroundThread;
+import io.polarj.engine.background.PagePace;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
@@ -9,6 +10,7 @@ import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.space.DatabaseHeader;
+import io.polarj.platform.clock.SystemClock;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
@@ -23,8 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Frees leaked pages in the background, one tablespace at a time, after every start that does not
- * follow a clean shutdown. It blocks no other work. A pass that is interrupted, or meets a damaged
- * page, is repeated by the next start.
+ * follow a clean shutdown. It is paced and blocks no other work. A pass that is interrupted, or
+ * meets a damaged page, is repeated by the next start.
  */
 public final class PageReclaimer {
   private static final Logger LOG = LoggerFactory.getLogger(PageReclaimer.class);
@@ -36,6 +38,7 @@ public final class PageReclaimer {
   private final Set<Integer> finished = ConcurrentHashMap.newKeySet();
   private final LongAdder reclaimed = new LongAdder();
   private final Queue<Integer> remaining = new ArrayDeque<>();
+  private final PagePace pace = new PagePace(SystemClock.INSTANCE);
   private final BackgroundThread thread;
   private volatile boolean noLeaks;
   private boolean damaged;
@@ -124,6 +127,7 @@ public final class PageReclaimer {
       if (!kernel.unlessDropped(spaceId, () -> scan(trace, pageIds))) {
         break;
       }
+      LockSupport.parkNanos(this, pace.pauseNanos(pageIds.length));
     }
     return false;
   }
@@ -151,6 +155,7 @@ public final class PageReclaimer {
         trace.addFreed(leaked);
         count++;
         reclaimed.increment();
+        LockSupport.parkNanos(this, pace.pauseNanos(1));
         pageId = trace.nextUnreached(leaked + 1);
       } else {
         break;

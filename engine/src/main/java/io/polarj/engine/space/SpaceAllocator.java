@@ -96,14 +96,14 @@ public final class SpaceAllocator implements PageAllocator {
    * A dropped index or a large transaction's undo leaves adjacent pages on the free list. One
    * request then reads the pages that probably follow, instead of one request for each link.
    */
-  private static void loadRun(Mtr mtr, PageRef header, long first, int direction) {
+  static void loadRun(Mtr mtr, PageRef header, long first, int direction) {
     if (mtr.needsRead(first)) {
       int pageNo = PageId.pageNo(first);
       int inFile = direction < 0 ? pageNo : header.getInt(HIGH_WATER) - pageNo;
       int limit = Math.min(RUN_PAGES, Math.min(header.getInt(FREE_PAGES) - 1, mtr.prefetchLimit()));
       mtr.loadAll(
           LongStream.iterate(first, pageId -> pageId + direction)
-              .limit(Math.clamp(inFile, 0, limit))
+              .limit(Math.max(0, Math.min(inFile, limit)))
               .toArray());
     }
   }

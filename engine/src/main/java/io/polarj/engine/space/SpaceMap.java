@@ -8,36 +8,41 @@ import io.polarj.engine.mtr.MtrSource;
 import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
+import io.polarj.engine.page.PageSet;
 import io.polarj.engine.page.PageType;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * The allocation state of a tablespace, for checks. Pages below {@code highWater} have been
  * allocated, and those in {@code free} have been freed again. No page may be allocated or freed
  * while it is read.
  */
-public record SpaceMap(int highWater, TreeSet<Integer> free) {
+public record SpaceMap(int highWater, PageSet free) {
   /** Walks the list of free pages. Throws {@code Corruption}. */
   public static SpaceMap read(MtrSource mtrs, int spaceId) {
     Mtr mtr = mtrs.read();
     try {
       PageRef header = SpaceAllocator.header(mtr, spaceId, Latch.SHARED);
       int highWater = header.getInt(SpaceAllocator.HIGH_WATER);
-      TreeSet<Integer> free = new TreeSet<>();
+      PageSet free = new PageSet();
       int next = header.getInt(SpaceAllocator.FIRST_FREE);
       while (next != PageLayout.NO_PAGE) {
         PageRef page = mtr.fix(PageId.of(spaceId, next), Latch.SHARED);
         boolean plausible =
-            next > 0 && next < highWater && page.getShort(PageLayout.TYPE) == PageType.FREE.code();
-        if (!plausible || !free.add(next)) {
+            next != 0
+                && Integer.compareUnsigned(next, highWater) < 0
+                && page.getShort(PageLayout.TYPE) == PageType.FREE.code();
+        if (!plausible || !free.add(page.pageId())) {
           throw new EngineException.Corruption(
               Tablespaces.path(spaceId) + ": page " + next + " is wrongly on the free list");
         }
+        int previous = next;
         next = page.getInt(PageLayout.NEXT);
         mtr.release(page);
+        if (Math.abs(next - previous) == 1 && next != PageLayout.NO_PAGE) {
+          SpaceAllocator.loadRun(mtr, header, PageId.of(spaceId, next), next - previous);
+        }
       }
-      if (free.size() != header.getInt(SpaceAllocator.FREE_PAGES)) {
+      if (free.size() != Integer.toUnsignedLong(header.getInt(SpaceAllocator.FREE_PAGES))) {
         throw new EngineException.Corruption(
             Tablespaces.path(spaceId)
                 + ": the free list has %d pages, but the header counts %d"
@@ -59,8 +64,11 @@ public record SpaceMap(int highWater, TreeSet<Integer> free) {
   }
 
   /** The number of leaked pages, which are neither free nor in use. */
-  public int unreachable(Set<Integer> used) {
-    int known = free.size() + used.size();
-    return highWater - 1 - known;
+  public long unreachable(PageSet used) {
+    return Integer.toUnsignedLong(highWater) - 1 - free.size() - used.size();
+  }
+
+  public boolean isAllocated(long pageId) {
+    return Integer.compareUnsigned(PageId.pageNo(pageId), highWater) < 0 && !free.contains(pageId);
   }
 }

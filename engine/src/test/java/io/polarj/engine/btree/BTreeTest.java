@@ -182,8 +182,8 @@ class BTreeTest {
     tree.insert(key(2), value);
     assertThat(tree.get(key(2))).isEqualTo(value);
     TreeCheck.Report report = validReport();
-    assertThat(report.overflowPages())
-        .hasSize((value.length + OverflowChain.PAGE_DATA - 1) / OverflowChain.PAGE_DATA);
+    assertThat(report.overflowPages().size())
+        .isEqualTo((value.length + OverflowChain.PAGE_DATA - 1) / OverflowChain.PAGE_DATA);
     byte[] other = Arrays.copyOf(value, 100_000);
     tree.put(key(2), other);
     assertThat(tree.get(key(2))).isEqualTo(other);
@@ -248,7 +248,7 @@ class BTreeTest {
         .isInstanceOf(EngineException.NoSpace.class);
     assertThat(tree.get(present)).hasSize(500);
     assertThat(validReport().records()).isEqualTo(inserted);
-    assertThat(validReport().pages()).hasSizeGreaterThanOrEqualTo(pages.pagesInUse());
+    assertThat(validReport().pages().size()).isGreaterThanOrEqualTo(pages.pagesInUse());
     pages.limitPages(40);
     assertThat(tree.put(present, new byte[10_000])).isPositive();
     validReport();

@@ -70,8 +70,8 @@ final class MemoryPages implements MtrSource {
     onFix = action;
   }
 
-  int pagesInUse() {
-    return nextPage.get() - 1 - freePages.size();
+  long pagesInUse() {
+    return nextPage.get() - 1L - freePages.size();
   }
 
   synchronized int structureChanges() {

@@ -16,6 +16,7 @@ import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.page.PageId;
+import io.polarj.engine.page.PageSet;
 import io.polarj.engine.page.PageType;
 import io.polarj.engine.reclaim.PageReclaimer;
 import io.polarj.engine.schema.IndexColumn;
@@ -23,11 +24,9 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.space.DatabaseHeader;
 import io.polarj.engine.space.SpaceMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -137,7 +136,7 @@ final class PageReclaimTest {
     byte[] key = {1};
     BTree tree = new BTree(kernel, kernel.treeLatches(), 1000, root, 1001);
     tree.put(key, new byte[LONG_VALUE]);
-    Set<Integer> chain = new HashSet<>(tree.check().overflowPages());
+    PageSet chain = tree.check().overflowPages();
     leak(1000, PageType.OVERFLOW);
     engine.abandon();
 
@@ -150,7 +149,7 @@ final class PageReclaimTest {
       reclaimer.start(Map.of(1000, List.of(root)));
       reclaimer.await();
       assertThat(reclaimer.reclaimedPages()).isEqualTo(1);
-      assertThat(SpaceMap.read(reopened, 1000).free()).doesNotContainAnyElementsOf(chain);
+      assertThat(SpaceMap.read(reopened, 1000).free().stream()).noneMatch(chain::contains);
     }
   }
 

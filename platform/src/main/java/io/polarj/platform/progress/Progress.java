@@ -53,6 +53,42 @@ public final class Progress implements AutoCloseable {
     }
   }
 
+  /** Adds a step of an estimated size to the total. */
+  public Part part(long bytes) {
+    addTotal(bytes);
+    return new Part(bytes);
+  }
+
+  /** A step that counts as exactly its estimate, whatever it reports. Not thread-safe. */
+  public final class Part {
+    /** Smaller amounts are collected first, so that a caller can report each record. */
+    private static final long MIN_REPORT_BYTES = 256 << 10;
+
+    private long remainingBytes;
+    private long unreportedBytes;
+
+    private Part(long bytes) {
+      remainingBytes = bytes;
+    }
+
+    public void advance(long bytes) {
+      unreportedBytes += bytes;
+      if (unreportedBytes >= MIN_REPORT_BYTES) {
+        report(Math.min(unreportedBytes, remainingBytes));
+      }
+    }
+
+    public void finish() {
+      report(remainingBytes);
+    }
+
+    private void report(long bytes) {
+      unreportedBytes = 0;
+      remainingBytes -= bytes;
+      Progress.this.advance(bytes);
+    }
+  }
+
   public synchronized long doneBytes() {
     return doneBytes;
   }
