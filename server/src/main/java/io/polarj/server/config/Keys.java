@@ -497,6 +497,12 @@ public final class Keys {
           duration(MILLIS, "100ms", "12d"),
           "400",
           "Election timeout: how long a chunk's followers wait for their leader.");
+  public static final Setting<Duration> RAFT_QUIESCE =
+      declare(
+          "raft.quiesce",
+          duration(SECONDS, "0s", "1h"),
+          "2",
+          "Time without reads and writes after which a chunk's replicas stop their heartbeats. 0 keeps them running.");
   public static final Setting<String> RAFT_ORDER =
       declare(
           "raft.order",

@@ -150,6 +150,7 @@ public final class ChunkServerRole implements Role {
               builder.disk = settings.diskOptions().withBlockMemory(blockMemory);
               builder.scrub = settings.scrub();
               builder.copyBytesPerSecond = settings.copyRate();
+              builder.quiesceMillis = Math.toIntExact(settings.get(Keys.RAFT_QUIESCE).toMillis());
             });
     ChunkServerRole role = new ChunkServerRole(loop, shared == null, network, config);
     Path file = diskFile(cluster.diskDirectory(dataDirectory, node), node);

@@ -128,6 +128,7 @@ final class ClusterKnobs {
           builder.bundleMicros = rng.nextInt(3_000);
           builder.reserveBlocks = 2 + rng.nextInt(3);
           builder.maxDirtyBytes = 1 << 20;
+          builder.quiesceMillis = options.has(Trait.IDLE) ? 1 + rng.nextInt(100) : 0;
           builder.raft = raft;
           builder.disk = disk;
           builder.scrub = new ScrubSettings(300 + rng.nextInt(2_000), 8 << 20);

@@ -46,6 +46,8 @@ public record ClusterOptions(
     SNAPSHOTS,
     /** Clients also discard blocks, as a file system does when files are deleted. */
     DISCARDS,
+    /** Clients pause for so long that the groups quiesce, and faults hit them in that state. */
+    IDLE,
     /** A single writer changes some sectors of 16 KiB pages, and sends them as patches. */
     PAGES
   }
@@ -80,6 +82,11 @@ public record ClusterOptions(
   /** Uses one PolarSwitch per epoch. */
   public ClusterOptions singleWriter() {
     return new ClusterOptions(chaosMillis, 1, plan, crash, injectedBugs, flushLies, traits);
+  }
+
+  /** Runs longer, because requests are rare. */
+  public ClusterOptions idle() {
+    return reduced(plan, mounts, 3 * chaosMillis).with(Trait.IDLE);
   }
 
   public ClusterOptions writingPages() {

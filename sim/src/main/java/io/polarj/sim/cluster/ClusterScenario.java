@@ -197,6 +197,10 @@ public final class ClusterScenario {
     byte[] bytes = replicas.equal();
     checkHistory();
     replicas.scrubbed();
+    if (options.has(Trait.IDLE)) {
+      new QuiescenceChecker(nodes, volume.id(), time).check();
+      await("replicas converge after quiescence", replicas::converged);
+    }
     if (options.has(Trait.SNAPSHOTS)) {
       checkSnapshots();
     }

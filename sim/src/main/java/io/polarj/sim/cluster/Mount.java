@@ -40,6 +40,9 @@ final class Mount {
   /** The fraction of writes that are discards. */
   private static final double DISCARDS = 0.15;
 
+  /** Stretches the pauses between requests to about an election timeout. */
+  private static final int IDLE_FACTOR = 50;
+
   private static final SwitchSettings SETTINGS = new SwitchSettings(64, 150, 600, 5, 100, 12_000);
 
   private final long id;
@@ -127,7 +130,8 @@ final class Mount {
     this.network = fabric.network(loop, new Address("mount" + id, 1));
     this.polarCtrl = new PolarCtrlClient(loop, network, CtrlHost.ADDRESS, id << 33);
     this.depth = 1 + random.nextInt(8);
-    this.thinkNanos = 5_000_000L + random.nextLong(40_000_000L);
+    this.thinkNanos =
+        (5_000_000L + random.nextLong(40_000_000L)) * (options.has(Trait.IDLE) ? IDLE_FACTOR : 1);
   }
 
   void start(VolumeInfo volume) {

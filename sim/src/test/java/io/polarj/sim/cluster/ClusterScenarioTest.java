@@ -38,6 +38,14 @@ class ClusterScenarioTest {
   }
 
   @Test
+  void quiescentGroupsStaySafeAndReplaceTheirLeaders() {
+    for (long seed = 1; seed <= 10; seed++) {
+      assertRecovers(seed, ClusterOptions.DEFAULT.idle());
+      assertRecovers(seed, ClusterOptions.DEFAULT.idle().with(Trait.LOST_NODE));
+    }
+  }
+
+  @Test
   void continuousBitRotIsNeverReadAndAlwaysRepaired() {
     long repaired = 0;
     for (long seed = 1; seed <= 10; seed++) {

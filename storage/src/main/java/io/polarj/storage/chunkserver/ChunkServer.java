@@ -19,7 +19,6 @@ import io.polarj.storage.protocol.NodeHeartbeat;
 import io.polarj.storage.protocol.NodeHeartbeatReply;
 import io.polarj.storage.protocol.NodeMetrics;
 import io.polarj.storage.protocol.ScrubDisk;
-import io.polarj.storage.protocol.StorageLimits;
 import io.polarj.storage.protocol.StorageMessage;
 import io.polarj.storage.raft.copy.CopyRateLimiter;
 import io.polarj.storage.raft.log.Membership;
@@ -36,7 +35,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +50,7 @@ import org.slf4j.LoggerFactory;
 public final class ChunkServer {
   private static final Logger LOG = LoggerFactory.getLogger(ChunkServer.class);
   private static final long UPKEEP_NANOS = 20_000_000L;
+  private static final long IDLE_UPKEEP_NANOS = 100_000_000L;
 
   private final ChunkServerConfig config;
   private final CountingLoop loop;
@@ -63,8 +62,10 @@ public final class ChunkServer {
   private final CopyRateLimiter pace;
   private final TreeMap<ChunkId, Group> groups = new TreeMap<>();
   private final List<Link> controllers = new ArrayList<>();
+  private final ReportRotation rotation = new ReportRotation(groups);
   private Disk disk;
   private Peers peers;
+  private Quiescence quiescence;
   private Repairs repairs;
   private Scrubber scrubber;
   private ClientCalls clients;
@@ -76,7 +77,6 @@ public final class ChunkServer {
   private long unpinnedNanos;
   private Rejoining rejoining;
   private long beat;
-  private ChunkId reportFrom;
   private boolean closed;
   private boolean full;
 
@@ -150,7 +150,10 @@ public final class ChunkServer {
     scrubber = new Scrubber(config.scrub(), loop, repairs);
     transfers = new LeadershipTransfers(config, loop, disk, peers, this::logSpace);
     clients = new ClientCalls(config, loop, disk, peers, groups, repairs, transfers);
-    controls = new ControlCalls(config.node(), disk, peers, groups, this::serve, repairs::remove);
+    controls = new ControlCalls(config.node(), disk, peers, groups, this::serve, this::dropped);
+    long session = random.split("pings " + disk.session()).nextLong();
+    quiescence = new Quiescence(config, loop, peers, groups, session, rotation::woke);
+    quiescence.start();
     for (DiskReplica replica : disk.replicas()) {
       serve(replica);
     }
@@ -192,6 +195,7 @@ public final class ChunkServer {
     }
     if (peers != null) {
       peers.close();
+      quiescence.close();
     }
     for (Group group : groups.values()) {
       group.replica().close();
@@ -312,6 +316,13 @@ public final class ChunkServer {
     repairs.add(stored, replica);
     groups.put(chunk, group);
     group.start(replica);
+    quiescence.add(group);
+  }
+
+  private void dropped(ChunkId chunk) {
+    repairs.remove(chunk);
+    quiescence.remove(chunk);
+    rotation.remove(chunk);
   }
 
   private ChunkReport report(Group group) {
@@ -324,10 +335,12 @@ public final class ChunkServer {
     }
     switch (message) {
       case PeerBundle bundle -> onBundle(bundle);
+      case PeerPing ping -> quiescence.onPing(ping);
       case RepairMessage repair -> repairs.onMessage(repair);
       case NodeHeartbeatReply reply -> {
         if (reply.clusterId() == config.clusterId()) {
           reply.nodes().forEach(peers::moved);
+          rotation.answered();
         }
       }
       case ScrubDisk order -> {
@@ -355,6 +368,10 @@ public final class ChunkServer {
         bundle.logSpace() >= disk.walBytes() / 8);
     boolean flooded = disk.dirtyBytes() > 2 * config.maxDirtyBytes();
     for (RaftMessage message : bundle.messages()) {
+      if (message.group().equals(Quiescence.PING_OFFER)) {
+        quiescence.onOffer(bundle.node());
+        continue;
+      }
       Group group = groups.get(message.group());
       if (group == null || (flooded && PeerBundle.carriesData(message))) {
         continue; // treated as lost; the leader sends it again
@@ -393,7 +410,7 @@ public final class ChunkServer {
     disk.pollHost();
     logWhenFull();
     logWhenRejoined();
-    transfers.check(groups.values(), meter.slow());
+    transfers.check(quiescence.awake(), meter.slow());
     disk.checkpointIfDue();
     if (disk.freeBlocks() < 2L * config.reserveBlocks()) {
       disk.reclaim();
@@ -406,7 +423,14 @@ public final class ChunkServer {
     }
     clients.resume();
     peers.announceSpace(disk.walBytes() / 8);
-    upkeep = loop.schedule(UPKEEP_NANOS, this::upkeep);
+    upkeep = loop.schedule(upkeepNanos(), this::upkeep);
+  }
+
+  private long upkeepNanos() {
+    boolean idle = !groups.isEmpty() && quiescence.awake().isEmpty();
+    return idle
+        ? Math.clamp(config.raft().heartbeatMillis() * 1_000_000L, UPKEEP_NANOS, IDLE_UPKEEP_NANOS)
+        : UPKEEP_NANOS;
   }
 
   private void logWhenFull() {
@@ -461,16 +485,7 @@ public final class ChunkServer {
 
   private NodeHeartbeat heartbeat() {
     beat++;
-    List<ChunkReport> reports = new ArrayList<>();
-    SortedMap<ChunkId, Group> rest = reportFrom == null ? groups : groups.tailMap(reportFrom);
-    reportFrom = null;
-    for (Group group : rest.values()) {
-      if (reports.size() == StorageLimits.MAX_REPORTS) {
-        reportFrom = group.stored().info().chunk();
-        break;
-      }
-      reports.add(report(group));
-    }
+    List<ChunkReport> reports = rotation.next().stream().map(this::report).toList();
     return new NodeHeartbeat(
         config.clusterId(),
         config.node(),
@@ -506,6 +521,7 @@ public final class ChunkServer {
       group.failed(error);
       group.replica().close();
     }
+    quiescence.close();
     scrubber.close();
     repairs.close();
   }

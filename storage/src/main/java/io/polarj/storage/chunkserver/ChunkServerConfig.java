@@ -19,6 +19,8 @@ import java.util.function.Consumer;
  * @param controllers PolarCtrl's addresses; may be empty
  * @param heartbeatMillis the interval between reports to PolarCtrl
  * @param bundleMicros how long Raft heartbeats and their replies wait to be batched
+ * @param quiesceMillis the time without reads and writes after which a group stops its heartbeats;
+ *     0 for never
  * @param reserveBlocks free blocks reserved for entries that other leaders commit; below it, writes
  *     that need new blocks are refused with NO_SPACE
  * @param maxDirtyBytes the size of dirty sectors above which writes wait
@@ -32,6 +34,7 @@ public record ChunkServerConfig(
     List<Address> controllers,
     int heartbeatMillis,
     int bundleMicros,
+    int quiesceMillis,
     int reserveBlocks,
     long maxDirtyBytes,
     long copyBytesPerSecond,
@@ -54,6 +57,7 @@ public record ChunkServerConfig(
     require(
         bundleMicros / 1000 < raft.heartbeatMillis(),
         "bundle delay is longer than the groups' heartbeat");
+    require(quiesceMillis >= 0, "quiescence after " + quiesceMillis + " ms");
     require(reserveBlocks >= 0, "reserve of " + reserveBlocks + " blocks");
     require(
         maxDirtyBytes >= 1 << 20, "the dirty limit of " + maxDirtyBytes + " bytes is below 1 MiB");
@@ -93,6 +97,7 @@ public record ChunkServerConfig(
     public List<Address> controllers;
     public int heartbeatMillis = 500;
     public int bundleMicros = 2_000;
+    public int quiesceMillis;
     public int reserveBlocks = 32;
     public long maxDirtyBytes = 64L << 20;
     public long copyBytesPerSecond;

@@ -1,5 +1,6 @@
 package io.polarj.storage.chunkserver;
 
+import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.ChunkReport;
 import io.polarj.storage.protocol.ChunkRole;
 import io.polarj.storage.protocol.GroupMember;
@@ -44,6 +45,10 @@ final class Group implements RaftListener {
   void start(RaftReplica started) {
     replica = started;
     replica.start();
+  }
+
+  ChunkId chunk() {
+    return stored.info().chunk();
   }
 
   DiskReplica stored() {

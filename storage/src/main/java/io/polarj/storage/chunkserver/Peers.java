@@ -11,6 +11,7 @@ import io.polarj.storage.protocol.GroupMember;
 import io.polarj.storage.raft.message.RaftMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
@@ -166,6 +167,19 @@ final class Peers {
     if (peer != null && !closed) {
       link(peer).send(message);
     }
+  }
+
+  /** Sends a ping after the queued messages and a report of this node's free space. */
+  void ping(int node, PeerPing ping) {
+    Peer peer = peers.get(node);
+    if (peer != null) {
+      sendBundle(peer);
+      post(node, ping);
+    }
+  }
+
+  Set<Integer> nodes() {
+    return peers.keySet();
   }
 
   /** Notifies the peers whose writes may be waiting for this node's log space. */

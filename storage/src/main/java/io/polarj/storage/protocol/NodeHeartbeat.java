@@ -6,7 +6,7 @@ import java.util.Objects;
 
 /**
  * A ChunkServer's periodic heartbeat to PolarCtrl. Each one reports at most {@link
- * StorageLimits#MAX_REPORTS} chunks, so a node with more rotates through them in chunk order.
+ * StorageLimits#MAX_REPORTS} chunks, so a node with more rotates through them.
  *
  * @param incarnation differs between starts of the same node
  * @param beat counts from 1 within an incarnation

@@ -48,6 +48,8 @@ public enum RaftProbe implements Probe {
   COPY_IN_PLACE_OF_LOG,
   /** An elected leader begins to serve. */
   LEADER_SERVES,
+  /** The leader of an idle group stopped its heartbeats. */
+  GROUP_QUIESCED,
   LEADERSHIP_HANDED_OVER,
   /** A leader that could not apply or merge entries transferred leadership. */
   LEADER_AT_A_STANDSTILL,

@@ -33,6 +33,9 @@ final class Inbox {
     }
     try {
       if (admitted(message)) {
+        if (!(message instanceof RaftMessage.Status)) { // It may answer the last heartbeat.
+          roles.wake();
+        }
         dispatch(message);
         roles.trimmer().trimIfLong();
       }

@@ -30,6 +30,9 @@ final class Leader {
   /** A leader without progress for this many heartbeats transfers leadership. */
   private static final int MAX_STALLED_BEATS = 20;
 
+  /** A quiescent leader tries to reach its absent members after this many heartbeats. */
+  private static final int ABSENT_RETRY_BEATS = 300;
+
   /** The steps from election to service, in order. */
   enum Phase {
     MERGING,
@@ -46,9 +49,11 @@ final class Leader {
   private final Proposals proposals;
   private final LeaderReads reads;
   private final PlannedStepDown plannedStepDown;
+  private final LeaderQuiescence quiescence;
   private Phase phase = Phase.MERGING;
   private Timer timer;
   private long start;
+  private long round;
   private long progress;
   private int stalledBeats;
   private boolean ended;
@@ -71,6 +76,7 @@ final class Leader {
     this.proposals = new Proposals(core, this::replicate);
     this.reads = new LeaderReads(core, members.voters().size() == 1, () -> beat(true));
     this.plannedStepDown = new PlannedStepDown(core, quorum);
+    this.quiescence = new LeaderQuiescence(core, quorum);
   }
 
   void begin() {
@@ -166,6 +172,9 @@ final class Leader {
       return;
     }
     core.journal.record(1);
+    if (core.roles.quiesceLeader()) {
+      return;
+    }
     beat(false);
     if (phase == Phase.MERGING) {
       merge.tick();
@@ -175,7 +184,28 @@ final class Leader {
     }
     replicator.tick();
     changeIfConfirmed();
-    timer = core.delays.schedule(core.settings.heartbeatMillis() * 1_000_000L, this::tick);
+    schedule(1, this::tick);
+  }
+
+  private void schedule(int beats, Runnable task) {
+    timer = core.delays.schedule(1_000_000L * beats * core.settings.heartbeatMillis(), task);
+  }
+
+  /** Returns whether the leader has quiesced instead of sending the heartbeat that is due. */
+  boolean quiesce(NodeWatch watch) {
+    if (!serving() || !reads.idle() || !plannedStepDown.idle() || !quiescence.begin(watch, round)) {
+      return false;
+    }
+    if (quiescence.hasAbsentMember()) {
+      schedule(ABSENT_RETRY_BEATS, core.roles::wake);
+    }
+    return true;
+  }
+
+  void wake(NodeWatch watch) {
+    quiescence.end(watch);
+    timer.cancel();
+    schedule(1, this::tick);
   }
 
   /**
@@ -203,7 +233,7 @@ final class Leader {
   }
 
   private long beat(boolean awaited) {
-    long round = reads.nextRound();
+    round = reads.nextRound();
     RaftMessage.Heartbeat beat =
         new RaftMessage.Heartbeat(
             core.group,
@@ -292,6 +322,7 @@ final class Leader {
       phase = Phase.SERVING;
       quorum.leaveFormer();
       proposals.open(start);
+      quiescence.open(round);
       core.roles.serving();
     }
   }

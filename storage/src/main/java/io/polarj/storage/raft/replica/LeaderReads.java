@@ -84,6 +84,10 @@ final class LeaderReads {
     }
   }
 
+  boolean idle() {
+    return fresh.isEmpty() && waiting.isEmpty();
+  }
+
   /** Starts the reads whose round has been answered. */
   void release() {
     while (!waiting.isEmpty() && waiting.getFirst().round <= lease.quorumRound()) {

@@ -31,7 +31,7 @@ final class PlannedStepDown {
    * Returns why the change cannot begin, {@link Outcome#OK} if it is a no-op, or null if it can.
    */
   Outcome refusal(Reconfiguration wanted) {
-    if (change != null || asked != null) {
+    if (!idle()) {
       return Outcome.BUSY;
     }
     Membership members = quorum.members();
@@ -63,6 +63,10 @@ final class PlannedStepDown {
       return Outcome.BUSY; // it would lose the election, or be slow to serve
     }
     return candidate == 0 || caughtUp(candidate) ? null : Outcome.BUSY;
+  }
+
+  boolean idle() {
+    return change == null && asked == null;
   }
 
   /** Holds the request until the members that it relies on have answered the heartbeat round. */

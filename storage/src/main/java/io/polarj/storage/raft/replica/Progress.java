@@ -49,6 +49,12 @@ final class Progress {
     round = Math.max(round, status.round());
   }
 
+  /** Records that the member was running and had the whole log at that time. */
+  void wasCurrentAt(long nanos) {
+    heardNanos = Math.max(heardNanos, nanos);
+    advancedNanos = heardNanos;
+  }
+
   /** Records progress of a full copy to this member. */
   void copied(long nowNanos) {
     advancedNanos = nowNanos;

@@ -60,6 +60,32 @@ public final class RaftReplica {
     inbox.take(message);
   }
 
+  // ---- quiescence
+
+  /** Lets the replica stop its timers while the group is idle. */
+  public void allowQuiescence(NodeWatch watch) {
+    roles.allowQuiescence(watch);
+  }
+
+  /** Makes a replica that has just started quiescent. The caller must {@link #wake} it later. */
+  public void deferElection() {
+    roles.suspend();
+  }
+
+  /** Quiesces a follower if its log matches its leader's. Returns whether it is quiescent. */
+  public boolean quiesce(long term, long lastIndex) {
+    return roles.quiesceFollower(term, lastIndex);
+  }
+
+  /** Restarts the timers of a quiescent replica. */
+  public void wake() {
+    roles.wake();
+  }
+
+  public boolean quiescent() {
+    return roles.quiescent();
+  }
+
   // ---- clients
 
   public void write(WriteRequest request, ReplyCallback done) {
@@ -72,6 +98,7 @@ public final class RaftReplica {
     if (!valid) {
       done.completed(Outcome.INVALID);
     } else {
+      roles.used();
       propose(proposals -> proposals.write(request, done), done);
     }
   }
@@ -92,6 +119,7 @@ public final class RaftReplica {
     if (!valid) {
       done.completed(Outcome.INVALID);
     } else {
+      roles.used();
       propose(proposals -> proposals.discard(request, epoch, offset, length, snapshot, done), done);
     }
   }
@@ -144,6 +172,7 @@ public final class RaftReplica {
 
   /** Reads a snapshot, or the current content if {@code snapshot} is 0. */
   public void read(int snapshot, long offset, int length, ReadReplyCallback done) {
+    roles.used();
     Leader leader = roles.leader();
     if (!inChunk(offset, length, WriteRequest.MAX_BYTES)) {
       done.completed(Outcome.INVALID, null);
@@ -163,7 +192,7 @@ public final class RaftReplica {
   }
 
   private void propose(Consumer<Proposals> change, ReplyCallback done) {
-    Leader leader = roles.leader();
+    Leader leader = roles.awakeLeader();
     if (leader == null || !leader.serving()) {
       done.completed(notLeading());
     } else {
@@ -212,7 +241,7 @@ public final class RaftReplica {
       done.completed(Outcome.INVALID);
       return;
     }
-    roles.leader().change(Reconfiguration.of(wanted, basis, done));
+    roles.awakeLeader().change(Reconfiguration.of(wanted, basis, done));
     int successor = wanted.votes(core.self) ? 0 : successor(node -> true);
     if (successor != 0) {
       transfer(successor, outcome -> {});
@@ -224,7 +253,7 @@ public final class RaftReplica {
    * and asked the successor to campaign.
    */
   public void transfer(int successor, ReplyCallback done) {
-    Leader leader = roles.leader();
+    Leader leader = roles.awakeLeader();
     if (leader == null) {
       done.completed(notLeading());
     } else {
@@ -276,22 +305,22 @@ public final class RaftReplica {
    * few are active for any majority, all other voters must be ready. True on a follower.
    */
   public boolean hasQuorum(IntPredicate ready) {
-    return roles.leader() == null || roles.leader().quorum().hasQuorum(ready);
+    return roles.leader() == null || roles.awakeLeader().quorum().hasQuorum(ready);
   }
 
   /** Whether the active followers that are {@code ready} form a majority without this leader. */
   public boolean othersFormMajority(IntPredicate ready) {
-    return roles.leader() != null && roles.leader().quorum().othersFormMajority(ready);
+    return roles.leader() != null && roles.awakeLeader().quorum().othersFormMajority(ready);
   }
 
   /** The highest index that an active voter other than this leader has applied, or 0. */
   public long appliedByOthers() {
-    return roles.leader() == null ? 0 : roles.leader().quorum().appliedByOthers();
+    return roles.leader() == null ? 0 : roles.awakeLeader().quorum().appliedByOthers();
   }
 
   /** The most advanced active voter that is {@code suitable} and could take over now, or 0. */
   public int successor(IntPredicate suitable) {
-    return roles.leader() == null ? 0 : roles.leader().successor(suitable);
+    return roles.leader() == null ? 0 : roles.awakeLeader().successor(suitable);
   }
 
   // ---- state, for reports and checks

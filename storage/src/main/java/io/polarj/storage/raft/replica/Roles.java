@@ -97,6 +97,12 @@ final class Roles {
   private BooleanSupplier damaged = () -> false;
   private long heardNanos;
   private long campaignNanos = Long.MIN_VALUE / 2;
+  private long usedNanos = Long.MIN_VALUE / 2;
+
+  /** Null if the replica never quiesces. */
+  private NodeWatch watch;
+
+  private boolean quiescent;
   private boolean yielded;
   private boolean claimsLeadership;
   private boolean closed;
@@ -198,6 +204,14 @@ final class Roles {
     return leader;
   }
 
+  /** As {@link #leader()}, and wakes it. */
+  Leader awakeLeader() {
+    if (leader != null) {
+      wake();
+    }
+    return leader;
+  }
+
   /** The leader's merge in progress, or null. */
   Merge merging() {
     return leader == null ? null : leader.merge();
@@ -287,6 +301,7 @@ final class Roles {
   }
 
   private void endRoles() {
+    wake();
     candidate = null;
     if (follower != null) {
       follower.abandon();
@@ -335,10 +350,16 @@ final class Roles {
   }
 
   private void scheduleElection() {
+    scheduleElection(0);
+  }
+
+  /** The random part of the timeout is never shortened, because it prevents split votes. */
+  private void scheduleElection(long elapsedNanos) {
     long min = core.settings.electionMinMillis();
     long spread = core.settings.electionMaxMillis() - min;
     long timeout = (min + core.random.nextLong(spread)) * 1_000_000L;
-    electionTimer = core.delays.schedule(timeout, () -> electionDue(timeout));
+    long delay = timeout - Math.min(elapsedNanos, min * 1_000_000L);
+    electionTimer = core.delays.schedule(delay, () -> electionDue(timeout));
   }
 
   private void electionDue(long timeoutNanos) {
@@ -362,6 +383,62 @@ final class Roles {
 
   private boolean eligible() {
     return core.members().votes(core.self) && !core.journal.incomplete() && core.journal.whole();
+  }
+
+  // ---- quiescence
+
+  void allowQuiescence(NodeWatch nodes) {
+    watch = nodes;
+  }
+
+  boolean quiescent() {
+    return quiescent;
+  }
+
+  /** Records a client's read or write. */
+  void used() {
+    usedNanos = core.now();
+    wake();
+  }
+
+  boolean quiesceLeader() {
+    if (watch != null && core.now() - usedNanos >= watch.idleNanos() && leader.quiesce(watch)) {
+      core.loop.reached(RaftProbe.GROUP_QUIESCED);
+      suspend();
+    }
+    return quiescent;
+  }
+
+  boolean quiesceFollower(long term, long lastIndex) {
+    if (follower != null
+        && core.term() == term
+        && core.journal.last() == lastIndex
+        && core.applies.applied() == lastIndex) {
+      suspend();
+    }
+    return quiescent;
+  }
+
+  void suspend() {
+    quiescent = true;
+    electionTimer.cancel();
+  }
+
+  /** A follower counts contact with its leader's node as contact with the leader. */
+  void wake() {
+    if (!quiescent) {
+      return;
+    }
+    quiescent = false;
+    if (leader != null) {
+      leader.wake(watch);
+    } else {
+      if (follower.leader() != 0) {
+        heardNanos = Math.max(heardNanos, watch.heardNanos(follower.leader()));
+      }
+      watch.woke(List.of());
+    }
+    scheduleElection(core.now() - heardNanos);
   }
 
   // ---- planned elections
@@ -401,6 +478,7 @@ final class Roles {
 
   /** See {@link RaftReplica#forceSingleMember}. */
   void forceSingleMember(ReplyCallback done) {
+    wake();
     Membership members = core.members();
     if (!alive()) {
       done.completed(Outcome.FAILED);
@@ -420,6 +498,7 @@ final class Roles {
 
   /** See {@link RaftReplica#mergeSurvivors}. */
   void mergeSurvivors(List<GroupMember> voters, ReplyCallback done) {
+    wake();
     HardState hard = core.journal.hard();
     Membership survivors = new Membership(hard.members().number(), voters, List.of());
     if (!alive()) {
