@@ -139,6 +139,7 @@ public final class ColdObjects implements AutoCloseable {
             new LongAdder(),
             null,
             null,
+            null,
             spaceId,
             rootPageNo,
             indexId);

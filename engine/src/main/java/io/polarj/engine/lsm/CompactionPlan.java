@@ -32,6 +32,6 @@ record CompactionPlan(
         List.of(new SortedRun(List.of(extent))),
         ManifestEntry.State.LEVEL_2,
         shape.level2(),
-        new SortedRun(List.of()));
+        SortedRun.EMPTY);
   }
 }

@@ -27,7 +27,7 @@ record EntryPages(TreeLocation tree, LsmHost host) {
 
   /** Frees a whole tree that the dictionary does not list. */
   void freeTree() {
-    Manifest.Content content = new Manifest(tree).read();
+    ManifestContent content = new Manifest(tree).read();
     host.freeNodes(tree.spaceId(), content.pageNos());
     PageSet extentPages = new PageSet();
     for (ManifestEntry entry : content.entries()) {

@@ -1,13 +1,12 @@
 package io.polarj.engine.lsm;
 
 import io.polarj.engine.codec.KeyBounds;
-import java.lang.ref.SoftReference;
 import java.nio.BufferUnderflowException;
 import java.util.stream.IntStream;
 
 /**
  * An immutable, sorted range of records: compressed blocks and their {@link ExtentIndex}. The index
- * is loaded on first use and stays in the heap while there is room. Thread-safe.
+ * is loaded on first use and kept in the {@link IndexCache}. Thread-safe.
  */
 final class Extent {
   private final TreeLocation tree;
@@ -17,7 +16,7 @@ final class Extent {
   private final ExtentPages pages;
   private final BlockSource blocks;
   private final long firstCacheKey;
-  private volatile SoftReference<ExtentIndex> index = new SoftReference<>(null);
+  private final IndexCache.Slot index = new IndexCache.Slot();
 
   Extent(TreeLocation tree, long id, ExtentInfo info, int[] pageNos) {
     this.tree = tree;
@@ -53,7 +52,7 @@ final class Extent {
     ExtentIndex loaded = index.get();
     if (loaded == null) {
       loaded = readIndex();
-      index = new SoftReference<>(loaded);
+      tree.indexes().put(index, loaded);
     }
     return loaded;
   }

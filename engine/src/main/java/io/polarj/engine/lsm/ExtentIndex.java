@@ -14,6 +14,12 @@ import java.util.Arrays;
  * </pre>
  */
 final class ExtentIndex {
+  /** Estimates of the heap that is needed in addition to the encoded bytes. */
+  private static final int FIXED_HEAP_BYTES = 160;
+
+  private static final int HEAP_BYTES_PER_BLOCK = 28;
+
+  private final int heapBytes;
   private final byte[][] lastKeys;
 
   /** For each block, and for the end of the last: the bytes and the records before it. */
@@ -54,6 +60,7 @@ final class ExtentIndex {
   ExtentIndex(byte[] encoded) {
     ByteBuffer in = ByteBuffer.wrap(encoded);
     int blocks = Varint.get(in, encoded.length);
+    heapBytes = encoded.length + FIXED_HEAP_BYTES + blocks * HEAP_BYTES_PER_BLOCK;
     lastKeys = new byte[blocks][];
     offsets = new int[blocks + 1];
     recordsBefore = new int[blocks + 1];
@@ -89,5 +96,9 @@ final class ExtentIndex {
 
   BloomFilter filter() {
     return filter;
+  }
+
+  int heapBytes() {
+    return heapBytes;
   }
 }

@@ -55,6 +55,7 @@ final class Levels {
     if (loaded.shape != null) {
       loaded.shape.tombstoneRanges().close();
     }
+    manifest.forget();
     manifestChanged();
   }
 
@@ -66,7 +67,7 @@ final class Levels {
   private synchronized Shape load() {
     long seen = changes.get();
     if (loaded.changes != seen) {
-      loaded = new Loaded(seen, new Shape(location, manifest.read(), loaded.shape));
+      loaded = new Loaded(seen, new Shape(location, manifest.current(), loaded.shape));
     }
     return loaded.shape;
   }

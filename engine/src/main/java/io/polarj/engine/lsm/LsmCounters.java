@@ -18,10 +18,9 @@ final class LsmCounters {
                 shape -> shape.level0().stream().mapToLong(SortedRun::bytes).sum(),
             "Xengine_level1_bytes", shape -> shape.level1().bytes(),
             "Xengine_level2_bytes", shape -> shape.level2().bytes(),
-            "Xengine_cold_bytes", shape -> shape.level2().sum(ExtentInfo::coldBytes),
+            "Xengine_cold_bytes", shape -> shape.level2().coldBytes(),
             "Xengine_uncompressed_bytes",
-                shape ->
-                    shape.runs().stream().mapToLong(run -> run.sum(ExtentInfo::rawBytes)).sum(),
+                shape -> shape.runs().stream().mapToLong(SortedRun::rawBytes).sum(),
             "Xengine_compaction_debt_bytes", policy::debtBytes,
             "Xengine_flushed_bytes", shape -> shape.manifest().totals().flushedBytes(),
             "Xengine_compacted_bytes", shape -> shape.manifest().totals().compactedBytes());

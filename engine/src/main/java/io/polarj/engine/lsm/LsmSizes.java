@@ -15,4 +15,9 @@ public record LsmSizes(long memtableBytes, int extentBytes, long blockCacheBytes
     return new LsmSizes(
         memtable, Math.clamp(memtable / 4, 64 << 10, MAX_EXTENT_BYTES), poolBytes / 2);
   }
+
+  /** The limit for block indexes and Bloom filters, which are in the heap. */
+  long indexCacheBytes() {
+    return Math.min(blockCacheBytes / 2, Runtime.getRuntime().maxMemory() / 8);
+  }
 }

@@ -336,6 +336,7 @@ public final class LsmTree implements IndexStore {
     if (background != null) {
       background.remove(maintenance);
     }
+    levels.manifest().forget();
     Shape shape = levels.loadedShape();
     if (shape != null) {
       shape.tombstoneRanges().close();

@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 
-/** The open LSM trees of a node, and the block cache that they share. Thread-safe. */
+/** The open LSM trees of a node, and the caches that they share. Thread-safe. */
 public final class LsmTrees implements AutoCloseable {
   private final MtrSource mtrs;
   private final TreeLatches latches;
@@ -22,6 +23,7 @@ public final class LsmTrees implements AutoCloseable {
   private final LeafLocks locks;
   private final LsmSizes sizes;
   private final BlockCache cache;
+  private final IndexCache indexes;
   private final ColdObjects cold;
   private final LsmMaintenance maintenance;
   private final Map<Long, LsmTree> open = new ConcurrentHashMap<>();
@@ -42,6 +44,7 @@ public final class LsmTrees implements AutoCloseable {
     this.cold = cold;
     this.sizes = sizes;
     this.cache = new BlockCache(sizes.blockCacheBytes());
+    this.indexes = new IndexCache(sizes.indexCacheBytes());
     this.maintenance = maintenance;
   }
 
@@ -56,7 +59,7 @@ public final class LsmTrees implements AutoCloseable {
 
   private TreeLocation location(int spaceId, int rootPageNo, long indexId) {
     return new TreeLocation(
-        mtrs, latches, watches, tombstonesRead, cache, cold, spaceId, rootPageNo, indexId);
+        mtrs, latches, watches, tombstonesRead, cache, indexes, cold, spaceId, rootPageNo, indexId);
   }
 
   /** Throws {@code ColdStoreFailure} unless cold tables can be stored. */
@@ -102,25 +105,31 @@ public final class LsmTrees implements AutoCloseable {
 
   /** Reads the manifest of one of the table's trees, without opening it. */
   public LsmIndexStatus status(ObjectName owner, TableDef table, int rootPageNo, long indexId) {
-    return levels(table, rootPageNo, indexId)
-        .read(shape -> ShapeStatus.of(owner, table, indexId, shape, new CompactionPolicy(sizes)));
+    return read(
+        table,
+        rootPageNo,
+        indexId,
+        shape -> ShapeStatus.of(owner, table, indexId, shape, new CompactionPolicy(sizes)));
   }
 
   /** Likewise, for the names of the tree's cold objects. */
   public List<String> coldObjects(TableDef table, int rootPageNo, long indexId) {
-    return levels(table, rootPageNo, indexId).read(Shape::coldObjects);
+    return read(table, rootPageNo, indexId, Shape::coldObjects);
   }
 
-  private Levels levels(TableDef table, int rootPageNo, long indexId) {
+  private <T> T read(TableDef table, int rootPageNo, long indexId, Function<Shape, T> reader) {
     LsmTree tree = open.get(indexId);
-    return tree != null
-        ? tree.levels()
-        : new Levels(location(Math.toIntExact(table.id()), rootPageNo, indexId));
+    if (tree != null) {
+      return tree.levels().read(reader);
+    }
+    TreeLocation location = location(Math.toIntExact(table.id()), rootPageNo, indexId);
+    return reader.apply(new Shape(location, new Manifest(location).read(), null));
   }
 
   /** The values of SHOW STATUS. */
   public Map<String, Long> counters() {
     Map<String, Long> counters = new TreeMap<>(cache.counters());
+    counters.putAll(indexes.counters());
     counters.putAll(cold.counters());
     counters.put("Xengine_tombstones_read", tombstonesRead.sum());
     if (maintenance != null) {

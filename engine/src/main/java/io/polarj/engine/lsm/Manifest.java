@@ -1,5 +1,6 @@
 package io.polarj.engine.lsm;
 
+import io.polarj.engine.lsm.ManifestContent.Page;
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
@@ -9,8 +10,6 @@ import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.page.PageType;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,31 +17,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.locks.StampedLock;
 import java.util.function.BiConsumer;
-import java.util.stream.IntStream;
+import java.util.function.Function;
 
 /**
  * The stored list of a tree's memtables and extents: a chain of {@link ManifestPage}s whose root
  * never moves. It takes the place of X-Engine's SLog.
  *
  * <p>One mini-transaction commits each change of the shape, with an LSM_SHAPE record that makes
- * replicas read the list again. It is a structure change under the index's tree latch, so a reader
- * on any node sees all of it or none (R4). Thread-safe for one writer at a time.
+ * replicas read the changed pages. It is a structure change under the index's tree latch, so a
+ * reader on any node sees all of it or none (R4). Thread-safe for one writer at a time.
  */
 final class Manifest {
-  /** The manifest as of one moment. {@code pageNos} are its own pages. */
-  record Content(
-      List<ManifestEntry> entries, List<Integer> pageNos, long nextId, WriteTotals totals) {}
-
   /** Adds entries, moves others to new states, and adds to the totals. */
   record Change(
       List<ManifestEntry> added, Map<Long, ManifestEntry.State> states, WriteTotals totals) {}
 
-  private record Page(int pageNo, int freeBytes, List<ManifestPage.Stored> records) {}
-
   private final TreeLocation tree;
+
+  /** The last result of {@link #current}. Guarded by the monitor. */
+  private ManifestContent cached = ManifestContent.EMPTY;
 
   Manifest(TreeLocation tree) {
     this.tree = tree;
@@ -56,16 +51,47 @@ final class Manifest {
     return PageId.pageNo(root.pageId());
   }
 
-  Content read() {
+  /** Reads every page, and keeps nothing. */
+  ManifestContent read() {
+    return read(List.of(), Page::new);
+  }
+
+  /**
+   * Reads the root, and the pages that have changed since the last call. The caller must eventually
+   * call {@link #forget}.
+   */
+  synchronized ManifestContent current() {
+    cached = read(cached.pages(), this::copyAndWatch);
+    return cached;
+  }
+
+  /** Nearly every change includes the root, so it is not watched. */
+  private Page copyAndWatch(PageRef page) {
+    Page copy = new Page(page);
+    if (copy.pageNo != tree.rootPageNo()) {
+      copy.current = true;
+      tree.watches().add(page.pageId(), this, () -> copy.current = false);
+    }
+    return copy;
+  }
+
+  /** Discards the copies of the pages, and stops watching them. */
+  synchronized void forget() {
+    if (cached.pages().size() > 1) {
+      tree.watches().cancel(this);
+    }
+    cached = ManifestContent.EMPTY;
+  }
+
+  private ManifestContent read(List<Page> known, Function<PageRef, Page> copier) {
     StampedLock latch = tree.latches().of(tree.indexId());
     long stamp = latch.readLock();
     Mtr mtr = tree.mtrs().read();
     try {
-      List<Page> pages = readPages();
+      List<Page> pages = readChain(mtr, known, copier);
       PageRef root = fix(mtr, tree.rootPageNo(), Latch.SHARED);
-      return new Content(
-          joinParts(pages),
-          pages.stream().map(Page::pageNo).toList(),
+      return new ManifestContent(
+          pages,
           root.getLong(ManifestPage.NEXT_ID),
           new WriteTotals(
               root.getLong(ManifestPage.FLUSHED_BYTES),
@@ -77,37 +103,22 @@ final class Manifest {
     }
   }
 
-  private static List<ManifestEntry> joinParts(List<Page> pages) {
-    Map<Long, ManifestEntry> entries = new TreeMap<>();
-    pages.stream()
-        .flatMap(page -> page.records.stream())
-        .sorted(Comparator.comparingInt(ManifestPage.Stored::part))
-        .forEach(record -> entries.merge(record.entry().id(), record.entry(), Manifest::join));
-    return List.copyOf(entries.values());
-  }
-
-  private static ManifestEntry join(ManifestEntry head, ManifestEntry tail) {
-    int[] pages =
-        IntStream.concat(Arrays.stream(head.pageNos()), Arrays.stream(tail.pageNos())).toArray();
-    return new ManifestEntry(head.id(), head.state(), pages, head.description());
-  }
-
-  private List<Page> readPages() {
+  private List<Page> readChain(Mtr mtr, List<Page> known, Function<PageRef, Page> copier) {
     List<Page> pages = new ArrayList<>();
     Set<Integer> seen = new HashSet<>();
-    Mtr mtr = tree.mtrs().read();
-    try {
-      for (int pageNo = tree.rootPageNo(); pageNo != PageLayout.NO_PAGE; ) {
-        if (!seen.add(pageNo)) {
-          throw tree.corrupt("the manifest has page " + pageNo + " twice");
-        }
+    for (int pageNo = tree.rootPageNo();
+        pageNo != PageLayout.NO_PAGE;
+        pageNo = pages.getLast().nextPageNo) {
+      if (!seen.add(pageNo)) {
+        throw tree.corrupt("the manifest has page " + pageNo + " twice");
+      }
+      if (pages.size() < known.size() && known.get(pages.size()).current) {
+        pages.add(known.get(pages.size()));
+      } else {
         PageRef page = fix(mtr, pageNo, Latch.SHARED);
-        pages.add(new Page(pageNo, ManifestPage.freeBytes(page), ManifestPage.records(page)));
-        pageNo = page.getInt(PageLayout.NEXT);
+        pages.add(copier.apply(page));
         mtr.release(page);
       }
-    } finally {
-      mtr.commit();
     }
     return pages;
   }
@@ -123,7 +134,7 @@ final class Manifest {
 
   /** Returns the commit LSN. After an exception the entries are unchanged. */
   long commit(Change change) {
-    List<Page> pages = readPages();
+    List<Page> pages = current().pages();
     Map<Integer, List<byte[]>> appends = place(change.added, pages);
     Map<Integer, List<ManifestPage.Stored>> restated = recordsOf(change.states.keySet(), pages);
     Set<Integer> changed = new HashSet<>(appends.keySet());
@@ -148,9 +159,7 @@ final class Manifest {
       Map<Long, ManifestEntry.State> states) {
     for (ManifestPage.Stored record : records) {
       mtr.putByte(
-          page,
-          record.offset() + ManifestPage.STATE_IN_RECORD,
-          states.get(record.entry().id()).ordinal());
+          page, record.offset() + ManifestPage.STATE_IN_RECORD, states.get(record.id()).ordinal());
     }
   }
 
@@ -170,8 +179,7 @@ final class Manifest {
       Set<Long> ids, List<Page> pages) {
     Map<Integer, List<ManifestPage.Stored>> found = new HashMap<>();
     for (Page page : pages) {
-      List<ManifestPage.Stored> records =
-          page.records.stream().filter(record -> ids.contains(record.entry().id())).toList();
+      List<ManifestPage.Stored> records = page.recordsOf(ids);
       if (!records.isEmpty()) {
         found.put(page.pageNo, records);
       }
@@ -215,7 +223,8 @@ final class Manifest {
 
   /** Removes a retired entry, whose pages the caller frees next. */
   void remove(ManifestEntry entry) {
-    Map<Integer, List<ManifestPage.Stored>> parts = recordsOf(Set.of(entry.id()), readPages());
+    Map<Integer, List<ManifestPage.Stored>> parts =
+        recordsOf(Set.of(entry.id()), current().pages());
     long memtable = entry.state().isMemtable() ? Memtable.treeId(tree.indexId(), entry.id()) : 0;
     write(
         parts.keySet(),

@@ -39,8 +39,22 @@ public final class ManifestPage {
   private static final int PAGES_PER_RECORD = 512;
   private static final ManifestEntry.State[] STATES = ManifestEntry.State.values();
 
-  /** A part of an entry, and its place in the page. */
-  record Stored(int offset, int bytes, int part, ManifestEntry entry) {}
+  /** A part of an entry, and its place in the page. {@code body} follows the record's header. */
+  record Stored(
+      long pageId, int offset, ManifestEntry.State state, long id, int part, byte[] body) {
+    int bytes() {
+      return RECORD_HEADER_BYTES + body.length;
+    }
+
+    /** Throws {@code Corruption}. */
+    ManifestEntry entry() {
+      try {
+        return decode(this);
+      } catch (BufferUnderflowException e) {
+        throw malformed(pageId, e);
+      }
+    }
+  }
 
   private ManifestPage() {}
 
@@ -57,8 +71,8 @@ public final class ManifestPage {
 
   private static IntStream pagesOf(PageRef page, boolean memtables) {
     return records(page).stream()
+        .filter(record -> record.state.isMemtable() == memtables)
         .map(Stored::entry)
-        .filter(entry -> entry.state().isMemtable() == memtables)
         .flatMapToInt(entry -> Arrays.stream(entry.pageNos()));
   }
 
@@ -82,11 +96,11 @@ public final class ManifestPage {
 
   static void remove(Mtr mtr, PageRef page, Stored record) {
     int end = page.getShort(END);
-    int next = record.offset + record.bytes;
+    int next = record.offset + record.bytes();
     if (next < end) {
       mtr.move(page, record.offset, next, end - next);
     }
-    mtr.putShort(page, END, end - record.bytes);
+    mtr.putShort(page, END, end - record.bytes());
   }
 
   static List<byte[]> encode(ManifestEntry entry) {
@@ -124,21 +138,25 @@ public final class ManifestPage {
     ByteBuffer in = page.memory().asByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
     List<Stored> records = new ArrayList<>();
     try {
-      for (int offset = RECORDS; offset < page.getShort(END); offset += records.getLast().bytes) {
-        int bytes = Math.max(RECORD_HEADER_BYTES, page.getShort(offset));
-        records.add(decode(offset, in.slice(offset, bytes).order(ByteOrder.LITTLE_ENDIAN)));
+      for (int offset = RECORDS; offset < page.getShort(END); offset += records.getLast().bytes()) {
+        byte[] body = new byte[Math.max(0, page.getShort(offset) - RECORD_HEADER_BYTES)];
+        in.get(offset + RECORD_HEADER_BYTES, body).position(offset + STATE_IN_RECORD);
+        records.add(
+            new Stored(page.pageId(), offset, STATES[in.get()], in.getLong(), in.get(), body));
       }
-    } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
-      throw new EngineException.Corruption(
-          "page " + PageId.toString(page.pageId()) + " of an LSM manifest is malformed: " + e);
+    } catch (IndexOutOfBoundsException e) {
+      throw malformed(page.pageId(), e);
     }
     return records;
   }
 
-  private static Stored decode(int offset, ByteBuffer in) {
-    ManifestEntry.State state = STATES[in.position(STATE_IN_RECORD).get()];
-    long id = in.getLong();
-    int part = in.get();
+  private static EngineException malformed(long pageId, RuntimeException cause) {
+    return new EngineException.Corruption(
+        "page " + PageId.toString(pageId) + " of an LSM manifest is malformed: " + cause);
+  }
+
+  private static ManifestEntry decode(Stored record) {
+    ByteBuffer in = ByteBuffer.wrap(record.body).order(ByteOrder.LITTLE_ENDIAN);
     IntStream.Builder pages = IntStream.builder();
     for (int runs = Varint.get(in, PAGES_PER_RECORD); runs > 0; runs--) {
       int first = in.getInt();
@@ -146,10 +164,6 @@ public final class ManifestPage {
     }
     byte[] description = new byte[in.remaining()];
     in.get(description);
-    return new Stored(
-        offset,
-        in.limit(),
-        part,
-        new ManifestEntry(id, state, pages.build().toArray(), description));
+    return new ManifestEntry(record.id, record.state, pages.build().toArray(), description);
   }
 }

@@ -2,15 +2,11 @@ package io.polarj.engine.lsm;
 
 import io.polarj.engine.btree.IndexCursor;
 import io.polarj.engine.codec.KeyBounds;
-import java.nio.BufferUnderflowException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -21,42 +17,46 @@ import java.util.stream.Stream;
 final class Shape {
   private static final int MAX_COUNTED = 64;
 
-  private final Manifest.Content content;
+  private final ManifestContent content;
   private final List<Memtable> memtables = new ArrayList<>();
-  private final Map<Long, Extent> extents = new HashMap<>();
+
   private final List<SortedRun> level0;
   private final SortedRun level1;
   private final SortedRun level2;
   private final List<SortedRun> runs;
-  private final List<ManifestEntry> retired;
+  private final List<ManifestEntry> retired = new ArrayList<>();
   private final TombstoneRanges tombstoneRanges;
 
-  /** Shares its memtables and extents with {@code previous}, which may be null. */
-  Shape(TreeLocation tree, Manifest.Content content, Shape previous) {
+  /** Decodes only the entries that differ from {@code previous}, which may be null. */
+  Shape(TreeLocation tree, ManifestContent content, Shape previous) {
     this.content = content;
-    for (ManifestEntry entry : content.entries()) {
-      if (entry.state() == ManifestEntry.State.MEMTABLE) {
-        memtables.addFirst(memtable(tree, entry, previous));
-      } else if (!entry.state().isRetired()) {
-        Extent known = previous == null ? null : previous.extents.get(entry.id());
-        extents.put(entry.id(), known != null ? known : extent(tree, entry));
-      }
+    ShapeDelta delta =
+        new ShapeDelta(tree, previous == null ? ManifestContent.EMPTY : previous.content, content);
+    if (previous != null) {
+      previous.memtables.stream()
+          .filter(memtable -> delta.keeps(memtable.id()))
+          .forEach(memtables::add);
+      previous.retired.stream().filter(entry -> delta.keeps(entry.id())).forEach(retired::add);
     }
+    delta
+        .entering(state -> state == ManifestEntry.State.MEMTABLE)
+        .forEach(entry -> memtables.add(new Memtable(tree, entry.id(), entry.pageNos()[0])));
     if (memtables.isEmpty()) {
       throw tree.corrupt("the manifest lists no memtable");
     }
-    Map<Long, List<Extent>> flushes = new TreeMap<>(Comparator.reverseOrder());
-    for (Extent extent : extentsOf(ManifestEntry.State.LEVEL_0)) {
-      flushes.computeIfAbsent(extent.info().run(), _ -> new ArrayList<>()).add(extent);
-    }
-    level0 = flushes.values().stream().map(SortedRun::new).toList();
-    level1 = new SortedRun(extentsOf(ManifestEntry.State.LEVEL_1));
-    level2 = new SortedRun(extentsOf(ManifestEntry.State.LEVEL_2));
+    memtables.sort(Comparator.comparingLong(Memtable::id).reversed());
+    delta.entering(ManifestEntry.State::isRetired).forEach(retired::add);
+    level0 = delta.applyToLevel0(previous == null ? List.of() : previous.level0);
+    level1 =
+        delta.applyTo(
+            ManifestEntry.State.LEVEL_1, previous == null ? SortedRun.EMPTY : previous.level1);
+    level2 =
+        delta.applyTo(
+            ManifestEntry.State.LEVEL_2, previous == null ? SortedRun.EMPTY : previous.level2);
     runs =
         Stream.concat(level0.stream(), Stream.of(level1, level2))
             .filter(run -> !run.isEmpty())
             .toList();
-    retired = content.entries().stream().filter(entry -> entry.state().isRetired()).toList();
     tombstoneRanges = inheritTombstoneRanges(tree, previous);
   }
 
@@ -73,29 +73,7 @@ final class Shape {
     return new TombstoneRanges(tree.watches());
   }
 
-  private static Memtable memtable(TreeLocation tree, ManifestEntry entry, Shape previous) {
-    return (previous == null ? Stream.<Memtable>empty() : previous.memtables.stream())
-        .filter(memtable -> memtable.id() == entry.id())
-        .findFirst()
-        .orElseGet(() -> new Memtable(tree, entry.id(), entry.pageNos()[0]));
-  }
-
-  private static Extent extent(TreeLocation tree, ManifestEntry entry) {
-    try {
-      return new Extent(tree, entry.id(), ExtentInfo.decode(entry.description()), entry.pageNos());
-    } catch (BufferUnderflowException e) {
-      throw tree.corrupt("the description of extent " + entry.id() + " is malformed");
-    }
-  }
-
-  private List<Extent> extentsOf(ManifestEntry.State level) {
-    return content.entries().stream()
-        .filter(entry -> entry.state() == level)
-        .map(entry -> extents.get(entry.id()))
-        .toList();
-  }
-
-  Manifest.Content manifest() {
+  ManifestContent manifest() {
     return content;
   }
 

@@ -20,7 +20,7 @@ final class ShapeStatus {
         shape.memtableBytes(),
         List.of(
             level(shape.level0()), level(List.of(shape.level1())), level(List.of(shape.level2()))),
-        shape.level2().sum(ExtentInfo::coldBytes),
+        shape.level2().coldBytes(),
         shape.retired().stream()
             .filter(entry -> !entry.state().isMemtable())
             .mapToLong(entry -> (long) entry.pageNos().length * PageLayout.PAGE_BYTES)

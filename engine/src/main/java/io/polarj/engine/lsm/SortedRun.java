@@ -8,13 +8,17 @@ import java.util.function.ToLongFunction;
 
 /** Extents in key order that do not overlap: L1, L2, or one flushed memtable in L0. Immutable. */
 final class SortedRun {
+  static final SortedRun EMPTY = new SortedRun(List.of());
+
   private final List<Extent> extents;
 
   /** For each extent, and for the end of the last: the records before it. */
   private final long[] recordsBefore;
 
   private final long tombstones;
-  private final boolean cold;
+  private final long bytes;
+  private final long rawBytes;
+  private final long coldBytes;
 
   /** The extents may be in any order. */
   SortedRun(Collection<Extent> unordered) {
@@ -25,7 +29,9 @@ final class SortedRun {
       recordsBefore[i + 1] = recordsBefore[i] + extents.get(i).info().records();
     }
     tombstones = sum(ExtentInfo::tombstones);
-    cold = sum(ExtentInfo::coldBytes) > 0;
+    bytes = sum(ExtentInfo::bytes);
+    rawBytes = sum(ExtentInfo::rawBytes);
+    coldBytes = sum(ExtentInfo::coldBytes);
   }
 
   List<Extent> extents() {
@@ -37,18 +43,26 @@ final class SortedRun {
   }
 
   long bytes() {
-    return sum(ExtentInfo::bytes);
+    return bytes;
+  }
+
+  long rawBytes() {
+    return rawBytes;
+  }
+
+  long coldBytes() {
+    return coldBytes;
   }
 
   boolean hasColdExtents() {
-    return cold;
+    return coldBytes > 0;
   }
 
   long tombstones() {
     return tombstones;
   }
 
-  long sum(ToLongFunction<ExtentInfo> measure) {
+  private long sum(ToLongFunction<ExtentInfo> measure) {
     return extents.stream().map(Extent::info).mapToLong(measure).sum();
   }
 
@@ -104,7 +118,7 @@ final class SortedRun {
 
   /** Whether a scan of the range needs no request to the cold store. Its low key is not null. */
   boolean isLocal(KeyBounds range) {
-    return !cold
+    return !hasColdExtents()
         || extents.subList(extentFrom(range.low()), extents.size()).stream()
             .takeWhile(extent -> Keys.below(extent.firstKey(), range.high()))
             .allMatch(extent -> extent.isLocal(range));

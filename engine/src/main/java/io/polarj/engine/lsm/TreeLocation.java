@@ -15,6 +15,7 @@ record TreeLocation(
     PageWatches watches,
     LongAdder tombstonesRead,
     BlockCache cache,
+    IndexCache indexes,
     ColdObjects cold,
     int spaceId,
     int rootPageNo,

@@ -331,6 +331,25 @@ class LsmModelTest {
     assertThat(blockReads("misses")).isEqualTo(misses);
   }
 
+  @Test
+  void indexesAndFiltersStayWithinTheirCacheAndAreReadAgain() {
+    long limit = LsmSizes.forBufferPool(CONFIG.bufferPoolBytes()).indexCacheBytes();
+    // Each block has one record, whose key is long.
+    for (int i = 0; i < 2 * limit / BTree.MAX_KEY_BYTES; i++) {
+      put(300 * i + 2, 8000);
+    }
+    engine.diagnostics().compactLsmTrees();
+    assertScan(null, null, false);
+    long misses = engine.status().counters().get("Xengine_index_cache_misses");
+
+    model.forEach((key, value) -> assertThat(tree.get(key)).isEqualTo(value));
+
+    Map<String, Long> counters = engine.status().counters();
+    assertThat(counters.get("Xengine_index_cache_bytes")).isBetween(limit / 2, limit);
+    assertThat(counters.get("Xengine_index_cache_misses") - misses)
+        .isBetween(1L, (long) shape().level2().extents().size());
+  }
+
   private long blockReads(String outcome) {
     return engine.status().counters().get("Xengine_block_cache_" + outcome);
   }
