@@ -10,6 +10,9 @@ import java.io.IOException;
 
 /** A file of pages. It grows in steps ahead of use, so that page writes change no metadata (F3). */
 public final class Tablespace {
+  /** Page numbers, and the ends of requests for several pages, fit into a signed int. */
+  public static final int MAX_PAGES = Integer.MAX_VALUE - 255;
+
   /** Storage copies a request into an array, and G1 handles arrays of 512 KiB and more slowly. */
   static final int MAX_REQUEST_PAGES = 31;
 
@@ -64,7 +67,8 @@ public final class Tablespace {
     synchronized (this) {
       for (long step = stepBytes(); !hasPages(pages); step /= 4) {
         try {
-          growTo(Math.max(bytes(pages), allocatedBytes + step - step % FIRST_STEP_BYTES));
+          long ahead = Math.min(bytes(MAX_PAGES), allocatedBytes + step - step % FIRST_STEP_BYTES);
+          growTo(Math.max(bytes(pages), ahead));
         } catch (EngineException.NoSpace e) {
           if (step < FIRST_STEP_BYTES) {
             throw e;

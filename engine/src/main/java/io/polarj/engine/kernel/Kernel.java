@@ -36,6 +36,7 @@ import io.polarj.engine.redo.LogWriter;
 import io.polarj.engine.redo.Timelines;
 import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.engine.space.DatabaseHeader;
+import io.polarj.engine.space.SizeLimits;
 import io.polarj.engine.space.SpaceAllocator;
 import io.polarj.engine.space.SpaceReserve;
 import io.polarj.engine.space.SpaceShrinker;
@@ -190,7 +191,12 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
         pages.cleaner(
             pool, log, () -> Math.min(environment.flushBound().lsn(), log.remote().confirmedLsn()));
 
-    allocator = new SpaceAllocator(tablespaces, reserve, this::innerMtr);
+    allocator =
+        new SpaceAllocator(
+            tablespaces,
+            reserve,
+            new SizeLimits(storage.volume(), storage.maxBytes()),
+            this::innerMtr);
     flusher =
         new Flusher(pool, cleaner, log, settings.maxCheckpointAgeBytes(), settings.dirtyPercent());
     checkpointer =

@@ -31,6 +31,9 @@ import java.util.concurrent.locks.LockSupport;
 public final class LogStorage implements DatabaseStorage, AutoCloseable {
   private static final long SPARE_POLL_NANOS = 100_000_000L;
 
+  /** Each page server has all pages, and a replacement copies them all over one connection. */
+  private static final long MAX_BYTES = 4L << 40;
+
   private final FileSystem volume;
   private final EventLoop loop;
   private final Network network;
@@ -87,6 +90,11 @@ public final class LogStorage implements DatabaseStorage, AutoCloseable {
   @Override
   public FileSystem volume() {
     return volume;
+  }
+
+  @Override
+  public long maxBytes() {
+    return MAX_BYTES;
   }
 
   @Override

@@ -37,10 +37,13 @@ public final class SpaceAllocator implements PageAllocator {
 
   private final Tablespaces tablespaces;
   private final SpaceReserve reserve;
+  private final SizeLimits limits;
   private final Supplier<PageMtr> mtrs;
   private final WithheldPages withheld = new WithheldPages();
 
-  public SpaceAllocator(Tablespaces tablespaces, SpaceReserve reserve, Supplier<PageMtr> mtrs) {
+  public SpaceAllocator(
+      Tablespaces tablespaces, SpaceReserve reserve, SizeLimits limits, Supplier<PageMtr> mtrs) {
+    this.limits = limits;
     this.reserve = reserve;
     this.tablespaces = tablespaces;
     this.mtrs = mtrs;
@@ -70,10 +73,7 @@ public final class SpaceAllocator implements PageAllocator {
       int head = header.getInt(FIRST_FREE);
       if (head == PageLayout.NO_PAGE) {
         int pageNo = header.getInt(HIGH_WATER);
-        if (pageNo == PageLayout.NO_PAGE - 1) {
-          throw new EngineException.NoSpace(
-              Tablespaces.path(spaceId) + " has reached the maximum number of pages", null);
-        }
+        limits.requireAllowed(tablespaces.of(spaceId), pageNo);
         reserve.grow(tablespaces.of(spaceId), pageNo + 1);
         mtr.putInt(header, HIGH_WATER, pageNo + 1);
         mtr.commit();

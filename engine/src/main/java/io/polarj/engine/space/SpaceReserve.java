@@ -65,6 +65,11 @@ public final class SpaceReserve {
     ScopedValue.where(USABLE, true).run(work);
   }
 
+  /** Whether this thread is inside {@link #use}. */
+  static boolean isUsable() {
+    return USABLE.isBound();
+  }
+
   /** Gives work for another thread the calling thread's right to use the reserve. */
   public static Runnable inherited(Runnable work) {
     return USABLE.isBound() ? () -> use(work) : work;

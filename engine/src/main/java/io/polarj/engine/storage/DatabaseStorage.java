@@ -32,4 +32,9 @@ public interface DatabaseStorage extends StandbyStorage {
    * removed. The pages of a tablespace whose FILE_DROP is durable are undefined.
    */
   byte[] copyPages(long firstPageId, int count, long checkpointLsn) throws IOException;
+
+  /** The size of the volume's files at which tables stop growing. */
+  default long maxBytes() {
+    return Long.MAX_VALUE;
+  }
 }

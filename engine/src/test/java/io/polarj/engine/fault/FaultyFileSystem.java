@@ -66,6 +66,13 @@ public final class FaultyFileSystem implements FileSystem {
     byte[] durable = new byte[0];
     final List<Unsynced> unsynced = new ArrayList<>();
     final BitSet writtenSectors = new BitSet();
+    long holeEnd;
+    long holeBytes;
+
+    /** The place of a file offset in the arrays, which omit the hole. */
+    long index(long position) {
+      return position >= holeEnd ? position - holeBytes : position;
+    }
   }
 
   private final NavigableMap<String, Node> files;
@@ -79,6 +86,7 @@ public final class FaultyFileSystem implements FileSystem {
   private final AtomicInteger failingReads = new AtomicInteger();
   private volatile CompletableFuture<?> readGate = CompletableFuture.completedFuture(null);
   private boolean readOnly;
+  private volatile long usedBytes = 1L << 39;
   private volatile WriteObserver observer = (_, _, _) -> {};
   private volatile Consumer<HeldWrite> holder;
 
@@ -151,6 +159,20 @@ public final class FaultyFileSystem implements FileSystem {
     return mount;
   }
 
+  /** Sets the use that {@link #space} reports. */
+  public void usedBytes(long bytes) {
+    usedBytes = bytes;
+  }
+
+  /** Gives a closed file a last range at any offset. The hole before it takes no memory. */
+  public synchronized void extendAfterHole(String path, long offset, int length) {
+    Node node = files.get(path);
+    node.holeEnd = offset;
+    node.holeBytes = offset - node.bytes.length;
+    node.bytes = Arrays.copyOf(node.bytes, node.bytes.length + length);
+    node.durable = node.bytes.clone();
+  }
+
   /** The state of the volume after a power failure. */
   public synchronized FaultyFileSystem afterPowerLoss(Random random) {
     NavigableMap<String, Node> after = new ConcurrentSkipListMap<>();
@@ -169,6 +191,8 @@ public final class FaultyFileSystem implements FileSystem {
       }
       node.bytes = bytes;
       node.durable = bytes.clone();
+      node.holeEnd = entry.getValue().holeEnd;
+      node.holeBytes = entry.getValue().holeBytes;
       after.put(entry.getKey(), node);
     }
     return new FaultyFileSystem(after, new ConcurrentSkipListSet<>(folders));
@@ -268,7 +292,7 @@ public final class FaultyFileSystem implements FileSystem {
 
   @Override
   public SpaceStat space() {
-    return new SpaceStat(1L << 40, 1L << 39, files.size());
+    return new SpaceStat(usedBytes + (1L << 39), 1L << 39, files.size());
   }
 
   @Override
@@ -308,12 +332,13 @@ public final class FaultyFileSystem implements FileSystem {
     @Override
     public long size() {
       synchronized (node) {
-        return node.bytes.length;
+        return node.bytes.length + node.holeBytes;
       }
     }
 
     @Override
-    public int read(long offset, MemorySegment target) throws IOException {
+    public int read(long position, MemorySegment target) throws IOException {
+      long offset = node.index(position);
       readGate.join();
       if (path.startsWith("/data/") && failingReads.getAndUpdate(n -> Math.max(0, n - 1)) > 0) {
         throw new PfsException(Errno.EIO, path + ": the disk does not answer now");
@@ -332,7 +357,8 @@ public final class FaultyFileSystem implements FileSystem {
     }
 
     @Override
-    public void write(long offset, MemorySegment source) throws IOException {
+    public void write(long position, MemorySegment source) throws IOException {
+      long offset = node.index(position);
       byte[] bytes = source.toArray(ValueLayout.JAVA_BYTE);
       observer.write(path, offset, bytes);
       FullSnapshot limits = snapshot;
@@ -401,8 +427,10 @@ public final class FaultyFileSystem implements FileSystem {
     public void writeAsync(
         long offset, MemorySegment source, SectorSet unchanged, IoCallback done) {
       if (unchanged.toBitSet().stream()
-          .allMatch(
-              s -> has((int) offset + s * SECTOR, source.asSlice((long) s * SECTOR, SECTOR)))) {
+          .allMatch(s ->
+              has(
+                  (int) node.index(offset) + s * SECTOR,
+                  source.asSlice((long) s * SECTOR, SECTOR)))) {
         writeAsync(offset, source, done);
       } else {
         done.completed(
