@@ -68,8 +68,13 @@ public final class FilePageStore implements PageStore, AutoCloseable {
   }
 
   @Override
-  public void clear(IoCallback done) {
-    change(files::clear, done);
+  public long pageCount() {
+    return files.pageCount();
+  }
+
+  @Override
+  public long lastPageId() {
+    return files.lastPageId();
   }
 
   private void change(PageFiles.Step step, IoCallback done) {

@@ -28,6 +28,7 @@ public record LogServiceSettings(String zone, Duration loss) {
         defaults.concurrentWrites(),
         defaults.pagesPerCopy(),
         defaults.scrubPagesPerTick(),
+        defaults.scrubPassTicks(),
         defaults.readTimeoutNanos());
   }
 

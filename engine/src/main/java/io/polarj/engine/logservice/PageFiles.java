@@ -138,10 +138,12 @@ final class PageFiles implements AutoCloseable {
     remove(droppedSpaceIds);
   }
 
-  void clear() throws IOException {
-    commit(checkpoint, new PageMap());
-    unstored.clear();
-    removeUnmappedFiles();
+  long pageCount() {
+    return map.count();
+  }
+
+  long lastPageId() {
+    return map.lastPageId();
   }
 
   /** No reader asks for a version before the checkpoint; see {@link FileTail}. */

@@ -29,8 +29,10 @@ final class PageMap {
   private int releasedEnd;
 
   private long releasedLsn;
+  private long count;
 
   synchronized void add(long pageId) {
+    count += isStored(pageId) ? 0 : 1;
     stored.computeIfAbsent(PageId.space(pageId), _ -> new BitSet()).set(PageId.pageNo(pageId));
   }
 
@@ -47,6 +49,17 @@ final class PageMap {
 
   synchronized long releasedLsn() {
     return releasedLsn;
+  }
+
+  /** The number of stored pages. */
+  synchronized long count() {
+    return count;
+  }
+
+  /** The highest ID of a stored page, or {@link PageId#NONE}. */
+  synchronized long lastPageId() {
+    Map.Entry<Integer, BitSet> last = stored.lastEntry();
+    return last == null ? PageId.NONE : PageId.of(last.getKey(), last.getValue().length() - 1);
   }
 
   /** The size that the tablespace's file needs. */
@@ -85,6 +98,7 @@ final class PageMap {
     PageMap copy = new PageMap();
     stored.forEach((spaceId, pages) -> copy.stored.put(spaceId, (BitSet) pages.clone()));
     copy.stored.keySet().removeAll(spaceIds);
+    copy.count = copy.stored.values().stream().mapToLong(BitSet::cardinality).sum();
     copy.releasedEnd = releasedEnd;
     copy.releasedLsn = releasedLsn;
     return copy;
@@ -95,6 +109,7 @@ final class PageMap {
     BitSet pages = stored.get(Tablespaces.UNDO);
     releasedEnd = Math.max(releasedEnd, pages.length());
     releasedLsn = Math.max(releasedLsn, lsn);
+    count -= pages.get(fromPageNo, releasedEnd).cardinality();
     pages.clear(fromPageNo, releasedEnd);
   }
 
@@ -117,6 +132,7 @@ final class PageMap {
     map.releasedLsn = in.getLong();
     for (Run run : Wire.getList(in, from -> new Run(from.getInt(), from.getInt(), from.getInt()))) {
       map.stored.computeIfAbsent(run.spaceId, _ -> new BitSet()).set(run.first, run.end);
+      map.count += run.end - run.first;
     }
     return map;
   }

@@ -12,6 +12,7 @@ import io.polarj.pfs.file.PfsException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.LongBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -45,6 +46,10 @@ class PageFilesTest {
       long checkpoint = after.checkpoint().lsn();
       Map<Long, Long> stored = new TreeMap<>();
       writes.headMap(checkpoint, true).forEach((version, pageId) -> stored.put(pageId, version));
+      List<Long> live =
+          stored.keySet().stream().filter(id -> PageId.space(id) >= checkpoint / 100).toList();
+      assertThat(after.pageCount()).as("seed %d", seed).isEqualTo(live.size());
+      assertThat(after.lastPageId()).isEqualTo(live.isEmpty() ? -1 : live.getLast());
       for (long pageId : Set.copyOf(writes.values())) {
         Optional<byte[]> found = after.read(pageId);
         long version = found.map(page -> ByteBuffer.wrap(page).getLong()).orElse(0L);

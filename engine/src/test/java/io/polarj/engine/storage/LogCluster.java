@@ -192,7 +192,8 @@ public final class LogCluster implements TestStorage, LogDirectory {
         }
         // Frequent checkpoints, so that short tests overwrite versions and remove tablespaces.
         PageSettings often =
-            new PageSettings(64 << 20, 100_000_000L, 4096, 32, 128, 4, 30_000_000_000L);
+            new PageSettings(
+                64 << 20, 100_000_000L, 4096, 32, 128, 4, Long.MAX_VALUE, 30_000_000_000L);
         server =
             new PageServer(
                 loop,

@@ -102,7 +102,8 @@ public final class PageServer implements MessageHandler, AutoCloseable {
     this.builder = new PageBuilder(loop, format, pages, pending, peers, this::fail);
     this.checkpointer =
         new Checkpointer(format, pages, pending, builder, settings, store.lastCheckpoint());
-    this.seeder = new Seeder(pages, pending, peers, checkpointer, settings, new Events());
+    this.seeder =
+        new Seeder(pages, pending, peers, checkpointer, settings, loop.clock(), new Events());
     this.reads = new PageReads(loop, pending, builder, settings);
     this.storedPages = new StoredPages(pages, pending, builder, settings);
   }

@@ -68,6 +68,12 @@ public interface PageStore {
    */
   void discard(Set<Integer> droppedSpaceIds, IoCallback done);
 
-  /** Durably removes all pages of an unseeded store, but keeps its checkpoint. */
-  void clear(IoCallback done);
+  /** The number of stored pages. */
+  long pageCount();
+
+  /**
+   * The highest ID of a stored page, or -1. An unseeded store that is opened again has forgotten
+   * the pages that were first written after its checkpoint.
+   */
+  long lastPageId();
 }

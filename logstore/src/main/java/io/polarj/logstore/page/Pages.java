@@ -63,8 +63,12 @@ final class Pages {
     change(callback -> store.discard(droppedSpaceIds, callback), this::retry);
   }
 
-  void clear(Runnable done) {
-    change(store::clear, done);
+  long count() {
+    return store.pageCount();
+  }
+
+  long lastPageId() {
+    return store.lastPageId();
   }
 
   boolean isOutOfSpace() {

@@ -1,6 +1,7 @@
 package io.polarj.logstore.page;
 
 import io.polarj.logstore.protocol.PageMessage.Copied;
+import io.polarj.platform.clock.Clock;
 
 /**
  * Fills an empty store from the peers, in the order of page IDs. Between two copies, a checkpoint
@@ -9,11 +10,14 @@ import io.polarj.logstore.protocol.PageMessage.Copied;
  *
  * <p>A copy is usable if its source has stored at least as much redo as this server, because the
  * rounds have discarded the earlier changes of pages that were still to be copied.
+ *
+ * <p>At each checkpoint, the store has all pages up to its highest one as of that LSN, and the log
+ * nodes hold the later redo. A restart resumes from there.
  */
 final class Seeder {
   /** The page server's part. */
   interface Host {
-    /** Starts to read the log at the LSN, which is the first source's stored LSN. */
+    /** Starts to read the log at the first source's stored LSN, or at the checkpoint. */
     void follow(long lsn);
 
     /** A round has ended. After the last, the checkpoint is seeded. */
@@ -24,12 +28,14 @@ final class Seeder {
   private final PendingChanges pending;
   private final PeerPages peers;
   private final Checkpointer checkpointer;
-  private final int concurrentWrites;
+  private final PageSettings settings;
+  private final Clock clock;
   private final Host host;
   private long memberEpoch = -1;
   private long coveredPageId = -1;
   private long copiedPages;
   private long sourceLsn;
+  private long lastRoundNanos;
 
   /** The step that waits for the next tick, or null. */
   private Runnable retry;
@@ -40,25 +46,32 @@ final class Seeder {
       PeerPages peers,
       Checkpointer checkpointer,
       PageSettings settings,
+      Clock clock,
       Host host) {
     this.pages = pages;
     this.pending = pending;
     this.peers = peers;
     this.checkpointer = checkpointer;
-    this.concurrentWrites = settings.concurrentWrites();
+    this.settings = settings;
+    this.clock = clock;
     this.host = host;
   }
 
   /**
    * Starts once the server is a member. The log nodes of that epoch hold the redo for it, and those
-   * of earlier epochs ignore the progress of any source that knows the epoch. An interrupted
-   * transfer starts again, because its pages may be of any age.
+   * of earlier epochs ignore the progress of any source that knows the epoch.
    */
   void start(long epoch) {
     if (memberEpoch < 0) {
       memberEpoch = epoch;
       pending.startAt(checkpointer.last().lsn());
-      pages.clear(this::copyNext);
+      coveredPageId = pages.lastPageId();
+      copiedPages = pages.count();
+      lastRoundNanos = clock.nanoTime();
+      if (coveredPageId >= 0) {
+        host.follow(checkpointer.last().lsn());
+      }
+      copyNext();
     }
   }
 
@@ -89,7 +102,7 @@ final class Seeder {
     }
     Fanout.run(
         copy.images(),
-        concurrentWrites,
+        settings.concurrentWrites(),
         (image, next) -> pages.write(image.pageId(), image.page(), next),
         () -> {
           coveredPageId = copy.coveredPageId();
@@ -101,7 +114,9 @@ final class Seeder {
 
   private void catchUp() {
     boolean last = coveredPageId == Long.MAX_VALUE;
-    if (!last && pending.boundaryAtOrBelow(sourceLsn) == checkpointer.last().lsn()) {
+    // Without new redo, a round still saves the progress.
+    boolean due = last || clock.nanoTime() - lastRoundNanos >= settings.checkpointNanos();
+    if (!due && pending.boundaryAtOrBelow(sourceLsn) == checkpointer.last().lsn()) {
       copyNext();
       return;
     }
@@ -109,6 +124,7 @@ final class Seeder {
         sourceLsn,
         coveredPageId,
         complete -> {
+          lastRoundNanos = clock.nanoTime();
           host.checkpointed();
           if (!complete) {
             retry = this::catchUp;

@@ -68,7 +68,10 @@ final class StoredPages {
     read(
         nextScrubPageId,
         Long.MAX_VALUE,
-        settings.scrubPagesPerTick(),
+        Math.clamp(
+            Math.ceilDiv(pages.count(), settings.scrubPassTicks()),
+            settings.scrubPagesPerTick(),
+            Integer.MAX_VALUE),
         range -> {
           scrubbing = false;
           nextScrubPageId = range.coveredPageId == Long.MAX_VALUE ? 0 : range.coveredPageId + 1;

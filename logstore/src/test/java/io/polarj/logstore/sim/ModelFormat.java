@@ -26,6 +26,12 @@ final class ModelFormat implements PageFormat {
     return (long) spaceId << 32 | pageNo;
   }
 
+  static byte[] emptyPage(long pageId) {
+    byte[] page = ByteBuffer.allocate(INSTANCE.pageBytes()).putLong(8, pageId).array();
+    INSTANCE.seal(page);
+    return page;
+  }
+
   static long mix(long hash, long value) {
     return (hash + value) * 0x9E3779B97F4A7C15L + 1;
   }

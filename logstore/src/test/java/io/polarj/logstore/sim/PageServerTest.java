@@ -1,8 +1,11 @@
 package io.polarj.logstore.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.polarj.logstore.page.PageClient;
+import io.polarj.logstore.page.PageServer;
+import io.polarj.logstore.page.PageSettings;
 import io.polarj.logstore.page.PageStore;
 import io.polarj.logstore.protocol.Member;
 import io.polarj.logstore.protocol.PageMessage.GetPage;
@@ -18,6 +21,8 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scripted faults of page servers, in a world that has no other faults. */
 class PageServerTest {
@@ -75,6 +80,78 @@ class PageServerTest {
     world.writing = false;
     runUntil(world.primary::isIdle);
     assertThat(read(client(List.of(spare.member)), 1)).isEqualTo(Outcome.FOUND);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void seedingCompletesAlthoughTheServerRestartsAfterEveryFewPages(boolean writing) {
+    runUntil(() -> world.oracle.durableBatches() > 30);
+    world.writing = writing;
+    SimPageServer lost = world.pageServers().getFirst();
+    lost.lose();
+    runUntil(() -> world.pageServers().getFirst() != lost);
+    world.directory.crash(false);
+    SimPageServer spare = world.pageServers().getFirst();
+
+    int restarts = 0;
+    while (!spare.store.lastCheckpoint().seeded()) {
+      assertThat(restarts++).isLessThan(world.oracle.pageIds().size());
+      spare.slowStorage(200 * World.MILLIS);
+      long target = spare.status().seededPages() + 3;
+      runUntil(
+          () -> spare.store.lastCheckpoint().seeded() || spare.status().seededPages() >= target);
+      spare.crash(true);
+      spare.start();
+    }
+
+    assertThat(restarts).isGreaterThan(1);
+    world.writing = false;
+    runUntil(
+        () -> world.primary.isIdle() && spare.status().appliedLsn() == world.oracle.durableLsn());
+    PageClient client = client(List.of(spare.member));
+    for (long pageId : world.oracle.pageIds()) {
+      assertThat(read(client, pageId)).isIn(Outcome.FOUND, Outcome.ABSENT);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {100, 5000})
+  void theScrubReachesTheLastPageWithinOnePassAtAnySize(int pages) {
+    int passTicks = 20;
+    SimPageStore store =
+        new SimPageStore(
+            world.random.split("scrub"), new PageStore.Checkpoint(Oracle.FIRST_LSN, true));
+    store.attach(world.outside);
+    for (long pageId = 0; pageId < pages; pageId++) {
+      store.write(pageId, ModelFormat.emptyPage(pageId), error -> assertThat(error).isNull());
+    }
+    world.writing = false;
+    runUntil(() -> store.pageCount() == pages);
+    store.damage(pages - 1);
+    Member member = world.newMember("a");
+    // Without peers, the damage stays.
+    world
+        .processes()
+        .forEach(other -> world.fabric.block(member.address(), other.member.address()));
+    PageSettings settings =
+        new PageSettings(8000, World.MILLIS, 1, 8, 1, 1, passTicks, World.MILLIS);
+
+    try (PageServer server =
+        new PageServer(
+            world.outside,
+            world.fabric.network(world.outside, member.address()),
+            member.id(),
+            ModelFormat.INSTANCE,
+            store,
+            world.settings,
+            settings,
+            error -> fail(error))) {
+      server.start(world.directory.grant());
+      world.runFor((passTicks - 2) * world.settings.tickNanos());
+      assertThat(server.status().damaged()).isFalse();
+      world.runFor(4 * world.settings.tickNanos());
+      assertThat(server.status().damaged()).isTrue();
+    }
   }
 
   @Test

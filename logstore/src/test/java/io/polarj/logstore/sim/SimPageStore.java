@@ -45,7 +45,7 @@ final class SimPageStore implements PageStore {
 
   void crash() {
     current.forEach((id, page) -> {
-      if (random.chance(0.5)) {
+      if (random.chance(0.5) && (last.seeded() || durable.containsKey(id))) {
         durable.put(id, page);
       }
     });
@@ -133,13 +133,13 @@ final class SimPageStore implements PageStore {
   }
 
   @Override
-  public void clear(IoCallback done) {
-    change(
-        () -> {
-          current.clear();
-          durable.clear();
-        },
-        done);
+  public long pageCount() {
+    return current.size();
+  }
+
+  @Override
+  public long lastPageId() {
+    return current.isEmpty() ? -1 : current.lastKey();
   }
 
   private void change(Runnable effect, IoCallback done) {

@@ -84,6 +84,7 @@ final class World {
             pick(2, 8),
             pagesPerCopy,
             pick(0, 1, 2),
+            40,
             400 * MILLIS);
     latencyNanos = pick(1, 3, 8) * MILLIS;
     burstNanos = pick(15, 40) * MILLIS;
