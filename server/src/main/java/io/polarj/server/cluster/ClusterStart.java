@@ -78,6 +78,8 @@ public record ClusterStart(
     HostPlan plan = source.read(data);
     ClusterIdentity.requireMode(plan.cluster().mode(), plan.settings().get(Keys.STORAGE_MODE));
     plan.settings().warnings().forEach(LOG::warn);
+    long heapBytes = processes ? Long.MAX_VALUE : Runtime.getRuntime().maxMemory();
+    MemoryPlan.of(plan, processes).warnings(MemoryPlan.hostBytes(), heapBytes).forEach(LOG::warn);
     Founding.checkFounder(plan, standby);
     return plan;
   }

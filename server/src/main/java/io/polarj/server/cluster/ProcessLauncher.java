@@ -23,6 +23,9 @@ final class ProcessLauncher implements Launcher {
   /** Extra heap for a node or proxy: the copies made of a statement that fills a 64 MiB packet. */
   private static final long STATEMENT_HEAP_BYTES = 640L << 20;
 
+  /** The serial collector costs the least CPU, but its full collections grow with the heap. */
+  private static final long MAX_SERIAL_HEAP_BYTES = 2L << 30;
+
   private final Path data;
   private final Path logs;
   private final Settings settings;
@@ -75,13 +78,9 @@ final class ProcessLauncher implements Launcher {
             : 0;
     long heap = settings.processHeap();
     List<String> options =
-        new ArrayList<>(
-            List.of(
-                "-Xmx" + ((heap + dataHeap) >> 20) + "m",
-                "-XX:MaxNewSize=" + ((heap / 3) >> 20) + "m", // the same for every role
-                "-XX:+UseSerialGC",
-                "-XX:MaxDirectMemorySize=" + ((poolBytes + heap + (512L << 20)) >> 20) + "m",
-                "-D" + Background.OWN_GROUP + "=true"));
+        new ArrayList<>(heapOptions(heap, dataHeap + MemoryPlan.heapForPools(poolBytes)));
+    options.add("-XX:MaxDirectMemorySize=" + ((poolBytes + heap + (512L << 20)) >> 20) + "m");
+    options.add("-D" + Background.OWN_GROUP + "=true");
     if (spec instanceof RoleSpec.LogMember) {
       options.addAll(compilerOptions(logMembers, Runtime.getRuntime().availableProcessors()));
     }
@@ -89,6 +88,13 @@ final class ProcessLauncher implements Launcher {
     arguments.addAll(spec.arguments());
     arguments.addAll(List.of("--data", data.toString()));
     return JavaCommand.of(options, arguments);
+  }
+
+  static List<String> heapOptions(long baseBytes, long roleBytes) {
+    String limit = "-Xmx" + ((baseBytes + roleBytes) >> 20) + "m";
+    return baseBytes + roleBytes > MAX_SERIAL_HEAP_BYTES
+        ? List.of(limit, "-XX:+UseG1GC")
+        : List.of(limit, "-XX:+UseSerialGC", "-XX:MaxNewSize=" + ((baseBytes / 3) >> 20) + "m");
   }
 
   /**

@@ -1,0 +1,73 @@
+package io.polarj.server.cluster;
+
+import com.sun.management.OperatingSystemMXBean;
+import io.polarj.platform.disk.ByteSize;
+import io.polarj.server.config.Keys;
+import io.polarj.server.config.Settings;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The memory that a host needs once its caches are full. It is a lower bound, without the memory of
+ * queries.
+ *
+ * @param poolBytes the buffer pools of its nodes
+ * @param redoBytes their pending redo
+ * @param baseHeapBytes the heaps, without the pools' frame descriptors
+ */
+record MemoryPlan(long poolBytes, long redoBytes, long baseHeapBytes) {
+  /** A frame of 16 KiB has about 256 bytes of objects in the heap. */
+  private static final int POOL_BYTES_PER_HEAP_BYTE = 64;
+
+  static MemoryPlan of(HostPlan plan, boolean processes) {
+    Settings settings = plan.settings();
+    int nodes = plan.nodes().size();
+    // With several hosts, a node is a replica that keeps its pool when it is promoted.
+    int replicas = plan.cluster().multiHost() ? nodes : nodes - 1;
+    int heaps = processes ? 1 + nodes + plan.cluster().localChunkServers().size() : 1;
+    return new MemoryPlan(
+        Math.min(nodes, 1) * settings.get(Keys.BUFFER_POOL_SIZE)
+            + replicas * settings.get(Keys.REPLICA_BUFFER_POOL_SIZE),
+        replicas * settings.get(Keys.REDO_PENDING_MEMORY),
+        heaps * settings.processHeap());
+  }
+
+  /** The memory of the host, or the limit of this process's cgroup if that is lower. */
+  static long hostBytes() {
+    return ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
+        .getTotalMemorySize();
+  }
+
+  /** The frame descriptors may fill a quarter of this, because queries can take half of a heap. */
+  static long heapForPools(long poolBytes) {
+    return 4 * poolBytes / POOL_BYTES_PER_HEAP_BYTE;
+  }
+
+  /** {@code heapBytes} is the heap that the pools' frame descriptors must fit into. */
+  List<String> warnings(long hostBytes, long heapBytes) {
+    List<String> warnings = new ArrayList<>();
+    long heaps = baseHeapBytes + poolBytes / POOL_BYTES_PER_HEAP_BYTE;
+    if (poolBytes + redoBytes + heaps > hostBytes) {
+      warnings.add(
+          ("the buffer pools (%s), pending redo (%s) and heaps (%s) exceed the %s of this host or"
+                  + " cgroup, so the kernel may kill PolarJ as they fill; lower buffer.pool.size,"
+                  + " replica.buffer.pool.size or the number of replicas")
+              .formatted(
+                  ByteSize.format(poolBytes),
+                  ByteSize.format(redoBytes),
+                  ByteSize.format(heaps),
+                  ByteSize.format(hostBytes)));
+    }
+    if (heapForPools(poolBytes) > heapBytes) {
+      warnings.add(
+          ("buffer pools of %s need a heap of %s, but this process has %s; raise -Xmx in"
+                  + " POLARJ_JAVA_OPTS, or use --processes")
+              .formatted(
+                  ByteSize.format(poolBytes),
+                  ByteSize.format(heapForPools(poolBytes)),
+                  ByteSize.format(heapBytes)));
+    }
+    return warnings;
+  }
+}
