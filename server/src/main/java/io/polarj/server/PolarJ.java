@@ -25,6 +25,7 @@ import io.polarj.server.ctl.CtlCommand;
 import io.polarj.server.ctl.HostCommand;
 import io.polarj.server.history.BinlogChainCommand;
 import io.polarj.server.history.HistoryCommand;
+import io.polarj.server.log.LogSetup;
 import io.polarj.server.migrate.MigrateCommand;
 import io.polarj.server.pfs.PfsCommand;
 import io.polarj.server.scale.ScaleCommand;
@@ -40,6 +41,7 @@ import io.polarj.server.trial.RestartCommand;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,6 +86,9 @@ public final class PolarJ implements Runnable {
   /** Commands that create copies and reports, for which the user's umask applies. */
   private static final Set<String> WRITE_USER_FILES = Set.of("pfs", "bench", "sim");
 
+  /** Commands that log to DIR/log/COMMAND.log instead of the terminal. */
+  private static final Set<String> LOG_TO_FILE = Set.of("up", "check", "backup", "restore");
+
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
 
   public static void main(String[] arguments) {
@@ -115,7 +120,19 @@ public final class PolarJ implements Runnable {
     CommandLine line = everything();
     line.setExecutionExceptionHandler(
         (e, command, result) -> failed(e, command.getErr(), arguments));
+    line.setExecutionStrategy(parsed -> {
+      chooseLog(parsed);
+      return new CommandLine.RunLast().execute(parsed);
+    });
     return line.execute(arguments);
+  }
+
+  private static void chooseLog(CommandLine.ParseResult parsed) {
+    List<CommandLine> commands = parsed.asCommandLineList();
+    CommandLine.Model.OptionSpec data = commands.getLast().getCommandSpec().findOption("--data");
+    if (data != null && LOG_TO_FILE.contains(commands.get(1).getCommandName())) {
+      LogSetup.logToFile(data.getValue(), commands.get(1).getCommandName());
+    }
   }
 
   private static int failed(Exception e, PrintWriter err, String... arguments) {

@@ -55,6 +55,8 @@ final class TerminalTest {
 
     Process detaching = up(data.resolve("second.out"), "--no-processes", "--detach");
     assertThat(detaching.waitFor()).isZero();
+    assertThat(data.resolve("second.out")).content().doesNotContain(" INFO ");
+    assertThat(data.resolve("log/up.log")).content().contains("serves as the primary");
     assertThat(DataDirectory.readSqlAddress(data).port()).isEqualTo(port);
     assertThat(UpOptions.read(data)).isEqualTo(new UpOptions(port, 0, false));
     long cluster = DataDirectory.readPid(data);

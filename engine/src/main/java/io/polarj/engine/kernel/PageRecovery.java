@@ -7,6 +7,8 @@ import io.polarj.engine.buffer.Frame;
 import io.polarj.engine.buffer.PendingRedo;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.page.PageId;
+import io.polarj.engine.page.PageLayout;
+import io.polarj.platform.progress.Progress;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.slf4j.Logger;
@@ -59,6 +61,7 @@ final class PageRecovery {
   /** Returns the last error, or null. One unreadable page does not hold up the others. */
   private RuntimeException loadPending() {
     RuntimeException failure = null;
+    Progress progress = Progress.logged("recovering pages in the background", pendingBytes());
     for (long[] batch = batchFrom(0); batch.length > 0 && !thread.stopping(); ) {
       long[] next = batchFrom(batch[batch.length - 1] + 1);
       pool.prefetch(next);
@@ -72,8 +75,14 @@ final class PageRecovery {
         }
       }
       batch = next;
+      // Sessions recover pages too.
+      progress.advance(progress.totalBytes() - pendingBytes() - progress.doneBytes());
     }
     return failure;
+  }
+
+  private long pendingBytes() {
+    return pending.pageCount() * PageLayout.PAGE_BYTES;
   }
 
   /** Also waits for a load that read-ahead has begun. */

@@ -5,6 +5,7 @@ import io.polarj.engine.redo.LogAppender;
 import io.polarj.engine.redo.LogStore;
 import io.polarj.engine.redo.RedoCursor;
 import io.polarj.engine.redo.RedoGroup;
+import io.polarj.engine.redo.ScanProgress;
 import io.polarj.engine.replay.DurableRedo;
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -47,7 +48,7 @@ record QuorumLog(LogConnection connection, long checkpointLsn) implements LogSto
             "the log nodes end at LSN %d, before the checkpoint at %d; restore the database from a backup"
                 .formatted(endLsn, fromLsn));
       }
-      read(fromLsn, endLsn, groups);
+      read(fromLsn, endLsn, groups.andThen(new ScanProgress(fromLsn, () -> endLsn)));
       connection.awaitPageServers(endLsn);
       return new QuorumTail(appender, endLsn);
     } catch (IOException | RuntimeException e) {

@@ -32,8 +32,14 @@ public record FileLog(FileSystem volume, long fileBytes) implements LogStore {
   @Override
   public Tail recover(long fromLsn, Consumer<RedoGroup> groups) throws IOException {
     try (RedoReader reader = read(fromLsn)) {
-      readToEnd(reader, groups);
+      readToEnd(reader, groups.andThen(new ScanProgress(fromLsn, () -> estimateEnd(reader.lsn()))));
       return new FileTail(this, reader.lsn(), reader.epoch(), reader.tail());
+    }
+  }
+
+  private long estimateEnd(long fromLsn) throws IOException {
+    try (RedoReader probe = read(fromLsn)) {
+      return probe.estimateEnd();
     }
   }
 

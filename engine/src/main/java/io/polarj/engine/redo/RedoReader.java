@@ -289,6 +289,25 @@ public final class RedoReader implements RedoCursor {
     }
   }
 
+  /** Finds the last block of the log by a binary search. A torn write can make it inexact. */
+  long estimateEnd() throws IOException {
+    long last = lsn() / RedoFormat.BLOCK_BYTES * RedoFormat.BLOCK_BYTES;
+    long step = RedoFormat.BLOCK_BYTES;
+    while (isWritten(last + step)) {
+      step *= 2;
+    }
+    for (step /= 2; step >= RedoFormat.BLOCK_BYTES; step /= 2) {
+      if (isWritten(last + step)) {
+        last += step;
+      }
+    }
+    return last + RedoFormat.BLOCK_BYTES;
+  }
+
+  private boolean isWritten(long blockLsn) throws IOException {
+    return openFile(blockLsn / fileBytes) && epochOfBlock(blockLsn) != 0;
+  }
+
   /** The payload of the block that contains {@link #lsn}, up to that LSN. */
   public byte[] tail() throws IOException {
     int length = (int) (position % RedoFormat.PAYLOAD_BYTES);

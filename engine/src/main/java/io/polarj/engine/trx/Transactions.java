@@ -277,11 +277,15 @@ public final class Transactions {
    */
   void undoTo(UndoLease lease, long limit, RowChanges.Inserts inserts, BooleanSupplier mayAbort) {
     SpaceReserve.use(() -> {
+      RollbackProgress progress = lease.rollbackProgress();
       UndoLog.Entry entry = undoLog.backward(lease.rollbackPosition(), limit);
       while (entry != null && !entry.isEnd()) {
         long resumePosition = entry.next();
         UndoBatch batch = new UndoBatch();
         while (entry != null && !entry.isEnd() && batch.add(entry)) {
+          if (progress != null) {
+            progress.read(entry);
+          }
           entry = undoLog.backward(entry.position(), limit);
         }
         try {
@@ -289,6 +293,9 @@ public final class Transactions {
         } catch (RuntimeException e) {
           lease.suspendRollback(resumePosition);
           throw e;
+        }
+        if (progress != null) {
+          progress.undone();
         }
       }
     });

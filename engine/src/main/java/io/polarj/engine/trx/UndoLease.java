@@ -20,6 +20,8 @@ final class UndoLease {
   /** A position at or before the first event for the binary log, or 0 if there is none. */
   private long firstEvent;
 
+  private RollbackProgress rollbackProgress;
+
   UndoLease(UndoSegment segment, long start, int records) {
     this.segment = segment;
     this.start = start;
@@ -29,6 +31,12 @@ final class UndoLease {
   UndoLease(UndoSegments.Loser found) {
     this(found.segment(), found.start(), found.records());
     firstEvent = start;
+    rollbackProgress = new RollbackProgress(found);
+  }
+
+  /** Null unless recovery found the transaction. */
+  RollbackProgress rollbackProgress() {
+    return rollbackProgress;
   }
 
   UndoSegment segment() {

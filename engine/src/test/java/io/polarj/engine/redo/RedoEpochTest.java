@@ -162,4 +162,15 @@ class RedoEpochTest {
       assertThat(reader.nextBelowDurable(blockStart(1)).bytes()[16]).isEqualTo((byte) 50);
     }
   }
+
+  @Test
+  void theEndIsEstimatedToTheBlockAcrossFiles() throws IOException {
+    for (int blocks : new int[] {1, 2, 63, 64, 65, 200}) {
+      FaultyFileSystem fileSystem = new FaultyFileSystem();
+      write(fileSystem, 1, RedoFormat.FIRST_LSN, 1, blocks);
+      try (RedoReader reader = new RedoReader(fileSystem, FILE_BYTES, blockStart(blocks / 3))) {
+        assertThat(reader.estimateEnd()).isEqualTo((long) blocks * RedoFormat.BLOCK_BYTES);
+      }
+    }
+  }
 }

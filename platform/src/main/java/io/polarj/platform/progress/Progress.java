@@ -34,6 +34,11 @@ public final class Progress implements AutoCloseable {
     return new Progress(label, totalBytes, ProgressDisplay.standardError(), SystemClock.INSTANCE);
   }
 
+  /** Reports in the log, so it needs no closing. */
+  public static Progress logged(String label, long totalBytes) {
+    return new Progress(label, totalBytes, ProgressDisplay.log(), SystemClock.INSTANCE);
+  }
+
   /** Counts without reporting. */
   public static Progress silent() {
     return new Progress("", 0, _ -> {}, SystemClock.INSTANCE);

@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.slf4j.LoggerFactory;
 
 /** The destination of {@link Progress} reports. The defaults suit a pipe or a log. */
 @FunctionalInterface
@@ -22,6 +23,21 @@ public interface ProgressDisplay {
   /** Overwrites one line on a terminal, and appends plain lines elsewhere. */
   static ProgressDisplay standardError() {
     return standardErrorIsTerminal() ? terminal(System.err) : System.err::println;
+  }
+
+  /** For work inside a server. Logs at the INFO level, under the name of {@link Progress}. */
+  static ProgressDisplay log() {
+    return new ProgressDisplay() {
+      @Override
+      public void show(String line) {
+        LoggerFactory.getLogger(Progress.class).info(line);
+      }
+
+      @Override
+      public Duration interval() {
+        return Duration.ofSeconds(2);
+      }
+    };
   }
 
   /** Overwrites one line. */

@@ -7,8 +7,6 @@ import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.volume.fsck.FsckReport;
-import io.polarj.platform.disk.BlockDevice;
-import io.polarj.platform.disk.BlockDevices;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.polarctrl.state.Operator;
 import io.polarj.polarctrl.view.VolumeView;
@@ -20,24 +18,18 @@ import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
-import io.polarj.server.role.ChunkServerRole;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.PolarCtrlRole;
 import io.polarj.server.role.VolumeCheck;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.store.DiskCheck;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,7 +49,6 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description = "Check a stopped cluster, or a snapshot of a running one; exit code 1 on damage.")
 public final class CheckCommand implements Callable<Integer> {
-  private static final long DISK_LIMIT_MINUTES = 60;
   private static final int LISTED_CHUNKS = 10;
 
   @Mixin private DataOption data;
@@ -87,8 +78,8 @@ public final class CheckCommand implements Callable<Integer> {
     try (DataDirectory directory = DataDirectory.open(path)) {
       Settings settings = Settings.read(path);
       int wrong = 0;
-      for (int node : cluster.localChunkServers()) {
-        wrong += checkDisk(cluster.diskDirectory(directory.path(), node), node, settings);
+      for (LocalDisks.Result disk : new LocalDisks(directory.path(), cluster, settings).check()) {
+        wrong += printDisk(disk);
       }
       if (cluster.multiHost()) {
         System.out.println(
@@ -234,44 +225,16 @@ public final class CheckCommand implements Callable<Integer> {
     return findings.size();
   }
 
-  private int checkDisk(Path data, int node, Settings settings) {
-    Path file = ChunkServerRole.diskFile(data, node);
-    if (!Files.exists(file)) {
-      System.out.println("chunkserver " + node + ": WRONG: there is no " + file);
+  private int printDisk(LocalDisks.Result disk) {
+    DiskCheck.Report report = disk.report();
+    if (report == null) {
+      System.out.println("chunkserver " + disk.node() + ": WRONG: " + disk.error());
       return 1;
     }
-    Path walFile = settings.walFile(node);
-    ThreadLoop loop = ThreadLoop.start("check");
-    try (BlockDevice device =
-            BlockDevices.open(file, Files.size(file), loop, settings.deviceMode());
-        BlockDevice wal =
-            walFile == null ? null : BlockDevices.open(walFile, 0, loop, settings.deviceMode())) {
-      CompletableFuture<DiskCheck.Report> done = new CompletableFuture<>();
-      loop.execute(() ->
-          new DiskCheck(device, wal, loop)
-              .run((report, error) -> {
-                if (error != null) {
-                  done.completeExceptionally(error);
-                } else {
-                  done.complete(report);
-                }
-              }));
-      DiskCheck.Report report = done.get(DISK_LIMIT_MINUTES, TimeUnit.MINUTES);
-      System.out.printf(
-          "chunkserver %d: %d chunk replicas, %d log entries, %d blocks, %d sectors checked%n",
-          node, report.replicas(), report.logEntries(), report.blocks(), report.sectors());
-      report.copies().forEach(chunk -> copies.merge(chunk, 1, Integer::sum));
-      return print(report.findings());
-    } catch (ExecutionException e) {
-      System.out.println("chunkserver " + node + ": WRONG: " + e.getCause().getMessage());
-      return 1;
-    } catch (IOException | TimeoutException e) {
-      throw new StartException("checking " + file + ": " + e, e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new StartException("interrupted", e);
-    } finally {
-      loop.close();
-    }
+    System.out.printf(
+        "chunkserver %d: %d chunk replicas, %d log entries, %d blocks, %d sectors checked%n",
+        disk.node(), report.replicas(), report.logEntries(), report.blocks(), report.sectors());
+    report.copies().forEach(chunk -> copies.merge(chunk, 1, Integer::sum));
+    return print(report.findings());
   }
 }

@@ -7,10 +7,12 @@ import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.page.PageId;
+import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.replay.BaseCopy;
 import io.polarj.engine.replay.StandbyKernel;
 import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.engine.storage.DatabaseStorage;
+import io.polarj.platform.progress.Progress;
 import io.polarj.replication.standby.StandbyRoles;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Keys;
@@ -85,7 +87,10 @@ public final class OfflineEngine {
    * Checks an open database. Rows are matched with their partitions only if the trees are valid.
    */
   public static List<String> findings(PrimaryEngine engine) {
-    List<String> findings = engine.check();
+    List<String> findings;
+    try (Progress progress = Progress.start("checking the database", 0)) {
+      findings = engine.diagnostics().check(progress);
+    }
     return findings.isEmpty() ? PartitionCheck.run(engine) : findings;
   }
 
@@ -138,9 +143,15 @@ public final class OfflineEngine {
     try (StandbyKernel kernel = StandbyKernel.open(storage, settings.get(Keys.REDO_AGE_MAX))) {
       kernel.bounds(FlushBound.NONE, () -> 0);
       long lsn = kernel.replayAll();
-      for (BaseCopy.DataFile file : BaseCopy.list(storage.volume())) {
-        for (long page = 0; page < file.pages(); page += PAGES_PER_READ) {
-          storage.copyPages(PageId.of(file.spaceId(), (int) page), PAGES_PER_READ, lsn);
+      List<BaseCopy.DataFile> files = BaseCopy.list(storage.volume());
+      long pages = files.stream().mapToLong(BaseCopy.DataFile::pages).sum();
+      try (Progress progress =
+          Progress.start("checking the pages", pages * PageLayout.PAGE_BYTES)) {
+        for (BaseCopy.DataFile file : files) {
+          for (long page = 0; page < file.pages(); page += PAGES_PER_READ) {
+            storage.copyPages(PageId.of(file.spaceId(), (int) page), PAGES_PER_READ, lsn);
+            progress.advance(Math.min(PAGES_PER_READ, file.pages() - page) * PageLayout.PAGE_BYTES);
+          }
         }
       }
       return List.of();

@@ -1,8 +1,10 @@
 package io.polarj.server.cluster;
 
+import io.polarj.platform.progress.ProgressDisplay;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.StopProgress;
 import io.polarj.server.log.LogRotation;
+import io.polarj.server.log.LogSetup;
 import io.polarj.server.log.RoleLog;
 import io.polarj.server.role.Role;
 import java.io.BufferedReader;
@@ -147,6 +149,8 @@ final class RoleProcess implements Role {
     RoleLog out = new RoleLog(log, LogRotation.MAX_BYTES);
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       out.append(line);
+      LogSetup.progressIn(line)
+          .ifPresent(report -> ProgressDisplay.log().show(name + ": " + report));
       if (line.startsWith(READY)) {
         serving = true;
         becameReady = true;

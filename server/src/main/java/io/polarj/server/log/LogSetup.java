@@ -9,12 +9,17 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.joran.spi.ConsoleTarget;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.LoggerFactory;
 
 /**
- * Configures Logback, which loads this class as a service. Logs go to standard error, which a
- * detached {@code up} redirects to DIR/log. {@code POLARJ_LOG_LEVEL} sets the level (default WARN).
- * {@code -Dlogback.configurationFile=FILE} takes precedence.
+ * Configures Logback, which loads this class as a service. Logs go to standard error, unless the
+ * command calls {@link #logToFile}. {@code POLARJ_LOG_LEVEL} sets the level (default WARN). {@code
+ * -Dlogback.configurationFile=FILE} takes precedence.
  *
  * <p>The configuration is in Java because parsing XML would take a tenth of a role's restart time.
  */
@@ -22,7 +27,12 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
   /** The name of an environment variable or a system property. */
   private static final String LEVEL = "POLARJ_LOG_LEVEL";
 
-  private static final String LINE =
+  private static final String CONSOLE = "STDERR";
+  private static final String CONFIGURATION_FILE = "logback.configurationFile";
+  private static final Pattern PROGRESS_LINE =
+      Pattern.compile("\\S+ INFO +\\[.*] \\S+\\.Progress - (.*)");
+
+  static final String LINE =
       "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{24} - %msg%n";
 
   /** Their INFO lines record elections, failovers, rebuilds and recoveries. */
@@ -39,17 +49,42 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
           "io.polarj.replication.failover",
           "io.polarj.engine.space",
           "io.polarj.platform.net.tls",
+          "io.polarj.platform.progress",
           "io.polarj.backup",
           "io.polarj.server.node",
           "io.polarj.server.security");
 
   @Override
   public ExecutionStatus configure(LoggerContext logging) {
-    if (System.getProperty("logback.configurationFile") != null) {
+    if (System.getProperty(CONFIGURATION_FILE) != null) {
       return ExecutionStatus.INVOKE_NEXT_IF_ANY;
     }
-    setUp(logging, System.getProperty(LEVEL, System.getenv(LEVEL)));
+    setUp(logging, chosenLevel());
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+  }
+
+  private static String chosenLevel() {
+    return System.getProperty(LEVEL, System.getenv(LEVEL));
+  }
+
+  /**
+   * Moves the log to a {@link CommandLog}. With a chosen level, standard error keeps a full copy.
+   */
+  public static void logToFile(Path data, String command) {
+    if (System.getProperty(CONFIGURATION_FILE) == null
+        && LoggerFactory.getILoggerFactory() instanceof LoggerContext logging) {
+      Logger root = logging.getLogger(Logger.ROOT_LOGGER_NAME);
+      boolean detached = chosenLevel() == null && root.detachAppender(CONSOLE);
+      root.addAppender(
+          new CommandLog(logging, data, command, detached ? System.err::println : _ -> {}));
+    }
+  }
+
+  /** The progress report in a line of another process's log, if it has one. */
+  public static Optional<String> progressIn(String line) {
+    return Optional.of(PROGRESS_LINE.matcher(line))
+        .filter(Matcher::matches)
+        .map(match -> match.group(1));
   }
 
   /** Without a level, logs warnings and the {@link #EVENT_LOGGERS}. */
@@ -60,7 +95,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     encoder.start();
     ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
     console.setContext(logging);
-    console.setName("STDERR");
+    console.setName(CONSOLE);
     console.setTarget(ConsoleTarget.SystemErr.getName());
     console.setEncoder(encoder);
     console.start();

@@ -137,7 +137,10 @@ final class SoakCluster implements AutoCloseable {
   List<String> loggedErrors() throws IOException {
     try (Stream<String> lines = Files.lines(log())) {
       return lines
-          .filter(line -> line.contains(" ERROR [") || line.startsWith("Exception in thread"))
+          .filter(line ->
+              line.startsWith("error: ")
+                  || line.contains(" ERROR [")
+                  || line.startsWith("Exception in thread"))
           .toList();
     }
   }

@@ -2,6 +2,7 @@ package io.polarj.storage.store;
 
 import io.polarj.platform.disk.BlockDevice;
 import io.polarj.platform.loop.EventLoop;
+import io.polarj.platform.progress.Progress;
 import io.polarj.storage.block.BlockTable;
 import io.polarj.storage.disk.Checksum;
 import io.polarj.storage.disk.DiskGeometry;
@@ -14,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Verifies a disk that no ChunkServer has open, without writing to it. It recovers the superblock,
@@ -25,12 +27,16 @@ import java.util.List;
  */
 public final class DiskCheck {
   private static final int MAX_FINDINGS = 100;
+  private static final int CONCURRENT_READS = 32;
   private final BlockDevice device;
   private final BlockDevice wal;
   private final EventLoop loop;
   private final List<String> findings = new ArrayList<>();
   private Disk disk;
   private Outcome<Report> done;
+  private Progress progress;
+  private int nextBlock;
+  private int readsInFlight;
   private long blocks;
   private long sectors;
   private long pending;
@@ -81,6 +87,12 @@ public final class DiskCheck {
 
   /** Runs the check. It yields an error instead of a report if the disk cannot be opened. */
   public void run(Outcome<Report> outcome) {
+    run(Progress.silent(), outcome);
+  }
+
+  /** Also adds the used blocks to the total of {@code bytesRead}, and reports each. */
+  public void run(Progress bytesRead, Outcome<Report> outcome) {
+    progress = bytesRead;
     done = outcome;
     new DiskOpener(device, wal, loop, new DiskOptions(0, 1 << 20))
         .openAny((opened, error) -> {
@@ -88,6 +100,11 @@ public final class DiskCheck {
             done.completed(null, error);
           } else {
             disk = opened;
+            nextBlock = disk.table.nextUsed(0);
+            long used =
+                IntStream.iterate(nextBlock, at -> at >= 0, at -> disk.table.nextUsed(at + 1))
+                    .count();
+            progress.addTotal(used * DiskGeometry.BLOCK_BYTES);
             checkLogs(new ArrayList<>(disk.replicas()).iterator());
           }
         });
@@ -95,7 +112,7 @@ public final class DiskCheck {
 
   private void checkLogs(Iterator<DiskReplica> replicas) {
     if (!replicas.hasNext()) {
-      checkBlock(disk.table.nextUsed(0));
+      checkBlocks();
       return;
     }
     DiskReplica replica = replicas.next();
@@ -128,11 +145,19 @@ public final class DiskCheck {
             });
   }
 
-  private void checkBlock(int block) {
-    if (block < 0) {
+  private void checkBlocks() {
+    if (nextBlock < 0 && readsInFlight == 0) {
       finish();
-      return;
     }
+    while (nextBlock >= 0 && readsInFlight < CONCURRENT_READS) {
+      int block = nextBlock;
+      nextBlock = disk.table.nextUsed(block + 1);
+      readsInFlight++;
+      checkBlock(block);
+    }
+  }
+
+  private void checkBlock(int block) {
     ByteBuffer buffer = disk.buffers.take(DiskGeometry.BLOCK_BYTES);
     device.read(
         disk.superblock.geometry().block(block),
@@ -145,7 +170,9 @@ public final class DiskCheck {
             checkSectors(block, buffer);
           }
           disk.buffers.release(buffer);
-          checkBlock(disk.table.nextUsed(block + 1));
+          progress.advance(DiskGeometry.BLOCK_BYTES);
+          readsInFlight--;
+          checkBlocks();
         });
   }
 
