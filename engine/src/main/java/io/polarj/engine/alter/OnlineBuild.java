@@ -48,6 +48,9 @@ public final class OnlineBuild implements AutoCloseable {
   /** Holds the snapshot of the trees, and with it the undo of all later commits. */
   private EngineTransaction reader;
 
+  /** The row log's counter just before the reader's snapshot was opened. */
+  private long recordsSeen;
+
   private long builtLsn;
 
   /** {@code snapshots} opens a reader that sees every transaction that has ended. */
@@ -64,8 +67,13 @@ public final class OnlineBuild implements AutoCloseable {
     this.snapshots = snapshots;
     this.space = space;
     this.progress = progress;
-    reader = snapshots.get();
+    openReader();
     builtLsn = reader.snapshot();
+  }
+
+  private void openReader() {
+    recordsSeen = rowLog.endedRecords();
+    reader = snapshots.get();
   }
 
   /** Fills the empty trees. Throws {@code DuplicateKey}. */
@@ -113,18 +121,22 @@ public final class OnlineBuild implements AutoCloseable {
     }
   }
 
-  /** The number of undo records, of all tables, that the next {@link #catchUp} would read. */
+  /**
+   * An upper bound on the undo records, of all tables, that the next {@link #catchUp} would read.
+   */
   public long backlog() {
-    return rowLog.size(reader.snapshot(), Long.MAX_VALUE);
+    return rowLog.endedRecords() - recordsSeen;
   }
 
   /** Applies the changes committed since the last call. Throws {@code DuplicateKey}. */
   public void catchUp() {
     EngineTransaction older = reader;
-    reader = snapshots.get();
+    long seenBefore = recordsSeen;
+    openReader();
     SortSpace half = new SortSpace(space.files(), space.memoryBytes() / 2);
     try (ExternalSorter keys = half.newSorter(1, progress);
         SortedRecords added = new SortedRecords(loaders.size(), half, progress)) {
+      progress.begin("reading the row log", rowLog.endedRecords() - seenBefore);
       collectChangedKeys(older.snapshot(), keys);
       if (keys.count() == 0) {
         return;
@@ -151,7 +163,6 @@ public final class OnlineBuild implements AutoCloseable {
   }
 
   private void collectChangedKeys(long olderSnapshot, ExternalSorter keys) {
-    progress.begin("reading the row log", rowLog.size(olderSnapshot, reader.snapshot()));
     rowLog.forEachChange(
         olderSnapshot,
         reader.snapshot(),

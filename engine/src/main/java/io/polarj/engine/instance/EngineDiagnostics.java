@@ -42,7 +42,7 @@ public final class EngineDiagnostics {
     counters.put("Innodb_data_writes", kernel.pageWriteRequests());
     counters.putAll(components.binlog.counters());
     counters.putAll(components.tables.lsmTrees().counters());
-    counters.put("Innodb_history_list_length", (long) transactions.segments().historyLength());
+    counters.put("Innodb_history_list_length", transactions.segments().historyLength());
     counters.put("Innodb_buffer_pool_pages_flushed", kernel.pagesWritten());
     counters.put("Innodb_log_writes", kernel.logWrites());
     counters.put("Handler_commit", transactions.commits());

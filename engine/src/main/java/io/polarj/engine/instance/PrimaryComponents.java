@@ -143,9 +143,7 @@ final class PrimaryComponents {
     transactions.rowChanges(history);
     purge = new Purge(transactions, history);
     lsmSizes = LsmSizes.forBufferPool(config.bufferPoolBytes());
-    lsm =
-        new LsmMaintenance(
-            kernel, new PrimaryLsmHost(table, purge, maintenance.freeQueue), lsmSizes);
+    lsm = new LsmMaintenance(kernel, new PrimaryLsmHost(purge, maintenance.freeQueue), lsmSizes);
     LeafLocks leafLocks = new LeafLocks(transactions.rowLocks(), transactions.rowLocks()::hasLocks);
     ColdObjects cold = new ColdObjects(config.cold(), config.spillDirectory());
     LsmTrees lsmTrees =
@@ -241,13 +239,8 @@ final class PrimaryComponents {
 
   private TransactionTable transactionTable(UndoSegments.Recovered found, long recoveredNextId) {
     List<Long> active = found.losers().stream().map(UndoSegments.Loser::trxId).toList();
-    TransactionTable table =
-        new TransactionTable(
-            Math.max(recoveredNextId, found.maxTrxId() + 1), active, kernel.recoveredLsn());
-    for (UndoSegments.Ended ended : found.ended()) {
-      table.addRecovered(ended.trxId(), ended.endLsn());
-    }
-    return table;
+    return new TransactionTable(
+        Math.max(recoveredNextId, found.maxTrxId() + 1), active, kernel.recoveredLsn());
   }
 
   private AutoIncrement autoIncrement(long tableId) {

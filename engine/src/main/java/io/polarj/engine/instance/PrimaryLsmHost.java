@@ -5,17 +5,13 @@ import io.polarj.engine.page.PageSet;
 import io.polarj.engine.reclaim.FreeQueue;
 import io.polarj.engine.reclaim.UnusedPages;
 import io.polarj.engine.trx.Purge;
-import io.polarj.engine.trx.TransactionTable;
 import java.util.Collection;
 
 /** The primary's purge and page maintenance, as its LSM trees see them. */
-record PrimaryLsmHost(TransactionTable transactions, Purge purge, FreeQueue pages)
-    implements LsmHost {
+record PrimaryLsmHost(Purge purge, FreeQueue pages) implements LsmHost {
   @Override
   public boolean isSeenByAll(long trxId) {
-    long end = transactions.endLsn(trxId);
-    return end == TransactionTable.ANCIENT
-        || (end != TransactionTable.ACTIVE && end <= purge.bound());
+    return purge.hasPassed(trxId);
   }
 
   @Override

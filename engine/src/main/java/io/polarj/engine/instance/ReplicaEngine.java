@@ -64,7 +64,6 @@ import java.util.Set;
  * definition. They are back at the applied LSN when {@link #applyTo} returns.
  */
 public final class ReplicaEngine implements ReadOnlyEngine {
-  private static final int PRUNE_EVERY = 64;
 
   private final ReplicaKernel kernel;
   private final ReplicaChangeBuffer changeBuffer;
@@ -100,7 +99,6 @@ public final class ReplicaEngine implements ReadOnlyEngine {
 
   private long futurePageReadsAtServe;
   private volatile long readerGeneration;
-  private int applies;
   private volatile boolean closed;
 
   /** Opens the engine on a read-only mount of the primary's volume. Applies no redo. */
@@ -216,9 +214,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
    */
   public long applyTo(long durableLsn) {
     long applied = kernel.applyTo(durableLsn);
-    if (++applies % PRUNE_EVERY == 0) {
-      table.prune(transactions.snapshots().oldest());
-    }
+    table.prune(transactions.snapshots(), Long.MAX_VALUE);
     if (ready && catalogLsn != Long.MAX_VALUE) {
       catalogUpdated(dictionary.publishChanges(catalog, kernel.appliedLsn(), this::beforeDrop));
     }

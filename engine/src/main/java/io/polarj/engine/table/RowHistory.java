@@ -71,7 +71,8 @@ public final class RowHistory implements RowChanges {
         continue;
       }
       try {
-        if (!new TablePurge(table, id -> ended(id, horizon), yields).run(ofTable.getValue())) {
+        if (!new TablePurge(table, id -> transactions.endedBy(id, horizon), yields)
+            .run(ofTable.getValue())) {
           return false;
         }
       } finally {
@@ -79,10 +80,5 @@ public final class RowHistory implements RowChanges {
       }
     }
     return true;
-  }
-
-  private boolean ended(long trxId, long horizon) {
-    long end = transactions.endLsn(trxId);
-    return end != TransactionTable.ACTIVE && end <= horizon;
   }
 }

@@ -104,11 +104,15 @@ final class VersionReader {
   /** The last committed version of a row, or null: a semi-consistent read. */
   byte[] lastCommitted(EngineTransaction transaction, byte[] key) {
     transaction.openSnapshot(); // Keeps purge from freeing the undo records read below.
-    long lsn = transaction.newestEnd();
-    byte[] version = Version.checked(table.clustered().tree().get(key));
-    while (version != null && !transaction.ownOrEndedBy(Version.trx(version), lsn)) {
-      version = before(key, version, Version.trx(version), lsn);
-    }
+    long lsn;
+    byte[] version;
+    do {
+      lsn = transaction.newestEnd();
+      version = Version.checked(table.clustered().tree().get(key));
+      while (version != null && !transaction.ownOrEndedBy(Version.trx(version), lsn)) {
+        version = before(key, version, Version.trx(version), lsn);
+      }
+    } while (transactions.table().knownLsn(lsn) != lsn); // No snapshot keeps a view of this LSN.
     return version == null || Version.deleted(version) ? null : version;
   }
 

@@ -152,8 +152,7 @@ public final class EngineTransaction implements Transaction {
     if (trxId == id && id != 0) {
       return true;
     }
-    long end = shared.table().endLsn(trxId);
-    return end != TransactionTable.ACTIVE && end <= snapshotLsn;
+    return shared.table().endedBy(trxId, snapshotLsn);
   }
 
   @Override

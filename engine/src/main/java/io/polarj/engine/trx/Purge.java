@@ -24,6 +24,7 @@ public final class Purge implements AutoCloseable {
 
   private static final long PAUSE_NANOS = 10_000_000L;
   private static final long RETRY_NANOS = 100_000_000L;
+  private static final int COUNTED_PAGES_PER_ROUND = 16;
 
   private final Transactions transactions;
   private final RowChanges changes;
@@ -39,6 +40,9 @@ public final class Purge implements AutoCloseable {
 
   private volatile long bound;
   private final AtomicLong loggedBound = new AtomicLong();
+
+  /** The newest end LSN after the thread's previous round. */
+  private long previousEnd;
 
   public Purge(Transactions transactions, RowChanges changes) {
     this.transactions = transactions;
@@ -81,6 +85,18 @@ public final class Purge implements AutoCloseable {
     return bound;
   }
 
+  /** Whether the transaction is known to have ended by the bound. Once true, it stays true. */
+  public boolean hasPassed(long trxId) {
+    long asked;
+    do {
+      asked = bound;
+      if (transactions.table().endedBy(trxId, asked)) {
+        return true;
+      }
+    } while (asked != bound); // The table keeps only the view of the current bound.
+    return false;
+  }
+
   /** Logs the bound if it has risen. That must precede every change that relies on it (R5). */
   public void logBound() {
     synchronized (loggedBound) {
@@ -99,7 +115,12 @@ public final class Purge implements AutoCloseable {
   }
 
   private long step() {
-    if (runOnce() > 0) {
+    boolean purged = runOnce() > 0;
+    boolean counted = paused(() -> transactions.segments().countRecovered(COUNTED_PAGES_PER_ROUND));
+    long before = previousEnd;
+    previousEnd = transactions.table().newestEnd();
+    // Polling under load keeps each commit from waking a purge that a snapshot holds back.
+    if (purged || counted || previousEnd != before) {
       return PAUSE_NANOS;
     }
     idle = true;
@@ -127,15 +148,14 @@ public final class Purge implements AutoCloseable {
         batch = paused(() -> purgeBatch(limit));
       }
     } finally {
-      endRound(limit); // Even if a batch keeps failing, dropped files must be removed.
+      endRound(); // Even if a batch keeps failing, dropped files must be removed.
     }
     return purged;
   }
 
-  private void endRound(long limit) {
+  private void endRound() {
     batchLock.lock();
     try {
-      transactions.table().prune(limit);
       afterRound.run();
     } finally {
       batchLock.unlock();
@@ -161,18 +181,22 @@ public final class Purge implements AutoCloseable {
    * Returns the number of transactions finished, or nothing if there is no work or it must wait.
    */
   private OptionalInt purgeBatch(long limit) {
+    transactions.table().prune(transactions.snapshots(), bound);
     if (transactions.segments().historyLength() == 0 || yields()) {
       return OptionalInt.empty();
     }
     // The binary log holds back only undo. It may be waiting for the space of a dropped table.
     long undoLimit = Math.min(limit, transactions.unpublished().publishedLsn());
+    // A delete mark is removed only if the table knows that its transaction ended by the bound.
+    undoLimit = Math.min(undoLimit, transactions.table().knownLsn(bound));
     PurgeBatch batch =
-        new PurgeBatch(transactions.undoLog(), transactions.segments().all(), undoLimit);
+        new PurgeBatch(
+            transactions.undoLog(), transactions.segments().all(), undoLimit, this::yields);
     if (batch.records() == 0) {
       return OptionalInt.empty();
     }
     logBound();
-    return changes.purge(batch.changes(), limit, this::yields)
+    return changes.purge(batch.changes(), bound, this::yields)
         ? OptionalInt.of(batch.release())
         : OptionalInt.empty();
   }

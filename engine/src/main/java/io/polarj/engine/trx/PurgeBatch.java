@@ -1,7 +1,12 @@
 package io.polarj.engine.trx;
 
+import io.polarj.engine.trx.UndoEnds.End;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.BooleanSupplier;
 
 /**
  * The undo that purge handles in one step: many small transactions, or a part of a large one. A
@@ -12,10 +17,12 @@ final class PurgeBatch {
   private static final int MAX_BYTES = 4 << 20;
 
   /**
-   * The batch covers {@code groups} complete groups of the segment, and ends at {@code position}.
+   * The batch completes the transactions {@code ends} of the segment, and stops at {@code
+   * position}.
    */
-  private record Progress(UndoSegment segment, int groups, long position) {}
+  private record Progress(UndoSegment segment, List<End> ends, long position) {}
 
+  private final BooleanSupplier yields;
   private final UndoLog log;
   private final List<RowChanges.Ended> changes = new ArrayList<>();
   private final List<UndoLog.Entry> withLongBodies = new ArrayList<>();
@@ -24,8 +31,9 @@ final class PurgeBatch {
   private long bytes;
 
   /** Reads the oldest undo of the transactions that ended at or below the limit. */
-  PurgeBatch(UndoLog log, List<UndoSegment> segments, long limit) {
+  PurgeBatch(UndoLog log, List<UndoSegment> segments, long limit, BooleanSupplier yields) {
     this.log = log;
+    this.yields = yields;
     for (int i = 0; i < segments.size() && !full(); i++) {
       read(segments.get(i), limit);
     }
@@ -36,26 +44,62 @@ final class PurgeBatch {
   }
 
   private void read(UndoSegment segment, long limit) {
-    List<UndoSegment.Group> groups = segment.purgeable(limit, MAX_RECORDS - records);
-    int complete = 0;
-    long position = 0;
-    for (int i = 0; i < groups.size() && !full(); i++) {
-      position = read(groups.get(i));
-      complete += position == groups.get(i).end() ? 1 : 0;
+    if (segment.backlog() == 0) {
+      return;
     }
-    if (!groups.isEmpty()) {
-      progress.add(new Progress(segment, complete, position));
+    long newestLsn = segment.newestEnd().lsn();
+    List<End> complete = new ArrayList<>();
+    Queue<End> ahead = new ArrayDeque<>(oldestEnds(segment));
+    long at = segment.head;
+    while (!ahead.isEmpty() && ahead.element().lsn() <= limit) {
+      End end = ahead.remove();
+      at = read(at, end);
+      if (at == end.next()) {
+        complete.add(end);
+      }
+      if (full() || end.lsn() == newestLsn) {
+        break;
+      }
+      if (ahead.isEmpty()) {
+        ahead.addAll(nextEnds(segment, at));
+      }
+    }
+    if (at != segment.head) {
+      progress.add(new Progress(segment, complete, at));
     }
   }
 
-  /** Returns the position after the last record read. */
-  private long read(UndoSegment.Group group) {
-    long at = group.start();
-    while (at != group.end() && !full()) {
+  /** The segment remembers the first, so a purge that is held back reads no page. */
+  private List<End> oldestEnds(UndoSegment segment) {
+    if (segment.oldestEnd != null) {
+      return List.of(segment.oldestEnd);
+    }
+    List<End> ends = nextEnds(segment, segment.head);
+    segment.oldestEnd = ends.isEmpty() ? null : ends.getFirst();
+    return ends;
+  }
+
+  /** The first few ENDs after the position, where one must exist. Empty if purge must yield. */
+  private List<End> nextEnds(UndoSegment segment, long position) {
+    UndoEnds.Page page = UndoEnds.read(log, position);
+    while (page.ends().isEmpty() && !yields.getAsBoolean()) {
+      Optional<End> known = segment.knownEnd(page.lastTrxId());
+      if (known.isPresent()) {
+        return List.of(known.get());
+      }
+      page = UndoEnds.read(log, UndoLayout.start(page.next()));
+    }
+    return page.ends();
+  }
+
+  /** Reads a transaction from the position on. Returns the position after the last record read. */
+  private long read(long position, End end) {
+    long at = position;
+    while (at != end.next() && !full()) {
       UndoLog.Entry entry = log.forward(at, true);
       UndoRecord record = entry.record();
-      if (record != null && record.needsPurge(group.undone())) {
-        changes.add(new RowChanges.Ended(record, group.undone()));
+      if (record != null && record.needsPurge(end.undone())) {
+        changes.add(new RowChanges.Ended(record, end.undone()));
       }
       if (entry.hasLongBody()) {
         withLongBodies.add(entry);
@@ -78,12 +122,15 @@ final class PurgeBatch {
   /** Frees the undo, once its changes are purged. Returns the number of finished transactions. */
   int release() {
     withLongBodies.forEach(log::purged);
-    int groups = 0;
+    int transactions = 0;
     for (Progress done : progress) {
+      if (!done.ends.isEmpty()) {
+        done.segment.oldestEnd = null;
+      }
       log.freeBefore(done.segment, done.position);
-      done.segment.purged(done.groups, done.position);
-      groups += done.groups;
+      done.segment.purged(done.ends);
+      transactions += done.ends.size();
     }
-    return groups;
+    return transactions;
   }
 }

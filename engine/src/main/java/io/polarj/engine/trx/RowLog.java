@@ -20,23 +20,26 @@ public final class RowLog {
    */
   public void forEachChange(long olderSnapshot, long newerSnapshot, Consumer<UndoRecord> action) {
     for (UndoSegment segment : transactions.segments().all()) {
-      for (UndoSegment.Group group : segment.endedBetween(olderSnapshot, newerSnapshot)) {
-        forEachRecord(group, action);
-      }
+      UndoEnds.forEachAbove(
+          transactions.undoLog(),
+          segment,
+          olderSnapshot,
+          (end, start) -> {
+            if (end.lsn() <= newerSnapshot) {
+              forEachRecord(start, action);
+            }
+          });
     }
   }
 
-  /** The number of undo records that {@link #forEachChange} would read. */
-  public long size(long olderSnapshot, long newerSnapshot) {
-    return transactions.segments().all().stream()
-        .flatMap(segment -> segment.endedBetween(olderSnapshot, newerSnapshot).stream())
-        .mapToLong(UndoSegment.Group::records)
-        .sum();
+  /** A counter of the undo records of ended transactions. Only its differences have a meaning. */
+  public long endedRecords() {
+    return transactions.segments().all().stream().mapToLong(UndoSegment::endedRecords).sum();
   }
 
-  private void forEachRecord(UndoSegment.Group group, Consumer<UndoRecord> action) {
+  private void forEachRecord(long start, Consumer<UndoRecord> action) {
     UndoLog log = transactions.undoLog();
-    for (UndoLog.Entry entry = log.forward(group.start(), true);
+    for (UndoLog.Entry entry = log.forward(start, true);
         !entry.isEnd();
         entry = log.forward(entry.next(), true)) {
       if (entry.isRowChange()) {

@@ -2,6 +2,8 @@ package io.polarj.engine.trx;
 
 import io.polarj.engine.lock.LockOwner;
 import java.util.Arrays;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.LongSupplier;
@@ -23,6 +25,15 @@ public final class Snapshots {
   private static final int STRIDE = 16;
 
   private record Block(AtomicLongArray lsns, AtomicReferenceArray<LockOwner> readers) {
+    long awaitLsn(int slot) {
+      long lsn = lsns.get(offset(slot));
+      while (lsn == OPENING) {
+        Thread.yield();
+        lsn = lsns.get(offset(slot));
+      }
+      return lsn;
+    }
+
     static Block empty() {
       AtomicLongArray lsns = new AtomicLongArray(BLOCK_SLOTS * STRIDE);
       for (int slot = 0; slot < BLOCK_SLOTS; slot++) {
@@ -112,17 +123,25 @@ public final class Snapshots {
     long oldest = current.getAsLong();
     for (Block block : blocks) {
       for (int slot = 0; slot < BLOCK_SLOTS; slot++) {
-        long lsn = block.lsns.get(offset(slot));
-        while (lsn == OPENING) {
-          Thread.yield();
-          lsn = block.lsns.get(offset(slot));
-        }
+        long lsn = block.awaitLsn(slot);
         if (lsn < oldest && !expired(lsn)) {
           oldest = lsn;
         }
       }
     }
     return oldest;
+  }
+
+  /** The LSNs of the open snapshots, including expired ones, as a new set. */
+  NavigableSet<Long> openLsns() {
+    NavigableSet<Long> lsns = new TreeSet<>();
+    for (Block block : blocks) {
+      for (int slot = 0; slot < BLOCK_SLOTS; slot++) {
+        lsns.add(block.awaitLsn(slot));
+      }
+    }
+    lsns.remove(FREE);
+    return lsns;
   }
 
   /** A connection whose snapshot is at the LSN, or 0 if there is none. */

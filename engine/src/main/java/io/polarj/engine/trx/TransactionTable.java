@@ -2,44 +2,108 @@ package io.polarj.engine.trx;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.NavigableSet;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.LongStream;
 
 /**
- * Maps transaction ids to their end LSNs. The end LSN is that of the mini-transaction that commits
- * the transaction. A rollback ends the same way after its last change is undone. Readers treat it
+ * Decides whether a transaction had ended at an LSN. Its end LSN is that of the mini-transaction
+ * that commits it. A rollback ends the same way after its last change is undone. Readers treat it
  * as a commit, since it has restored the earlier state.
  *
- * <p>Ids increase. From {@code low} on, a window has one slot per id, which holds the end LSN or
- * {@link #ACTIVE}. Every id below {@code low} ended before all open snapshots ({@link #ANCIENT}),
- * except for the <i>stragglers</i>, which were still active when the window advanced or the table
- * was created.
+ * <p>A window holds the end LSNs of the recent transactions: those that its <i>base</i> view does
+ * not see. It answers for every LSN from the base on. {@link #prune} advances the base regardless
+ * of old snapshots, and leaves a {@link ReadView} for each that it passes. The table's size
+ * therefore does not depend on the age of any snapshot.
  *
  * <p>Reads are lock-free. Ids are assigned and ended under this object's monitor. An end LSN is
  * stored before {@link #newestEnd} reaches it, so a snapshot at that LSN finds it.
  */
 public final class TransactionTable {
-  /** The end LSN of a transaction that has not ended. */
-  public static final long ACTIVE = 0;
+  /** The window advances by this many transactions, and keeps at least as many. */
+  public static final int WINDOW_STEP = 8192;
 
-  /** The end LSN of a transaction that every snapshot sees. */
-  public static final long ANCIENT = 1;
+  /** The end LSN of a transaction that has not ended. */
+  private static final long ACTIVE = 0;
+
+  /** Stands for the end LSN of a transaction that the base sees. */
+  private static final long ANCIENT = 1;
 
   private static final int SEGMENT_BITS = 10;
   private static final int SEGMENT = 1 << SEGMENT_BITS;
 
+  /**
+   * The end LSNs above the base.
+   *
+   * @param stragglers one slot per id that the base lists as active
+   * @param segments one slot per id from the base's next id on
+   */
   private record Window(
-      long low, long firstSegment, AtomicLongArray[] segments, Map<Long, Long> stragglers) {}
+      ReadView base, AtomicLongArray stragglers, AtomicLongArray[] segments, ReadViews older) {
+    int segmentOf(long id) {
+      return (int) ((id >>> SEGMENT_BITS) - (base.nextId() >>> SEGMENT_BITS));
+    }
 
+    long endLsn(long id) {
+      if (id < base.nextId()) {
+        int straggler = base.indexOfActive(id);
+        return straggler < 0 ? ANCIENT : stragglers.get(straggler);
+      }
+      int segment = segmentOf(id);
+      // On a replica, an id beyond the window has not been seen to end.
+      return segment < segments.length ? segments[segment].get((int) id & (SEGMENT - 1)) : ACTIVE;
+    }
+
+    void end(long id, long lsn) {
+      if (id < base.nextId()) {
+        stragglers.set(base.indexOfActive(id), lsn);
+      } else {
+        segments[segmentOf(id)].set((int) id & (SEGMENT - 1), lsn);
+      }
+    }
+
+    boolean endedBy(long id, long lsn) {
+      if (lsn < base.lsn()) {
+        return older.floor(lsn).sees(id);
+      }
+      long end = endLsn(id);
+      return end != ACTIVE && end <= lsn;
+    }
+
+    /** The LSN must lie between the base and the newest snapshot. */
+    ReadView viewAt(long lsn) {
+      long next = base.nextId() + (long) segments.length * SEGMENT;
+      while (next > base.nextId() && !endedBy(next - 1, lsn)) {
+        next--;
+      }
+      LongStream candidates =
+          LongStream.concat(LongStream.of(base.activeIds()), LongStream.range(base.nextId(), next));
+      return new ReadView(lsn, next, candidates.filter(id -> !endedBy(id, lsn)).toArray());
+    }
+  }
+
+  /** The active transactions and the next id at one moment. */
+  record State(long nextId, List<Long> activeIds) {}
+
+  private final Object pruning = new Object();
   private volatile Window window;
   private volatile long newestEnd;
   private long nextId;
-  private int active;
+  private State lastState;
+  private long ends;
+
+  /** The end LSN that completed the latest step. */
+  private long stepLsn;
+
+  /** That of the step before it, to which the base may advance. */
+  private volatile long nextBaseLsn;
 
   /**
-   * Creates a table in which only {@code activeIds} are active and {@code nextId} is the next id.
+   * Creates a table in which only {@code activeIds} are active at the LSN and {@code nextId} is the
+   * next id. It knows nothing about lower LSNs.
    */
   public TransactionTable(long nextId, List<Long> activeIds, long lsn) {
     reset(nextId, activeIds, lsn);
@@ -47,85 +111,74 @@ public final class TransactionTable {
 
   /** Restarts from a logged state. There must be no concurrent readers. */
   public synchronized void reset(long next, List<Long> activeIds, long lsn) {
-    Map<Long, Long> stragglers = new ConcurrentHashMap<>();
-    for (long id : activeIds) {
-      stragglers.put(id, ACTIVE);
-    }
-    long firstSegment = next >>> SEGMENT_BITS;
-    AtomicLongArray first = new AtomicLongArray(SEGMENT);
-    window = new Window(next, firstSegment, new AtomicLongArray[] {first}, stragglers);
+    lastState = new State(next, activeIds.stream().sorted().toList());
+    long[] active = lastState.activeIds.stream().mapToLong(Long::longValue).toArray();
     nextId = next;
-    active = activeIds.size();
     newestEnd = Math.max(lsn, ANCIENT);
+    window =
+        new Window(
+            new ReadView(newestEnd, next, active),
+            new AtomicLongArray(active.length),
+            new AtomicLongArray[0],
+            ReadViews.NONE);
   }
 
   /** Assigns the id of a new active transaction. */
   public synchronized long begin() {
-    long id = nextId++;
-    cover(id);
-    active++;
+    long id = nextId;
+    observe(id);
     return id;
   }
 
   /**
    * Records that an id exists. On a replica, all new ids up to it count as active until they end.
    */
-  public synchronized void observe(long id) {
-    if (id >= nextId) {
-      cover(id);
-      active += (int) (id + 1 - nextId);
-      nextId = id + 1;
+  private void observe(long id) {
+    if (id < nextId) {
+      return;
     }
-  }
-
-  private void cover(long id) {
+    nextId = id + 1;
     Window w = window;
-    int needed = (int) ((id >>> SEGMENT_BITS) - w.firstSegment) + 1;
+    int needed = w.segmentOf(id) + 1;
     if (needed > w.segments.length) {
       AtomicLongArray[] grown = Arrays.copyOf(w.segments, needed);
       for (int i = w.segments.length; i < needed; i++) {
         grown[i] = new AtomicLongArray(SEGMENT);
       }
-      window = new Window(w.low, w.firstSegment, grown, w.stragglers);
+      window = new Window(w.base, w.stragglers, grown, w.older);
     }
   }
 
-  /** The end LSN of that transaction, {@link #ACTIVE} or {@link #ANCIENT}. */
-  public long endLsn(long id) {
+  /** Whether the transaction had committed or rolled back at {@code knownLsn(lsn)}. */
+  public boolean endedBy(long id, long lsn) {
+    return window.endedBy(id, lsn);
+  }
+
+  /**
+   * The highest LSN, up to the given one, at which the ended transactions are known. For a recent
+   * LSN and for an open snapshot, that is the LSN itself.
+   */
+  public long knownLsn(long lsn) {
     Window w = window;
-    if (id < w.low) {
-      if (w.stragglers.isEmpty()) {
-        return ANCIENT;
-      }
-      Long end = w.stragglers.get(id);
-      return end == null ? ANCIENT : end;
-    }
-    int segment = (int) ((id >>> SEGMENT_BITS) - w.firstSegment);
-    // On a replica, an id beyond the window belongs to a transaction that has not been seen to end.
-    return segment < w.segments.length
-        ? w.segments[segment].get((int) (id & (SEGMENT - 1)))
-        : ACTIVE;
+    return lsn < w.base.lsn() ? w.older.floor(lsn).lsn() : lsn;
   }
 
   public boolean running(long id) {
-    return endLsn(id) == ACTIVE;
+    return window.endLsn(id) == ACTIVE;
   }
 
   /** Records a commit or rollback. Calls must be in LSN order. */
   public synchronized void end(long id, long lsn) {
     observe(id);
-    Window w = window;
-    if (id < w.low) {
-      if (!w.stragglers.containsKey(id)) {
-        return;
-      }
-      w.stragglers.put(id, lsn);
-    } else {
-      w.segments[(int) ((id >>> SEGMENT_BITS) - w.firstSegment)].set(
-          (int) (id & (SEGMENT - 1)), lsn);
+    if (window.base.sees(id)) {
+      return;
     }
-    active--;
+    window.end(id, lsn);
     newestEnd = Math.max(newestEnd, lsn);
+    if (++ends % WINDOW_STEP == 0) {
+      nextBaseLsn = stepLsn;
+      stepLsn = lsn;
+    }
   }
 
   /**
@@ -133,11 +186,9 @@ public final class TransactionTable {
    * here.
    */
   public synchronized void reconcile(long next, List<Long> activeIds, long lsn) {
-    if (next > nextId) {
-      observe(next - 1);
-    }
-    java.util.Set<Long> running = new java.util.HashSet<>(activeIds);
-    for (long id : activeIds()) {
+    observe(next - 1);
+    Set<Long> running = new HashSet<>(activeIds);
+    for (long id : state().activeIds) {
       if (id < next && !running.contains(id)) {
         end(id, lsn);
       }
@@ -160,81 +211,46 @@ public final class TransactionTable {
     return nextId;
   }
 
-  public synchronized int activeCount() {
-    return active;
-  }
-
-  /** The active transactions and the next id at one moment. */
-  record State(long nextId, List<Long> activeIds) {}
-
   /**
    * The state to log. It must be atomic, because {@link #reconcile} treats every lower id that is
-   * not listed as ended.
+   * not listed as ended. Commits wait meanwhile, so it skips the ids that it has seen to end.
    */
   synchronized State state() {
-    return new State(nextId, activeIds());
+    LongStream candidates =
+        LongStream.concat(
+            lastState.activeIds.stream().mapToLong(Long::longValue),
+            LongStream.range(lastState.nextId, nextId));
+    lastState = new State(nextId, candidates.filter(this::running).boxed().toList());
+    return lastState;
   }
 
-  private List<Long> activeIds() {
-    List<Long> ids = new ArrayList<>();
+  /**
+   * Advances the window if a step is due. The answers for the open snapshots and for the purge
+   * horizon do not change. A replica does not purge, and passes {@code Long.MAX_VALUE}.
+   */
+  public void prune(Snapshots snapshots, long horizon) {
+    synchronized (pruning) {
+      // Read first: a snapshot that the list below misses is at least this new.
+      long baseLsn = Math.min(nextBaseLsn, snapshots.current());
+      Window w = window;
+      if (baseLsn <= w.base.lsn()) {
+        return;
+      }
+      NavigableSet<Long> needed = snapshots.openLsns();
+      needed.add(horizon);
+      List<ReadView> passed = new ArrayList<>(List.of(w.base));
+      needed.subSet(w.base.lsn(), baseLsn).forEach(lsn -> passed.add(w.viewAt(lsn)));
+      rebase(w.viewAt(baseLsn), w.older.update(passed, needed, horizon));
+    }
+  }
+
+  private synchronized void rebase(ReadView base, ReadViews older) {
     Window w = window;
-    w.stragglers.forEach((id, end) -> {
-      if (end == ACTIVE) {
-        ids.add(id);
-      }
-    });
-    ids.sort(null);
-    for (long id = w.low; id < nextId; id++) {
-      if (running(id)) {
-        ids.add(id);
-      }
-    }
-    return ids;
-  }
-
-  /** Adds a transaction that ended before this table was created. Call it before any read. */
-  public synchronized void addRecovered(long id, long endLsn) {
-    if (id < window.low) {
-      window.stragglers.put(id, endLsn);
-    }
-  }
-
-  /** Forgets the transactions that ended at or below the oldest snapshot. */
-  public synchronized void prune(long oldestSnapshot) {
-    Window w = window;
-    int drop = 0;
-    while (drop + 1 < w.segments.length
-        && (w.firstSegment + drop + 1) << SEGMENT_BITS <= nextId
-        && droppable(w, drop, oldestSnapshot)) {
-      long first = Math.max(w.low, (w.firstSegment + drop) << SEGMENT_BITS);
-      for (long id = first; id < (w.firstSegment + drop + 1) << SEGMENT_BITS; id++) {
-        if (w.segments[drop].get((int) (id & (SEGMENT - 1))) == ACTIVE) {
-          w.stragglers.put(id, ACTIVE);
-        }
-      }
-      drop++;
-    }
-    w.stragglers.values().removeIf(end -> end != ACTIVE && end <= oldestSnapshot);
-    if (drop > 0) {
-      long firstSegment = w.firstSegment + drop;
-      window =
-          new Window(
-              Math.max(w.low, firstSegment << SEGMENT_BITS),
-              firstSegment,
-              Arrays.copyOfRange(w.segments, drop, w.segments.length),
-              w.stragglers);
-    }
-  }
-
-  private static boolean droppable(Window w, int segment, long oldestSnapshot) {
-    int running = 0;
-    long base = (w.firstSegment + segment) << SEGMENT_BITS;
-    for (int i = 0; i < SEGMENT; i++) {
-      long end = w.segments[segment].get(i);
-      if (base + i >= w.low && (end == ACTIVE ? ++running > 64 : end > oldestSnapshot)) {
-        return false;
-      }
-    }
-    return true;
+    window =
+        new Window(
+            base,
+            new AtomicLongArray(LongStream.of(base.activeIds()).map(w::endLsn).toArray()),
+            Arrays.copyOfRange(w.segments, w.segmentOf(base.nextId()), w.segments.length),
+            older);
   }
 }

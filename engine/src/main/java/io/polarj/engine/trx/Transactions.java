@@ -241,14 +241,12 @@ public final class Transactions {
       mtr.logical(
           rolledBack ? LogicalType.TRX_ROLLBACK : LogicalType.TRX_COMMIT,
           LogicalPayload.of(trxId, System.currentTimeMillis()));
-      // A reader of the segment's groups that sees this commit must find its group (RowLog).
+      // A snapshot that sees this commit must find it in the segment (RowLog).
       synchronized (segment) {
         lsn =
             mtr.commit(
                 endOrder, endLsn -> publishEnd(trxId, endLsn, rolledBack ? 0 : lease.firstEvent()));
-        segment.add(
-            new UndoSegment.Group(
-                trxId, lsn, undone, lease.start(), segment.end(), lease.records()));
+        segment.ended(new UndoEnds.End(trxId, lsn, undone, segment.end()), lease.records());
       }
     } finally {
       mtr.close();

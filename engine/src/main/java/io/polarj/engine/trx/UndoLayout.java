@@ -67,6 +67,11 @@ final class UndoLayout {
     return (page & 0xffffffffL) << 16 | offset;
   }
 
+  /** The position of a page's first record. */
+  static long start(int page) {
+    return position(page, PageLayout.BODY);
+  }
+
   static int page(long position) {
     return (int) (position >>> 16);
   }

@@ -227,10 +227,6 @@ public final class UndoLog {
       return (flags & UndoLayout.FLAG_LONG) != 0;
     }
 
-    long endLsn() {
-      return ByteBuffer.wrap(body).order(ByteOrder.LITTLE_ENDIAN).getLong(1);
-    }
-
     int endFlags() {
       return body[0];
     }
@@ -281,16 +277,23 @@ public final class UndoLog {
         longBodies.read(entry.body));
   }
 
-  private static Entry entry(PageRef page, int at) {
-    int number = PageId.pageNo(page.pageId());
+  /** Throws {@code Corruption} unless a complete record starts at the offset. */
+  static int recordLength(PageRef page, int at) {
     int used = page.getShort(UndoLayout.USED) & 0xffff;
     int length = at + UndoLayout.FRAME > used ? 0 : page.getShort(at) & 0xffff;
     if (length < UndoLayout.FRAME
         || at + length > used
         || used > PageLayout.PAGE_BYTES
         || (page.getShort(at + length - 2) & 0xffff) != length) {
-      throw new EngineException.Corruption("undo page " + number + " has no record at " + at);
+      throw new EngineException.Corruption(
+          "undo page " + PageId.pageNo(page.pageId()) + " has no record at " + at);
     }
+    return length;
+  }
+
+  private static Entry entry(PageRef page, int at) {
+    int number = PageId.pageNo(page.pageId());
+    int length = recordLength(page, at);
     byte[] body = new byte[length - UndoLayout.FRAME];
     page.getBytes(at + UndoLayout.RECORD_BODY, body, 0, body.length);
     return new Entry(
@@ -339,15 +342,17 @@ public final class UndoLog {
   }
 
   /**
-   * Loads some of the pages from {@code first} to {@code last}, which may be free, and returns the
-   * number of the page after them.
+   * Loads at most {@code count} adjacent pages up to {@code last}, which may be free, and returns
+   * the number of the first.
    */
-  int loadFrom(int first, int last) {
+  int loadUpTo(int last, int count) {
     Mtr mtr = reading();
     try {
-      int end = Math.min(last + 1, first + Math.min(LOADED_TOGETHER, mtr.prefetchLimit()));
-      mtr.loadAll(IntStream.range(first, end).mapToLong(no -> PageId.of(spaceId, no)).toArray());
-      return end;
+      int pages = Math.min(count, Math.min(LOADED_TOGETHER, mtr.prefetchLimit()));
+      int first = Math.max(0, last + 1 - pages);
+      mtr.loadAll(
+          IntStream.rangeClosed(first, last).mapToLong(no -> PageId.of(spaceId, no)).toArray());
+      return first;
     } finally {
       mtr.commit();
     }
@@ -387,11 +392,11 @@ public final class UndoLog {
 
   /** Adds the pages of a stream and of the long bodies that its records refer to. */
   void addPages(UndoSegment segment, Set<Integer> pages) {
-    int page = segment.headPage;
+    int page = segment.headPage();
     while (page != PageLayout.NO_PAGE && pages.add(page)) {
       page = next(page, PageType.UNDO);
     }
-    long at = segment.firstPosition();
+    long at = segment.head;
     for (Entry entry = forward(at, false); entry != null; entry = forward(at, false)) {
       if (entry.hasLongBody()) {
         int body = ByteBuffer.wrap(entry.body).order(ByteOrder.LITTLE_ENDIAN).getInt(4);
@@ -426,12 +431,14 @@ public final class UndoLog {
     longBodies.free(entry.position, first);
   }
 
-  /** Frees the segment's pages before the page of {@code position}. They must be purged. */
+  /**
+   * Moves the segment's head to the position, and frees the pages before it. They must be purged.
+   */
   void freeBefore(UndoSegment segment, long position) {
-    while (segment.headPage != page(position)) {
+    while (segment.headPage() != page(position)) {
       Mtr mtr = begin();
       try {
-        PageRef page = fix(mtr, segment.headPage, PageType.UNDO, Latch.EXCLUSIVE);
+        PageRef page = fix(mtr, segment.headPage(), PageType.UNDO, Latch.EXCLUSIVE);
         int next = page.getInt(PageLayout.NEXT);
         PageRef following = fix(mtr, next, PageType.UNDO, Latch.EXCLUSIVE);
         mtr.putInt(following, PageLayout.PREVIOUS, PageLayout.NO_PAGE);
@@ -440,10 +447,11 @@ public final class UndoLog {
         long head = next == page(position) ? position : position(next, PageLayout.BODY);
         mtr.putLong(directory, segment.entryOffset + UndoLayout.ENTRY_HEAD, head);
         mtr.commit();
-        segment.headPage = next;
+        segment.headPageFreed(head);
       } finally {
         mtr.close();
       }
     }
+    segment.head = position;
   }
 }

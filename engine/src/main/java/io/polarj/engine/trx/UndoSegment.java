@@ -1,16 +1,24 @@
 package io.polarj.engine.trx;
 
+import io.polarj.engine.page.PageLayout;
+import io.polarj.engine.trx.UndoEnds.End;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A rollback segment: a stream of undo records. Only the transaction that leases it appends, and
- * only purge consumes it from the other end. {@code groups} lists the ended transactions that are
- * not purged yet, in stream order, and is guarded by this object's monitor.
+ * only purge consumes it from the other end. This object describes the two ends, so its size does
+ * not depend on the backlog. Its monitor guards the private fields.
+ *
+ * <p>Recovery reads only the end of the stream. The earlier pages are counted afterwards, newest
+ * first. Until then the backlog is too low, but it is zero only if there is nothing to purge.
  */
 final class UndoSegment {
-  /** The records of an ended transaction. */
-  record Group(long trxId, long endLsn, boolean undone, long start, long end, int records) {}
+  /** Searching for the END of a transaction with this many records would read many pages twice. */
+  private static final int LARGE_RECORDS = 1000;
+
+  private static final int MAX_LARGE_ENDS = 16;
 
   final int number;
 
@@ -24,16 +32,27 @@ final class UndoSegment {
 
   int used;
 
-  /** The first page that has not been freed. Changed by purge. */
-  int headPage;
+  /** The position of the first record that is not purged. Changed by purge. */
+  volatile long head;
 
-  private final ArrayDeque<Group> groups = new ArrayDeque<>();
+  /** The first END after the head, or null if purge has not found it yet. Used by purge only. */
+  End oldestEnd;
 
-  UndoSegment(int number, int entryPage, int entryOffset, int headPage, int lastPage, int used) {
+  private final ArrayDeque<End> largeEnds = new ArrayDeque<>();
+  private End newestEnd;
+  private long endedRecords;
+
+  /** The number of unpurged transactions that ended at or above {@link #countedLsn}. */
+  private long backlog;
+
+  private long countedLsn;
+  private int uncountedPage = PageLayout.NO_PAGE;
+
+  UndoSegment(int number, int entryPage, int entryOffset, long head, int lastPage, int used) {
     this.number = number;
     this.entryPage = entryPage;
     this.entryOffset = entryOffset;
-    this.headPage = headPage;
+    this.head = head;
     this.lastPage = lastPage;
     this.used = used;
   }
@@ -42,43 +61,75 @@ final class UndoSegment {
     return UndoLayout.position(lastPage, used);
   }
 
-  synchronized void add(Group group) {
-    groups.addLast(group);
+  /** The first page that has not been freed. */
+  int headPage() {
+    return UndoLayout.page(head);
   }
 
-  /** The oldest groups, up to that many, that ended at or below the LSN. */
-  synchronized List<Group> purgeable(long bound, int max) {
-    return groups.stream().limit(max).takeWhile(group -> group.endLsn() <= bound).toList();
+  /** The position at which the unpurged records of one of its pages start. */
+  long startOf(int page) {
+    return page == headPage() ? head : UndoLayout.start(page);
   }
 
-  /** The groups that ended above one LSN and at or below another. */
-  synchronized List<Group> endedBetween(long afterLsn, long upToLsn) {
-    return groups.reversed().stream()
-        .takeWhile(group -> group.endLsn() > afterLsn)
-        .filter(group -> group.endLsn() <= upToLsn)
-        .toList();
-  }
-
-  /** Purge has passed that many groups, and the records of the next up to the position. */
-  synchronized void purged(int count, long position) {
-    long reached = -1;
-    for (int i = 0; i < count; i++) {
-      reached = groups.removeFirst().end();
+  /** The head page has been freed, and the stream now starts at the position. */
+  synchronized void headPageFreed(long position) {
+    if (uncountedPage == headPage()) {
+      uncountedPage = PageLayout.NO_PAGE;
     }
-    if (reached != position) {
-      Group part = groups.removeFirst();
-      groups.addFirst(
-          new Group(part.trxId, part.endLsn, part.undone, position, part.end, part.records));
+    head = position;
+  }
+
+  synchronized void ended(End end, int records) {
+    newestEnd = end;
+    backlog++;
+    endedRecords += records;
+    if (records >= LARGE_RECORDS) {
+      if (largeEnds.size() == MAX_LARGE_ENDS) {
+        largeEnds.removeFirst();
+      }
+      largeEnds.addLast(end);
     }
   }
 
-  synchronized int size() {
-    return groups.size();
+  /** Null if recovery found no ended transaction, and none has ended since. */
+  synchronized End newestEnd() {
+    return newestEnd;
   }
 
-  /** The start of the oldest unpurged transaction, or else the end of the stream. */
-  synchronized long firstPosition() {
-    Group first = groups.peekFirst();
-    return first != null ? first.start() : UndoLayout.position(lastPage, used);
+  /** The END of a transaction, if it is the newest or a recent large one. */
+  synchronized Optional<End> knownEnd(long trxId) {
+    return newestEnd.trxId() == trxId
+        ? Optional.of(newestEnd)
+        : largeEnds.stream().filter(end -> end.trxId() == trxId).findFirst();
+  }
+
+  /** The number of records of the transactions that have ended since the engine started. */
+  synchronized long endedRecords() {
+    return endedRecords;
+  }
+
+  /** The newest recovered page that the backlog does not include yet, or {@code NO_PAGE}. */
+  synchronized int uncountedPage() {
+    return uncountedPage;
+  }
+
+  /** Adds the transactions of a recovered page to the backlog. Purge must be paused. */
+  synchronized void count(int pageNo, UndoEnds.Page page) {
+    if (!page.ends().isEmpty()) {
+      backlog += page.ends().size();
+      countedLsn = page.ends().getFirst().lsn();
+      if (newestEnd == null) {
+        newestEnd = page.ends().getLast();
+      }
+    }
+    uncountedPage = pageNo == headPage() ? PageLayout.NO_PAGE : page.previous();
+  }
+
+  synchronized void purged(List<End> ends) {
+    backlog -= ends.stream().filter(end -> end.lsn() >= countedLsn).count();
+  }
+
+  synchronized long backlog() {
+    return backlog;
   }
 }

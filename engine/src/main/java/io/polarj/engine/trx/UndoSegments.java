@@ -22,15 +22,12 @@ public final class UndoSegments {
   /** A transaction that had not ended when the engine stopped. */
   public record Loser(long trxId, UndoSegment segment, long start, int records) {}
 
-  /** The transactions that recovery finds in undo. */
-  public record Recovered(long maxTrxId, List<Loser> losers, List<Ended> ended) {}
-
-  /** A transaction that has ended and is not purged yet. */
-  public record Ended(long trxId, long endLsn) {}
+  /** The highest transaction id in undo, and the unfinished transactions. */
+  public record Recovered(long maxTrxId, List<Loser> losers) {}
 
   /**
-   * A stream names only its next page. If that is at most this far ahead, the stream probably
-   * continues nearby, and recovery reads the following pages of the file together.
+   * A page names only its neighbours in the stream. If the previous one is at most this far back,
+   * the stream probably continues nearby, and recovery reads the preceding pages together.
    */
   private static final int MAX_DENSE_STEP = 4;
 
@@ -62,22 +59,21 @@ public final class UndoSegments {
     return PageId.pageNo(page.pageId());
   }
 
-  /** Reads the directory and every stream, and adds the transactions in them to {@code found}. */
+  /** Reads the directory and the end of every stream, and adds the result to {@code found}. */
   public static UndoSegments open(UndoLog log, int directoryPage, List<Recovered> found) {
     UndoSegments segments = new UndoSegments(log);
     long maxTrxId = 0;
     List<Loser> losers = new ArrayList<>();
-    List<Ended> ended = new ArrayList<>();
     for (long[] entry : segments.readDirectory(directoryPage)) {
       UndoSegment segment = segments.openSegment(entry);
       segments.segments.add(segment);
-      maxTrxId = Math.max(maxTrxId, segments.scan(segment, entry[3], losers, ended));
+      maxTrxId = Math.max(maxTrxId, segments.recoverTail(segment, losers));
       boolean leased = !losers.isEmpty() && losers.get(losers.size() - 1).segment == segment;
       if (!leased) {
         segments.free.addLast(segment);
       }
     }
-    found.add(new Recovered(maxTrxId, losers, ended));
+    found.add(new Recovered(maxTrxId, losers));
     return segments;
   }
 
@@ -121,7 +117,7 @@ public final class UndoSegments {
           page.getInt(UndoLayout.SEGMENT),
           (int) entry[0],
           (int) entry[1],
-          UndoLayout.page(entry[3]),
+          entry[3],
           last,
           page.getShort(UndoLayout.USED) & 0xffff);
     } finally {
@@ -129,41 +125,53 @@ public final class UndoSegments {
     }
   }
 
-  private long scan(UndoSegment segment, long head, List<Loser> losers, List<Ended> ended) {
-    long start = head;
-    long at = head;
-    long maxTrxId = 0;
-    long open = 0;
+  /** Reads a stream backward to its last END, and returns its highest transaction id. */
+  private long recoverTail(UndoSegment segment, List<Loser> losers) {
+    long trxId = 0;
     int records = 0;
-    int loadedEnd = 0;
-    for (UndoLog.Entry entry = log.forward(at, false);
-        entry != null;
-        entry = log.forward(at, false)) {
-      maxTrxId = Math.max(maxTrxId, entry.trxId());
-      int page = UndoLayout.page(entry.next());
-      int step = page - UndoLayout.page(at);
-      if (step > 0 && step <= MAX_DENSE_STEP && page + 1 >= loadedEnd) {
-        loadedEnd = log.loadFrom(page + 1, segment.lastPage);
+    int loadedFrom = Integer.MAX_VALUE;
+    int pageNo = segment.lastPage;
+    for (int pagesRead = 1; ; pagesRead++) {
+      UndoEnds.Page page = count(segment, pageNo);
+      trxId = Math.max(trxId, page.lastTrxId());
+      records += page.trailingRecords();
+      int previous = segment.uncountedPage();
+      if (!page.ends().isEmpty() || previous == PageLayout.NO_PAGE) {
+        break;
       }
-      at = entry.next();
-      if (entry.isEnd()) {
-        boolean undone = (entry.endFlags() & UndoLayout.END_UNDONE) != 0;
-        UndoSegment.Group group =
-            new UndoSegment.Group(entry.trxId(), entry.endLsn(), undone, start, at, records);
-        segment.add(group);
-        ended.add(new Ended(group.trxId(), group.endLsn()));
-        start = at;
-        records = 0;
-        open = 0;
-      } else {
-        open = entry.trxId();
-        records++;
+      if (previous > pageNo) {
+        loadedFrom = Integer.MAX_VALUE;
+      } else if (pageNo - previous <= MAX_DENSE_STEP && previous < loadedFrom) {
+        loadedFrom = log.loadUpTo(previous, pagesRead);
+      }
+      pageNo = previous;
+    }
+    if (records > 0) {
+      UndoEnds.End last = segment.newestEnd();
+      losers.add(new Loser(trxId, segment, last == null ? segment.head : last.next(), records));
+    }
+    return trxId;
+  }
+
+  private UndoEnds.Page count(UndoSegment segment, int pageNo) {
+    UndoEnds.Page page = UndoEnds.read(log, segment.startOf(pageNo));
+    segment.count(pageNo, page);
+    return page;
+  }
+
+  /**
+   * Adds up to that many of the pages that recovery skipped to the history length. Returns false if
+   * none was left. Purge must be paused.
+   */
+  boolean countRecovered(int maxPages) {
+    int pages = 0;
+    for (UndoSegment segment : all()) {
+      while (pages < maxPages && segment.uncountedPage() != PageLayout.NO_PAGE) {
+        count(segment, segment.uncountedPage());
+        pages++;
       }
     }
-    if (open != 0) {
-      losers.add(new Loser(open, segment, start, records));
-    }
-    return maxTrxId;
+    return pages > 0;
   }
 
   synchronized UndoSegment lease() {
@@ -197,7 +205,8 @@ public final class UndoSegments {
       mtr.putLong(
           directory, at + UndoLayout.ENTRY_HEAD, UndoLayout.position(pageNo, PageLayout.BODY));
       mtr.putInt(directory, UndoLayout.ENTRY_COUNT, within + 1);
-      UndoSegment segment = new UndoSegment(number, last, at, pageNo, pageNo, PageLayout.BODY);
+      UndoSegment segment =
+          new UndoSegment(number, last, at, UndoLayout.start(pageNo), pageNo, PageLayout.BODY);
       mtr.commit();
       segments.add(segment);
       return segment;
@@ -226,7 +235,7 @@ public final class UndoSegments {
       if (segment.lastPage >= pageNo) {
         log.startNewPage(segment);
       }
-      if (segment.size() == 0) {
+      if (segment.backlog() == 0) {
         log.freeBefore(segment, segment.end());
       }
     }
@@ -236,11 +245,11 @@ public final class UndoSegments {
     return new ArrayList<>(segments);
   }
 
-  /** The number of ended transactions that are not purged yet. */
-  public int historyLength() {
-    int length = 0;
+  /** The number of ended transactions that are not purged yet; see {@link #countRecovered}. */
+  public long historyLength() {
+    long length = 0;
     for (UndoSegment segment : all()) {
-      length += segment.size();
+      length += segment.backlog();
     }
     return length;
   }
@@ -261,7 +270,7 @@ public final class UndoSegments {
     for (UndoSegment segment : all()) {
       long at = UndoLayout.position(segment.lastPage, PageLayout.BODY);
       try {
-        for (UndoLog.Entry entry = log.forward(segment.firstPosition(), true);
+        for (UndoLog.Entry entry = log.forward(segment.head, true);
             entry != null;
             entry = log.forward(at, true)) {
           if (!entry.isEnd()) {

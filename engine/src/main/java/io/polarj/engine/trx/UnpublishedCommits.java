@@ -1,7 +1,9 @@
 package io.polarj.engine.trx;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
@@ -32,11 +34,16 @@ public final class UnpublishedCommits {
 
   /** Begins with the transactions that ended above the LSN. None may be ending meanwhile. */
   public void followFrom(long lsn) {
-    transactions.segments().all().stream()
-        .flatMap(segment -> segment.endedBetween(lsn, Long.MAX_VALUE).stream())
-        .map(group -> new Commit(group.trxId(), group.endLsn(), group.start()))
-        .sorted(Comparator.comparingLong(Commit::lsn))
-        .forEach(queue::add);
+    List<Commit> found = new ArrayList<>();
+    for (UndoSegment segment : transactions.segments().all()) {
+      UndoEnds.forEachAbove(
+          transactions.undoLog(),
+          segment,
+          lsn,
+          (end, start) -> found.add(new Commit(end.trxId(), end.lsn(), start)));
+    }
+    found.sort(Comparator.comparingLong(Commit::lsn));
+    queue.addAll(found);
     publishedLsn = lsn;
   }
 
