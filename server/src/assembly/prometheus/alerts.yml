@@ -61,6 +61,14 @@ groups:
           summary: "A snapshot has blocked purge for over an hour"
           description: "Undo grows meanwhile. polarj status names the holder."
 
+      - alert: PolarJConnectionLimitReached
+        expr: polarj_db_connection_limit_reached == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} refuses new clients"
+          description: "End sessions in the console, or raise max.connections."
+
       - alert: PolarJArchiveFailing
         expr: polarj_db_archive_failing == 1
         for: 10m

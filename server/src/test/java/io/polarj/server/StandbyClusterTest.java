@@ -424,8 +424,10 @@ class StandbyClusterTest {
       Thread.startVirtualThread(commit);
       source.awaitStatus("blocking commits");
       assertThat(commit.isDone()).isFalse();
-      assertThatThrownBy(() -> connect(source.port)).hasMessageContaining("Too many connections");
-      source.tool("standby", "remove", "127.0.0.1:" + standby.port).done();
+      try (Connection _ = connect(source.port)) { // Takes the administrator's slot.
+        assertThatThrownBy(() -> connect(source.port)).hasMessageContaining("Too many connections");
+        source.tool("standby", "remove", "127.0.0.1:" + standby.port).done();
+      }
       assertThat(commit.get()).isOne();
     }
   }

@@ -80,6 +80,7 @@ public record ClusterStart(
     plan.settings().warnings().forEach(LOG::warn);
     long heapBytes = processes ? Long.MAX_VALUE : Runtime.getRuntime().maxMemory();
     MemoryPlan.of(plan, processes).warnings(MemoryPlan.hostBytes(), heapBytes).forEach(LOG::warn);
+    DescriptorLimit.warning(plan, processes).ifPresent(LOG::warn);
     Founding.checkFounder(plan, standby);
     return plan;
   }

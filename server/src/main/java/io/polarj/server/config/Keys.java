@@ -48,7 +48,8 @@ public final class Keys {
           "max.connections",
           integer(1),
           "512",
-          "Maximum number of client connections per database node.");
+          "Maximum number of logged-in clients per database node. One more with CONNECTION_ADMIN may"
+              + " connect.");
   public static final Setting<Boolean> PROXY =
       declare("proxy", flag(), "on", "Whether to run the proxy, which splits reads and writes.");
   public static final Setting<Integer> PROXY_PORT =
@@ -142,6 +143,14 @@ public final class Keys {
           "50",
           "How long a transaction waits for a row lock: the default of"
               + " innodb_lock_wait_timeout.");
+  public static final Setting<Duration> TRANSACTION_IDLE_TIMEOUT =
+      declare(
+          "transaction.idle.timeout",
+          duration(SECONDS, "0", "31536000s")
+              .where(wait -> wait.toMillisPart() == 0, "in whole seconds"),
+          "0",
+          "How long a client may be idle in a transaction before it is disconnected and rolled back:"
+              + " the default of polarj_idle_transaction_timeout. 0 disables the timeout.");
 
   public static final Setting<String> SPILL_DIRECTORY =
       declare(

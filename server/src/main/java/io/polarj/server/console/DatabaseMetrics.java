@@ -1,5 +1,6 @@
 package io.polarj.server.console;
 
+import io.polarj.server.node.NodeReport;
 import io.polarj.server.node.NodeRow;
 import io.polarj.sql.monitor.LatencyHistogram;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
@@ -60,6 +61,11 @@ final class DatabaseMetrics {
     addDetails(row, labels);
     if (!row.isRemoteStandby()) {
       gauge(
+          "connection_limit_reached",
+          "1 if the node has reached max_connections",
+          labels,
+          row.details().containsKey(NodeReport.CONNECTION_LIMIT_REACHED) ? 1 : 0);
+      gauge(
           "up",
           "1 if the node reported its statistics",
           labels,
@@ -87,6 +93,14 @@ final class DatabaseMetrics {
           "Whole days until the host's certificate or tls.certificate expires",
           labels,
           Long.parseLong(certificateDays));
+    }
+    String holder = row.details().get(NodeReport.PURGE_HELD_BY);
+    if (holder != null) {
+      gauge(
+          "purge_holder_seconds",
+          "How long the named reader has held undo purge back",
+          labels.add("holder", holder),
+          Long.parseLong(row.details().get(NodeReport.PURGE_HELD_SECONDS)));
     }
     String archivedLsn = row.details().get("archived_lsn");
     if (archivedLsn != null) {

@@ -7,6 +7,7 @@ import io.polarj.polarctrl.view.NodeState;
 import io.polarj.polarctrl.view.NodeView;
 import io.polarj.server.console.Event.Kind;
 import io.polarj.server.console.Event.Severity;
+import io.polarj.server.node.NodeReport;
 import io.polarj.server.node.NodeRow;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,6 +20,8 @@ import java.util.Map;
  * look down for a moment when they or PolarCtrl start.
  */
 final class Problems {
+  private static final long LONG_PURGE_HOLD_SECONDS = 60;
+
   /** The text identifies the problem, so figures belong in the detail. */
   record Problem(Kind kind, Severity severity, String text, String detail) {}
 
@@ -34,6 +37,7 @@ final class Problems {
         found.add(new Problem(Kind.NODE, Severity.WARNING, name + " is down", ""));
         continue;
       }
+      found.addAll(ofSessions(node));
       String writeError = node.details().get("write_error");
       if (writeError != null) {
         found.add(new Problem(Kind.NODE, Severity.ERROR, name + " cannot write", writeError));
@@ -59,6 +63,23 @@ final class Problems {
     if (cluster.unavailable() > 0) {
       String detail = cluster.unavailable() + " of " + cluster.chunks() + " chunks";
       found.add(new Problem(Kind.STORAGE, Severity.ERROR, "Chunks lack a majority", detail));
+    }
+    return found;
+  }
+
+  static List<Problem> ofSessions(NodeRow node) {
+    List<Problem> found = new ArrayList<>();
+    Map<String, String> details = node.details();
+    if (details.containsKey(NodeReport.CONNECTION_LIMIT_REACHED)) {
+      String text = "Node " + node.name() + " has reached max.connections";
+      found.add(
+          new Problem(Kind.NODE, Severity.WARNING, text, "End sessions, or raise the limit."));
+    }
+    long heldSeconds = Long.parseLong(details.getOrDefault(NodeReport.PURGE_HELD_SECONDS, "0"));
+    if (heldSeconds >= LONG_PURGE_HOLD_SECONDS) {
+      String text = "Purge is held back by " + details.get(NodeReport.PURGE_HELD_BY);
+      found.add(
+          new Problem(Kind.NODE, Severity.WARNING, text, "Undo grows until its snapshot ends."));
     }
     return found;
   }

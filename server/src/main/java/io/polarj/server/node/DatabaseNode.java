@@ -217,7 +217,8 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
     return services;
   }
 
-  private ServiceInfo describe(NodeReport report) {
+  private ServiceInfo describe(NodeReport ofRole) {
+    NodeReport report = front.addConnectionLimit(ofRole);
     return Stream.concat(
             node.networks().certificateExpiry().stream(), front.certificateExpiry().stream())
         .min(Comparator.naturalOrder())

@@ -20,6 +20,14 @@ public record NodeReport(
   /** The state of a writer whose writes are hanging. */
   public static final String WAITING_FOR_STORAGE = "waiting for storage";
 
+  /** The detail with the value of max_connections, while that many clients are logged in. */
+  public static final String CONNECTION_LIMIT_REACHED = "connection_limit_reached";
+
+  /** The detail that names the reader with the oldest snapshot, while it holds purge back. */
+  public static final String PURGE_HELD_BY = "purge_held_by";
+
+  public static final String PURGE_HELD_SECONDS = "purge_held_seconds";
+
   /** The detail that says why a primary's writes fail or hang. */
   static final String WRITE_ERROR = "write_error";
 
@@ -42,9 +50,12 @@ public record NodeReport(
 
   /** Adds the whole days that a certificate has left, or 0 after its expiry. */
   NodeReport withCertificate(Instant expiry) {
+    return with("certificate_days", Math.max(0, Duration.between(Instant.now(), expiry).toDays()));
+  }
+
+  NodeReport with(String detail, long value) {
     Map<String, String> all = new TreeMap<>(details);
-    long days = Math.max(0, Duration.between(Instant.now(), expiry).toDays());
-    all.put("certificate_days", String.valueOf(days));
+    all.put(detail, String.valueOf(value));
     return new NodeReport(kind, durableLsn, appliedLsn, epoch, state, all);
   }
 

@@ -156,8 +156,8 @@ final class PrimaryService implements WriterService {
     PurgeStatus purge = engine.purgeStatus().orElseThrow();
     details.put("purge_backlog", String.valueOf(purge.backlog()));
     if (!purge.holder().isEmpty()) {
-      details.put("purge_held_by", purge.holder());
-      details.put("purge_held_seconds", String.valueOf(purge.heldSeconds()));
+      details.put(NodeReport.PURGE_HELD_BY, purge.holder());
+      details.put(NodeReport.PURGE_HELD_SECONDS, String.valueOf(purge.heldSeconds()));
     }
     int prepared = engine.xaBranches().prepared().size();
     if (prepared > 0) {

@@ -68,6 +68,8 @@ final class SqlFront {
     defineFacts(settings);
     globals.define("max_connections", (long) settings.maxConnections());
     globals.define("innodb_lock_wait_timeout", (long) settings.primaryEngine().lockWaitSeconds());
+    globals.define(
+        "polarj_idle_transaction_timeout", settings.get(Keys.TRANSACTION_IDLE_TIMEOUT).toSeconds());
     globals.define("default_authentication_plugin", settings.get(Keys.AUTHENTICATION).pluginName());
     globals.define("local_infile", settings.get(Keys.LOCAL_INFILE) ? "ON" : "OFF");
     if (!settings.get(Keys.SECURE_FILE_PRIV).equals("off")) {
@@ -206,5 +208,13 @@ final class SqlFront {
   /** When tls.certificate expires, if it is set. */
   Optional<Instant> certificateExpiry() {
     return SqlTls.expiry(tls);
+  }
+
+  /** Marks the report while the node refuses ordinary clients. */
+  NodeReport addConnectionLimit(NodeReport report) {
+    long limit = globals.values().get(Variables.MAX_CONNECTIONS);
+    return sessions.slots().full(limit)
+        ? report.with(NodeReport.CONNECTION_LIMIT_REACHED, limit)
+        : report;
   }
 }

@@ -32,6 +32,8 @@ export function showHealth({nodes, writable, statistics}, cluster, servers) {
         ? node.pid && !statistics[node.name] && `Node ${node.name} did not report its statistics.`
         : `Node ${node.name} is ${node.role}.`,
       node.archive_error && `Redo archiving is failing: ${node.archive_error}`,
+      node.connection_limit_reached
+        && `Node ${node.name} has reached its limit of ${node.connection_limit_reached} connections.`,
       node.certificate_days < CERTIFICATE_WARNING_DAYS
         && `The certificate of ${node.name} has ${node.certificate_days} days left. `
           + 'Renew it with polarj certs.',
@@ -66,7 +68,11 @@ export function showNodes({nodes, statistics}, rates) {
         figure('Statements/s', rates[node.name], count),
         figure('Connections', status.Threads_connected, count),
         figure('Slow queries', status.Slow_queries, count),
-        figure('Uptime', status.Uptime, duration)));
+        figure('Uptime', status.Uptime, duration)),
+      node.purge_held_by
+        ? element('small',
+          `Purge is held back by ${node.purge_held_by} for ${duration(node.purge_held_seconds)}`)
+        : '');
   }));
 }
 

@@ -8,6 +8,7 @@ import io.polarj.sql.protocol.packet.Capabilities;
 import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.reply.ReplyWriter;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.SessionRegistry;
 import io.polarj.sql.variable.Variables;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -83,6 +84,12 @@ public final class ClientSession {
     if (abort != null) {
       session.count(abort);
     }
+    if (session.transactions().open() && session.process().seconds() >= idleTimeoutSeconds(true)) {
+      LOG.info(
+          "connection {}: rolling back a transaction that was idle for {} s",
+          session.connectionId(),
+          session.process().seconds());
+    }
     try (CommandPhase _ = commands) {
       session.close();
     } catch (RuntimeException e) {
@@ -99,21 +106,20 @@ public final class ClientSession {
   /** Returns null if the client was refused, which it has then been told. */
   public CommandPhase logIn(PacketChannel packets, Handshake handshake)
       throws PacketChannel.Closed {
-    long excess = server.services().sessions().size() - session.variable(Variables.MAX_CONNECTIONS);
-    if (excess > 0) {
-      abort = StatusCounter.CONNECTION_ERRORS_MAX_CONNECTIONS;
-    }
-    SqlException refusal = refusal(excess);
+    SqlException refusal = refusal();
     if (refusal != null) {
       Handshake.refuse(packets, refusal);
       return null;
     }
+    SessionRegistry sessions = server.services().sessions();
+    sessions
+        .slots()
+        .beginLogin(session, handshake.clientAddress(), session.variable(Variables.MAX_CONNECTIONS))
+        .ifPresent(sessions::disconnect);
     try {
       Handshake.Result client = handshake.run();
       Optional<StandbyChannel> standby = StandbyChannel.of(client.schema());
-      if (excess > 0 && standby.isEmpty()) {
-        throw SqlError.CON_COUNT.with();
-      }
+      takeSlot(standby.isPresent() && server.engine().server().standbyEndpoint().hasStandbys());
       shipsRedo = standby.equals(Optional.of(StandbyChannel.REDO));
       beginCommands(packets, handshake, client.capabilities());
       if (client.compression() != null) {
@@ -132,8 +138,18 @@ public final class ClientSession {
     return commands;
   }
 
+  private void takeSlot(boolean standby) {
+    boolean administrator = session.security().isConnectionAdministrator();
+    long limit = session.variable(Variables.MAX_CONNECTIONS);
+    if (!server.services().sessions().slots().admit(session, administrator, standby, limit)) {
+      abort = StatusCounter.CONNECTION_ERRORS_MAX_CONNECTIONS;
+      throw SqlError.CON_COUNT.with();
+    }
+  }
+
   /** Continues a session that has logged in on another node. */
   public CommandPhase resume(PacketChannel packets, Handshake handshake, int capabilities) {
+    server.services().sessions().slots().resume(session);
     session.security().configuredUsers(server.accounts().configuredUsers());
     beginCommands(packets, handshake, capabilities);
     abort = StatusCounter.ABORTED_CLIENTS;
@@ -151,11 +167,7 @@ public final class ClientSession {
    * Returns the reason to reject this connection, or null. SQLSTATE 08004 makes drivers try their
    * next host.
    */
-  private SqlException refusal(long excessConnections) {
-    boolean reserve = server.engine().server().standbyEndpoint().hasStandbys();
-    if (excessConnections > (reserve ? StandbyChannel.RESERVED_CONNECTIONS : 0)) {
-      return SqlError.CON_COUNT.with();
-    }
+  private SqlException refusal() {
     if (!readOnly && server.services().engine().readOnly()) {
       return new SqlException(
           SqlError.OPTION_PREVENTS_STATEMENT,
@@ -164,6 +176,13 @@ public final class ClientSession {
           null);
     }
     return null;
+  }
+
+  /** How long the client may wait before its next command. */
+  public long idleTimeoutSeconds(boolean inTransaction) {
+    long timeout = session.variable(Variables.WAIT_TIMEOUT);
+    long ofTransaction = inTransaction ? session.variable(Variables.IDLE_TRANSACTION_TIMEOUT) : 0;
+    return ofTransaction == 0 ? timeout : Math.min(timeout, ofTransaction);
   }
 
   public void endsInOrder() {

@@ -53,7 +53,7 @@ final class Connection implements ServedConnection, Runnable {
     while (!commands.ended()) {
       Packet command =
           packets.read(
-              session.variable(Variables.WAIT_TIMEOUT),
+              client.idleTimeoutSeconds(session.transactions().open()),
               session.variable(Variables.NET_READ_TIMEOUT));
       work.open(true);
       commands.answer(command);

@@ -71,6 +71,10 @@ public final class Handshake {
     this.client = client;
   }
 
+  InetAddress clientAddress() {
+    return client;
+  }
+
   /** Performs the handshake. The caller must send any error it throws, such as ACCESS_DENIED. */
   Result run() throws PacketChannel.Closed {
     greet();

@@ -17,9 +17,6 @@ public enum StandbyChannel {
   /** The TLS server name that selects mutual TLS with the cluster's certificates. */
   public static final String TLS_SERVER_NAME = "standby.polarj.invalid";
 
-  /** How many connections past the limit may start a handshake. */
-  static final int RESERVED_CONNECTIONS = 64;
-
   /** The trailing space makes this an invalid name for a real database. */
   public String database() {
     return "polarj standby " + name() + " ";

@@ -27,6 +27,7 @@ public final class SessionRegistry {
 
   private final AtomicLong temporaryBytes = new AtomicLong();
   private final AccountUsage accountUsage = new AccountUsage();
+  private final ConnectionSlots<Session> slots = new ConnectionSlots<>();
   private volatile Set<String> migratingSchemas = Set.of();
 
   private record Entry(Session session, Runnable disconnect, Runnable onCancel) {}
@@ -68,6 +69,7 @@ public final class SessionRegistry {
   }
 
   public void remove(Session session) {
+    slots.release(session);
     accountUsage.logOut(session);
     statistics.disconnect(session.statistics());
     sessions.remove(key(session));
@@ -90,6 +92,10 @@ public final class SessionRegistry {
 
   public AccountUsage accountUsage() {
     return accountUsage;
+  }
+
+  public ConnectionSlots<Session> slots() {
+    return slots;
   }
 
   public int size() {

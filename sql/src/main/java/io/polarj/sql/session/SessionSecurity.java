@@ -69,6 +69,11 @@ public final class SessionSecurity {
             .allowsGlobal(Privilege.SYSTEM_USER);
   }
 
+  /** Whether the account that has just logged in may exceed max_connections. */
+  public boolean isConnectionAdministrator() {
+    return own.allowsGlobal(Privilege.CONNECTION_ADMIN, Privilege.SUPER);
+  }
+
   public ClientTls tls() {
     return tls;
   }

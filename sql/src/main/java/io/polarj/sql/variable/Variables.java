@@ -164,6 +164,8 @@ public final class Variables {
       declare(implemented("connect_timeout", GLOBAL, integer(2, 31_536_000), 10L));
   public static final SystemVariable<Long> MAX_ALLOWED_PACKET =
       declare(implemented("max_allowed_packet", BOTH, integer(1024, 1 << 30), 64L << 20));
+  public static final SystemVariable<Long> IDLE_TRANSACTION_TIMEOUT =
+      declare(implemented("polarj_idle_transaction_timeout", BOTH, integer(0, 31_536_000), 0L));
   public static final SystemVariable<Long> WAIT_TIMEOUT =
       declare(implemented("wait_timeout", BOTH, SECONDS, 28_800L));
   public static final SystemVariable<Long> INTERACTIVE_TIMEOUT =

@@ -206,8 +206,11 @@ class WireProtocolTest {
   @Test
   void maxConnectionsTakesEffectAtOnce() throws IOException {
     client.run("SET GLOBAL max_connections = 1");
-    try (RawClient refused =
-        new RawClient(new Socket(InetAddress.getLoopbackAddress(), server.port))) {
+    try (RawClient _ = RawClient.connect(server.port); // Takes the administrator's slot.
+        RawClient refused =
+            new RawClient(new Socket(InetAddress.getLoopbackAddress(), server.port))) {
+      refused.read();
+      refused.send(1, RawClient.login(0));
       assertThat(refused.reply().error()).isEqualTo(1040);
     } finally {
       client.run("SET GLOBAL max_connections = DEFAULT");

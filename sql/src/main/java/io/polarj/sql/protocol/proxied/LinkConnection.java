@@ -215,7 +215,13 @@ final class LinkConnection implements ServedConnection {
     }
     int restSequence = mark.sequence() - 1;
     packets.send(
-        new Report(outcome, status(), state.takeChanges(), endedTransaction, rest, restSequence));
+        new Report(
+            outcome,
+            status(ranAside && !endedTransaction),
+            state.takeChanges(),
+            endedTransaction,
+            rest,
+            restSequence));
   }
 
   /** A replica that has lost its lease since the read must still deliver the result. */
@@ -279,16 +285,17 @@ final class LinkConnection implements ServedConnection {
   }
 
   private void report(Outcome outcome) {
-    packets.send(new Report(outcome, status(), state.takeChanges()));
+    packets.send(new Report(outcome, status(false), state.takeChanges()));
   }
 
-  private LinkFrame.Status status() {
+  private LinkFrame.Status status(boolean transactionOnReplica) {
     return new LinkFrame.Status(
         placement.holdsNode(),
         state.withholds(),
         session.variable(Variables.AUTOCOMMIT),
         placement.nextTransactionOffloadable(),
-        Math.toIntExact(session.variable(Variables.WAIT_TIMEOUT)),
+        Math.toIntExact(
+            client.idleTimeoutSeconds(transactionOnReplica || session.transactions().open())),
         Math.toIntExact(session.variable(Variables.MAX_ALLOWED_PACKET)));
   }
 

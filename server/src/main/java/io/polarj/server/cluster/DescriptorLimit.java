@@ -1,0 +1,46 @@
+package io.polarj.server.cluster;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import io.polarj.server.config.Host;
+import io.polarj.sql.session.ConnectionSlots;
+import java.lang.management.ManagementFactory;
+import java.util.Optional;
+
+/**
+ * Checks that the limit on open files, which the roles inherit, covers {@code max.connections}. A
+ * process without free descriptors cannot even accept an administrator.
+ */
+final class DescriptorLimit {
+  /** The socket, and the epoll, event and timer descriptors of the connection's loop. */
+  private static final int PER_CONNECTION = 4;
+
+  /** For libraries, disks, temporary files and the connections between roles. */
+  private static final int RESERVED = 1024;
+
+  private DescriptorLimit() {}
+
+  /** {@code processes}: whether each role gets a process of its own. */
+  static Optional<String> warning(HostPlan plan, boolean processes) {
+    int nodes = plan.nodes().size();
+    boolean servesClients = nodes > 0 || plan.runs(Host.Role.PROXY);
+    return servesClients
+            && ManagementFactory.getOperatingSystemMXBean()
+                instanceof UnixOperatingSystemMXBean system
+        ? warning(
+            system.getMaxFileDescriptorCount(),
+            plan.settings().maxConnections(),
+            processes ? 1 : Math.max(1, nodes))
+        : Optional.empty();
+  }
+
+  static Optional<String> warning(long limit, long maxConnections, int nodesPerProcess) {
+    long sockets = maxConnections + ConnectionSlots.maxPending(maxConnections);
+    long needed = RESERVED + PER_CONNECTION * sockets * nodesPerProcess;
+    return limit >= needed
+        ? Optional.empty()
+        : Optional.of(
+            ("max.connections = %d needs up to %d open files, but the limit is %d. Raise it with"
+                    + " `ulimit -n` or systemd's LimitNOFILE, or lower max.connections.")
+                .formatted(maxConnections, needed, limit));
+  }
+}
