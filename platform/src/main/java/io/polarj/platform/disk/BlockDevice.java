@@ -1,5 +1,6 @@
 package io.polarj.platform.disk;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
@@ -21,7 +22,7 @@ import java.nio.ByteBuffer;
 public interface BlockDevice extends AutoCloseable {
   int ALIGNMENT = 4096;
 
-  /** The size in bytes, which is fixed while the device is open. */
+  /** The size in bytes, which only {@link #grow} changes. */
   long size();
 
   /** Fills the buffer's remaining bytes from the offset. */
@@ -71,6 +72,18 @@ public interface BlockDevice extends AutoCloseable {
    */
   default void discard(long offset, long bytes, IoCallback done) {
     done.completed(null);
+  }
+
+  /**
+   * Durably enlarges the device to at least that size.
+   *
+   * @param bytes a multiple of {@link #ALIGNMENT}, or 0 for {@link BlockDevices#fileSystemBytes}
+   */
+  default void grow(long bytes, IoCallback done) {
+    done.completed(
+        bytes <= size()
+            ? null
+            : new IOException("the device has a fixed size of " + size() + " bytes"));
   }
 
   @Override

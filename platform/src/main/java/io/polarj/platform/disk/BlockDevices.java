@@ -23,7 +23,17 @@ public final class BlockDevices {
   private static final long OPEN_TIMEOUT_SECONDS = 30;
   private static final int ZEROS_BYTES = 1 << 20;
 
+  /** Just below the largest file of ext4. */
+  private static final long MAX_PORTABLE_BYTES = 16_383L << 30;
+
   private BlockDevices() {}
+
+  /** The size of a sparse file that can fill the path's file system, up to 16 TiB. */
+  public static long fileSystemBytes(Path path) throws IOException {
+    return Math.min(Files.getFileStore(path).getTotalSpace(), MAX_PORTABLE_BYTES)
+        / BlockDevice.ALIGNMENT
+        * BlockDevice.ALIGNMENT;
+  }
 
   /**
    * Opens a file or block device for the loop. A missing file is created as a sparse file of {@code

@@ -32,7 +32,6 @@ final class FileBlockDevice implements BlockDevice {
   /** The same file opened with O_DSYNC, so that a write is durable when it returns. */
   private final FileChannel durable;
 
-  private final long size;
   private final HostFile host;
   private final EventLoop loop;
   private final ExecutorService workers;
@@ -42,7 +41,6 @@ final class FileBlockDevice implements BlockDevice {
     this.path = path;
     this.channel = channel;
     this.durable = durable;
-    this.size = host.size();
     this.host = host;
     this.loop = loop;
     this.workers =
@@ -70,31 +68,31 @@ final class FileBlockDevice implements BlockDevice {
 
   @Override
   public long size() {
-    return size;
+    return host.size();
   }
 
   @Override
   public void read(long offset, ByteBuffer target, IoCallback done) {
-    AlignedBuffers.check(size, offset, target);
+    AlignedBuffers.check(size(), offset, target);
     submit("read at ", offset, () -> readFully(offset, target), done);
   }
 
   @Override
   public void write(long offset, ByteBuffer source, IoCallback done) {
-    AlignedBuffers.check(size, offset, source);
+    AlignedBuffers.check(size(), offset, source);
     submit("write at ", offset, () -> writeFully(channel, offset, source), done);
   }
 
   /** Saves the second thread handoff of a separate flush. */
   @Override
   public void writeDurably(long offset, ByteBuffer source, IoCallback done) {
-    AlignedBuffers.check(size, offset, source);
+    AlignedBuffers.check(size(), offset, source);
     submit("durable write at ", offset, () -> writeFully(durable, offset, source), done);
   }
 
   @Override
   public void flush(IoCallback done) {
-    submit("flush up to ", size, () -> channel.force(false), done);
+    submit("flush up to ", size(), () -> channel.force(false), done);
   }
 
   @Override
@@ -105,6 +103,11 @@ final class FileBlockDevice implements BlockDevice {
   @Override
   public void allocate(long offset, long bytes, IoCallback done) {
     host.allocate(offset, bytes, loop, done);
+  }
+
+  @Override
+  public void grow(long bytes, IoCallback done) {
+    host.grow(bytes, loop, done);
   }
 
   @Override

@@ -68,6 +68,11 @@ final class FlushGuard implements BlockDevice {
   }
 
   @Override
+  public void grow(long bytes, IoCallback done) {
+    engine.grow(bytes, done);
+  }
+
+  @Override
   public void discard(long offset, long bytes, IoCallback done) {
     engine.discard(offset, bytes, done);
   }

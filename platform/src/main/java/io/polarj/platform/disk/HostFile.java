@@ -23,7 +23,7 @@ final class HostFile {
   private static final int PIECE_BYTES = 1 << 20;
 
   private final Path path;
-  private final long size;
+  private volatile long size;
 
   /** Null for a real disk, or if the file system is unknown. */
   private final FileStore store;
@@ -82,6 +82,31 @@ final class HostFile {
 
   void discard(long offset, long bytes, EventLoop loop, IoCallback done) {
     runInBackground("discard", () -> discard(offset, bytes), loop, done);
+  }
+
+  void grow(long bytes, EventLoop loop, IoCallback done) {
+    if (store == null) {
+      loop.execute(
+          () -> done.completed(new IOException(path + " is not a file on a known file system")));
+    } else {
+      runInBackground("grow", () -> grow(bytes), loop, done);
+    }
+  }
+
+  private void grow(long bytes) throws IOException {
+    long target = bytes == 0 ? BlockDevices.fileSystemBytes(path) : bytes;
+    if (target <= size) {
+      return;
+    }
+    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
+      channel.write(ByteBuffer.allocate(1), target - 1);
+      channel.force(true);
+    } catch (IOException e) {
+      throw new IOException(
+          path + " cannot grow to " + ByteSize.format(target) + ": " + e.getMessage(), e);
+    }
+    size = target;
+    unlimited = false;
   }
 
   @FunctionalInterface

@@ -17,7 +17,6 @@ import org.slf4j.LoggerFactory;
 final class UringBlockDevice implements BlockDevice {
   private static final Logger LOG = LoggerFactory.getLogger(UringBlockDevice.class);
   private final Path path;
-  private final long size;
   private final HostFile host;
   private final ThreadLoop loop;
   private final UringPoller ring;
@@ -28,7 +27,6 @@ final class UringBlockDevice implements BlockDevice {
 
   private UringBlockDevice(Path path, HostFile host, ThreadLoop loop, UringPoller ring, int fd) {
     this.path = path;
-    this.size = host.size();
     this.host = host;
     this.loop = loop;
     this.ring = ring;
@@ -51,25 +49,25 @@ final class UringBlockDevice implements BlockDevice {
 
   @Override
   public long size() {
-    return size;
+    return host.size();
   }
 
   @Override
   public void read(long offset, ByteBuffer target, IoCallback done) {
-    AlignedBuffers.check(size, offset, target);
+    AlignedBuffers.check(size(), offset, target);
     start(new UringRequest(this, UringOperation.READ, fd, offset, target, done));
   }
 
   @Override
   public void write(long offset, ByteBuffer source, IoCallback done) {
-    AlignedBuffers.check(size, offset, source);
+    AlignedBuffers.check(size(), offset, source);
     start(new UringRequest(this, UringOperation.WRITE, fd, offset, source, done));
   }
 
   /** Uses RWF_DSYNC, which saves the request and the wake-up of a separate flush. */
   @Override
   public void writeDurably(long offset, ByteBuffer source, IoCallback done) {
-    AlignedBuffers.check(size, offset, source);
+    AlignedBuffers.check(size(), offset, source);
     start(new UringRequest(this, UringOperation.WRITE_DURABLY, fd, offset, source, done));
   }
 
@@ -86,6 +84,11 @@ final class UringBlockDevice implements BlockDevice {
   @Override
   public void allocate(long offset, long bytes, IoCallback done) {
     host.allocate(offset, bytes, loop, done);
+  }
+
+  @Override
+  public void grow(long bytes, IoCallback done) {
+    host.grow(bytes, loop, done);
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.polarj.platform.linux.Syscall;
 import io.polarj.platform.linux.SystemError;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.lang.ref.Reference;
 
 /**
  * Zeroed memory that costs nothing until it is touched: an anonymous mapping, whose pages the
@@ -16,6 +17,7 @@ import java.lang.foreign.MemorySegment;
 public final class LazyMemory {
   private static final int PROT_READ_WRITE = 3;
   private static final int MAP_PRIVATE_ANONYMOUS_NORESERVE = 0x4022;
+  private static final int MADV_DONTNEED = 4;
   private static final int MADV_HUGEPAGE = 14;
   private static final boolean LINUX = System.getProperty("os.name").equals("Linux");
 
@@ -42,6 +44,13 @@ public final class LazyMemory {
       var _ = Syscall.MADVISE.call(memory.address(), bytes, MADV_HUGEPAGE);
     }
     return memory;
+  }
+
+  /** Returns the pages to the kernel before the arena closes. Their content is then undefined. */
+  public static void discard(MemorySegment memory) {
+    if (LINUX) {
+      try { var _ = Syscall.MADVISE.call(memory.address(), memory.byteSize(), MADV_DONTNEED); } finally { Reference.reachabilityFence(memory); }
+    }
   }
 
   /** The address, or a negative number. */

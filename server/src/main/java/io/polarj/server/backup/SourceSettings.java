@@ -57,7 +57,9 @@ public final class SourceSettings {
             volumeBytesFor(fileBytes) + ByteSize.parse(stored.get(Keys.DISK_WAL_SIZE.name())));
     Map<String, String> values = new TreeMap<>(stored);
     values.put(Keys.VOLUME_SIZE.name(), mebibytes(Math.ceilDiv(volume, chunk) * chunk));
-    values.put(Keys.DISK_SIZE.name(), mebibytes(disk));
+    if (ByteSize.parse(stored.get(Keys.DISK_SIZE.name())) != 0) {
+      values.put(Keys.DISK_SIZE.name(), mebibytes(disk));
+    }
     StringBuilder text =
         new StringBuilder("# Settings of the cluster that the backup was taken from.\n");
     values.forEach((name, value) -> text.append(name).append(" = ").append(value).append('\n'));

@@ -66,7 +66,7 @@ final class ProcessLauncher implements Launcher {
   private List<String> command(RoleSpec spec) {
     long dataHeap =
         switch (spec) {
-          case RoleSpec.ChunkServer _ -> DiskOptions.blockMemory(settings.diskBytes());
+          case RoleSpec.ChunkServer _ -> DiskOptions.heapBytes(settings.diskBytes());
           case RoleSpec.LogMember _ -> 2 * PageSettings.DEFAULT.maxPendingBytes();
           case RoleSpec.Node _, RoleSpec.Proxy _ -> STATEMENT_HEAP_BYTES;
           case RoleSpec.PolarCtrl _, RoleSpec.PolarSwitch _ -> 0;

@@ -19,6 +19,7 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 import io.polarj.platform.disk.DeviceMode;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.sql.protocol.auth.AuthPlugin;
+import io.polarj.storage.disk.DiskGeometry;
 import java.io.File;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -439,9 +440,15 @@ public final class Keys {
   public static final Setting<Long> DISK_SIZE =
       declare(
           "disk.size",
-          size("64M"),
-          "24G",
-          "Size of each ChunkServer's sparse disk file. Fixed when the disk is created.");
+          size()
+              .where(
+                  bytes ->
+                      bytes == 0 || (bytes >= 64 << 20 && bytes <= DiskGeometry.MAX_DEVICE_BYTES),
+                  "0, or at least 64M and at most 128T"),
+          "0",
+          "Size of a new ChunkServer disk, which is a sparse file. 0 means the size of its file"
+              + " system, between 24G and 16T; other defaults then assume 24G. `polarj disk grow`"
+              + " enlarges existing disks.");
   public static final Setting<Long> DISK_WAL_SIZE =
       declare(
           "disk.wal.size",

@@ -7,6 +7,7 @@ import java.util.function.ToLongFunction;
 /** The sizes whose defaults follow other settings. The default in {@link Keys} is their minimum. */
 final class ScaledDefaults {
   private static final long MAX_REDO_AGE = 1L << 30;
+  private static final long MIN_AUTOMATIC_DISK = 24L << 30;
   private static final long MAX_WAL = 2L << 30;
 
   private static final Map<Setting<Long>, ToLongFunction<SettingValues>> RULES =
@@ -14,7 +15,7 @@ final class ScaledDefaults {
           Keys.REDO_AGE_MAX, ScaledDefaults::redoAge,
           Keys.REDO_PENDING_MEMORY,
               values -> Math.min(values.get(Keys.REDO_AGE_MAX), MAX_REDO_AGE) / 4 * 5,
-          Keys.DISK_WAL_SIZE, values -> Math.min(values.get(Keys.DISK_SIZE) / 128, MAX_WAL));
+          Keys.DISK_WAL_SIZE, values -> Math.min(diskBytes(values) / 128, MAX_WAL));
 
   private ScaledDefaults() {}
 
@@ -32,7 +33,13 @@ final class ScaledDefaults {
     if (values.get(Keys.STORAGE_MODE) == StorageMode.LOG) {
       return 0;
     }
-    long space = Math.min(values.get(Keys.VOLUME_SIZE), values.get(Keys.DISK_SIZE));
+    long space = Math.min(values.get(Keys.VOLUME_SIZE), diskBytes(values));
     return Math.min(values.get(Keys.BUFFER_POOL_SIZE), Math.min(space / 16, MAX_REDO_AGE));
+  }
+
+  /** The size of a new disk, or its minimum if it follows the file system. */
+  static long diskBytes(SettingValues values) {
+    long bytes = values.get(Keys.DISK_SIZE);
+    return bytes == 0 ? MIN_AUTOMATIC_DISK : bytes;
   }
 }

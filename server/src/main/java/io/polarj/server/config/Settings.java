@@ -189,8 +189,9 @@ public final class Settings {
     return get(Keys.STORAGE_COPIES);
   }
 
+  /** The size of a new disk, or its minimum if it follows the file system. */
   public long diskBytes() {
-    return get(Keys.DISK_SIZE);
+    return ScaledDefaults.diskBytes(values);
   }
 
   /**

@@ -41,13 +41,9 @@ import org.slf4j.LoggerFactory;
 public final class ChunkServerRole implements Role {
   private static final Logger LOG = LoggerFactory.getLogger(ChunkServerRole.class);
 
-  /** The size of one replica's state in a checkpoint. */
-  private static final long CHUNK_STATE_BYTES = 4 << 10;
+  /** Space in each checkpoint for 1,024 replicas. */
+  private static final long MIN_CHUNK_STATE_BYTES = 4 << 20;
 
-  /** The chunk size assumed when sizing the checkpoint area. Most chunks are larger. */
-  private static final long SMALL_CHUNK_BYTES = 256 << 20;
-
-  private static final long MIN_CHUNKS = 1024;
   private static final Duration RELEASE_LIMIT = Duration.ofSeconds(15);
   private static final Duration START_LIMIT = Duration.ofMinutes(5);
 
@@ -104,9 +100,8 @@ public final class ChunkServerRole implements Role {
       Settings settings,
       Networks networks,
       ThreadLoop shared) {
-    long memory = Runtime.getRuntime().maxMemory() / 4 / cluster.chunkServers();
     Path wal = settings.walFile(node);
-    return start(dataDirectory, wal, cluster, node, settings, memory, networks, shared);
+    return start(dataDirectory, wal, cluster, node, settings, networks, shared);
   }
 
   /**
@@ -121,9 +116,7 @@ public final class ChunkServerRole implements Role {
       int node,
       Settings settings,
       Networks networks) {
-    long heap = Runtime.getRuntime().maxMemory(); // -Xmx minus one survivor space
-    long memory = Math.max(heap - settings.processHeap() / 4 * 3, heap / 4);
-    return start(dataDirectory, wal, cluster, node, settings, memory, networks, null);
+    return start(dataDirectory, wal, cluster, node, settings, networks, null);
   }
 
   private static ChunkServerRole start(
@@ -132,7 +125,6 @@ public final class ChunkServerRole implements Role {
       ClusterIdentity cluster,
       int node,
       Settings settings,
-      long blockMemory,
       Networks networks,
       ThreadLoop shared) {
     ThreadLoop loop =
@@ -147,7 +139,7 @@ public final class ChunkServerRole implements Role {
                 List.of(cluster.polarCtrl()))
             .with(builder -> {
               builder.raft = settings.raft();
-              builder.disk = settings.diskOptions().withBlockMemory(blockMemory);
+              builder.disk = DiskSizing.options(dataDirectory, cluster, node, settings);
               builder.scrub = settings.scrub();
               builder.copyBytesPerSecond = settings.copyRate();
               builder.quiesceMillis = Math.toIntExact(settings.get(Keys.RAFT_QUIESCE).toMillis());
@@ -345,7 +337,7 @@ public final class ChunkServerRole implements Role {
               + ByteSize.format(settings.walBytes() + (64 << 20))
               + " needed initially");
     }
-    BlockDevices.createSparse(file, settings.diskBytes());
+    BlockDevices.createSparse(file, DiskSizing.newDiskBytes(file.getParent(), settings));
   }
 
   private static void format(
@@ -375,7 +367,7 @@ public final class ChunkServerRole implements Role {
 
   /** The space for the state of as many replicas as the disk can hold. */
   static long chunkStateBytes(long diskBytes) {
-    return Math.max(MIN_CHUNKS, diskBytes / SMALL_CHUNK_BYTES) * CHUNK_STATE_BYTES;
+    return Math.max(MIN_CHUNK_STATE_BYTES, diskBytes / DiskGeometry.DISK_BYTES_PER_STATE_BYTE);
   }
 
   private static <T> void finish(CompletableFuture<T> future, T value, IOException error) {

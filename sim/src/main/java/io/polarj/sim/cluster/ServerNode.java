@@ -199,7 +199,7 @@ final class ServerNode implements SimHost.Program {
   @Override
   public long[] strayArea() {
     long bytes = geometry.blockCount() * DiskGeometry.BLOCK_BYTES;
-    return new long[] {geometry.dataOffset(), geometry.dataOffset() + bytes};
+    return new long[] {geometry.block(0), geometry.block(0) + bytes};
   }
 
   /** Flips a bit of a block if it is allocated and the node is up. */

@@ -1,21 +1,26 @@
 package io.polarj.storage.block;
 
-import java.util.Arrays;
+import io.polarj.platform.memory.SparseMemory;
 
 /**
- * Maps each block of a chunk to a disk block, or to -1. Memory is allocated only for the parts of
- * the chunk in use, so an unwritten chunk of any size costs almost nothing.
+ * Maps each block of a chunk to a disk block, or to -1, outside the heap. The unused parts of the
+ * chunk take neither memory nor time to search.
  */
 final class BlockNumbers {
   /** 64 MiB of the chunk. */
   private static final int PART = 1024;
 
+  private static final int[] NO_PARTS = {};
+
   private final int count;
-  private final int[][] parts;
+
+  /** Holds each number plus one. */
+  private final SparseMemory numbers = new SparseMemory(Integer.BYTES);
+
+  private int[] mappedInPart = NO_PARTS;
 
   BlockNumbers(int count) {
     this.count = count;
-    this.parts = new int[(count + PART - 1) / PART][];
   }
 
   int count() {
@@ -23,30 +28,28 @@ final class BlockNumbers {
   }
 
   int get(int at) {
-    int[] part = parts[at / PART];
-    return part == null ? -1 : part[at % PART];
+    return numbers.getInt(at, 0) - 1;
   }
 
   void put(int at, int number) {
-    int[] part = parts[at / PART];
-    if (part == null) {
-      part = new int[PART];
-      Arrays.fill(part, -1);
-      parts[at / PART] = part;
+    if (mappedInPart.length == 0) {
+      mappedInPart = new int[Math.ceilDiv(count, PART)];
     }
-    part[at % PART] = number;
+    mappedInPart[at / PART] += Boolean.compare(number >= 0, get(at) >= 0);
+    numbers.putInt(at, 0, number + 1);
   }
 
   /** Returns the first mapped block in [from, end), or {@code end}. */
   int next(int from, int end) {
-    int at = from;
+    int at = mappedInPart.length == 0 ? end : from;
     while (at < end && get(at) < 0) {
-      at = parts[at / PART] == null ? (at / PART + 1) * PART : at + 1;
+      at = mappedInPart[at / PART] == 0 ? (at / PART + 1) * PART : at + 1;
     }
     return Math.min(at, end);
   }
 
   void clear() {
-    Arrays.fill(parts, null);
+    numbers.clear();
+    mappedInPart = NO_PARTS;
   }
 }

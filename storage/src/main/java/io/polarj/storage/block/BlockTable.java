@@ -1,12 +1,13 @@
 package io.polarj.storage.block;
 
+import io.polarj.platform.memory.SparseMemory;
 import io.polarj.storage.disk.Checksum;
 import io.polarj.storage.disk.DiskFormatException;
 import io.polarj.storage.disk.DiskGeometry;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
-import java.util.List;
+import org.agrona.collections.IntArrayList;
 
 /**
  * Holds a descriptor for each 64 KiB block of the disk: its owner, its position in the chunk, the
@@ -16,14 +17,25 @@ import java.util.List;
  * <p>On disk, the table is an array of 4 KiB pages with two slots each, and block {@code b} is in
  * page {@code b / 46}. A checkpoint writes each changed page to the slot that the previous
  * checkpoint does not use, and records every page's slot and generation. An incomplete checkpoint
- * is therefore harmless. Confined to one event loop.
+ * is therefore harmless.
+ *
+ * <p>Allocation cycles through a window at the start of the disk, which widens with the number of
+ * used blocks. The rest of the table takes neither memory nor host space. Confined to one event
+ * loop.
  */
 public final class BlockTable {
   /**
-   * Heap bytes per used block: 89 for its descriptor, 4 in the chunk's map, 8 for its last change,
-   * and 120 more for a version that only a snapshot uses.
+   * Bytes outside the heap per used block: 88 for its descriptor, 4 in the chunk's map, 8 for its
+   * last change, and 8 more for a version that only a snapshot uses.
    */
-  public static final int MEMORY_PER_BLOCK = 224;
+  public static final int MEMORY_PER_BLOCK = 108;
+
+  /** The allocation window is widened to this many blocks (1 GiB) more than are used. */
+  private static final int WINDOW_SLACK = 16_384;
+
+  /** The value of {@link #activePages} on a large, empty disk. */
+  public static final int INITIAL_PAGES =
+      Math.ceilDiv(2 * WINDOW_SLACK, DiskGeometry.DESCRIPTORS_PER_PAGE);
 
   static final int PAGE_HEADER_BYTES = 32;
   private static final int PER_PAGE = DiskGeometry.DESCRIPTORS_PER_PAGE;
@@ -41,33 +53,73 @@ public final class BlockTable {
 
   private static final short HOLLOW = 1;
 
-  private final DiskGeometry geometry;
   private final long diskId;
-  private final int blocks;
-  private final Descriptors descriptors;
+  private final Descriptors descriptors = new Descriptors();
+  private final SparseMemory nextVersions = new SparseMemory(Integer.BYTES);
   private final BitSet used = new BitSet();
   private final IdleBlocks idle = new IdleBlocks();
   private final BitSet changedPages = new BitSet();
-  private final long[] pageVersion;
-  private final List<Integer> retired = new ArrayList<>();
+  private IntArrayList retired = new IntArrayList();
+  private DiskGeometry geometry;
+  private int blocks;
+
+  /** Ends at the last page that was ever written. */
+  private long[] pageVersion = {};
+
   private long free;
   private int searchFrom;
 
+  /** All blocks below this one are used. */
+  private int usedBelow;
+
+  private int window = WINDOW_SLACK;
+
+  /**
+   * The block count before the disk last grew, or 0. Its former emergency blocks have host space.
+   */
+  private int formerBlocks;
+
+  /** The free blocks whose host space is being changed, or null. */
+  private BlockRun held;
+
+  private boolean emergencyBlocksReleased;
+
   public BlockTable(DiskGeometry geometry, long diskId) {
-    this.geometry = geometry;
     this.diskId = diskId;
-    blocks = Math.toIntExact(geometry.blockCount());
-    pageVersion = new long[Math.toIntExact(geometry.tablePages())];
-    descriptors = new Descriptors(pageVersion.length);
-    free = blocks;
+    grow(geometry);
+  }
+
+  public DiskGeometry geometry() {
+    return geometry;
+  }
+
+  /** Adds the blocks of a layout that extends the current one. */
+  public void grow(DiskGeometry grown) {
+    geometry = grown;
+    formerBlocks = blocks;
+    blocks = Math.toIntExact(grown.blockCount());
+    free += blocks - formerBlocks;
   }
 
   public long blockCount() {
-    return geometry.blockCount();
+    return blocks;
+  }
+
+  /** The number of leading pages that have been written, or may be soon. */
+  public int activePages() {
+    long ahead = Math.ceilDiv((long) window + WINDOW_SLACK, PER_PAGE);
+    return (int) Math.min(geometry.tablePages(), Math.max(ahead, pageVersion.length));
   }
 
   /**
-   * How many blocks at the end of the disk ordinary writes leave free: 1/64, at most 16 MiB, and
+   * The number of leading blocks that may have host space. Beyond them, only emergency blocks do.
+   */
+  private int activeBlocks() {
+    return Math.clamp((long) activePages() * PER_PAGE, formerBlocks, blocks);
+  }
+
+  /**
+   * How many blocks at the end of the disk ordinary writes leave free: 1/64, at most 80 MiB, and
    * none on a disk below 64 MiB. They are allocated last.
    */
   public int emergencyBlocks() {
@@ -85,9 +137,12 @@ public final class BlockTable {
     if (free == 0) {
       return -1;
     }
-    int block = used.nextClearBit(searchFrom);
-    if (block >= blocks - emergencyBlocks()) {
-      block = used.nextClearBit(0);
+    if (blocks - free > window - WINDOW_SLACK / 2) {
+      window = (int) Math.min(blocks, blocks - free + WINDOW_SLACK);
+    }
+    int block = nextFree(searchFrom);
+    if (block >= Math.min(window, blocks - emergencyBlocks())) {
+      block = nextFree(0);
     }
     searchFrom = block + 1;
     used.set(block);
@@ -101,6 +156,16 @@ public final class BlockTable {
     return block;
   }
 
+  private int nextFree(int from) {
+    int block = used.nextClearBit(Math.max(from, usedBelow));
+    if (from <= usedBelow) {
+      usedBelow = block;
+    }
+    return held != null && block >= held.first() && block < held.end()
+        ? used.nextClearBit(held.end())
+        : block;
+  }
+
   /**
    * Allocates from the start of the disk again. Those blocks were used before, so most of them
    * already have space on the host file system, even if it is full.
@@ -111,7 +176,7 @@ public final class BlockTable {
 
   /** Samples the free blocks for {@link #takeIdle}. */
   public void sampleIdle() {
-    idle.poll(used, blocks);
+    idle.poll(used, activeBlocks());
   }
 
   /**
@@ -119,6 +184,12 @@ public final class BlockTable {
    * used until {@link #returnIdle}. Returns null if there are none.
    */
   public BlockRun takeIdle(int max, boolean withEmergencyBlocks) {
+    if (withEmergencyBlocks && !emergencyBlocksReleased && activeBlocks() < blocks) {
+      BlockRun run = takeEmergencyBlocks();
+      if (run != null) {
+        return run;
+      }
+    }
     return take(idle.next(max, withEmergencyBlocks ? blocks : blocks - emergencyBlocks()));
   }
 
@@ -133,7 +204,7 @@ public final class BlockTable {
 
   private BlockRun take(BlockRun run) {
     if (run != null) {
-      used.set(run.first(), run.end());
+      held = run;
       idle.taken(run);
       free -= run.count();
     }
@@ -146,9 +217,11 @@ public final class BlockTable {
    * @param bare whether their host space has been released
    */
   public void returnIdle(BlockRun run, boolean bare) {
-    used.clear(run.first(), run.end());
+    held = null;
     free += run.count();
-    if (bare) {
+    if (run.end() > activeBlocks()) {
+      emergencyBlocksReleased = bare;
+    } else if (bare) {
       idle.markReleased(run);
     }
   }
@@ -167,6 +240,15 @@ public final class BlockTable {
   boolean covers(int block, int era) {
     int until = until(block);
     return birth(block) <= era && (until == OPEN || era < until);
+  }
+
+  /** The next ended version of the same logical block, or -1. The link is not stored on disk. */
+  int nextVersion(int block) {
+    return nextVersions.getInt(block, 0);
+  }
+
+  void nextVersion(int block, int next) {
+    nextVersions.putInt(block, 0, next);
   }
 
   /** Sets the eras of a block. */
@@ -192,12 +274,8 @@ public final class BlockTable {
     }
     used.clear(block);
     free++;
-    int page = block / PER_PAGE;
-    if (used.get(page * PER_PAGE, (page + 1) * PER_PAGE).isEmpty()) {
-      descriptors.drop(page);
-    } else {
-      descriptors.clear(block);
-    }
+    usedBelow = Math.min(usedBelow, block);
+    descriptors.clear(block);
     changed(block);
   }
 
@@ -208,14 +286,14 @@ public final class BlockTable {
   void retire(int block) {
     descriptors.putLong(block, Descriptors.OWNER, 0);
     descriptors.putShort(block, Descriptors.WRITTEN, 0);
-    retired.add(block);
+    retired.addInt(block);
     changed(block);
   }
 
   /** Returns the blocks retired since the last call. A checkpoint that starts now omits them. */
   public int[] takeRetired() {
-    int[] blocks = retired.stream().mapToInt(Integer::intValue).toArray();
-    retired.clear();
+    int[] blocks = retired.toIntArray();
+    retired = new IntArrayList();
     return blocks;
   }
 
@@ -278,6 +356,9 @@ public final class BlockTable {
   public BitSet takeChangedPages(long generation) {
     BitSet pages = (BitSet) changedPages.clone();
     changedPages.clear();
+    if (pages.length() > pageVersion.length) {
+      pageVersion = Arrays.copyOf(pageVersion, pages.length());
+    }
     for (int page = pages.nextSetBit(0); page >= 0; page = pages.nextSetBit(page + 1)) {
       long slot = 1 - (pageVersion[page] & 1);
       pageVersion[page] = generation << 1 | slot;
@@ -285,17 +366,16 @@ public final class BlockTable {
     return pages;
   }
 
-  public int pageCount() {
-    return pageVersion.length;
+  /**
+   * Each page's newest version as generation × 2 + slot, or 0 if it was never written. Trailing
+   * zeros are omitted. The array is not a copy.
+   */
+  public long[] pageVersions() {
+    return pageVersion;
   }
 
-  /** The page's newest version as generation × 2 + slot, or 0 if it was never written. */
-  public long pageVersion(int page) {
-    return pageVersion[page];
-  }
-
-  public void pageVersion(int page, long version) {
-    pageVersion[page] = version;
+  public void pageVersions(long[] recovered) {
+    pageVersion = recovered;
   }
 
   public long pageOffset(int page) {

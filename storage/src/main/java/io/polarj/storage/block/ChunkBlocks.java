@@ -31,12 +31,15 @@ public final class ChunkBlocks implements ChunkStore {
       BlockDevice device,
       EventLoop loop,
       BufferPool buffers,
-      DiskGeometry geometry,
       BlockTable table,
       SpaceWaiters spaceWaiters,
       DirtySectors dirty,
       Consumer<IoCallback> sync,
-      Set<InjectedBug> injectedBugs) {}
+      Set<InjectedBug> injectedBugs) {
+    DiskGeometry geometry() {
+      return table.geometry();
+    }
+  }
 
   /**
    * Receives damaged sectors. Bit s of the mask is sector s of the logical block, in the given

@@ -38,7 +38,6 @@ public final class DirtySectors {
   private static final int FEW_IN_FLIGHT = 4;
 
   private final BlockDevice device;
-  private final DiskGeometry geometry;
   private final BlockTable table;
   private final BufferPool buffers;
   private final Consumer<IOException> onFailure;
@@ -66,13 +65,11 @@ public final class DirtySectors {
    */
   public DirtySectors(
       BlockDevice device,
-      DiskGeometry geometry,
       BlockTable table,
       BufferPool buffers,
       long startAtBytes,
       Consumer<IOException> onFailure) {
     this.device = device;
-    this.geometry = geometry;
     this.table = table;
     this.buffers = buffers;
     this.startAtSectors = (int) Math.min(Integer.MAX_VALUE, startAtBytes / SECTOR_BYTES);
@@ -264,7 +261,9 @@ public final class DirtySectors {
       int from = run[0] * SECTOR_BYTES;
       ByteBuffer part = buffer.slice(from, (run[1] - run[0]) * SECTOR_BYTES);
       device.write(
-          geometry.block(block.number) + from, part, error -> written(block, buffer, error));
+          table.geometry().block(block.number) + from,
+          part,
+          error -> written(block, buffer, error));
     }
   }
 

@@ -5,7 +5,6 @@ import io.polarj.storage.raft.apply.Era;
 import io.polarj.storage.raft.log.SnapshotSet;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
@@ -28,7 +27,10 @@ final class VersionMap {
 
   private final BlockTable table;
   private final BlockNumbers present;
-  private final TreeMap<Integer, List<Integer>> ended = new TreeMap<>();
+
+  /** The oldest ended version of each block. {@link BlockTable#nextVersion} links the others. */
+  private final BlockNumbers oldestEnded;
+
   private final TreeMap<Integer, Integer> pins = new TreeMap<>();
   private final boolean injected;
   private SnapshotSet snapshots = SnapshotSet.NONE;
@@ -42,6 +44,7 @@ final class VersionMap {
   VersionMap(BlockTable table, int blocks, boolean injected) {
     this.table = table;
     this.present = new BlockNumbers(blocks);
+    this.oldestEnded = new BlockNumbers(blocks);
     this.injected = injected;
   }
 
@@ -88,7 +91,7 @@ final class VersionMap {
     if (block >= 0 && table.covers(block, era)) {
       return block;
     }
-    for (int old : ended.getOrDefault(logical, List.of())) {
+    for (int old = oldestEnded.get(logical); old >= 0; old = table.nextVersion(old)) {
       if (table.covers(old, era)) {
         return old;
       }
@@ -148,7 +151,7 @@ final class VersionMap {
 
   /** All versions of a block, with the current one last. */
   List<Integer> versions(int logical) {
-    List<Integer> all = new ArrayList<>(ended.getOrDefault(logical, List.of()));
+    List<Integer> all = ended(logical);
     int block = present.get(logical);
     if (block >= 0) {
       all.add(block);
@@ -156,10 +159,26 @@ final class VersionMap {
     return all;
   }
 
+  private List<Integer> ended(int logical) {
+    List<Integer> ended = new ArrayList<>();
+    for (int old = oldestEnded.get(logical); old >= 0; old = table.nextVersion(old)) {
+      ended.add(old);
+    }
+    return ended;
+  }
+
+  private void linkEnded(int logical, List<Integer> oldestFirst) {
+    int next = -1;
+    for (int block : oldestFirst.reversed()) {
+      table.nextVersion(block, next);
+      next = block;
+    }
+    oldestEnded.put(logical, next);
+  }
+
   /** The next block with a version, at or after that one, or -1. */
   int next(int logical) {
-    Integer old = ended.ceilingKey(logical);
-    int next = present.next(logical, old == null ? present.count() : old);
+    int next = oldestEnded.next(logical, present.next(logical, present.count()));
     return next == present.count() ? -1 : next;
   }
 
@@ -168,7 +187,7 @@ final class VersionMap {
     if (present.get(table.logical(block)) == block) {
       return 0;
     }
-    if (!ended.getOrDefault(table.logical(block), List.of()).contains(block)) {
+    if (!ended(table.logical(block)).contains(block)) {
       return -1;
     }
     int one = snapshots.oneIn(table.birth(block), table.until(block));
@@ -206,9 +225,10 @@ final class VersionMap {
       present.put(logical, block);
       return;
     }
-    List<Integer> versions = ended.computeIfAbsent(logical, at -> new ArrayList<>(1));
+    List<Integer> versions = ended(logical);
     versions.add(block);
     versions.sort((a, b) -> Integer.compare(table.birth(a), table.birth(b)));
+    linkEnded(logical, versions);
   }
 
   /** Ends the version's lifetime at the era. */
@@ -235,16 +255,14 @@ final class VersionMap {
       present.put(logical, -1);
       return;
     }
-    List<Integer> versions = ended.get(logical);
+    List<Integer> versions = ended(logical);
     versions.remove(Integer.valueOf(block));
-    if (versions.isEmpty()) {
-      ended.remove(logical);
-    }
+    linkEnded(logical, versions);
   }
 
   void clear() {
     present.clear();
-    ended.clear();
+    oldestEnded.clear();
     count = 0;
   }
 
@@ -257,19 +275,19 @@ final class VersionMap {
   int sweep(int from, IntPredicate busy, List<Integer> found) {
     int at = from;
     for (int step = 0; step < SWEEP_STEP; step++) {
-      Map.Entry<Integer, List<Integer>> next = ended.ceilingEntry(at);
-      if (next == null) {
+      int next = oldestEnded.next(at, blockCount());
+      if (next == blockCount()) {
         return -1;
       }
-      if (!busy.test(next.getKey())) {
-        for (int block : List.copyOf(next.getValue())) {
+      if (!busy.test(next)) {
+        for (int block : ended(next)) {
           if (unseen(block)) {
             remove(block);
             found.add(block);
           }
         }
       }
-      at = next.getKey() + 1;
+      at = next + 1;
     }
     return at;
   }

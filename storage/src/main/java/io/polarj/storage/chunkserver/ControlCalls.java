@@ -440,7 +440,7 @@ final class ControlCalls {
   private long freeStateBytes() {
     DiskGeometry geometry = disk.superblock().geometry();
     long room = geometry.checkpointAreaBytes() - DiskGeometry.PAGE_BYTES;
-    room -= Long.BYTES * geometry.tablePages();
+    room -= (long) Long.BYTES * geometry.tablePages();
     for (Group group : groups.values()) {
       room -= STATE_BYTES + group.stored().info().nameBytes();
     }

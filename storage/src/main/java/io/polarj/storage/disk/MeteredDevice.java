@@ -53,6 +53,11 @@ public final class MeteredDevice implements BlockDevice {
   }
 
   @Override
+  public void grow(long bytes, IoCallback done) {
+    device.grow(bytes, done);
+  }
+
+  @Override
   public void discard(long offset, long bytes, IoCallback done) {
     device.discard(offset, bytes, done);
   }

@@ -5,9 +5,15 @@ import io.polarj.platform.disk.BlockDevice;
 import io.polarj.platform.disk.IoCallback;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /** Reads and writes the two superblock copies of a device. Confined to the device's loop. */
 public final class SuperblockStore {
+  private static final List<DeviceRange> B_THEN_A =
+      List.of(
+          new DeviceRange(DiskGeometry.SUPERBLOCK_B_OFFSET, Superblock.BYTES),
+          new DeviceRange(DiskGeometry.SUPERBLOCK_A_OFFSET, Superblock.BYTES));
+
   private final BlockDevice device;
 
   public SuperblockStore(BlockDevice device) {
@@ -96,20 +102,27 @@ public final class SuperblockStore {
 
   /** Writes both copies and makes them durable, the second after the first. */
   public void write(Superblock superblock, Outcome<Superblock> done) {
+    write(superblock, B_THEN_A, error -> done.completed(error == null ? superblock : null, error));
+  }
+
+  /**
+   * Replaces the superblock. The copy in effect is written last, so a crash leaves an intact one.
+   */
+  public void replace(Superblock superblock, IoCallback done) {
+    ByteBuffer copy = AlignedBuffers.allocate(Superblock.BYTES);
+    device.read(
+        DiskGeometry.SUPERBLOCK_A_OFFSET,
+        copy,
+        error ->
+            write(
+                superblock,
+                error == null && Superblock.intact(copy) ? B_THEN_A : B_THEN_A.reversed(),
+                done));
+  }
+
+  private void write(Superblock superblock, List<DeviceRange> copies, IoCallback done) {
     ByteBuffer bytes = superblock.encode();
-    writeAndFlush(
-        DiskGeometry.SUPERBLOCK_B_OFFSET,
-        bytes,
-        error -> {
-          if (error != null) {
-            done.completed(null, error);
-            return;
-          }
-          writeAndFlush(
-              DiskGeometry.SUPERBLOCK_A_OFFSET,
-              bytes,
-              last -> done.completed(last == null ? superblock : null, last));
-        });
+    DeviceRange.forEach(copies, (offset, _, next) -> writeAndFlush(offset, bytes, next), done);
   }
 
   private void writeAndFlush(long offset, ByteBuffer bytes, IoCallback done) {

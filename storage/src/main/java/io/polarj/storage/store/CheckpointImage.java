@@ -1,6 +1,5 @@
 package io.polarj.storage.store;
 
-import io.polarj.platform.disk.AlignedBuffers;
 import io.polarj.platform.net.MalformedMessageException;
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
@@ -10,6 +9,7 @@ import io.polarj.storage.raft.log.AppliedEntries;
 import io.polarj.storage.raft.log.HardState;
 import io.polarj.storage.raft.log.Snapshot;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,7 +20,7 @@ import java.util.List;
  * @param replayFrom the WAL batch at which replay begins
  * @param stateAt the image reflects all WAL records below this position, except log entries
  * @param nextReplica the number of the next replica
- * @param pageVersions the versions of the block table's pages
+ * @param pageVersions the versions of the block table's pages, without trailing zeros
  */
 record CheckpointImage(
     long generation,
@@ -45,12 +45,14 @@ record CheckpointImage(
   record ReplicaState(
       ReplicaInfo info, HardState hardState, Snapshot snapshot, AppliedEntries applied) {}
 
-  static CheckpointImage first(int pages) {
-    return new CheckpointImage(1, 0, 0, 0, 1, new long[pages], List.of());
+  static CheckpointImage first() {
+    return new CheckpointImage(1, 0, 0, 0, 1, new long[0], List.of());
   }
 
-  /** Encodes the image, padded to a multiple of 4 KiB. */
-  ByteBuffer encode(long diskId, long areaBytes) throws DiskFormatException {
+  /** Replaces the previous image in the buffer, and returns the length. */
+  int encode(long diskId, ImageBuffer image) throws DiskFormatException {
+    int pages = image.geometry().tablePages();
+    int areaBytes = image.bytes().capacity();
     MessageWriter states = new MessageWriter(4096);
     for (ReplicaState replica : replicas) {
       StoreCodec.put(states, replica.info());
@@ -58,23 +60,24 @@ record CheckpointImage(
       StoreCodec.put(states, replica.snapshot());
       StoreCodec.put(states, replica.applied());
     }
-    long length = HEADER_BYTES + 8L * pageVersions.length + states.length();
+    long length = HEADER_BYTES + 8L * pages + states.length();
     if (length > areaBytes) {
       throw new DiskFormatException(
           "the state of %d replicas needs %d bytes, the disk has %d for it; format with a larger"
                   .formatted(replicas.size(), length, areaBytes)
               + " chunk state area");
     }
-    ByteBuffer out = AlignedBuffers.allocate((int) ((length + 4095) / 4096 * 4096));
+    ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
     out.putInt(MAGIC).putInt(VERSION).putLong(diskId).putLong(generation).putLong(length);
     out.putLong(replayFrom).putLong(stateAt).putLong(session).putLong(nextReplica);
-    out.putInt(pageVersions.length).putInt(replicas.size()).putLong(0).putLong(0).putLong(0);
-    for (long version : pageVersions) {
-      out.putLong(version);
+    out.putInt(pages).putInt(replicas.size()).putLong(0).putLong(0).putLong(0);
+    image.put(0, out.array());
+    for (int page = 0; page < pageVersions.length; page++) {
+      image.putLong(HEADER_BYTES + 8 * page, pageVersions[page]);
     }
-    out.put(states.array(), 0, states.length());
-    out.putInt(CRC_AT, crc(out, diskId, (int) length));
-    return out.clear();
+    image.put(HEADER_BYTES + 8 * pages, states.toByteArray());
+    image.putLong(CRC_AT, Integer.toUnsignedLong(crc(image.bytes(), diskId, (int) length)));
+    return (int) length;
   }
 
   /** The length of the image, or 0 if the header does not belong to this disk. */
@@ -85,7 +88,8 @@ record CheckpointImage(
   }
 
   /** The image, or null when its checksum is wrong. */
-  static CheckpointImage decode(ByteBuffer in, long diskId, int pages) throws DiskFormatException {
+  static CheckpointImage decode(ByteBuffer in, long diskId, int maxPages)
+      throws DiskFormatException {
     int length = (int) in.getLong(24);
     if (in.getInt(CRC_AT) != crc(in, diskId, length)) {
       return null;
@@ -96,11 +100,16 @@ record CheckpointImage(
           "checkpoint version " + version + " is unknown; start the release that wrote it");
     }
     int replicas = in.getInt(68);
-    if (in.getInt(64) != pages || replicas < 0) {
-      throw new DiskFormatException("checkpoint of " + in.getInt(64) + " table pages");
+    int pages = in.getInt(64); // fewer than the disk has, if it has grown since
+    if (pages < 0 || pages > maxPages || HEADER_BYTES + 8L * pages > length || replicas < 0) {
+      throw new DiskFormatException("checkpoint of " + pages + " table pages");
     }
-    long[] versions = new long[pages];
-    for (int page = 0; page < pages; page++) {
+    int written = pages;
+    while (written > 0 && in.getLong(HEADER_BYTES + 8 * (written - 1)) == 0) {
+      written--;
+    }
+    long[] versions = new long[written];
+    for (int page = 0; page < written; page++) {
       versions[page] = in.getLong(HEADER_BYTES + 8 * page);
     }
     int at = HEADER_BYTES + 8 * pages;

@@ -6,7 +6,6 @@ import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.log.LogEntry;
 import io.polarj.storage.wal.Wal;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -33,10 +32,11 @@ final class Checkpointer {
   private static final long HURRY_AFTER_NANOS = 1_000_000_000L;
 
   private final Disk disk;
-  private final DiskGeometry geometry;
+  private final TablePages tablePages;
   private final long dueBytes;
   private List<IoCallback> waiting = new ArrayList<>();
   private List<IoCallback> served = List.of();
+  private ImageBuffer image;
   private long generation;
   private long lastEnd;
   private long lastLive;
@@ -48,9 +48,9 @@ final class Checkpointer {
 
   Checkpointer(Disk disk, long generation) {
     this.disk = disk;
-    this.geometry = disk.superblock.geometry();
+    this.tablePages = new TablePages(disk);
     this.generation = generation;
-    this.dueBytes = geometry.walBytes() / 4;
+    this.dueBytes = disk.superblock.geometry().walBytes() / 4;
     this.lastEnd = disk.wal().tail();
   }
 
@@ -183,61 +183,39 @@ final class Checkpointer {
     }
     BitSet pages = disk.table.takeChangedPages(generation);
     int[] retired = disk.table.takeRetired();
-    ByteBuffer image;
+    if (image == null || image.geometry() != disk.table.geometry()) {
+      image = new ImageBuffer(disk.table.geometry());
+    }
+    int length;
     try {
-      image = image(replayFrom, end).encode(disk.superblock.diskId(), areaBytes());
+      length = image(replayFrom, end).encode(disk.superblock.diskId(), image);
     } catch (IOException e) {
       disk.fail(e);
       return;
     }
-    writtenBytes += image.remaining() + (long) pages.cardinality() * DiskGeometry.PAGE_BYTES;
+    writtenBytes += (long) pages.cardinality() * DiskGeometry.PAGE_BYTES;
     long cutAt = replayFrom;
-    Runnable write = () -> writeImage(image, cutAt, retired);
+    Runnable write = () -> writeImage(length, cutAt, retired);
     boolean injected = disk.injectedBugs.contains(InjectedBug.CHECKPOINT_BEFORE_FLUSH);
     Countdown before = new Countdown(injected ? write : () -> flush(write));
     before.add();
     disk.dirty.drain(() -> before.completed(null));
     before.add();
     disk.wal().whenDurable(before);
-    writePages(pages, before);
+    before.add();
+    tablePages.write(pages, before);
     before.arm();
   }
 
   private CheckpointImage image(long replayFrom, long end) {
-    long[] versions = new long[disk.table.pageCount()];
-    for (int page = 0; page < versions.length; page++) {
-      versions[page] = disk.table.pageVersion(page);
-    }
     return new CheckpointImage(
         generation,
         replayFrom,
         end,
         disk.wal().session(),
         disk.nextReplica(),
-        versions,
+        disk.table.pageVersions(),
         disk.states());
-  }
-
-  private long areaBytes() {
-    return geometry.checkpointAreaBytes();
-  }
-
-  /** Encodes all pages at once, so that they are consistent, and starts writing them. */
-  private void writePages(BitSet pages, Countdown before) {
-    for (int page = pages.nextSetBit(0); page >= 0; page = pages.nextSetBit(page + 1)) {
-      ByteBuffer buffer = disk.buffers.take(DiskGeometry.PAGE_BYTES);
-      disk.table.encodePage(page, buffer);
-      buffer.flip();
-      long offset = disk.table.pageOffset(page);
-      before.add();
-      disk.device.write(
-          offset,
-          buffer,
-          error -> {
-            disk.buffers.release(buffer);
-            before.completed(error);
-          });
-    }
   }
 
   private void flush(Runnable next) {
@@ -246,12 +224,14 @@ final class Checkpointer {
     }
   }
 
-  private void writeImage(ByteBuffer image, long cutAt, int[] retired) {
+  private void writeImage(int length, long cutAt, int[] retired) {
     if (disk.failure() == null) {
-      disk.device.write(
-          geometry.checkpointArea(generation),
-          image,
-          error -> afterwards(error, () -> flush(() -> finished(cutAt, retired))));
+      writtenBytes +=
+          image.write(
+              disk.device,
+              generation,
+              length,
+              error -> afterwards(error, () -> flush(() -> finished(cutAt, retired))));
     }
   }
 

@@ -40,9 +40,10 @@ import java.util.function.Consumer;
 public final class Disk {
   final BlockDevice device;
   final EventLoop loop;
-  final Superblock superblock;
+  Superblock superblock;
   final BufferPool buffers = new BufferPool();
   final BlockTable table;
+  final TableSpace tableSpace;
   final DirtySectors dirty;
   final TreeMap<Long, DiskReplica> replicas = new TreeMap<>();
   private final TreeMap<ChunkId, DiskReplica> byChunk = new TreeMap<>();
@@ -73,12 +74,12 @@ public final class Disk {
     this.injectedBugs = options.injectedBugs();
     this.superblock = superblock;
     DiskGeometry geometry = superblock.geometry();
-    this.host = new HostCapacity(device, geometry);
     this.maxBlocks = options.maxBlocks();
     this.table = new BlockTable(geometry, superblock.diskId());
-    this.idle = new SpaceReleaser(device, loop, geometry, table, options.idleMillis() * 1_000_000L);
-    this.dirty =
-        new DirtySectors(device, geometry, table, buffers, options.writeBackBytes(), this::fail);
+    this.tableSpace = new TableSpace(this);
+    this.host = new HostCapacity(device, table, options.hostSharers());
+    this.idle = new SpaceReleaser(device, loop, table, options.idleMillis() * 1_000_000L);
+    this.dirty = new DirtySectors(device, table, buffers, options.writeBackBytes(), this::fail);
     this.logCache = new LogCache(options.logCacheBytes());
     this.area =
         new WalArea(walDevice, geometry.walOffset(), geometry.walBytes(), superblock.diskId());
@@ -87,7 +88,6 @@ public final class Disk {
             device,
             loop,
             buffers,
-            geometry,
             table,
             new SpaceWaiters(loop, table, this::reclaim, () -> failure != null),
             dirty,
@@ -118,9 +118,22 @@ public final class Disk {
    * system or the process's memory is the limit.
    */
   public long freeBlocks() {
-    long max = Math.min(host.blocks(), maxBlocks);
+    return freeBlocksWithin(host.blocks());
+  }
+
+  /** The free blocks that this disk can expect if the others on its file system fill up as fast. */
+  public long freeShareBlocks() {
+    return freeBlocksWithin(host.share());
+  }
+
+  private boolean lacksHostSpace() {
+    return dirty.lacksSpace() || tableSpace.lacksSpace();
+  }
+
+  private long freeBlocksWithin(long hostBlocks) {
+    long max = Math.min(hostBlocks, maxBlocks);
     long free = Math.min(max - usedBlocks(), table.free()) - table.emergencyBlocks();
-    return dirty.lacksSpace() ? 0 : Math.max(0, free);
+    return lacksHostSpace() ? 0 : Math.max(0, free);
   }
 
   /** Blocks beyond {@link #freeBlocks} for the small writes that a deletion needs. */
@@ -128,7 +141,7 @@ public final class Disk {
     return table.emergencyBlocks();
   }
 
-  private long usedBlocks() {
+  public long usedBlocks() {
     return table.blockCount() - table.free();
   }
 
@@ -142,9 +155,10 @@ public final class Disk {
       table.reuseFirst();
     }
     dirty.retry();
+    tableSpace.advance();
     shared.spaceWaiters().exhausted(freeBlocks() == 0);
     if (host.sparse()) {
-      idle.advance(dirty.lacksSpace(), freeBlocks() > table.emergencyBlocks());
+      idle.advance(lacksHostSpace(), freeBlocks() > table.emergencyBlocks());
     }
     shared.spaceWaiters().reclaimIfDue();
   }
@@ -156,7 +170,7 @@ public final class Disk {
 
   /** Frees discarded blocks, and releases all free ones to the host now. */
   public void releaseSpace(Runnable done) {
-    if (!host.sparse() || failure != null || dirty.lacksSpace()) {
+    if (!host.sparse() || failure != null || lacksHostSpace()) {
       done.run();
     } else if (table.hasRetired() || reclaiming) {
       sync(error -> idle.releaseAll(done));
@@ -169,10 +183,10 @@ public final class Disk {
   public String describeFullness() {
     String left = freeBlocks() + " free blocks are reserved for writes that other leaders commit";
     if (maxBlocks < Math.min(host.blocks(), table.blockCount())) {
-      return "%s: the process has memory for %d GiB of data; give it more heap"
+      return "%s: the block map has memory for %d GiB of data; give the host more memory"
           .formatted(left, (maxBlocks * DiskGeometry.BLOCK_BYTES) >> 30);
     }
-    return host.limits() || dirty.lacksSpace() ? left + ": " + host : left;
+    return host.limits() || lacksHostSpace() ? left + ": " + host : left;
   }
 
   public long dirtyBytes() {
@@ -438,6 +452,14 @@ public final class Disk {
   }
 
   // ---- for the opener and the checkpointer
+
+  /** Starts to use the extent that a durable superblock has added. */
+  void grown(Superblock larger) {
+    superblock = larger;
+    table.grow(larger.geometry());
+    shared.spaceWaiters().exhausted(false);
+    pollHost();
+  }
 
   WalArea area() {
     return area;

@@ -114,12 +114,13 @@ public final class DiskFormatter {
 
   private void writeCheckpoint(
       Superblock superblock, SuperblockStore store, Outcome<Superblock> done) {
-    DiskGeometry geometry = superblock.geometry();
-    CheckpointImage first = CheckpointImage.first(Math.toIntExact(geometry.tablePages()));
+    ImageBuffer image = new ImageBuffer(superblock.geometry());
+    CheckpointImage first = CheckpointImage.first();
     try {
-      device.write(
-          geometry.checkpointArea(first.generation()),
-          first.encode(superblock.diskId(), geometry.checkpointAreaBytes()),
+      image.write(
+          device,
+          first.generation(),
+          first.encode(superblock.diskId(), image),
           error -> {
             if (error != null) {
               done.completed(null, error);

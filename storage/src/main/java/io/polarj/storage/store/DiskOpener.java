@@ -3,8 +3,10 @@ package io.polarj.storage.store;
 import io.polarj.platform.disk.AlignedBuffers;
 import io.polarj.platform.disk.BlockDevice;
 import io.polarj.platform.loop.EventLoop;
+import io.polarj.platform.memory.LazyMemory;
 import io.polarj.platform.net.MalformedMessageException;
 import io.polarj.platform.net.MessageReader;
+import io.polarj.storage.disk.DeviceRange;
 import io.polarj.storage.disk.DiskFormatException;
 import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.disk.Outcome;
@@ -16,7 +18,10 @@ import io.polarj.storage.wal.WalEnd;
 import io.polarj.storage.wal.WalRecord;
 import io.polarj.storage.wal.WalScanner;
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 
 /**
  * Recovers a disk: reads the superblock, the newest valid checkpoint and the block table, then
@@ -24,7 +29,7 @@ import java.nio.ByteBuffer;
  * is harmless. Confined to one event loop.
  */
 public final class DiskOpener {
-  private static final int PAGES_PER_READ = 128;
+
   private final BlockDevice device;
   private final BlockDevice wal;
   private final EventLoop loop;
@@ -141,23 +146,26 @@ public final class DiskOpener {
               error != null
                   ? 0
                   : CheckpointImage.length(
-                      header, disk.superblock.diskId(), geometry.checkpointAreaBytes());
+                      header, disk.superblock.diskId(), ImageBuffer.capacity(geometry));
           if (error != null) {
             done.completed(null, error);
           } else if (length == 0) {
             loop.reached(StoreProbe.ONE_CHECKPOINT_ONLY);
             readCheckpoint(area + 1);
           } else {
-            readImage(area, offset, length);
+            readImage(area, length);
           }
         });
   }
 
-  private void readImage(int area, long offset, long length) {
-    ByteBuffer image = AlignedBuffers.allocate((int) ((length + 4095) / 4096 * 4096));
-    device.read(
-        offset,
+  private void readImage(int area, long length) {
+    DiskGeometry geometry = disk.superblock.geometry();
+    MemorySegment memory = LazyMemory.allocate(Arena.ofAuto(), (length + 4095) / 4096 * 4096);
+    ByteBuffer image = memory.asByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
+    DeviceRange.transfer(
+        geometry.checkpointRanges(area, 0, image.capacity()),
         image,
+        device::read,
         error -> {
           if (error != null) {
             done.completed(null, error);
@@ -165,7 +173,8 @@ public final class DiskOpener {
           }
           try {
             CheckpointImage found =
-                CheckpointImage.decode(image, disk.superblock.diskId(), disk.table.pageCount());
+                CheckpointImage.decode(image, disk.superblock.diskId(), geometry.tablePages());
+            LazyMemory.discard(memory);
             if (found != null && (newest == null || found.generation() > newest.generation())) {
               newest = found;
             }
@@ -194,51 +203,16 @@ public final class DiskOpener {
       }
     }
     disk.nextReplica(newest.nextReplica());
-    for (int page = 0; page < disk.table.pageCount(); page++) {
-      disk.table.pageVersion(page, newest.pageVersions()[page]);
-    }
-    readTable(0);
-  }
-
-  private void readTable(int from) {
-    int page = from;
-    while (page < disk.table.pageCount() && disk.table.pageVersion(page) == 0) {
-      page++;
-    }
-    if (page == disk.table.pageCount()) {
-      adoptBlocks();
-      return;
-    }
-    int first = page;
-    int count = Math.min(PAGES_PER_READ, disk.table.pageCount() - first);
-    ByteBuffer buffer = disk.buffers.take(count * 2 * DiskGeometry.PAGE_BYTES);
-    device.read(
-        disk.superblock.geometry().tablePage(first, 0),
-        buffer,
-        error -> {
-          IOException wrong = error != null ? error : decodePages(first, count, buffer);
-          disk.buffers.release(buffer);
-          if (wrong != null) {
-            done.completed(null, wrong);
-          } else {
-            readTable(first + count);
-          }
-        });
-  }
-
-  private IOException decodePages(int first, int count, ByteBuffer buffer) {
-    try {
-      for (int i = 0; i < count; i++) {
-        long version = disk.table.pageVersion(first + i);
-        if (version != 0) {
-          int slot = 2 * i + (int) (version & 1);
-          disk.table.decodePage(first + i, buffer, slot * DiskGeometry.PAGE_BYTES);
-        }
-      }
-      return null;
-    } catch (DiskFormatException e) {
-      return e;
-    }
+    new TablePages(disk)
+        .read(
+            newest.pageVersions(),
+            error -> {
+              if (error != null) {
+                done.completed(null, error);
+              } else {
+                adoptBlocks();
+              }
+            });
   }
 
   private void adoptBlocks() {
@@ -314,6 +288,9 @@ public final class DiskOpener {
     } else {
       makeDurable(() -> {
         disk.opened(end, newest.replayFrom(), newest.generation());
+        if (serves) {
+          disk.tableSpace.start();
+        }
         done.completed(disk, null);
       });
     }

@@ -13,8 +13,9 @@ import java.util.Set;
  * @param slowMillis the disk is reported slow if half of its requests take longer; 0 for never
  * @param idleMillis blocks of a sparse disk that are free for longer are released to the host file
  *     system; 0 for never
- * @param blockMemoryBytes the heap available for block metadata, which limits the used blocks at
+ * @param blockMemoryBytes the memory available for block metadata, which limits the used blocks at
  *     {@link BlockTable#MEMORY_PER_BLOCK} each
+ * @param hostSharers the number of disks on this disk's file system, including itself
  * @param injectedBugs bugs to inject; empty except in tests
  */
 public record DiskOptions(
@@ -23,6 +24,7 @@ public record DiskOptions(
     int slowMillis,
     int idleMillis,
     long blockMemoryBytes,
+    int hostSharers,
     Set<InjectedBug> injectedBugs) {
   private static final int DEFAULT_SLOW_MILLIS = 500;
   private static final int DEFAULT_IDLE_MILLIS = 60_000;
@@ -35,27 +37,51 @@ public record DiskOptions(
         DEFAULT_SLOW_MILLIS,
         DEFAULT_IDLE_MILLIS,
         Long.MAX_VALUE,
+        1,
         Set.of());
   }
 
   public DiskOptions withSlowMillis(int millis) {
     return new DiskOptions(
-        logCacheBytes, writeBackBytes, millis, idleMillis, blockMemoryBytes, injectedBugs);
+        logCacheBytes,
+        writeBackBytes,
+        millis,
+        idleMillis,
+        blockMemoryBytes,
+        hostSharers,
+        injectedBugs);
   }
 
   public DiskOptions withIdleMillis(int millis) {
     return new DiskOptions(
-        logCacheBytes, writeBackBytes, slowMillis, millis, blockMemoryBytes, injectedBugs);
+        logCacheBytes,
+        writeBackBytes,
+        slowMillis,
+        millis,
+        blockMemoryBytes,
+        hostSharers,
+        injectedBugs);
   }
 
   public DiskOptions withBlockMemory(long bytes) {
     return new DiskOptions(
-        logCacheBytes, writeBackBytes, slowMillis, idleMillis, bytes, injectedBugs);
+        logCacheBytes, writeBackBytes, slowMillis, idleMillis, bytes, hostSharers, injectedBugs);
   }
 
-  /** The block memory that a disk of that size may need. */
-  public static long blockMemory(long diskBytes) {
-    return diskBytes / DiskGeometry.BLOCK_BYTES * BlockTable.MEMORY_PER_BLOCK;
+  public DiskOptions withHostSharers(int disks) {
+    return new DiskOptions(
+        logCacheBytes,
+        writeBackBytes,
+        slowMillis,
+        idleMillis,
+        blockMemoryBytes,
+        disks,
+        injectedBugs);
+  }
+
+  /** The heap for the bitmaps and page versions of a full disk of that size: 16 MiB per TiB. */
+  public static long heapBytes(long diskBytes) {
+    return diskBytes / DiskGeometry.BLOCK_BYTES;
   }
 
   /** The maximum number of blocks in use. */
@@ -65,7 +91,7 @@ public record DiskOptions(
 
   public DiskOptions withInjectedBugs(Set<InjectedBug> bugs) {
     return new DiskOptions(
-        logCacheBytes, writeBackBytes, slowMillis, idleMillis, blockMemoryBytes, bugs);
+        logCacheBytes, writeBackBytes, slowMillis, idleMillis, blockMemoryBytes, hostSharers, bugs);
   }
 
   public DiskOptions {
@@ -74,8 +100,9 @@ public record DiskOptions(
         || writeBackBytes < 0
         || slowMillis < 0
         || idleMillis < 0
-        || blockMemoryBytes < 0) {
-      throw new IllegalArgumentException("negative disk options");
+        || blockMemoryBytes < 0
+        || hostSharers < 1) {
+      throw new IllegalArgumentException("disk options out of range");
     }
   }
 }

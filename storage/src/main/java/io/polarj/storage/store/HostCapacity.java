@@ -2,6 +2,7 @@ package io.polarj.storage.store;
 
 import io.polarj.platform.disk.BlockDevice;
 import io.polarj.platform.disk.HostSpace;
+import io.polarj.storage.block.BlockTable;
 import io.polarj.storage.disk.DiskGeometry;
 
 /**
@@ -18,14 +19,18 @@ final class HostCapacity {
   private static final int OTHER_MEMBERS = 2;
 
   private final BlockDevice device;
-  private final DiskGeometry geometry;
+  private final BlockTable table;
+  private final int sharers;
   private HostSpace space = HostSpace.UNLIMITED;
   private long blocks;
+  private long share;
 
-  HostCapacity(BlockDevice device, DiskGeometry geometry) {
+  HostCapacity(BlockDevice device, BlockTable table, int sharers) {
     this.device = device;
-    this.geometry = geometry;
-    this.blocks = geometry.blockCount();
+    this.table = table;
+    this.sharers = sharers;
+    this.blocks = table.blockCount();
+    this.share = blocks;
   }
 
   /**
@@ -36,8 +41,18 @@ final class HostCapacity {
   void poll(long dirtyBytes) {
     space = device.hostSpace();
     long room = space.capacityBytes(MARGIN_BYTES + OTHER_MEMBERS * dirtyBytes);
-    long data = Math.max(0, room - geometry.dataOffset());
-    blocks = Math.min(geometry.blockCount(), data / DiskGeometry.BLOCK_BYTES);
+    blocks = blocksIn(room);
+    share = blocksIn(space.allocatedBytes() + (room - space.allocatedBytes()) / sharers);
+  }
+
+  private long blocksIn(long bytes) {
+    long data = bytes - table.geometry().metadataBytes(table.activePages());
+    return Math.clamp(data / DiskGeometry.BLOCK_BYTES, 0, table.blockCount());
+  }
+
+  /** Like {@link #blocks}, if the disks on the file system divide its free space equally. */
+  long share() {
+    return share;
   }
 
   /** The number of usable blocks, including those in use. */
@@ -52,7 +67,7 @@ final class HostCapacity {
 
   /** Whether the file system runs full before the disk does. */
   boolean limits() {
-    return blocks < geometry.blockCount();
+    return blocks < table.blockCount();
   }
 
   @Override

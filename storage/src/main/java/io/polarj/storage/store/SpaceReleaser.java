@@ -5,7 +5,8 @@ import io.polarj.platform.disk.NoSpaceException;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.storage.block.BlockRun;
 import io.polarj.storage.block.BlockTable;
-import io.polarj.storage.disk.DiskGeometry;
+import io.polarj.storage.disk.DeviceRange;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,14 +35,16 @@ final class SpaceReleaser {
 
   private final BlockDevice device;
   private final EventLoop loop;
-  private final DiskGeometry geometry;
   private final BlockTable table;
   private final long idleNanos;
   private long lookedNanos;
   private long preallocateNanos;
   private boolean inFlight;
   private boolean unsupported;
-  private boolean preallocated;
+
+  /** The end of the preallocated emergency blocks, or 0. They move when the disk grows. */
+  private int preallocatedEnd;
+
   private boolean emergency;
 
   /** Runs when {@link #releaseAll} has ended; null if that is not in progress. */
@@ -50,11 +53,9 @@ final class SpaceReleaser {
   /**
    * @param idleNanos blocks are free for one to two such periods before their release; 0: never
    */
-  SpaceReleaser(
-      BlockDevice device, EventLoop loop, DiskGeometry geometry, BlockTable table, long idleNanos) {
+  SpaceReleaser(BlockDevice device, EventLoop loop, BlockTable table, long idleNanos) {
     this.device = device;
     this.loop = loop;
-    this.geometry = geometry;
     this.table = table;
     this.idleNanos = idleNanos;
     this.lookedNanos = loop.clock().nanoTime();
@@ -73,11 +74,11 @@ final class SpaceReleaser {
     }
     long now = loop.clock().nanoTime();
     if (hostFull && !emergency) {
-      preallocated = false;
+      preallocatedEnd = 0;
       markAllIdle();
     }
     emergency = hostFull;
-    if (plenty && !preallocated && now - preallocateNanos >= 0) {
+    if (plenty && preallocatedEnd != table.blockCount() && now - preallocateNanos >= 0) {
       preallocateNanos = now + PREALLOCATION_RETRY_NANOS;
       preallocate();
     } else if (idleNanos > 0 || emergency) {
@@ -120,9 +121,9 @@ final class SpaceReleaser {
       return;
     }
     inFlight = true;
-    device.discard(
-        geometry.block(run.first()),
-        bytes(run),
+    DeviceRange.forEach(
+        ranges(run),
+        device::discard,
         error -> {
           table.returnIdle(run, error == null);
           if (error == null) {
@@ -141,12 +142,12 @@ final class SpaceReleaser {
     BlockRun run = table.takeEmergencyBlocks();
     if (run != null) {
       inFlight = true;
-      device.allocate(
-          geometry.block(run.first()),
-          bytes(run),
+      DeviceRange.forEach(
+          ranges(run),
+          device::allocate,
           error -> {
             table.returnIdle(run, false);
-            preallocated = error == null;
+            preallocatedEnd = error == null ? run.end() : 0;
             if (error != null) {
               LOG.warn(
                   "cannot preallocate the disk's emergency blocks yet: {}", error.getMessage());
@@ -163,7 +164,7 @@ final class SpaceReleaser {
     }
   }
 
-  private static long bytes(BlockRun run) {
-    return (long) run.count() * DiskGeometry.BLOCK_BYTES;
+  private List<DeviceRange> ranges(BlockRun run) {
+    return table.geometry().blockRanges(run.first(), run.end());
   }
 }

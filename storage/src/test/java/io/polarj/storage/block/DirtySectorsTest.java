@@ -71,7 +71,6 @@ class DirtySectorsTest {
     DiskGeometry geometry = DiskGeometry.of(device.size(), 8 << 20, 1 << 20);
     return new DirtySectors(
         device,
-        geometry,
         new BlockTable(geometry, 1),
         new BufferPool(),
         (long) GATHERED * SECTOR,

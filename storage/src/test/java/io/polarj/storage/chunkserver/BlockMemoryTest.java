@@ -57,7 +57,8 @@ final class BlockMemoryTest {
     assertThat(written).isBetween(1, blocks);
     for (int node = 1; node <= NODES; node++) {
       assertThat(cluster.servers[node].diskState()).isEqualTo(DiskState.FULL);
-      assertThat(cluster.servers[node].disk().describeFullness()).contains("give it more heap");
+      assertThat(cluster.servers[node].disk().describeFullness())
+          .contains("give the host more memory");
       assertThat(cluster.servers[node].disk().totalBlocks()).isEqualTo(blocks);
     }
     assertThat(cluster.read(0, BLOCK, SECOND / 10).payload()).isEqualTo(page(0, BLOCK));

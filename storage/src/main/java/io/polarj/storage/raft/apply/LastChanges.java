@@ -1,5 +1,6 @@
 package io.polarj.storage.raft.apply;
 
+import io.polarj.platform.memory.SparseMemory;
 import io.polarj.storage.protocol.StorageLimits;
 import io.polarj.storage.raft.log.EntryHeader;
 import io.polarj.storage.raft.log.EntryKind;
@@ -18,26 +19,25 @@ import java.util.BitSet;
 public final class LastChanges {
   private static final int BLOCK_BYTES = StorageLimits.BLOCK_BYTES;
 
-  /**
-   * Blocks per part (64 MiB of the chunk). Arrays are allocated only for parts that are written.
-   */
+  /** Blocks per part (64 MiB of the chunk). */
   private static final int PART = 1024;
 
   private final int blocks;
 
-  /** The newest entry that changed all blocks of a part. */
-  private final long[] lastOfAll;
+  /** For each part, the newest entry that changed all its blocks. Empty until the first change. */
+  private long[] lastOfAll = {};
 
-  /** For each block, the newest entry that changed it but not its whole part. Rows may be null. */
-  private final long[][] last;
+  /** For each block, the newest entry that changed it but not its whole part. */
+  private final SparseMemory last = new SparseMemory(Long.BYTES);
+
+  /** The parts that have a block in {@code last}. */
+  private final BitSet partlyChanged = new BitSet();
 
   /** All entries above this index that were applied here are recorded. */
   private long knownAbove;
 
   LastChanges(long chunkBytes, Journal journal) {
     this.blocks = Math.toIntExact((chunkBytes + BLOCK_BYTES - 1) / BLOCK_BYTES);
-    this.lastOfAll = new long[(blocks + PART - 1) / PART];
-    this.last = new long[lastOfAll.length][];
     this.knownAbove = journal.snapshot().index();
     for (long i = knownAbove + 1; i <= journal.last(); i++) {
       if (journal.slot(i) != null) { // it may have been applied before the restart
@@ -57,6 +57,9 @@ public final class LastChanges {
   }
 
   private void changing(int from, int end, long index) {
+    if (lastOfAll.length == 0) {
+      lastOfAll = new long[Math.ceilDiv(blocks, PART)];
+    }
     int at = from;
     while (at < end) {
       int part = at / PART;
@@ -71,11 +74,9 @@ public final class LastChanges {
   }
 
   private void changing(int part, int from, int end, long index) {
-    if (last[part] == null) {
-      last[part] = new long[PART];
-    }
+    partlyChanged.set(part);
     for (int block = from; block < end; block++) {
-      last[part][block % PART] = Math.max(last[part][block % PART], index);
+      last.putLong(block, 0, Math.max(last.getLong(block, 0), index));
     }
   }
 
@@ -89,14 +90,14 @@ public final class LastChanges {
     if (index < knownAbove) {
       return null;
     }
-    BitSet changed = new BitSet(blocks);
-    for (int part = 0; part < last.length; part++) {
+    BitSet changed = new BitSet();
+    for (int part = 0; part < lastOfAll.length; part++) {
       int first = part * PART;
       if (lastOfAll[part] > index) {
         changed.set(first, Math.min(first + PART, blocks));
-      } else if (last[part] != null) {
+      } else if (partlyChanged.get(part)) {
         for (int at = 0; at < PART; at++) {
-          changed.set(first + at, last[part][at] > index);
+          changed.set(first + at, last.getLong(first + at, 0) > index);
         }
       }
     }
