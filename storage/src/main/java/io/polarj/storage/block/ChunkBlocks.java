@@ -134,7 +134,10 @@ public final class ChunkBlocks implements ChunkStore {
     return versions.next(logicalBlock);
   }
 
-  public boolean isAllocated(int logicalBlock) {
+  /** The first block from the given one on that this replica or its parent has, or the block count. */
+public int nextMapped(int logicalBlock) { return map.nextMapped(logicalBlock); }
+
+public boolean isAllocated(int logicalBlock) {
     return map.source(logicalBlock, PRESENT) >= 0;
   }
 
@@ -167,7 +170,7 @@ public final class ChunkBlocks implements ChunkStore {
       if (mask != 0) {
         return at + (long) Integer.numberOfTrailingZeros(mask) * DiskGeometry.SECTOR_BYTES;
       }
-      at = nextBlock(at);
+      at = nextMappedBlock(at);
     }
     return bytes;
   }
@@ -177,13 +180,12 @@ public final class ChunkBlocks implements ChunkStore {
     long at = offset;
     while (at < bytes
         && map.source(ChunkMap.logical(at), era) == map.source(ChunkMap.logical(at), other)) {
-      at = nextBlock(at);
+      at = nextMappedBlock(at);
     }
     return Math.min(at, bytes);
   }
 
-  private static long nextBlock(long offset) {
-    return (offset / DiskGeometry.BLOCK_BYTES + 1) * DiskGeometry.BLOCK_BYTES;
+  private long nextMappedBlock(long offset) { return (long) map.nextMapped(ChunkMap.logical(offset) + 1) * DiskGeometry.BLOCK_BYTES;
   }
 
   // ---- space
@@ -270,7 +272,7 @@ public final class ChunkBlocks implements ChunkStore {
   public int blocksToRestore(int snapshot) {
     Era next = Era.of(versions.snapshots().era() + 1);
     int blocks = 0;
-    for (int logical = 0; logical < versions.blockCount(); logical++) {
+    for (int logical = 0; logical < versions.blockCount(); logical = map.nextMapped(logical + 1)) {
       int shown = map.source(logical, snapshot);
       int replaced = versions.at(logical, PRESENT);
       boolean differs = shown >= 0 && shown != map.source(logical, PRESENT);

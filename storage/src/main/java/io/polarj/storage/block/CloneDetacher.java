@@ -33,7 +33,7 @@ final class CloneDetacher {
     int count = map.versions().blockCount();
     int logical = from;
     while (logical < count && !copies.busy(logical) && map.borrowed(logical) < 0) {
-      logical++;
+      logical = map.nextMapped(logical + 1);
     }
     int at = logical;
     if (at == count) {

@@ -103,7 +103,7 @@ final class EraWriter {
       if (!discardBlock(logical, sectors, era, () -> discardFrom(resume, end, era, done))) {
         return;
       }
-      at = next;
+      at = (long) map.nextMapped(logical + 1) * DiskGeometry.BLOCK_BYTES;
     }
     done.completed(null);
   }

@@ -53,7 +53,7 @@ final class SnapshotRestorer {
     while (logical < count
         && (map.born(logical, era.number())
             || map.source(logical, snapshot) == map.source(logical, era.number()))) {
-      logical++;
+      logical = map.nextMapped(logical + 1);
     }
     if (logical == count) {
       map.sweep(); // frees the versions that the restore has replaced

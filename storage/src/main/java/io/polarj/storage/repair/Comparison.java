@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Compares the leader's block checksums with those of all members, {@link RepairCodec#MAX_COMPARED}
- * blocks at a time. The checksums come from the block tables, so no data is read.
+ * blocks at a time. The checksums come from the block tables, so no data is read. Ranges that are empty on all members are skipped.
  *
  * <p>A member's block reflects every overlapping entry up to its applied index, and possibly later
  * ones up to the leader's last index. If the leader's log has no entry for the block above the
@@ -65,10 +65,12 @@ final class Comparison {
   void answer(ReplicaHealth replica, RepairMessage.Compare question) {
     int[] digests = {};
     long applied = 0;
+int next = 0;
     if (replica != null && question.block() < replica.blocks().blockCount()) {
       applied = replica.raft.applied();
       int count = Math.min(question.count(), replica.blocks().blockCount() - question.block());
-      digests = new int[count];
+      if ((question.id() & RepairMessage.Compare.READS_NEXT) != 0) { next = replica.blocks().nextMapped(question.block() + count); }
+digests = new int[count];
       for (int i = 0; i < count; i++) {
         digests[i] = replica.sectors().digest(question.block() + i);
       }
@@ -76,7 +78,7 @@ final class Comparison {
     repairs.send(
         question.from(),
         new RepairMessage.Compared(
-            question.chunk(), repairs.self(), question.id(), question.block(), applied, digests));
+            question.chunk(), repairs.self(), question.id(), question.block(), applied, digests, next));
   }
 
   void onCompared(RepairMessage.Compared answer) {
@@ -101,6 +103,9 @@ final class Comparison {
     private final Membership members;
     private final boolean onlyKnown;
 
+/** If the chunk is empty here, the first request serves mainly to locate the members' data. */
+private final boolean empty;
+
     /** The members that have answered every request so far. */
     private final TreeSet<Integer> answering = new TreeSet<>();
 
@@ -114,6 +119,7 @@ final class Comparison {
       this.term = term;
       this.members = replica.raft.members();
       this.onlyKnown = onlyKnown;
+this.empty = replica.blocks().nextMapped(0) == replica.blocks().blockCount();
       for (int member : members.nodes()) {
         if (member != repairs.self()) {
           answering.add(member);
@@ -134,14 +140,14 @@ final class Comparison {
         end();
         return;
       }
-      id = repairs.nextId();
+      id = repairs.nextId() | RepairMessage.Compare.READS_NEXT;
       answers.clear();
       asked.put(id, this);
       for (int member : answering) {
         repairs.send(
             member,
             new RepairMessage.Compare(
-                replica.chunk(), repairs.self(), id, block, RepairCodec.MAX_COMPARED));
+                replica.chunk(), repairs.self(), id, block, count()));
       }
       long question = id;
       loop.schedule(REPLY_TIMEOUT_NANOS, () -> overdue(question));
@@ -156,7 +162,7 @@ final class Comparison {
     }
 
     private int count() {
-      return Math.min(RepairCodec.MAX_COMPARED, replica.blocks().blockCount() - block);
+      return empty && block == 0 ? 1 : Math.min(RepairCodec.MAX_COMPARED, replica.blocks().blockCount() - block);
     }
 
     private void end() {
@@ -207,9 +213,15 @@ final class Comparison {
         return;
       }
       retries = 0;
-      block += count;
-      ask();
-    }
+      block = nextToCompare(block + count); ask(); }
+
+/** The first block from the given one on that some member has, or that differed before. */
+private int nextToCompare(int from) {
+int next = replica.blocks().nextMapped(from);
+for (RepairMessage.Compared answer : answers.values()) { next = Math.min(next, Math.max(from, answer.next())); }
+int known = replica.differences.next(from);
+return known < 0 ? next : Math.min(next, known);
+}
 
     /** Compares one block. Returns false if the result for some reply is inconclusive. */
     private boolean compare(int i) {

@@ -59,7 +59,8 @@ public final class RepairCodec {
       case RepairMessage.Compared m -> {
         out.putInt(m.block()).putLong(m.applied());
         putInts(out, m.digests());
-        yield COMPARED;
+        if (m.next() != 0) { out.putInt(m.next()); }
+yield COMPARED;
       }
     };
   }
@@ -109,7 +110,8 @@ public final class RepairCodec {
         if (digests.length > MAX_COMPARED) {
           throw new MalformedMessageException("comparison of " + digests.length + " blocks");
         }
-        yield new RepairMessage.Compared(chunk, from, id, block, applied, digests);
+        int next = in.remaining() == 0 ? 0 : natural(in.getInt());
+yield new RepairMessage.Compared(chunk, from, id, block, applied, digests, next);
       }
       default -> throw new MalformedMessageException("unknown peer message type " + typeId);
     };

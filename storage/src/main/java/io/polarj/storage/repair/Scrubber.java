@@ -18,7 +18,10 @@ public final class Scrubber {
   private static final long TICK_NANOS = 50_000_000L;
   private static final long SECOND_NANOS = 1_000_000_000L;
 
-  private final ScrubSettings settings;
+  /** Keeps thousands of empty chunks from being compared all at once. */
+private static final int MAX_CHUNKS_PER_TICK = 32;
+
+private final ScrubSettings settings;
   private final EventLoop loop;
   private final Repairs repairs;
   private final Comparison comparison;
@@ -35,6 +38,7 @@ public final class Scrubber {
   private long passBlocks;
   private long passDone;
   private double budget;
+private int chunksThisTick;
   private long passes;
   private long scrubbed;
 
@@ -122,9 +126,10 @@ public final class Scrubber {
       }
       return;
     }
-    double limit = (double) settings.bytesPerSecond() / DiskGeometry.BLOCK_BYTES;
+    double limit = (double) settings.bytesPerSecondFor(passBlocks * DiskGeometry.BLOCK_BYTES) / DiskGeometry.BLOCK_BYTES;
     double rate = busy && !hurried ? Math.min(limit, neededRate(now)) : limit;
     busy = false;
+chunksThisTick = 0;
     double perTick = Math.max(1, limit * TICK_NANOS / SECOND_NANOS);
     budget = Math.min(perTick, budget + rate * (now - lastTickNanos) / SECOND_NANOS);
     lastTickNanos = now;
@@ -144,9 +149,6 @@ public final class Scrubber {
     }
     ReplicaHealth replica = findBlock();
     if (replica == null) {
-      passes++;
-      betweenPasses = true;
-      hurried = false;
       return;
     }
     budget--;
@@ -164,13 +166,14 @@ public final class Scrubber {
             });
   }
 
-  /** Moves to the next allocated block; null at the end of the last chunk. */
+  /** Moves to the next allocated block; null at the end of the pass or of this tick. */
   private ReplicaHealth findBlock() {
-    while (true) {
+    while (chunksThisTick < MAX_CHUNKS_PER_TICK) {
       Map.Entry<ChunkId, ReplicaHealth> at =
           chunk == null ? repairs.replicas().firstEntry() : repairs.replicas().ceilingEntry(chunk);
       if (at == null) {
-        return null;
+endPass();
+return null;
       }
       ReplicaHealth replica = at.getValue();
       if (!at.getKey().equals(chunk)) {
@@ -183,14 +186,17 @@ public final class Scrubber {
         block = found;
         return replica;
       }
-      replica.passes++;
+      chunksThisTick++;
+replica.passes++;
       comparison.begin(replica);
       Map.Entry<ChunkId, ReplicaHealth> after = repairs.replicas().higherEntry(chunk);
       if (after == null) {
-        return null;
+endPass();
+return null;
       }
-      chunk = after.getKey();
-      block = 0;
-    }
+      chunk = after.getKey(); block = 0; }
+return null; }
+
+private void endPass() { passes++; betweenPasses = true; hurried = false;
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.storage.chunkserver;
 
+import io.polarj.storage.repair.RepairMessage;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Link;
 import io.polarj.platform.net.Message;
@@ -15,7 +16,10 @@ final class CopyMeter {
   /** Bytes that were either sent or compared by digest. */
   long readBytes;
 
-  Network over(Network network) {
+  /** The blocks whose digests leaders have requested. */
+long comparedBlocks;
+
+Network over(Network network) {
     return new Network() {
       @Override
       public void listen(Address address, MessageHandler handler) {
@@ -46,7 +50,8 @@ final class CopyMeter {
         if (message instanceof PeerBundle bundle) {
           bundle.messages().forEach(CopyMeter.this::count);
         }
-        link.send(message);
+        if (message instanceof RepairMessage.Compare compare) { comparedBlocks += compare.count(); }
+link.send(message);
       }
 
       @Override

@@ -340,8 +340,7 @@ public final class CopySender {
         at = replica.store().nextWritten(view, blockEnd(at))) {
       written.set(block(at));
     }
-    written.set(block(size - 1) + 1);
-    return written.toByteArray();
+    return written.isEmpty() ? new byte[1] : written.toByteArray();
   }
 
   private static int block(long at) {

@@ -211,7 +211,7 @@ public sealed interface RaftMessage extends Message {
    * @param digest the SHA-256 with which the receiver compares its own data, or empty
    * @param state the Raft snapshot's state in the last piece, otherwise empty
    * @param written in the first piece of an era, a little-endian bitmap of the 64 KiB blocks that
-   *     hold data, followed by one set bit; otherwise empty
+   *     hold data, of at least one byte; otherwise empty. Bits beyond the chunk are ignored.
    */
   record CopyPiece(
       ChunkId group,
