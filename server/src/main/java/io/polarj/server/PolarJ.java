@@ -8,6 +8,7 @@ import io.polarj.server.backup.command.RestoreCommand;
 import io.polarj.server.branch.BranchCommand;
 import io.polarj.server.check.CheckCommand;
 import io.polarj.server.cluster.Background;
+import io.polarj.server.command.DiskCommand;
 import io.polarj.server.command.DownCommand;
 import io.polarj.server.command.ReaderCommand;
 import io.polarj.server.command.RoleCommand;
@@ -63,6 +64,7 @@ import picocli.CommandLine.Command;
       SwitchoverCommand.class,
       ReaderCommand.class,
       HostCommand.class,
+      DiskCommand.class,
       BackupCommand.class,
       RestoreCommand.class,
       ColdCommand.class,

@@ -49,7 +49,11 @@ public final class LazyMemory {
   /** Returns the pages to the kernel before the arena closes. Their content is then undefined. */
   public static void discard(MemorySegment memory) {
     if (LINUX) {
-      try { var _ = Syscall.MADVISE.call(memory.address(), memory.byteSize(), MADV_DONTNEED); } finally { Reference.reachabilityFence(memory); }
+      try {
+        var _ = Syscall.MADVISE.call(memory.address(), memory.byteSize(), MADV_DONTNEED);
+      } finally {
+        Reference.reachabilityFence(memory);
+      }
     }
   }
 

@@ -26,6 +26,9 @@ final class ProcessLauncher implements Launcher {
   /** The serial collector costs the least CPU, but its full collections grow with the heap. */
   private static final long MAX_SERIAL_HEAP_BYTES = 2L << 30;
 
+  /** A ChunkServer's heap allows its disk to grow to this size, whatever the settings say. */
+  private static final long GROWN_DISK_BYTES = 16L << 40;
+
   private final Path data;
   private final Path logs;
   private final Settings settings;
@@ -66,7 +69,8 @@ final class ProcessLauncher implements Launcher {
   private List<String> command(RoleSpec spec) {
     long dataHeap =
         switch (spec) {
-          case RoleSpec.ChunkServer _ -> DiskOptions.heapBytes(settings.diskBytes());
+          case RoleSpec.ChunkServer _ ->
+              DiskOptions.heapBytes(Math.max(settings.diskBytes(), GROWN_DISK_BYTES));
           case RoleSpec.LogMember _ -> 2 * PageSettings.DEFAULT.maxPendingBytes();
           case RoleSpec.Node _, RoleSpec.Proxy _ -> STATEMENT_HEAP_BYTES;
           case RoleSpec.PolarCtrl _, RoleSpec.PolarSwitch _ -> 0;

@@ -1,6 +1,8 @@
 package io.polarj.server.command;
 
 import io.polarj.platform.loop.ThreadLoop;
+import io.polarj.platform.net.Address;
+import io.polarj.platform.net.Message;
 import io.polarj.platform.net.Network;
 import io.polarj.polarctrl.client.BlockingPolarCtrl;
 import io.polarj.polarctrl.client.PolarCtrlClient;
@@ -12,6 +14,7 @@ import io.polarj.server.config.StartException;
 import io.polarj.server.role.Networks;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.concurrent.CompletableFuture;
 
 /** A tool's connection to the PolarCtrl of a running cluster. */
 public final class RemoteCtrl implements AutoCloseable {
@@ -57,6 +60,14 @@ public final class RemoteCtrl implements AutoCloseable {
 
   public BlockingPolarCtrl ctrl() {
     return ctrl;
+  }
+
+  /** Sends a request to another role, once. The caller must bound its wait for the reply. */
+  <T extends Message> CompletableFuture<T> ask(Address role, Message request, Class<T> replyType) {
+    CompletableFuture<Message> reply = new CompletableFuture<>();
+    loop.execute(
+        () -> network.connect(role, (_, message) -> reply.complete(message)).send(request));
+    return reply.thenApply(replyType::cast);
   }
 
   ClusterIdentity cluster() {

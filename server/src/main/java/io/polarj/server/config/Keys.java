@@ -493,15 +493,18 @@ public final class Keys {
           "Time in which the background scrub verifies every block once. 0 disables it.");
   public static final Setting<Long> SCRUB_RATE =
       declare(
-          "scrub.rate", size().where(rate -> rate == 0 || rate >= 64 << 10, "0 or at least 64K"), "0",
-"Maximum bytes per second that the background scrub reads. 0 means enough for the"
-+ " disk's data in half of scrub.period, and at least 32M.");
-public static final Setting<Long> COPY_RATE =
+          "scrub.rate",
+          size().where(rate -> rate == 0 || rate >= 64 << 10, "0 or at least 64K"),
+          "0",
+          "Maximum bytes per second that the background scrub reads. 0 means enough for the"
+              + " disk's data in half of scrub.period, and at least 32M.");
+  public static final Setting<Long> COPY_RATE =
       declare(
           "copy.rate",
           size().where(rate -> rate == 0 || rate >= 1 << 20, "0 or at least 1M"),
           "64M",
-          "Maximum bytes per second that a ChunkServer sends to rebuild replicas. 0 means" + " no limit. By default 64M per TiB of disk.size, between 64M and 512M.");
+          "Maximum bytes per second that a ChunkServer sends to rebuild replicas. 0 means"
+              + " no limit. By default 64M per TiB of disk.size, between 64M and 512M.");
 
   // ParallelRaft
 

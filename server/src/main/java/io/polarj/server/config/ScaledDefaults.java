@@ -8,17 +8,20 @@ import java.util.function.ToLongFunction;
 final class ScaledDefaults {
   private static final long MAX_REDO_AGE = 1L << 30;
   private static final long REBUILD_SECONDS = 16_384;
-private static final long MAX_COPY_RATE = 512L << 20;
-private static final long MIN_AUTOMATIC_DISK = 24L << 30;
+  private static final long MAX_COPY_RATE = 512L << 20;
+  private static final long MIN_AUTOMATIC_DISK = 24L << 30;
   private static final long MAX_WAL = 2L << 30;
 
   private static final Map<Setting<Long>, ToLongFunction<SettingValues>> RULES =
       Map.of(
-          Keys.REDO_AGE_MAX, ScaledDefaults::redoAge,
+          Keys.REDO_AGE_MAX,
+          ScaledDefaults::redoAge,
           Keys.REDO_PENDING_MEMORY,
-              values -> Math.min(values.get(Keys.REDO_AGE_MAX), MAX_REDO_AGE) / 4 * 5,
-          Keys.COPY_RATE, values -> Math.min(diskBytes(values) / REBUILD_SECONDS, MAX_COPY_RATE),
-Keys.DISK_WAL_SIZE, values -> Math.min(diskBytes(values) / 128, MAX_WAL));
+          values -> Math.min(values.get(Keys.REDO_AGE_MAX), MAX_REDO_AGE) / 4 * 5,
+          Keys.COPY_RATE,
+          values -> Math.min(diskBytes(values) / REBUILD_SECONDS, MAX_COPY_RATE),
+          Keys.DISK_WAL_SIZE,
+          values -> Math.min(diskBytes(values) / 128, MAX_WAL));
 
   private ScaledDefaults() {}
 

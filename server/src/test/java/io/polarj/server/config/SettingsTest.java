@@ -177,11 +177,12 @@ final class SettingsTest {
     assertThat(settings.warnings()).isEmpty();
   }
 
-@Test void scrubAndCopyRatesFollowTheSizes() throws IOException {
-assertThat(read("").copyRate()).isEqualTo(64 << 20);
-assertThat(read("disk.size = 4T").copyRate()).isEqualTo(256 << 20);
-assertThat(read("").scrub().bytesPerSecondFor(1L << 30)).isEqualTo(32 << 20);
-assertThat(read("").scrub().bytesPerSecondFor(8L << 40) >> 20).isEqualTo(194);
-assertThat(read("scrub.rate = 1M").scrub().bytesPerSecondFor(8L << 40)).isEqualTo(1 << 20);
-}
+  @Test
+  void scrubAndCopyRatesFollowTheSizes() throws IOException {
+    assertThat(read("").copyRate()).isEqualTo(64 << 20);
+    assertThat(read("disk.size = 4T").copyRate()).isEqualTo(256 << 20);
+    assertThat(read("").scrub().bytesPerSecondFor(1L << 30)).isEqualTo(32 << 20);
+    assertThat(read("").scrub().bytesPerSecondFor(8L << 40) >> 20).isEqualTo(194);
+    assertThat(read("scrub.rate = 1M").scrub().bytesPerSecondFor(8L << 40)).isEqualTo(1 << 20);
+  }
 }

@@ -134,10 +134,14 @@ public final class ChunkBlocks implements ChunkStore {
     return versions.next(logicalBlock);
   }
 
-  /** The first block from the given one on that this replica or its parent has, or the block count. */
-public int nextMapped(int logicalBlock) { return map.nextMapped(logicalBlock); }
+  /**
+   * The first block from the given one on that this replica or its parent has, or the block count.
+   */
+  public int nextMapped(int logicalBlock) {
+    return map.nextMapped(logicalBlock);
+  }
 
-public boolean isAllocated(int logicalBlock) {
+  public boolean isAllocated(int logicalBlock) {
     return map.source(logicalBlock, PRESENT) >= 0;
   }
 
@@ -185,7 +189,8 @@ public boolean isAllocated(int logicalBlock) {
     return Math.min(at, bytes);
   }
 
-  private long nextMappedBlock(long offset) { return (long) map.nextMapped(ChunkMap.logical(offset) + 1) * DiskGeometry.BLOCK_BYTES;
+  private long nextMappedBlock(long offset) {
+    return (long) map.nextMapped(ChunkMap.logical(offset) + 1) * DiskGeometry.BLOCK_BYTES;
   }
 
   // ---- space

@@ -85,13 +85,13 @@ final class ChunkMap {
   }
 
   /** The first block from the given one on that has a source in any era, or the block count. */
-int nextMapped(int logical) {
-int own = versions.next(logical);
-int next = own < 0 ? versions.blockCount() : own;
-return parent == null || next == logical ? next : Math.min(next, parent.nextMapped(logical));
-}
+  int nextMapped(int logical) {
+    int own = versions.next(logical);
+    int next = own < 0 ? versions.blockCount() : own;
+    return parent == null || next == logical ? next : Math.min(next, parent.nextMapped(logical));
+  }
 
-/** Whether the block has a version that starts in the era. */
+  /** Whether the block has a version that starts in the era. */
   boolean born(int logical, int era) {
     int block = versions.at(logical, era);
     return block >= 0 && disk.table().birth(block) == era;

@@ -15,6 +15,8 @@ import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.ChunkReport;
 import io.polarj.storage.protocol.DiskArea;
 import io.polarj.storage.protocol.DiskState;
+import io.polarj.storage.protocol.GrowDisk;
+import io.polarj.storage.protocol.GrowDiskReply;
 import io.polarj.storage.protocol.NodeHeartbeat;
 import io.polarj.storage.protocol.NodeHeartbeatReply;
 import io.polarj.storage.protocol.NodeMetrics;
@@ -29,6 +31,7 @@ import io.polarj.storage.repair.RepairMessage;
 import io.polarj.storage.repair.Repairs;
 import io.polarj.storage.repair.Scrubber;
 import io.polarj.storage.store.Disk;
+import io.polarj.storage.store.DiskGrower;
 import io.polarj.storage.store.DiskOpener;
 import io.polarj.storage.store.DiskReplica;
 import java.io.IOException;
@@ -68,6 +71,7 @@ public final class ChunkServer {
   private Quiescence quiescence;
   private Repairs repairs;
   private Scrubber scrubber;
+  private DiskGrower grower;
   private ClientCalls clients;
   private ControlCalls controls;
   private LeadershipTransfers transfers;
@@ -133,6 +137,7 @@ public final class ChunkServer {
 
   private void opened(Disk openedDisk) {
     disk = openedDisk;
+    grower = new DiskGrower(disk);
     disk.onFailure(this::diskFailed);
     long batchDelayNanos = config.bundleMicros() * 1_000L;
     peers =
@@ -343,6 +348,7 @@ public final class ChunkServer {
           rotation.answered();
         }
       }
+      case GrowDisk request -> grow(from, request);
       case ScrubDisk order -> {
         if (order.node() == config.node()) {
           scrubber.hurry();
@@ -381,6 +387,23 @@ public final class ChunkServer {
       }
       group.replica().onMessage(message);
     }
+  }
+
+  private void grow(Link from, GrowDisk request) {
+    long former = disk.superblock().geometry().deviceBytes();
+    if (request.node() != config.node()) {
+      from.send(
+          new GrowDiskReply(former, former, "its address now belongs to node " + config.node()));
+      return;
+    }
+    grower.grow(
+        request.bytes(),
+        error ->
+            from.send(
+                new GrowDiskReply(
+                    former,
+                    disk.superblock().geometry().deviceBytes(),
+                    error == null ? "" : String.valueOf(error.getMessage()))));
   }
 
   private long logSpace() {

@@ -49,6 +49,8 @@ public final class StorageCodec implements MessageCodec {
   private static final int SCRUB_DISK = TYPE_BASE + 38;
   private static final int MERGE_SURVIVORS = TYPE_BASE + 39;
   private static final int PATCH_REQUEST = TYPE_BASE + 40;
+  private static final int GROW_DISK = TYPE_BASE + 48;
+  private static final int GROW_DISK_REPLY = TYPE_BASE + 49;
 
   @Override
   public boolean handles(Class<? extends Message> type) {
@@ -140,6 +142,14 @@ public final class StorageCodec implements MessageCodec {
         putChunk(out, m.chunk());
         out.putInt(m.successor());
         yield TRANSFER_LEADERSHIP;
+      }
+      case GrowDisk m -> {
+        out.putInt(m.node()).putLong(m.bytes());
+        yield GROW_DISK;
+      }
+      case GrowDiskReply m -> {
+        out.putLong(m.formerBytes()).putLong(m.bytes()).putString(m.error());
+        yield GROW_DISK_REPLY;
       }
       case ScrubDisk m -> {
         out.putInt(m.node());
@@ -271,6 +281,8 @@ public final class StorageCodec implements MessageCodec {
               members(in, StorageLimits.MAX_MEMBERS),
               in.getLong());
       case TRANSFER_LEADERSHIP -> new TransferLeadership(in.getLong(), chunk(in), in.getInt());
+      case GROW_DISK -> new GrowDisk(in.getInt(), in.getLong());
+      case GROW_DISK_REPLY -> new GrowDiskReply(in.getLong(), in.getLong(), in.getString());
       case SCRUB_DISK -> new ScrubDisk(in.getInt());
       case DETACH_CHUNK -> new DetachChunk(in.getLong(), chunk(in));
       case ACCEPT_LOSS -> new AcceptLoss(in.getLong(), chunk(in));

@@ -21,6 +21,8 @@ public sealed interface StorageMessage extends Message
         AcceptLoss,
         MergeSurvivors,
         ScrubDisk,
+        GrowDisk,
+        GrowDiskReply,
         ControlReply,
         NodeHeartbeat,
         NodeHeartbeatReply {}

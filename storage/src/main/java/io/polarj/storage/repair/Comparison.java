@@ -11,7 +11,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Compares the leader's block checksums with those of all members, {@link RepairCodec#MAX_COMPARED}
- * blocks at a time. The checksums come from the block tables, so no data is read. Ranges that are empty on all members are skipped.
+ * blocks at a time. The checksums come from the block tables, so no data is read. Ranges that are
+ * empty on all members are skipped.
  *
  * <p>A member's block reflects every overlapping entry up to its applied index, and possibly later
  * ones up to the leader's last index. If the leader's log has no entry for the block above the
@@ -65,12 +66,14 @@ final class Comparison {
   void answer(ReplicaHealth replica, RepairMessage.Compare question) {
     int[] digests = {};
     long applied = 0;
-int next = 0;
+    int next = 0;
     if (replica != null && question.block() < replica.blocks().blockCount()) {
       applied = replica.raft.applied();
       int count = Math.min(question.count(), replica.blocks().blockCount() - question.block());
-      if ((question.id() & RepairMessage.Compare.READS_NEXT) != 0) { next = replica.blocks().nextMapped(question.block() + count); }
-digests = new int[count];
+      if ((question.id() & RepairMessage.Compare.READS_NEXT) != 0) {
+        next = replica.blocks().nextMapped(question.block() + count);
+      }
+      digests = new int[count];
       for (int i = 0; i < count; i++) {
         digests[i] = replica.sectors().digest(question.block() + i);
       }
@@ -78,7 +81,13 @@ digests = new int[count];
     repairs.send(
         question.from(),
         new RepairMessage.Compared(
-            question.chunk(), repairs.self(), question.id(), question.block(), applied, digests, next));
+            question.chunk(),
+            repairs.self(),
+            question.id(),
+            question.block(),
+            applied,
+            digests,
+            next));
   }
 
   void onCompared(RepairMessage.Compared answer) {
@@ -103,8 +112,8 @@ digests = new int[count];
     private final Membership members;
     private final boolean onlyKnown;
 
-/** If the chunk is empty here, the first request serves mainly to locate the members' data. */
-private final boolean empty;
+    /** If the chunk is empty here, the first request serves mainly to locate the members' data. */
+    private final boolean empty;
 
     /** The members that have answered every request so far. */
     private final TreeSet<Integer> answering = new TreeSet<>();
@@ -119,7 +128,7 @@ private final boolean empty;
       this.term = term;
       this.members = replica.raft.members();
       this.onlyKnown = onlyKnown;
-this.empty = replica.blocks().nextMapped(0) == replica.blocks().blockCount();
+      this.empty = replica.blocks().nextMapped(0) == replica.blocks().blockCount();
       for (int member : members.nodes()) {
         if (member != repairs.self()) {
           answering.add(member);
@@ -145,9 +154,7 @@ this.empty = replica.blocks().nextMapped(0) == replica.blocks().blockCount();
       asked.put(id, this);
       for (int member : answering) {
         repairs.send(
-            member,
-            new RepairMessage.Compare(
-                replica.chunk(), repairs.self(), id, block, count()));
+            member, new RepairMessage.Compare(replica.chunk(), repairs.self(), id, block, count()));
       }
       long question = id;
       loop.schedule(REPLY_TIMEOUT_NANOS, () -> overdue(question));
@@ -162,7 +169,9 @@ this.empty = replica.blocks().nextMapped(0) == replica.blocks().blockCount();
     }
 
     private int count() {
-      return empty && block == 0 ? 1 : Math.min(RepairCodec.MAX_COMPARED, replica.blocks().blockCount() - block);
+      return empty && block == 0
+          ? 1
+          : Math.min(RepairCodec.MAX_COMPARED, replica.blocks().blockCount() - block);
     }
 
     private void end() {
@@ -213,15 +222,19 @@ this.empty = replica.blocks().nextMapped(0) == replica.blocks().blockCount();
         return;
       }
       retries = 0;
-      block = nextToCompare(block + count); ask(); }
+      block = nextToCompare(block + count);
+      ask();
+    }
 
-/** The first block from the given one on that some member has, or that differed before. */
-private int nextToCompare(int from) {
-int next = replica.blocks().nextMapped(from);
-for (RepairMessage.Compared answer : answers.values()) { next = Math.min(next, Math.max(from, answer.next())); }
-int known = replica.differences.next(from);
-return known < 0 ? next : Math.min(next, known);
-}
+    /** The first block from the given one on that some member has, or that differed before. */
+    private int nextToCompare(int from) {
+      int next = replica.blocks().nextMapped(from);
+      for (RepairMessage.Compared answer : answers.values()) {
+        next = Math.min(next, Math.max(from, answer.next()));
+      }
+      int known = replica.differences.next(from);
+      return known < 0 ? next : Math.min(next, known);
+    }
 
     /** Compares one block. Returns false if the result for some reply is inconclusive. */
     private boolean compare(int i) {

@@ -59,8 +59,10 @@ public final class RepairCodec {
       case RepairMessage.Compared m -> {
         out.putInt(m.block()).putLong(m.applied());
         putInts(out, m.digests());
-        if (m.next() != 0) { out.putInt(m.next()); }
-yield COMPARED;
+        if (m.next() != 0) {
+          out.putInt(m.next());
+        }
+        yield COMPARED;
       }
     };
   }
@@ -111,7 +113,7 @@ yield COMPARED;
           throw new MalformedMessageException("comparison of " + digests.length + " blocks");
         }
         int next = in.remaining() == 0 ? 0 : natural(in.getInt());
-yield new RepairMessage.Compared(chunk, from, id, block, applied, digests, next);
+        yield new RepairMessage.Compared(chunk, from, id, block, applied, digests, next);
       }
       default -> throw new MalformedMessageException("unknown peer message type " + typeId);
     };

@@ -84,10 +84,12 @@ public sealed interface RepairMessage extends Message {
 
   /** A leader asks a member for the checksums of some blocks. */
   record Compare(ChunkId chunk, int from, long id, int block, int count) implements RepairMessage {
-    /** A bit of the ID: the sender reads {@link Compared#next}. Releases up to 0.3 just repeat it. */
-static final long READS_NEXT = 1L << 62;
+    /**
+     * A bit of the ID: the sender reads {@link Compared#next}. Releases up to 0.3 just repeat it.
+     */
+    static final long READS_NEXT = 1L << 62;
 
-public Compare {
+    public Compare {
       Objects.requireNonNull(chunk, "chunk");
     }
   }
@@ -97,9 +99,10 @@ public Compare {
    *
    * @param applied the sender's applied prefix
    * @param digests one per block; empty if the sender does not have the blocks
- * @param next the sender has no data between the digests' blocks and this one; 0 if not stated
+   * @param next the sender has no data between the digests' blocks and this one; 0 if not stated
    */
-  record Compared(ChunkId chunk, int from, long id, int block, long applied, int[] digests, int next)
+  record Compared(
+      ChunkId chunk, int from, long id, int block, long applied, int[] digests, int next)
       implements RepairMessage {
     public Compared {
       Objects.requireNonNull(chunk, "chunk");

@@ -8,12 +8,12 @@ package io.polarj.storage.repair;
  */
 public record ScrubSettings(long periodMillis, long bytesPerSecond) {
   private static final long DAY_MILLIS = 86_400_000L;
-private static final long MIN_DERIVED_RATE = 32L << 20;
+  private static final long MIN_DERIVED_RATE = 32L << 20;
 
-public static final ScrubSettings DEFAULT = new ScrubSettings(DAY_MILLIS, 0);
-public static final ScrubSettings OFF = new ScrubSettings(0, 0);
+  public static final ScrubSettings DEFAULT = new ScrubSettings(DAY_MILLIS, 0);
+  public static final ScrubSettings OFF = new ScrubSettings(0, 0);
 
-public ScrubSettings {
+  public ScrubSettings {
     if (periodMillis < 0 || (periodMillis > 0 && periodMillis < 100)) {
       throw new IllegalArgumentException(
           "scrub period of " + periodMillis + " ms is neither 0 (off) nor at least 100");
@@ -24,9 +24,11 @@ public ScrubSettings {
     }
   }
 
-/** The rate limit. A derived one covers the data in half a period, or half a day without one. */
-public long bytesPerSecondFor(long dataBytes) {
-long millis = periodMillis == 0 ? DAY_MILLIS : periodMillis;
-return bytesPerSecond != 0 ? bytesPerSecond : Math.max(MIN_DERIVED_RATE, dataBytes * 2_000 / millis);
-}
+  /** The rate limit. A derived one covers the data in half a period, or half a day without one. */
+  public long bytesPerSecondFor(long dataBytes) {
+    long millis = periodMillis == 0 ? DAY_MILLIS : periodMillis;
+    return bytesPerSecond != 0
+        ? bytesPerSecond
+        : Math.max(MIN_DERIVED_RATE, dataBytes * 2_000 / millis);
+  }
 }

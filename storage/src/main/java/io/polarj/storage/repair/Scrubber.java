@@ -19,9 +19,9 @@ public final class Scrubber {
   private static final long SECOND_NANOS = 1_000_000_000L;
 
   /** Keeps thousands of empty chunks from being compared all at once. */
-private static final int MAX_CHUNKS_PER_TICK = 32;
+  private static final int MAX_CHUNKS_PER_TICK = 32;
 
-private final ScrubSettings settings;
+  private final ScrubSettings settings;
   private final EventLoop loop;
   private final Repairs repairs;
   private final Comparison comparison;
@@ -38,7 +38,7 @@ private final ScrubSettings settings;
   private long passBlocks;
   private long passDone;
   private double budget;
-private int chunksThisTick;
+  private int chunksThisTick;
   private long passes;
   private long scrubbed;
 
@@ -126,10 +126,12 @@ private int chunksThisTick;
       }
       return;
     }
-    double limit = (double) settings.bytesPerSecondFor(passBlocks * DiskGeometry.BLOCK_BYTES) / DiskGeometry.BLOCK_BYTES;
+    double limit =
+        (double) settings.bytesPerSecondFor(passBlocks * DiskGeometry.BLOCK_BYTES)
+            / DiskGeometry.BLOCK_BYTES;
     double rate = busy && !hurried ? Math.min(limit, neededRate(now)) : limit;
     busy = false;
-chunksThisTick = 0;
+    chunksThisTick = 0;
     double perTick = Math.max(1, limit * TICK_NANOS / SECOND_NANOS);
     budget = Math.min(perTick, budget + rate * (now - lastTickNanos) / SECOND_NANOS);
     lastTickNanos = now;
@@ -172,8 +174,8 @@ chunksThisTick = 0;
       Map.Entry<ChunkId, ReplicaHealth> at =
           chunk == null ? repairs.replicas().firstEntry() : repairs.replicas().ceilingEntry(chunk);
       if (at == null) {
-endPass();
-return null;
+        endPass();
+        return null;
       }
       ReplicaHealth replica = at.getValue();
       if (!at.getKey().equals(chunk)) {
@@ -187,16 +189,22 @@ return null;
         return replica;
       }
       chunksThisTick++;
-replica.passes++;
+      replica.passes++;
       comparison.begin(replica);
       Map.Entry<ChunkId, ReplicaHealth> after = repairs.replicas().higherEntry(chunk);
       if (after == null) {
-endPass();
-return null;
+        endPass();
+        return null;
       }
-      chunk = after.getKey(); block = 0; }
-return null; }
+      chunk = after.getKey();
+      block = 0;
+    }
+    return null;
+  }
 
-private void endPass() { passes++; betweenPasses = true; hurried = false;
+  private void endPass() {
+    passes++;
+    betweenPasses = true;
+    hurried = false;
   }
 }

@@ -11,8 +11,8 @@ import java.io.IOException;
  * Grows an open disk: enlarges the device, preallocates the new extent's checkpoint areas, and
  * replaces the superblock.
  *
- * <p>INV-STORE-3: the extent is used only once both superblock copies list it durably. A crash
- * leaves either size, with all data. Confined to one event loop.
+ * <p>INV-STORE-3: the extent is used only once the superblock lists it durably. A crash leaves
+ * either size, with all data. Confined to one event loop.
  */
 public final class DiskGrower {
   private final Disk disk;

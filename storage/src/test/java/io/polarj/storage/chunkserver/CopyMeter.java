@@ -1,12 +1,12 @@
 package io.polarj.storage.chunkserver;
 
-import io.polarj.storage.repair.RepairMessage;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Link;
 import io.polarj.platform.net.Message;
 import io.polarj.platform.net.MessageHandler;
 import io.polarj.platform.net.Network;
 import io.polarj.storage.raft.message.RaftMessage;
+import io.polarj.storage.repair.RepairMessage;
 
 /** Counts the bytes that full copies transfer between all nodes. */
 final class CopyMeter {
@@ -17,9 +17,9 @@ final class CopyMeter {
   long readBytes;
 
   /** The blocks whose digests leaders have requested. */
-long comparedBlocks;
+  long comparedBlocks;
 
-Network over(Network network) {
+  Network over(Network network) {
     return new Network() {
       @Override
       public void listen(Address address, MessageHandler handler) {
@@ -50,8 +50,10 @@ Network over(Network network) {
         if (message instanceof PeerBundle bundle) {
           bundle.messages().forEach(CopyMeter.this::count);
         }
-        if (message instanceof RepairMessage.Compare compare) { comparedBlocks += compare.count(); }
-link.send(message);
+        if (message instanceof RepairMessage.Compare compare) {
+          comparedBlocks += compare.count();
+        }
+        link.send(message);
       }
 
       @Override

@@ -144,11 +144,13 @@ class FullHostTest {
     assertThat(Arrays.mismatch(found, expected)).isEqualTo(-1);
   }
 
-@Test void disksOnOneFileSystemReportAShareOfItsFreeSpace() {
-VirtualCluster shared = new VirtualCluster(builder -> builder.disk = builder.disk.withHostSharers(NODES));
-shared.host.takeAway(shared.host.freeBytes() - (64 << 20) - 30 * BLOCK);
-shared.loop.advance(SECOND / 10);
-assertThat(shared.servers[1].disk().freeBlocks()).isEqualTo(30);
-assertThat(shared.servers[1].disk().freeShareBlocks()).isEqualTo(10);
-}
+  @Test
+  void disksOnOneFileSystemReportAShareOfItsFreeSpace() {
+    VirtualCluster shared =
+        new VirtualCluster(builder -> builder.disk = builder.disk.withHostSharers(NODES));
+    shared.host.takeAway(shared.host.freeBytes() - (64 << 20) - 30 * BLOCK);
+    shared.loop.advance(SECOND / 10);
+    assertThat(shared.servers[1].disk().freeBlocks()).isEqualTo(30);
+    assertThat(shared.servers[1].disk().freeShareBlocks()).isEqualTo(10);
+  }
 }

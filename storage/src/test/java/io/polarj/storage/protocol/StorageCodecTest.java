@@ -88,6 +88,8 @@ class StorageCodecTest {
           new ChangeMembers(20, CHUNK, List.of(MEMBER), List.of(), 5),
           new TransferLeadership(22, CHUNK, 3),
           new ScrubDisk(3),
+          new GrowDisk(3, 1L << 40),
+          new GrowDiskReply(1, 2, "no space"),
           new NameSnapshots(21, CHUNK, List.of(new SnapshotName(3, "monday", 1_700_000_000_000L))),
           new ControlReply(17, 2, CHUNK, Status.NOT_LEADER, 3, "ask node 3"),
           new NodeHeartbeat(
