@@ -20,8 +20,8 @@ record PrimaryLsmHost(Purge purge, FreeQueue pages) implements LsmHost {
   }
 
   @Override
-  public long remoteHorizon() {
-    return purge.remoteHorizon();
+  public long replicasAppliedLsn() {
+    return purge.remoteBound();
   }
 
   @Override

@@ -11,8 +11,8 @@ public interface LsmHost {
   /** Logs the purge horizon, so that older snapshots on replicas expire (R5). */
   void logPurgeHorizon();
 
-  /** No snapshot on another node that purge still waits for is older than this LSN. */
-  long remoteHorizon();
+  /** Every replica has applied the redo up to this LSN. */
+  long replicasAppliedLsn();
 
   /** Frees pages that refer to others. It may finish later if storage is out of space. */
   void freeNodes(int spaceId, Collection<Integer> pageNos);

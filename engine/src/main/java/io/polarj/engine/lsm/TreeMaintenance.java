@@ -295,7 +295,9 @@ final class TreeMaintenance {
         });
   }
 
-  /** Frees the retired entries that no other node may need. Returns whether there were any. */
+  /**
+   * Frees the retired entries that every replica knows as retired. Returns whether there were any.
+   */
   boolean release() {
     return exclusively(
         releasing,
@@ -303,7 +305,7 @@ final class TreeMaintenance {
           if (levels.shape().retired().isEmpty()) {
             return false;
           }
-          List<ManifestEntry> unused = retiredUpTo(host.remoteHorizon());
+          List<ManifestEntry> unused = retiredUpTo(host.replicasAppliedLsn());
           unused.forEach(this::releaseEntry);
           return !unused.isEmpty();
         });

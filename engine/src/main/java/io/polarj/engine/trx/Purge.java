@@ -67,6 +67,10 @@ public final class Purge implements AutoCloseable {
     remoteBound = supplier;
   }
 
+  public long remoteBound() {
+    return remoteBound.getAsLong();
+  }
+
   /** Sets an action that runs after each round, when the new horizon is published. */
   public void afterRound(Runnable action) {
     afterRound = action;

@@ -11,6 +11,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.LsmIndexStatus;
+import io.polarj.engine.api.ReadMode;
+import io.polarj.engine.api.RowCursor;
+import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.IndexStructure;
@@ -50,7 +53,7 @@ class LsmReplicaTest extends ReplicaEngineTest {
   }
 
   @Test
-  void snapshotOnAReplicaHoldsBackTheReleaseOfExtents() {
+  void scanOnAReplicaOutlivesTheExtentsThatItBeganWith() {
     compact();
     catchUp();
     primary
@@ -60,18 +63,21 @@ class LsmReplicaTest extends ReplicaEngineTest {
     Transaction reader = begin(replica);
     assertThat(n(replica, reader, 1)).isEqualTo(10L);
 
-    run(primary, t -> setN(primary, t, 1, 11L));
-    compact();
-    catchUp();
-    compact();
-    assertThat(retiredBytes()).isPositive();
-    assertThat(n(replica, reader, 1)).isEqualTo(10L);
-
+    Table table = Fixture.open(replica, reader);
+    try (RowCursor rows =
+        table.scan(reader, table.def().primary(), KeyRange.ALL, false, false, ReadMode.SNAPSHOT)) {
+      for (long id = 1; id <= 3; id++) {
+        assertThat(rows.next().getLong(1)).isEqualTo(id * 10);
+        long value = id;
+        run(primary, t -> setN(primary, t, 3, value));
+        compact();
+        compact();
+        assertThat(retiredBytes()).isZero();
+        catchUp();
+      }
+      assertThat(rows.next()).isNull();
+    }
     reader.commit();
-    compact();
-    catchUp();
-    compact();
-    assertThat(retiredBytes()).isZero();
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.table.IndexTree;
 import io.polarj.engine.table.TableData;
 import io.polarj.engine.trx.EngineTransaction;
+import io.polarj.engine.trx.PurgeHold;
 import io.polarj.engine.trx.RetainedSlots;
 import io.polarj.engine.trx.UndoSegments;
 import java.time.Duration;
@@ -61,7 +62,11 @@ final class OldSnapshotTest {
 
   private void attach() {
     primary.bounds().flushBound(replica::appliedLsn);
-    primary.bounds().purgeHorizon(replica::oldestSnapshot);
+    primary
+        .bounds()
+        .purgeHorizon()
+        .addRemoteHold(() -> new PurgeHold("replica", 0, replica.oldestSnapshot()));
+    primary.bounds().purgeHorizon(replica::appliedLsn);
     catchUp();
   }
 
