@@ -1,7 +1,6 @@
 package io.polarj.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
@@ -12,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,8 +40,7 @@ final class VolumeGrowthTest {
       sql.run("CREATE TABLE t (v LONGBLOB)");
       assertThat(mebibytes(remote)).isEqualTo(128);
       int rows = fill(sql);
-      await().atMost(Duration.ofMinutes(1)).until(() -> mebibytes(remote) == 160);
-      rows += fill(sql);
+
       assertThat(mebibytes(remote)).isEqualTo(160);
       assertThat(rows).as("MiB of rows").isGreaterThan(100);
       replica.run("SET polarj_read_consistency = 'strict'");

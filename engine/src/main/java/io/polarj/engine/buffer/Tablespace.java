@@ -18,7 +18,8 @@ public final class Tablespace {
 
   private static final long FIRST_STEP_BYTES = 64 << 10;
   private static final long STEP_BYTES = 1 << 20;
-  private static final long MAX_STEP_BYTES = 8 << 20;
+  private static final long MEDIUM_STEP_BYTES = 8 << 20;
+  private static final long MAX_STEP_BYTES = 1 << 30;
 
   private final int id;
   private final PolarFile file;
@@ -65,7 +66,7 @@ public final class Tablespace {
       return;
     }
     synchronized (this) {
-      for (long step = stepBytes(); !hasPages(pages); step /= 4) {
+      for (long step = stepBytes(id, allocatedBytes); !hasPages(pages); step /= 4) {
         try {
           long ahead = Math.min(bytes(MAX_PAGES), allocatedBytes + step - step % FIRST_STEP_BYTES);
           growTo(Math.max(bytes(pages), ahead));
@@ -78,14 +79,17 @@ public final class Tablespace {
     }
   }
 
-  /** A small table doubles, so that it stays small. All writers wait while undo grows. */
-  private long stepBytes() {
+  /**
+   * A small table doubles, so that it stays small. A large one grows by 1/64, because every mount
+   * keeps all extents in memory. All writers wait while undo grows.
+   */
+  static long stepBytes(int id, long allocatedBytes) {
     long min =
         id < Tablespaces.FIRST_TABLE
             ? STEP_BYTES
             : Math.clamp(allocatedBytes, FIRST_STEP_BYTES, STEP_BYTES);
-    return Math.clamp(
-        allocatedBytes / 8, min, id == Tablespaces.UNDO ? STEP_BYTES : MAX_STEP_BYTES);
+    long max = Math.clamp(allocatedBytes / 64, MEDIUM_STEP_BYTES, MAX_STEP_BYTES);
+    return Math.clamp(allocatedBytes / 8, min, id == Tablespaces.UNDO ? STEP_BYTES : max);
   }
 
   /** Releases the end of the file, whose pages must be neither used nor dirty. */

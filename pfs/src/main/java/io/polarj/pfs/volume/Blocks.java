@@ -155,14 +155,24 @@ final class Blocks {
    * with ENOSPC, which leaves no trace.
    */
   List<Run> reserve(int wanted) throws IOException {
-    try {
-      return reserveKnown(wanted);
-    } catch (PfsException full) {
-      if (full.errno() != Errno.ENOSPC) {
-        throw full;
+    boolean grew = true;
+    while (true) {
+      int before = total();
+      try {
+        return reserveKnown(wanted);
+      } catch (PfsException full) {
+        if (full.errno() != Errno.ENOSPC || !grew) {
+          throw full;
+        }
+        growth.growFor((long) wanted * layout.blockBytes());
+        grew = total() > before;
       }
-      growth.grow();
-      return reserveKnown(wanted);
+    }
+  }
+
+  private int total() {
+    synchronized (map) {
+      return map.blocks();
     }
   }
 
@@ -222,7 +232,7 @@ final class Blocks {
     int before;
     synchronized (map) {
       before = map.highWaterLimit();
-      if (map.highWater() + wanted <= map.highWaterLimit()
+      if ((long) map.highWater() + wanted <= map.highWaterLimit()
           || map.highWaterLimit() >= map.blocks()) {
         return;
       }

@@ -18,6 +18,8 @@ final class Growth {
   private final VolumeLayout layout;
   private final VolumeMetadata metadata;
 
+  private volatile PfsVolume.FullHandler whenFull = _ -> {};
+
   /** The last growth transaction, even if it failed, or null. */
   private JournalWriter.Ticket newest;
 
@@ -34,6 +36,16 @@ final class Growth {
   void follow() {
     device.whenGrown(() -> Thread.startVirtualThread(this::growIfPossible));
     growIfPossible();
+  }
+
+  void whenFull(PfsVolume.FullHandler handler) {
+    whenFull = handler;
+  }
+
+  /** As {@link #grow}, for an allocation that does not fit. */
+  void growFor(long bytes) throws IOException {
+    whenFull.growFor(bytes);
+    grow();
   }
 
   private void growIfPossible() {
@@ -60,6 +72,12 @@ final class Growth {
         now -> {
           if (layout.blocksOf(bytes) <= layout.blocksOf(now.volumeBytes())) {
             return newest;
+          }
+          if (bytes > layout.maxVolumeBytes()) {
+            LOG.warn(
+                "the volume has {} bytes, but its file system can use only {}",
+                bytes,
+                layout.maxVolumeBytes());
           }
           Change change = new Change(now);
           change.resize(bytes);

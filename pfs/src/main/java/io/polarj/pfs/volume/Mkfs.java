@@ -79,6 +79,12 @@ public final class Mkfs {
               + " after its metadata, which needs "
               + layout.offsetOfBlock(MIN_BLOCKS));
     }
+    if (volumeBytes > layout.maxVolumeBytes()) {
+      throw new PfsException(
+          Errno.EINVAL,
+          "with blocks of %d bytes, a volume has at most %d TiB; choose larger blocks"
+              .formatted(options.blockBytes(), layout.maxVolumeBytes() >> 40));
+    }
     return layout;
   }
 

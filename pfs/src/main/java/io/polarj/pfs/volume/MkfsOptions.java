@@ -10,9 +10,12 @@ public record MkfsOptions(int blockBytes, long journalBytes, int objects, boolea
   private static final long MIB = 1 << 20;
   private static final int MAX_FILES = 1 << 28;
 
+  /** Both mkfs and fsck read all slots, used or not. */
+  private static final int MAX_DEFAULT_FILES = 1 << 17;
+
   /** Options for a database volume of that size, whose files are few and large. */
   public static MkfsOptions forVolume(long volumeBytes) {
-    return forVolume(volumeBytes, Math.min(volumeBytes / (128 << 10), 1 << 23));
+    return forVolume(volumeBytes, Math.min(volumeBytes / (128 << 10), MAX_DEFAULT_FILES));
   }
 
   /**

@@ -267,6 +267,23 @@ public final class PfsVolume implements FileSystem {
     whenChanged = listener;
   }
 
+  /** Grows the volume for an allocation that does not fit. */
+  @FunctionalInterface
+  public interface FullHandler {
+    /** May block. The allocation is retried for as long as the volume grows. */
+    void growFor(long bytes) throws IOException;
+  }
+
+  /** Sets the handler that runs on an allocating thread before it would fail with ENOSPC. */
+  public void whenFull(FullHandler handler) {
+    growth.whenFull(handler);
+  }
+
+  /** The largest volume that this file system can use, which follows from its block size. */
+  public long maxVolumeBytes() {
+    return layout.maxVolumeBytes();
+  }
+
   /** The volume's size as the file system knows it. */
   public long volumeBytes() {
     return metadata.volumeBytes();

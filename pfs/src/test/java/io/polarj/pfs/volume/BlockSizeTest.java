@@ -89,6 +89,27 @@ final class BlockSizeTest {
   }
 
   @Test
+  void volumeBeyondTheLastBlockNumberIsRefused() throws IOException {
+    MkfsOptions options = MkfsOptions.forVolume(1L << 40).forAnyFiles(1L << 40);
+    assertThat(Mkfs.layout(options, 128L << 40).dataOffset()).isLessThan(100 << 20);
+    assertThatThrownBy(() -> Mkfs.layout(options, 129L << 40))
+        .hasMessageContaining("at most 128 TiB");
+  }
+
+  @Test
+  void allocationIsRetriedWhileTheHandlerGrowsTheVolume() throws IOException {
+    MemoryVolumeDevice device = new MemoryVolumeDevice(SIZE, 2 * SIZE);
+    Mkfs.run(device, MkfsOptions.forVolume(SIZE), 7, 1000);
+    try (PfsVolume volume = writer(device);
+        PolarFile file = volume.open("/f", NEW)) {
+      volume.whenFull(_ -> device.grow());
+      file.allocate(0, SIZE);
+      assertThatThrownBy(() -> file.allocate(SIZE, SIZE))
+          .hasMessageContaining("the volume is full");
+    }
+  }
+
+  @Test
   void invalidBlockSizesAreRejected() {
     refused(48 << 10, Errno.EINVAL, "49152 is not a power of two");
     refused(8 << 10, Errno.EINVAL, "at least 16384");

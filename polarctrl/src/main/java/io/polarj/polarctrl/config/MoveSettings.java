@@ -6,6 +6,7 @@ package io.polarj.polarctrl.config;
  * @param lossMillis the time without a heartbeat after which a node is lost and its replicas are
  *     rebuilt; 0 leaves that to an operator
  * @param maxMoves the number of plans that may run at the same time
+ * @param maxMovesPerDisk how many of them may copy data to the same disk
  * @param rebalance enables rebalancing, disk evacuation, spreading and leader balancing
  * @param rebuildDivergent whether a divergent replica is rebuilt without an operator's command
  * @param sharedHosts whether two replicas of a chunk may be on one host
@@ -17,6 +18,7 @@ package io.polarj.polarctrl.config;
 public record MoveSettings(
     long lossMillis,
     int maxMoves,
+    int maxMovesPerDisk,
     boolean rebalance,
     boolean rebuildDivergent,
     boolean sharedHosts,
@@ -25,11 +27,12 @@ public record MoveSettings(
     int stepRetryMillis,
     int longestRetryMillis) {
   public static final MoveSettings DEFAULT =
-      new MoveSettings(30 * 60_000L, 2, true, true, false, 0, 5, 1_000, 60_000);
+      new MoveSettings(30 * 60_000L, 2, 4, true, true, false, 0, 5, 1_000, 60_000);
 
   public MoveSettings {
     if (lossMillis < 0
         || maxMoves < 0
+        || maxMovesPerDisk < 1
         || !(overcommit >= 0)
         || reservePercent < 0
         || reservePercent > 90
@@ -43,6 +46,7 @@ public record MoveSettings(
     return new MoveSettings(
         lossMillis,
         limit,
+        maxMovesPerDisk,
         rebalance,
         rebuildDivergent,
         sharedHosts,
@@ -56,6 +60,7 @@ public record MoveSettings(
     return new MoveSettings(
         lossMillis,
         maxMoves,
+        maxMovesPerDisk,
         rebalance,
         rebuildDivergent,
         sharedHosts,
@@ -69,6 +74,7 @@ public record MoveSettings(
     return new MoveSettings(
         lossMillis,
         maxMoves,
+        maxMovesPerDisk,
         on,
         rebuildDivergent,
         sharedHosts,
@@ -82,6 +88,7 @@ public record MoveSettings(
     return new MoveSettings(
         lossMillis,
         maxMoves,
+        maxMovesPerDisk,
         rebalance,
         on,
         sharedHosts,

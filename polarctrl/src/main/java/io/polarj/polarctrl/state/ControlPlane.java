@@ -154,7 +154,7 @@ public final class ControlPlane {
     temporary = new TemporarySnapshots(parts, snapshots, services);
     orphans = new OrphanTable(parts, toNode);
     orders = new VolumeOrders(parts, toNode);
-    plans = new PlanTable(store, settings.moves().maxMoves());
+    plans = new PlanTable(store, reports, settings.moves());
     mover = new Mover(parts, plans, orphans, toNode);
     LeaderBalancer leaders = new LeaderBalancer(parts, plans, toNode);
     planner = new MovePlanner(parts, plans, mover, orphans, leaders);
@@ -262,6 +262,7 @@ public final class ControlPlane {
     for (ChunkId chunk : reports.onHeartbeat(beat, now)) {
       watchers.changed(chunk);
       mover.changed(chunk, now);
+      planner.expedite();
       if (plans.of(chunk) == null) {
         volumes.follow(chunk);
       }

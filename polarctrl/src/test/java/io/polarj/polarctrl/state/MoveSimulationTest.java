@@ -40,7 +40,8 @@ final class MoveSimulationTest {
     MoveBench bench = new MoveBench(NODES);
     int most = 1 + random.nextInt(3);
     bench.with(
-        new MoveSettings(120_000, most, random.nextInt(2) == 0, true, false, 0, 5, 1_000, 20_000));
+        new MoveSettings(
+            120_000, most, 4, random.nextInt(2) == 0, true, false, 0, 5, 1_000, 20_000));
     bench.run(2);
     bench.ask(
         new CreateVolume(

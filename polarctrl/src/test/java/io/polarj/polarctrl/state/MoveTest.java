@@ -1,5 +1,7 @@
 package io.polarj.polarctrl.state;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -240,6 +242,45 @@ final class MoveTest {
   }
 
   @Test
+  void copiesAreLimitedPerTargetDisk() {
+    loseOneOfSix();
+    assertThat(bench.open().stream().collect(groupingBy(PlanView::to, counting())).values())
+        .hasSizeGreaterThan(2)
+        .containsOnly(4L);
+    assertThat(bench.plane.operator().cluster().stuck()).isZero();
+    servers().learnersCatchUp = true;
+    bench.runSeconds(120);
+    assertThat(bench.plane.operator().cluster().healthy()).isEqualTo(90);
+  }
+
+  @Test
+  void emptyChunksDoNotCountTowardsTheLimitOfADisk() {
+    servers().replicaBlocks = 0;
+    loseOneOfSix();
+    assertThat(bench.open()).hasSize(40);
+  }
+
+  private void loseOneOfSix() {
+    servers().add(5);
+    servers().add(6);
+    bench.with(bench.moves.withMaxMoves(40));
+    bench.volume("db", 90);
+    servers().learnersCatchUp = false;
+    bench.loseByOrder(1);
+    bench.runSeconds(10);
+  }
+
+  @Test
+  void repairOfALargeIdleVolumeStartsAtOnce() {
+    servers().replicaBlocks = 0;
+    bench.volume("db", 3000);
+    bench.runSeconds(1);
+    bench.loseByOrder(1);
+    bench.runSeconds(1);
+    assertThat(bench.open()).isNotEmpty();
+  }
+
+  @Test
   void voterIsNotRemovedBeforeItsSuccessorHasCaughtUp() {
     long volume = bench.volume("db", 1);
     List<Integer> before = bench.voters(volume, 0);
@@ -438,7 +479,7 @@ final class MoveTest {
     assertThat(bench.all()).isEmpty();
     assertThat(bench.plane.operator().cluster().stuck()).isEqualTo(1);
     assertThat(bench.plane.operator().cluster().message()).contains("on another host");
-    bench.with(new MoveSettings(60_000, 2, false, true, true, 0, 5, 1_000, 60_000));
+    bench.with(new MoveSettings(60_000, 2, 4, false, true, true, 0, 5, 1_000, 60_000));
     bench.runSeconds(30);
     assertThat(bench.voters(volume, 0)).hasSize(3).contains(spare(before));
   }

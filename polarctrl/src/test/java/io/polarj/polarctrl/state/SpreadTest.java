@@ -75,7 +75,7 @@ final class SpreadTest {
   @Test
   void replicasLeaveTheHostTheyShareWhenTheirOwnIsBack() {
     places("rack/a", "rack/b", "rack/c");
-    bench.with(new MoveSettings(60_000, 2, true, true, true, 0, 5, 1_000, 60_000));
+    bench.with(new MoveSettings(60_000, 2, 4, true, true, true, 0, 5, 1_000, 60_000));
     volume = bench.volume("db", CHUNKS);
     loseDomainOfNodes(3, 4);
     comesBack(3, 4);

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 public final class SourceSettings {
   private static final List<Setting<?>> KEPT =
       List.of(
+          Keys.VOLUME_SIZE_MAX,
           Keys.CHUNK_SIZE,
           Keys.CHUNKSERVERS,
           Keys.DISK_SIZE,
@@ -56,6 +57,9 @@ public final class SourceSettings {
             ByteSize.parse(stored.get(Keys.DISK_SIZE.name())),
             volumeBytesFor(fileBytes) + ByteSize.parse(stored.get(Keys.DISK_WAL_SIZE.name())));
     Map<String, String> values = new TreeMap<>(stored);
+    // A limit that the volume has reached would be refused, and without one it does not grow.
+    values.computeIfPresent(
+        Keys.VOLUME_SIZE_MAX.name(), (_, max) -> ByteSize.parse(max) < volume + chunk ? null : max);
     values.put(Keys.VOLUME_SIZE.name(), mebibytes(Math.ceilDiv(volume, chunk) * chunk));
     if (ByteSize.parse(stored.get(Keys.DISK_SIZE.name())) != 0) {
       values.put(Keys.DISK_SIZE.name(), mebibytes(disk));

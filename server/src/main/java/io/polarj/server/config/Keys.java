@@ -393,14 +393,14 @@ public final class Keys {
       declare(
           "volume.size.max",
           size(),
-          "0",
-          "Size up to which the volume grows by itself when it is three quarters full. 0 disables growth.");
+          "128T",
+          "Size up to which the volume grows by itself when it is three quarters full. 0 disables growth, and is the default if volume.size is set.");
   public static final Setting<Long> CHUNK_SIZE =
       declare(
           "chunk.size",
           size("1M").where(bytes -> bytes % (1 << 20) == 0, "a multiple of 1M"),
           "1G",
-          "Size of a chunk, the unit of replication. Fixed when the cluster is created.");
+          "Size of a chunk, the unit of replication. Fixed when the cluster is created. The default is 10G if the given volume or disk sizes exceed 2T, and 100G above 20T; volume.size is then rounded up.");
   public static final Setting<StorageMode> STORAGE_MODE =
       declare(
           "storage.mode",
@@ -585,8 +585,14 @@ public final class Keys {
       declare(
           "ctrl.moves.max",
           integer(0),
-          "2",
+          "64",
           "Maximum number of chunk replicas that are repaired or moved concurrently.");
+  public static final Setting<Integer> CTRL_MOVES_DISK_MAX =
+      declare(
+          "ctrl.moves.disk.max",
+          integer(1),
+          "4",
+          "Maximum number of replicas with data that are copied to one disk concurrently. If ctrl.moves.max is set, that is the default.");
   public static final Setting<Boolean> CTRL_REBALANCE =
       declare(
           "ctrl.rebalance",

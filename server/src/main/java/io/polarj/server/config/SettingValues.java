@@ -70,7 +70,13 @@ final class SettingValues {
 
   String text(Setting<?> setting) {
     String given = texts.get(setting.name());
-    return given != null ? given : ScaledDefaults.text(setting, this);
+    return given != null
+        ? given
+        : VolumeDefaults.text(setting, this).orElseGet(() -> ScaledDefaults.text(setting, this));
+  }
+
+  boolean isGiven(Setting<?> setting) {
+    return texts.containsKey(setting.name());
   }
 
   /** Checks a rule between two settings. The defaults satisfy it, so one of them has a line. */

@@ -40,8 +40,9 @@ public final class Settings {
   private Settings(SettingValues values, List<String> warnings) {
     this.values = values;
     this.warnings = List.copyOf(warnings);
-    values.require(
-        volumeBytes() % chunkBytes() == 0, Keys.VOLUME_SIZE, "a multiple of", Keys.CHUNK_SIZE);
+    // PolarCtrl rounds the size up to a larger default chunk size.
+    long unit = values.isGiven(Keys.CHUNK_SIZE) ? chunkBytes() : 1L << 30;
+    values.require(volumeBytes() % unit == 0, Keys.VOLUME_SIZE, "a multiple of", Keys.CHUNK_SIZE);
     values.require(
         get(Keys.VOLUME_SIZE_MAX) == 0 || get(Keys.VOLUME_SIZE_MAX) >= volumeBytes(),
         Keys.VOLUME_SIZE_MAX,
@@ -163,6 +164,7 @@ public final class Settings {
     return new MoveSettings(
         get(Keys.CTRL_NODE_LOSS).toMillis(),
         get(Keys.CTRL_MOVES_MAX),
+        get(Keys.CTRL_MOVES_DISK_MAX),
         get(Keys.CTRL_REBALANCE),
         get(Keys.CTRL_REMAKE),
         get(Keys.CTRL_SHARED_HOSTS),

@@ -62,7 +62,6 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   private final SqlFront front;
   private final LocalReplica replica;
   private final NodeAgent agent;
-  private final VolumeGrowth growth;
   private final Reporter reporter;
   private final HotPageFile hotPages;
   private final ScheduledExecutorService worker;
@@ -90,9 +89,6 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
             ? VolumeAccess.findOrCreate(polarCtrl, cluster, settings)
             : VolumeAccess.find(polarCtrl, cluster);
     volumeId = volume.id();
-    growth =
-        new VolumeGrowth(
-            polarCtrl, cluster.volume(), settings.get(Keys.VOLUME_SIZE_MAX), node.loop().clock());
     front = new SqlFront(node);
     replica = new LocalReplica(node, front);
     port = new ReplicationPort(network);
@@ -239,7 +235,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
         resign(term.lease(), false, "it can no longer write to the volume");
       } else if (term != null && term.server() != null) {
         replica.stopIfUnused();
-        growth.check(term.access());
+        term.access().checkGrowth();
       }
     } catch (RuntimeException e) {
       LOG.warn("{} cannot maintain its replica or volume and will retry: {}", name, e.toString());
@@ -252,7 +248,8 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
 
   private void beginTerm(PrimaryLease lease) {
     VolumeAccess access =
-        VolumeAccess.readWrite(name, node.cluster(), node.networks(), node.loop(), granted);
+        VolumeAccess.readWrite(
+            name, node.cluster(), node.networks(), node.loop(), node.settings(), granted);
     granted = null;
     try {
       term =

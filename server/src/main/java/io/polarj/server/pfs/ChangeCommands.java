@@ -63,7 +63,7 @@ final class ChangeCommands {
         names = "--files",
         paramLabel = "N",
         description = {
-          "Number of files to reserve metadata for (default: one for every 128K).",
+          "Number of files to reserve metadata for (default: one for every 128K, up to 131072).",
           "Each further file uses 512 bytes of free space."
         })
     private long files;

@@ -39,11 +39,23 @@ final class GrowCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    int status = target.reading(this::checkLimit);
+    if (status != 0) {
+      return status;
+    }
     VolumeInfo grown = grow();
     System.out.println(grown.name() + " has " + ByteSize.format(grown.sizeBytes()));
     return grown.writer().isEmpty()
         ? target.writing(GrowCommand::printSpace)
         : target.reading(files -> await(files, grown));
+  }
+
+  private void checkLimit(PfsVolume files) throws IOException {
+    if (bytes > files.maxVolumeBytes()) {
+      throw new IOException(
+          "the block size of its file system limits it to %d TiB; restore a backup into a larger volume"
+              .formatted(files.maxVolumeBytes() >> 40));
+    }
   }
 
   private VolumeInfo grow() {

@@ -29,6 +29,7 @@ import io.polarj.polarctrl.client.WriterLease;
 import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
@@ -60,6 +61,7 @@ public final class VolumeAccess implements AutoCloseable {
   private final PfsVolume mount;
   private final ClusterIdentity cluster;
   private LogStorage logStorage;
+  private VolumeGrowth growth;
 
   private VolumeAccess(
       ThreadLoop loop,
@@ -107,30 +109,48 @@ public final class VolumeAccess implements AutoCloseable {
       Settings settings,
       Runnable onLost) {
     return open(
-        name,
-        cluster,
-        networks,
-        shared,
-        client -> findOrCreate(client, cluster, settings),
-        (loop, client, volume) ->
-            Await.done(
-                "becoming the writer of volume " + volume.name(),
-                WriterLease.acquire(loop, client, volume.id(), name, true, onLost),
-                LIMIT),
-        onLost);
+            name,
+            cluster,
+            networks,
+            shared,
+            client -> findOrCreate(client, cluster, settings),
+            (loop, client, volume) ->
+                Await.done(
+                    "becoming the writer of volume " + volume.name(),
+                    WriterLease.acquire(loop, client, volume.id(), name, true, onLost),
+                    LIMIT),
+            onLost)
+        .growing(settings);
   }
 
   /** Mounts the volume read-write under an epoch that the caller has just been granted. */
   public static VolumeAccess readWrite(
-      String name, ClusterIdentity cluster, Networks networks, ThreadLoop loop, WriterLease lease) {
+      String name,
+      ClusterIdentity cluster,
+      Networks networks,
+      ThreadLoop loop,
+      Settings settings,
+      WriterLease lease) {
     return open(
-        name,
-        cluster,
-        networks,
-        loop,
-        client -> find(client, cluster),
-        (_, _, _) -> lease,
-        () -> {});
+            name,
+            cluster,
+            networks,
+            loop,
+            client -> find(client, cluster),
+            (_, _, _) -> lease,
+            () -> {})
+        .growing(settings);
+  }
+
+  private VolumeAccess growing(Settings settings) {
+    growth = new VolumeGrowth(client, volume, mount, settings.get(Keys.VOLUME_SIZE_MAX));
+    mount.whenFull(growth::growFor);
+    return this;
+  }
+
+  /** Grows a read-write volume in the background if it is filling up. */
+  public void checkGrowth() {
+    growth.check();
   }
 
   /** Supplies the writer's lease, or null for a read-only mount. */

@@ -70,6 +70,29 @@ final class SettingsTest {
     assertThat(settings.walBytes()).isEqualTo(wal << 20);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "'', 131072, 1",
+    "volume.size = 16G, 0, 1",
+    "volume.size.max = 0, 0, 1",
+    "volume.size = 4096G, 0, 10",
+    "volume.size = 100T, 0, 100",
+    "volume.size.max = 8T, 8192, 10",
+    "disk.size = 5000G, 131072, 10",
+    "chunk.size = 2G, 131072, 2"
+  })
+  void growthAndChunkSizeFollowTheGivenSizes(String text, long maxGib, long chunkGib)
+      throws IOException {
+    Settings settings = read(text);
+    assertThat(settings.get(Keys.VOLUME_SIZE_MAX)).isEqualTo(maxGib << 30);
+    assertThat(settings.chunkBytes()).isEqualTo(chunkGib << 30);
+  }
+
+  @Test
+  void aGivenLimitOfMovesIsNotNarrowedPerDisk() throws IOException {
+    assertThat(read("ctrl.moves.max = 9").moves().maxMovesPerDisk()).isEqualTo(9);
+  }
+
   @Test
   void wordsIgnoreCaseButUserNamesAndPasswordsDoNot() throws IOException {
     Settings settings =

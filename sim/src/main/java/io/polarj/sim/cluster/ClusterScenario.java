@@ -236,7 +236,7 @@ public final class ClusterScenario {
       lossMillis = 3_000;
     }
     boolean levels = random.split("levelling").chance(0.3);
-    return new MoveSettings(lossMillis, 2, levels, true, false, 0, 0, 200, 1_000);
+    return new MoveSettings(lossMillis, 2, 4, levels, true, false, 0, 0, 200, 1_000);
   }
 
   private void checkSnapshots() {

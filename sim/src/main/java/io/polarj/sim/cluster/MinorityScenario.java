@@ -149,7 +149,7 @@ public final class MinorityScenario {
 
   private void play(long chaosNanos) {
     boolean rebalances = random.chance(0.5);
-    MoveSettings moves = new MoveSettings(0, 2, rebalances, true, false, 0, 0, 200, 1_000);
+    MoveSettings moves = new MoveSettings(0, 2, 4, rebalances, true, false, 0, 0, 200, 1_000);
     new CtrlHost(scheduler, fabric, loop, moves).start();
     nodes.forEach(node -> node.host().start());
     mount();

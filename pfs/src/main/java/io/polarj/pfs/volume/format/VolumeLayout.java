@@ -64,6 +64,11 @@ public record VolumeLayout(
     return (long) blockBytes * Integer.MAX_VALUE;
   }
 
+  /** The maximum volume size. Block numbers must fit in an int. */
+  public long maxVolumeBytes() {
+    return (long) blockBytes << 31;
+  }
+
   /** How many data blocks a volume of that size has. */
   public int blocksOf(long volumeBytes) {
     return (int)

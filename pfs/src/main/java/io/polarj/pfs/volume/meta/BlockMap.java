@@ -24,7 +24,7 @@ public final class BlockMap {
   public BlockMap(int blocks, int highWater) {
     this.limit = highWater;
     this.blocks = blocks;
-    this.taken = new BitSet(blocks);
+    this.taken = new BitSet();
     this.free = blocks;
     this.highWater = highWater;
     this.next = 0;

@@ -68,9 +68,7 @@ public final class ChunkHealth {
     this.lossNanos = lossNanos;
   }
 
-  /**
-   * Must be called about once per second for every chunk. {@code stored} lists the stored voters.
-   */
+  /** Must be called regularly for every chunk. {@code stored} lists the stored voters. */
   public Assessment assess(ChunkId chunk, List<Integer> stored, int wanted, long nowNanos) {
     ReportTable.Leader leader = reports.leader(chunk);
     if (leader != null && !nodes.responds(leader.node(), nowNanos)) {

@@ -230,6 +230,15 @@ public final class NodeTable {
     return nodes(provisioned, nowNanos, node -> node.beat.disk() == DiskState.HEALTHY);
   }
 
+  /** The {@link #candidates} and the nodes whose disks are slow. */
+  public List<Placement.Candidate> healthyOrSlow(
+      SortedMap<Integer, Long> provisioned, long nowNanos) {
+    return nodes(
+        provisioned,
+        nowNanos,
+        node -> node.beat.disk() == DiskState.HEALTHY || node.beat.disk() == DiskState.SLOW);
+  }
+
   /** The node's replica limit; unlimited until it has reported one. */
   public int maxChunks(int number) {
     Node node = nodes.get(number);

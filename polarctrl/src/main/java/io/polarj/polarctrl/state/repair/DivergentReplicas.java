@@ -26,7 +26,6 @@ public final class DivergentReplicas {
   static final long SETTLE_NANOS = 30_000_000_000L;
   public static final long COOLDOWN_MILLIS = 86_400_000L;
   private static final Logger LOG = LoggerFactory.getLogger(DivergentReplicas.class);
-  private static final long CHECK_INTERVAL_NANOS = 1_000_000_000L;
 
   private record Suspect(int node, long sinceNanos) {}
 
@@ -34,8 +33,7 @@ public final class DivergentReplicas {
   private final PlanTable plans;
   private final ReplicaRebuild rebuild;
   private SortedMap<ChunkId, Suspect> suspects = new TreeMap<>();
-  private boolean checked;
-  private long checkedNanos;
+  private final CheckSchedule schedule = new CheckSchedule();
 
   public DivergentReplicas(ControlParts parts, PlanTable plans, ReplicaRebuild rebuild) {
     this.parts = parts;
@@ -44,13 +42,14 @@ public final class DivergentReplicas {
   }
 
   public void tick(long nowNanos) {
-    boolean early = checked && nowNanos - checkedNanos < CHECK_INTERVAL_NANOS;
-    if (early || !parts.settings().moves().rebuildDivergent()) {
+    if (!schedule.begin(nowNanos) || !parts.settings().moves().rebuildDivergent()) {
       return;
     }
-    checked = true;
-    checkedNanos = nowNanos;
+
     suspects = suspects(nowNanos);
+    if (suspects.isEmpty()) {
+      schedule.idle(parts.volumes().createdChunks().size());
+    }
     if (suspects.isEmpty() || plans.full() || working(nowNanos)) {
       return;
     }

@@ -25,15 +25,17 @@ import org.slf4j.LoggerFactory;
  * the most chunks to a voter that leads at least two fewer, which guarantees termination. It also
  * moves away from slow and failing disks.
  *
- * <p>A transfer stalls the chunk's writes for some milliseconds. So only one runs at a time, a
- * chunk is transferred at most once per minute, and volumes under repair are skipped. Nothing is
- * stored or retried: leaders are read from the reports each time.
+ * <p>A transfer stalls the chunk's writes for some milliseconds. So only one in 32 chunks is
+ * transferred at a time, a chunk is transferred at most once per minute, and volumes under repair
+ * are skipped. Nothing is stored or retried: leaders are read from the reports each time.
  */
 public final class LeaderBalancer {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderBalancer.class);
 
   /** With a smaller difference, a transfer would only swap the two counts. */
   private static final int MIN_GAP = 2;
+
+  private static final int CHUNKS_PER_TRANSFER = 32;
 
   private static final long TRANSFER_TIMEOUT_NANOS = 5_000_000_000L;
   private static final long COOLDOWN_NANOS = 60_000_000_000L;
@@ -62,7 +64,7 @@ public final class LeaderBalancer {
   }
 
   /**
-   * Starts at most one transfer. Must be called about once per second.
+   * Starts the next transfers, once the previous ones have ended.
    *
    * @param chunks all chunks
    * @param eligible the nodes that may lead more chunks
@@ -99,7 +101,17 @@ public final class LeaderBalancer {
         }
       }
     }
-    found.stream().min(URGENCY).ifPresent(transfer -> begin(transfer, nowNanos));
+    found.sort(URGENCY);
+    int left = Math.max(1, chunks.size() / CHUNKS_PER_TRANSFER);
+    for (Transfer transfer : found) {
+      int gap = leads.get(transfer.from()) - leads.getOrDefault(transfer.to(), 0);
+      if (left > 0 && (transfer.evacuates() || gap >= MIN_GAP)) {
+        left--;
+        leads.merge(transfer.from(), -1, Integer::sum);
+        leads.merge(transfer.to(), 1, Integer::sum);
+        begin(transfer, nowNanos);
+      }
+    }
   }
 
   /** Whether the last transfer may still be in progress. */

@@ -15,6 +15,7 @@ import io.polarj.polarctrl.store.StoreException;
 import io.polarj.polarctrl.view.ChunkState;
 import io.polarj.polarctrl.view.NodeState;
 import io.polarj.storage.protocol.ChunkId;
+import io.polarj.storage.protocol.DiskState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,12 +31,11 @@ import org.slf4j.LoggerFactory;
  * evacuation of bad and full disks and of decommissioned nodes; spreading over hosts and racks; and
  * rebalancing.
  *
- * <p>It checks once per second, and creates a plan only if the plan can start at once. So every
- * decision is based on current reports.
+ * <p>It checks at most once per second, and creates a plan only if the plan can start at once. So
+ * every decision is based on current reports.
  */
 public final class MovePlanner {
   private static final Logger LOG = LoggerFactory.getLogger(MovePlanner.class);
-  private static final long CHECK_INTERVAL_NANOS = 1_000_000_000L;
   private static final long REFUSAL_MEMORY_NANOS = 600_000_000_000L;
   private static final int MAX_REFUSED_PLANS = 8;
 
@@ -46,6 +46,9 @@ public final class MovePlanner {
       return chunk.chunk();
     }
   }
+
+  /** {@code disk} is null unless the node is live. */
+  private record NodeCondition(NodeAdmin admin, DiskState disk) {}
 
   private static final Comparator<Need> URGENCY =
       Comparator.comparing((Need need) -> need.kind().protects() ? PlanKind.REPAIR : need.kind())
@@ -62,9 +65,9 @@ public final class MovePlanner {
   private final DiskEvacuation evacuation;
   private final Placement placement;
   private final MoveSettings settings;
-  private boolean checked;
-  private long checkedNanos;
+  private final CheckSchedule schedule = new CheckSchedule();
   private long refusalsClearedNanos;
+  private List<NodeCondition> conditions = List.of();
   private int waiting;
   private int stuck;
   private String message = "";
@@ -77,6 +80,7 @@ public final class MovePlanner {
       LeaderBalancer leaders) {
     this.parts = parts;
     this.clock = parts.clock();
+    this.refusalsClearedNanos = clock.nanoTime();
     this.plans = plans;
     this.mover = mover;
     this.orphans = orphans;
@@ -101,16 +105,33 @@ public final class MovePlanner {
     return message;
   }
 
+  /** Brings the next check forward, after a change of a chunk's leader or members. */
+  public void expedite() {
+    schedule.expedite();
+  }
+
+  private void expediteIfNodesChanged(long nowNanos) {
+    List<NodeCondition> current = new ArrayList<>();
+    for (NodeTable.Node node : parts.nodes().all()) {
+      boolean live = parts.nodes().live(node, nowNanos);
+      current.add(new NodeCondition(node.stored().admin(), live ? node.beat().disk() : null));
+    }
+    if (!current.equals(conditions)) {
+      conditions = current;
+      expedite();
+    }
+  }
+
   public void tick(long nowNanos) {
-    if (checked && nowNanos - checkedNanos < CHECK_INTERVAL_NANOS) {
+    expediteIfNodesChanged(nowNanos);
+    if (!schedule.begin(nowNanos)) {
       return;
     }
-    if (!checked || nowNanos - refusalsClearedNanos >= REFUSAL_MEMORY_NANOS) {
+    if (nowNanos - refusalsClearedNanos >= REFUSAL_MEMORY_NANOS) {
       refusalsClearedNanos = nowNanos;
       mover.clearRefusals();
     }
-    checked = true;
-    checkedNanos = nowNanos;
+
     List<ChunkHealth.Assessment> chunks = new ArrayList<>();
     List<ChunkId> ids = parts.volumes().createdChunks();
     ids.addAll(parts.creator().chunksLackingReplicas());
@@ -125,7 +146,7 @@ public final class MovePlanner {
     for (Need need : needs) {
       String reason = begun < freeSlots ? tryToBegin(need, targets) : obstacle(need);
       if (reason == null) {
-        begun += begun < freeSlots ? 1 : 0;
+        begun += plans.of(need.id()) == null ? 0 : 1;
       } else {
         stuck++;
         message = message.isEmpty() ? "chunk " + need.id() + ": " + reason : message;
@@ -140,6 +161,11 @@ public final class MovePlanner {
     }
     if (settings.rebalance()) {
       balanceLeaders(chunks, targets, nowNanos);
+    }
+    if (needs.isEmpty()
+        && plans.open().isEmpty()
+        && chunks.stream().allMatch(MovePlanner::allHealthy)) {
+      schedule.idle(chunks.size());
     }
   }
 
@@ -287,7 +313,7 @@ public final class MovePlanner {
     }
   }
 
-  /** Returns why the move cannot start, or null if it has started. */
+  /** Returns why the move cannot start, or null if it has started or waits for a busy disk. */
   private String begin(Need need, List<Placement.Candidate> targets) {
     String reason = obstacle(need);
     if (reason != null) {
@@ -318,8 +344,24 @@ public final class MovePlanner {
           + (settings.sharedHosts() ? "" : "on another host ")
           + "is up and has space for a replica";
     }
-    plans.create(need.id(), need.kind(), need.source(), target, false, clock.wallMillis());
+    if (plans.diskBusy(need.id(), target)) {
+      target = target(need, idleAlternatives(need, target, targets));
+    }
+    if (target != 0) {
+      plans.create(need.id(), need.kind(), need.source(), target, false, clock.wallMillis());
+    }
     return null;
+  }
+
+  /** The disks that can start a copy now, and separate the replicas as well as the busy one. */
+  private List<Placement.Candidate> idleAlternatives(
+      Need need, int busy, List<Placement.Candidate> targets) {
+    List<FailureDomain> others = domains(need.chunk().voters(), need.source());
+    DomainOverlap best = DomainOverlap.of(parts.nodes().domain(busy), others);
+    return targets.stream()
+        .filter(to -> !plans.diskBusy(need.id(), to.node()) && !evacuation.coolingDown(to.node()))
+        .filter(to -> DomainOverlap.of(to.domain(), others).compareTo(best) <= 0)
+        .toList();
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.polarj.polarctrl.state.repair;
 
+import io.polarj.polarctrl.config.MoveSettings;
+import io.polarj.polarctrl.state.node.ReportTable;
 import io.polarj.polarctrl.store.CtrlStore;
 import io.polarj.polarctrl.store.PlanKind;
 import io.polarj.polarctrl.store.PlanState;
@@ -11,6 +13,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The plans. A chunk has at most one open plan, and a limited number of slots lets plans run. */
 public final class PlanTable {
@@ -89,15 +92,19 @@ public final class PlanTable {
           .thenComparingLong(plan -> plan.stored.id());
 
   private final CtrlStore store;
+  private final ReportTable reports;
   private final int maxRunning;
+  private final int maxPerDisk;
   private final TreeMap<Long, Plan> open = new TreeMap<>();
   private final TreeMap<ChunkId, Plan> byChunk = new TreeMap<>();
   private final ArrayDeque<StoredPlan> ended = new ArrayDeque<>();
   private long nextId = 1;
 
-  public PlanTable(CtrlStore store, int maxRunning) {
+  public PlanTable(CtrlStore store, ReportTable reports, MoveSettings settings) {
     this.store = store;
-    this.maxRunning = maxRunning;
+    this.reports = reports;
+    this.maxRunning = settings.maxMoves();
+    this.maxPerDisk = settings.maxMovesPerDisk();
   }
 
   public void restore(List<StoredPlan> plans) {
@@ -196,6 +203,28 @@ public final class PlanTable {
     return open.values().stream().filter(plan -> !plan.waits()).count() >= maxRunning;
   }
 
+  /** Whether a new plan for the chunk would have to wait for other copies to the target. */
+  boolean diskBusy(ChunkId chunk, int target) {
+    return diskBusy(chunk, target, plan -> plan.admitted || plan.step == PlanStep.QUEUED);
+  }
+
+  private boolean diskBusy(ChunkId chunk, int target, Predicate<Plan> running) {
+    return target != 0
+        && hasData(chunk)
+        && open.values().stream()
+                .filter(plan -> plan.stored.target() == target && running.test(plan))
+                .filter(plan -> hasData(plan.stored.chunk()))
+                .count()
+            >= maxPerDisk;
+  }
+
+  private boolean hasData(ChunkId chunk) {
+    ReportTable.Leader leader = reports.leader(chunk);
+    return leader == null
+        || leader.report().allocatedBlocks() > 0
+        || leader.report().snapshots().origin().present();
+  }
+
   /** The plans that have a slot. */
   List<Plan> working() {
     return open.values().stream().filter(Plan::admitted).toList();
@@ -209,6 +238,7 @@ public final class PlanTable {
     Plan next =
         open.values().stream()
             .filter(plan -> !plan.admitted && nowNanos - plan.notBeforeNanos >= 0)
+            .filter(plan -> !diskBusy(plan.stored.chunk(), plan.stored.target(), Plan::admitted))
             .min(URGENCY)
             .orElse(null);
     if (next != null) {

@@ -222,11 +222,7 @@ public final class VolumeCreator {
     List<List<Integer>> placed;
     try {
       placed =
-          placement.place(
-              nodes.candidates(volumes.provisionedBytes(), nowNanos),
-              wanted,
-              info.replicas(),
-              info.chunkBytes());
+          placement.place(candidates(info, nowNanos), wanted, info.replicas(), info.chunkBytes());
       checkCount(placed);
     } catch (IllegalArgumentException e) {
       reply.accept(new Refusal(requestId, CtrlStatus.NOT_ENOUGH_NODES, e.getMessage()));
@@ -246,6 +242,15 @@ public final class VolumeCreator {
     logWarning(volume);
     answerWhenComplete(volume, requestId, reply, nowNanos);
     createChunks(volume, present, nowNanos);
+  }
+
+  /** A volume in use grows onto slow disks rather than not at all: a bulk load makes them slow. */
+  private List<Placement.Candidate> candidates(VolumeInfo info, long nowNanos) {
+    SortedMap<Integer, Long> provisioned = volumes.provisionedBytes();
+    List<Placement.Candidate> healthy = nodes.candidates(provisioned, nowNanos);
+    return healthy.size() >= info.replicas() || info.sizeBytes() == 0
+        ? healthy
+        : nodes.healthyOrSlow(provisioned, nowNanos);
   }
 
   /**
