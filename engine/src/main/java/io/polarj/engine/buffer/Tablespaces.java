@@ -1,5 +1,6 @@
 package io.polarj.engine.buffer;
 
+import io.polarj.engine.background.FileTasks;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.redo.OutOfSpaceState;
 import io.polarj.pfs.file.Errno;
@@ -8,6 +9,7 @@ import io.polarj.pfs.file.OpenMode;
 import io.polarj.pfs.file.PfsException;
 import java.io.IOException;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -187,9 +189,7 @@ public final class Tablespaces implements AutoCloseable {
 
   @Override
   public void close() {
-    for (Tablespace space : open.values()) {
-      closeFile(space);
-    }
+    FileTasks.forEach(List.copyOf(open.values()), Tablespaces::closeFile);
     open.clear();
   }
 }

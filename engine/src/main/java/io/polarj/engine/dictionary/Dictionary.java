@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -60,6 +61,10 @@ public final class Dictionary {
 
   private final BTree tree;
   private final ObjectRows objects;
+
+  /** A lower bound on the LSNs of the 'D' rows. */
+  private final AtomicLong oldestDropLsn = new AtomicLong();
+
   private long version;
   private Consumer<Mtr> atCommitPoint;
 
@@ -486,6 +491,7 @@ public final class Dictionary {
   /** Records that the table's row was removed at or before the LSN. */
   public void noteDropped(long tableId, long lsn) {
     tree.put(key('D', tableId), number(lsn));
+    oldestDropLsn.accumulateAndGet(lsn, Math::min);
   }
 
   /** The value at which a table's AUTO_INCREMENT counter continues. */
@@ -512,6 +518,22 @@ public final class Dictionary {
       dropped.add(new Dropped(id, number(cursor.value())));
     }
     return dropped;
+  }
+
+  /** The drops below the LSN. Reads no row while they are all newer. One thread at a time. */
+  public List<Dropped> droppedBelow(long lsn) {
+    if (lsn <= oldestDropLsn.get()) {
+      return List.of();
+    }
+    // Reset first, so that a drop which the scan misses lowers the bound again.
+    long oldest = oldestDropLsn.getAndSet(Long.MAX_VALUE);
+    try {
+      List<Dropped> all = dropped();
+      oldest = all.stream().mapToLong(Dropped::lsn).min().orElse(Long.MAX_VALUE);
+      return all.stream().filter(drop -> drop.lsn < lsn).toList();
+    } finally {
+      oldestDropLsn.accumulateAndGet(oldest, Math::min);
+    }
   }
 
   /** Removes the record of a drop, because the file is removed or the drop never committed. */

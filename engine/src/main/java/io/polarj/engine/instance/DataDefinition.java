@@ -42,9 +42,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
@@ -56,6 +58,8 @@ import java.util.stream.Stream;
 final class DataDefinition {
   /** Keeps the key of a catalog object within the limit of the dictionary tree. */
   private static final int MAX_OBJECT_NAME_LENGTH = 300;
+
+  private static final int FILES_PER_REMOVAL = 1024;
 
   private final Kernel kernel;
   private final Transactions transactions;
@@ -229,26 +233,51 @@ final class DataDefinition {
     requireFormat(given);
     prepareColdStore(given);
     kernel.awaitSpace();
-    return change(
+    return statements.call(
         waitMillis,
-        () -> {
-          if (!catalog.schemaExists(given.schema())) {
-            throw new EngineException.NoSuchSchema(given.schema());
-          }
-          if (catalog.table(given.schema(), given.name()) != null) {
-            throw new EngineException.AlreadyExists(given.schema() + "." + given.name());
-          }
-          requireNoView(ObjectName.of(given));
+        statement -> {
+          statement.lock(List.of(ObjectName.of(given)), MetadataMode.EXCLUSIVE);
+          requireNewName(given);
+          // Outside the dictionary lock, so that concurrent statements share their waits for
+          // storage.
           List<StoredTable> rows = buildWithLeaves(TableDefinitions.withoutCounter(given));
-          StoredTable table = rows.getFirst();
-          long first = TableDefinitions.firstAutoIncrement(given);
-          if (first != 1) {
-            dictionary.autoIncrement(table.id(), first);
-          }
-          dictionary.putTables(rows);
-          return table.def();
-        },
-        new ObjectName(given.schema(), given.name()));
+          return commitNew(statement, given, rows);
+        });
+  }
+
+  /** Removes the files if the statement fails before its rows can be in the dictionary. */
+  private TableDef commitNew(DdlStatement statement, TableDef given, List<StoredTable> rows) {
+    StoredTable table = rows.getFirst();
+    AtomicBoolean stored = new AtomicBoolean();
+    try {
+      return commit(
+          statement,
+          () -> {
+            requireNoView(ObjectName.of(given)); // Views can change without the name's lock.
+            long first = TableDefinitions.firstAutoIncrement(given);
+            if (first != 1) {
+              dictionary.autoIncrement(table.id(), first);
+            }
+            stored.set(true);
+            dictionary.putTables(rows);
+            return table.def();
+          });
+    } catch (EngineException e) {
+      if (!stored.get() && kernel.healthy()) {
+        kernel.dropSpaces(rows.stream().map(StoredTable::spaceId).toList());
+      }
+      throw e;
+    }
+  }
+
+  private void requireNewName(TableDef given) {
+    if (!catalog.schemaExists(given.schema())) {
+      throw new EngineException.NoSuchSchema(given.schema());
+    }
+    if (catalog.table(given.schema(), given.name()) != null) {
+      throw new EngineException.AlreadyExists(given.schema() + "." + given.name());
+    }
+    requireNoView(ObjectName.of(given));
   }
 
   /** Assigns new ids to a table and its indexes. The caller holds the dictionary lock. */
@@ -264,12 +293,20 @@ final class DataDefinition {
         KeyVersions.upgradeAll(given), first, dictionary.nextVersion(), indexes);
   }
 
-  /** Creates an empty table, followed by its leaves. The caller holds the dictionary lock. */
+  /** Creates an empty table, followed by its leaves. */
   private List<StoredTable> buildWithLeaves(TableDef given) {
+    List<TableDef> defs;
+    synchronized (dictionaryLock) {
+      defs = numberedWithLeaves(given);
+    }
+    return files.create(defs);
+  }
+
+  private List<TableDef> numberedWithLeaves(TableDef given) {
     TableDef table = numbered(given);
     Partitioning partitioning = Partitioning.of(table);
     if (partitioning == null) {
-      return files.create(List.of(table));
+      return List.of(table);
     }
     List<TableDef> defs = new ArrayList<>();
     for (int leaf = 0; leaf < partitioning.leaves().size(); leaf++) {
@@ -279,7 +316,7 @@ final class DataDefinition {
         partitioning.withLeaves(
             leaf -> partitioning.leaves().get(leaf).withTableId(defs.get(leaf).id()));
     defs.addFirst(table.withExtension(Partitioning.class, stored));
-    return files.create(defs);
+    return defs;
   }
 
   private StoredTable require(String schema, String table) {
@@ -487,7 +524,8 @@ final class DataDefinition {
     synchronized (dictionaryLock) {
       dictionary.finishSchemaDrops();
       dictionary.finishBatch();
-      CatalogView view = dictionary.load();
+      dictionary.publishChanges(catalog, dictionary.version());
+      CatalogView view = catalog.view();
       Set<Long> reachable = view.reachableIds();
       for (Dictionary.Dropped dropped : dictionary.dropped()) {
         StoredTable table = view.byId().get(dropped.tableId());
@@ -529,16 +567,17 @@ final class DataDefinition {
    * durable redo, so a crash cannot bring back a table whose file is gone.
    */
   void removeDroppedFiles() {
-    for (Dictionary.Dropped dropped : dictionary.dropped()) {
-      if (dropped.lsn() >= purge.bound() || catalog.view().byId().containsKey(dropped.tableId())) {
-        continue;
-      }
-      tables.discard(dropped.tableId());
-      int spaceId = Math.toIntExact(dropped.tableId());
-      if (kernel.spaceExists(spaceId)) {
-        kernel.dropSpace(spaceId);
-      }
-      dictionary.forgetDropped(dropped.tableId(), true);
-    }
+    dictionary.droppedBelow(purge.bound()).stream()
+        .map(Dictionary.Dropped::tableId)
+        .filter(id -> !catalog.view().byId().containsKey(id))
+        .gather(Gatherers.windowFixed(FILES_PER_REMOVAL))
+        .takeWhile(_ -> !kernel.closing())
+        .forEach(this::removeFiles);
+  }
+
+  private void removeFiles(List<Long> tableIds) {
+    tableIds.forEach(tables::discard);
+    kernel.dropSpaces(tableIds.stream().map(Math::toIntExact).filter(kernel::spaceExists).toList());
+    tableIds.forEach(id -> dictionary.forgetDropped(id, true));
   }
 }

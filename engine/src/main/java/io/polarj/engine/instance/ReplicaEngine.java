@@ -77,7 +77,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   private final StatisticsStore statistics;
   private final ReplicaBinlog binlog;
 
-  /** The tables whose statistics the current step of redo changed. */
+  /** The tables whose statistics have changed and are not reloaded yet. */
   private final Set<Long> analyzedTables = new HashSet<>();
 
   private final EngineConfig config;
@@ -96,6 +96,9 @@ public final class ReplicaEngine implements ReadOnlyEngine {
    * A standby ignores DDL locks: its source does not wait, and may be lost before releasing them.
    */
   private volatile boolean onStandby;
+
+  /** Whether the catalog and the statistics lack only the changes that redo has reported. */
+  private boolean dictionaryLoaded;
 
   private long futurePageReadsAtServe;
   private volatile long readerGeneration;
@@ -220,15 +223,19 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     }
     droppedTables.closeUnused();
     if (ready) {
-      analyzedTables.forEach(statistics::reload);
+      reloadChangedStatistics();
     }
-    analyzedTables.clear();
     binlog.releaseDroppedFiles();
     if (changedDdlLocks != null) {
       locks.install(changedDdlLocks);
       changedDdlLocks = null;
     }
     return applied;
+  }
+
+  private void reloadChangedStatistics() {
+    analyzedTables.forEach(statistics::reload);
+    analyzedTables.clear();
   }
 
   /** Whether the set of active transactions is known, which {@link #serve} requires. */
@@ -251,11 +258,19 @@ public final class ReplicaEngine implements ReadOnlyEngine {
         || locks.ddlInProgress()) {
       abortReaders();
     }
+    dictionaryLoaded &= futurePageReads == futurePageReadsAtServe;
     futurePageReadsAtServe = futurePageReads;
     changeBuffer.openExisting();
     lsmTrees.reload();
-    catalogUpdated(dictionary.publishAll(catalog, kernel.appliedLsn()));
-    statistics.reloadAll();
+    if (dictionaryLoaded) {
+      catalogUpdated(dictionary.publishChanges(catalog, kernel.appliedLsn()));
+      reloadChangedStatistics();
+    } else {
+      catalogUpdated(dictionary.publishAll(catalog, kernel.appliedLsn()));
+      statistics.reloadAll();
+      analyzedTables.clear();
+      dictionaryLoaded = true;
+    }
     ready = true;
   }
 

@@ -1,5 +1,6 @@
 package io.polarj.engine.instance;
 
+import io.polarj.engine.background.FileTasks;
 import io.polarj.engine.btree.BTree;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.dictionary.StoredTable.StoredIndex;
@@ -18,20 +19,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 
 /** Creates the files and the empty trees of tables, and frees trees. Thread-safe. */
 final class TableFiles {
-  /** Files that are created together share the writes of the file system's journal. */
-  private static final int CONCURRENT_FILES = 128;
-
-  /** A table with few partitions is not worth a thread. */
-  private static final int MIN_FILES_PER_THREAD = 16;
-
   private final Kernel kernel;
   private final LsmMaintenance lsm;
   private final LsmTrees lsmTrees;
@@ -55,33 +46,16 @@ final class TableFiles {
    */
   List<StoredTable> create(List<TableDef> defs) {
     StoredTable[] created = new StoredTable[defs.size()];
-    AtomicInteger next = new AtomicInteger();
-    AtomicReference<RuntimeException> failure = new AtomicReference<>();
-    Runnable work =
-        () -> {
-          try {
-            for (int i = next.getAndIncrement();
-                i < created.length && failure.get() == null;
-                i = next.getAndIncrement()) {
-              created[i] = create(defs.get(i));
-            }
-          } catch (RuntimeException e) {
-            failure.compareAndSet(null, e);
-          }
-        };
-    try (ExecutorService helpers =
-        Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("create-table").factory())) {
-      int count = Math.min(defs.size() / MIN_FILES_PER_THREAD, CONCURRENT_FILES - 1);
-      IntStream.range(0, count).forEach(_ -> helpers.execute(SpaceReserve.inherited(work)));
-      work.run();
-    }
-    if (failure.get() != null) {
-      if (failure.get() instanceof EngineException.NoSpace) {
-        Arrays.stream(created)
-            .filter(Objects::nonNull)
-            .forEach(table -> kernel.dropSpace(table.spaceId()));
-      }
-      throw failure.get();
+    List<Runnable> tasks =
+        IntStream.range(0, created.length)
+            .mapToObj(i -> SpaceReserve.inherited(() -> created[i] = create(defs.get(i))))
+            .toList();
+    try {
+      FileTasks.forEach(tasks, Runnable::run);
+    } catch (EngineException.NoSpace e) {
+      kernel.dropSpaces(
+          Arrays.stream(created).filter(Objects::nonNull).map(StoredTable::spaceId).toList());
+      throw e;
     }
     return List.of(created);
   }

@@ -2,6 +2,7 @@ package io.polarj.engine.kernel;
 
 import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.background.BackgroundThreads;
+import io.polarj.engine.background.FileTasks;
 import io.polarj.engine.buffer.BufferPool;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.buffer.Flusher;
@@ -46,6 +47,7 @@ import io.polarj.platform.FormatLevel;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -457,10 +459,22 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
    * new user may appear. Ids are never reused.
    */
   public void dropSpace(int spaceId) {
+    dropSpaces(List.of(spaceId));
+  }
+
+  /** Like {@link #dropSpace}, with one wait for the redo of all. */
+  public void dropSpaces(List<Integer> spaceIds) {
+    if (spaceIds.isEmpty()) {
+      return;
+    }
     dropping.writeLock().lock();
     try {
-      log.waitDurable(logRecord(LogicalType.FILE_DROP, spaceId));
-      pool.dropSpace(spaceId, true);
+      long lsn = 0;
+      for (int spaceId : spaceIds) {
+        lsn = logRecord(LogicalType.FILE_DROP, spaceId);
+      }
+      log.waitDurable(lsn);
+      FileTasks.forEach(spaceIds, spaceId -> pool.dropSpace(spaceId, true));
     } finally {
       dropping.writeLock().unlock();
     }

@@ -62,7 +62,7 @@ public final class MetadataLocks {
       if (wait != null) {
         await(owner, wait);
       }
-      owner.metadata().held.add(ticket);
+      owner.metadata().add(ticket);
       return;
     }
   }
@@ -106,7 +106,7 @@ public final class MetadataLocks {
     if (!parent.metadata().covers(name, MetadataMode.EXCLUSIVE)) {
       Ticket ticket = new Ticket(lookUp(name), parent, MetadataMode.EXCLUSIVE);
       ticket.lock.add(ticket);
-      parent.metadata().held.add(ticket);
+      parent.metadata().add(ticket);
     }
   }
 
@@ -116,16 +116,16 @@ public final class MetadataLocks {
 
   /** Releases the locks acquired since {@link MetadataTickets#count} returned {@code count}. */
   public void releaseSince(LockOwner owner, int count) {
-    List<Ticket> held = owner.metadata().held;
-    while (held.size() > count) {
-      release(held.removeLast());
+    MetadataTickets held = owner.metadata();
+    while (held.count() > count) {
+      release(held.remove(held.count() - 1));
     }
   }
 
   /** Releases the owner's locks on one name. */
   public void release(LockOwner owner, ObjectName name) {
-    List<Ticket> held = owner.metadata().held;
-    for (int i = held.size() - 1; i >= 0; i--) {
+    MetadataTickets held = owner.metadata();
+    for (int i = held.count() - 1; i >= 0; i--) {
       if (held.get(i).lock.name.equals(name)) {
         release(held.remove(i));
       }

@@ -9,6 +9,8 @@ import io.polarj.engine.mtr.TreeLatches;
 import io.polarj.engine.schema.TableDef;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -27,6 +29,9 @@ public final class LsmTrees implements AutoCloseable {
   private final ColdObjects cold;
   private final LsmMaintenance maintenance;
   private final Map<Long, LsmTree> open = new ConcurrentHashMap<>();
+
+  /** The open trees of each tablespace. */
+  private final Map<Integer, Set<Long>> indexIdsBySpace = new ConcurrentHashMap<>();
 
   /** {@code maintenance} is null on a replica. */
   public LsmTrees(
@@ -50,6 +55,7 @@ public final class LsmTrees implements AutoCloseable {
 
   /** The one object for that tree on this node. */
   public LsmTree open(int spaceId, int rootPageNo, long indexId, RecordFormat format) {
+    indexIdsBySpace.computeIfAbsent(spaceId, _ -> ConcurrentHashMap.newKeySet()).add(indexId);
     return open.computeIfAbsent(
         indexId,
         _ ->
@@ -73,6 +79,8 @@ public final class LsmTrees implements AutoCloseable {
     if (tree != null) {
       tree.close(); // First: another caller must find the tree and wait too.
       open.remove(indexId, tree);
+      Optional.ofNullable(indexIdsBySpace.get(tree.spaceId()))
+          .ifPresent(ids -> ids.remove(indexId));
     }
   }
 
@@ -84,9 +92,8 @@ public final class LsmTrees implements AutoCloseable {
 
   /** Forgets all trees of a tablespace that is about to be removed. */
   public void forgetSpace(int spaceId) {
-    open.values().stream()
-        .filter(tree -> tree.spaceId() == spaceId)
-        .forEach(tree -> forget(tree.indexId()));
+    indexIdsBySpace.getOrDefault(spaceId, Set.of()).forEach(this::forget);
+    indexIdsBySpace.remove(spaceId);
   }
 
   /** On a replica: call it for an LSM_SHAPE record, before the applied LSN passes it. */

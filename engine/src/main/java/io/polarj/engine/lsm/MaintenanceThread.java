@@ -22,6 +22,9 @@ final class MaintenanceThread {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+  /** Keeps the cost of polling constant when there are many trees. Writers wake the thread. */
+  private static final long PAUSE_PER_TREE_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
+
   private record Failure(String message, long nanos) {}
 
   private final String name;
@@ -62,7 +65,7 @@ final class MaintenanceThread {
         worked |= paused(() -> attempt(tree));
       }
     }
-    return worked ? 0 : PAUSE_NANOS;
+    return worked ? 0 : Math.max(PAUSE_NANOS, trees.size() * PAUSE_PER_TREE_NANOS);
   }
 
   private boolean attempt(TreeMaintenance tree) {

@@ -32,6 +32,9 @@ public final class StatisticsRefresher implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StatisticsRefresher.class);
   private static final Duration POLL_PERIOD = Duration.ofSeconds(5);
 
+  /** A round visits every table. This keeps its share of the CPU constant when there are many. */
+  private static final Duration PAUSE_PER_TABLE = Duration.ofMillis(1);
+
   /** Limits how often the plans of a busy table of constant size are replaced. */
   private static final Duration MIN_AGE = Duration.ofMinutes(1);
 
@@ -45,6 +48,7 @@ public final class StatisticsRefresher implements AutoCloseable {
   private final BackgroundThread thread;
   private volatile BooleanSupplier enabled;
   private boolean due;
+  private int tableCount;
   private long sweptCatalogVersion = -1;
 
   public StatisticsRefresher(
@@ -83,7 +87,7 @@ public final class StatisticsRefresher implements AutoCloseable {
       refresh(enabled.getAsBoolean(), SystemClock.INSTANCE.wallMillis());
     }
     due = true;
-    return POLL_PERIOD.toNanos();
+    return Math.max(POLL_PERIOD.toNanos(), tableCount * PAUSE_PER_TABLE.toNanos());
   }
 
   /**
@@ -93,7 +97,9 @@ public final class StatisticsRefresher implements AutoCloseable {
   public void refresh(boolean enabledByDefault, long nowMillis) {
     RuntimeException failure = null;
     boolean coldStoreFailed = false;
-    for (TableDef table : thread.stopping() ? List.<TableDef>of() : allTables()) {
+    List<TableDef> all = thread.stopping() ? List.of() : allTables();
+    tableCount = all.size();
+    for (TableDef table : all) {
       try {
         if (!thread.stopping()
             && isEnabled(table, enabledByDefault)

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -211,5 +212,22 @@ class MetadataLocksTest {
     replica.install(List.of());
     read.join();
     assertThat(late.metadata().revocation()).isNull();
+  }
+
+  @Test
+  void anOwnerOfManyLocksCoversExactlyThoseThatItHolds() {
+    List<ObjectName> names =
+        IntStream.range(0, 50_000).mapToObj(i -> new ObjectName("s", "t" + i)).toList();
+    names.forEach(name -> locks.acquire(ddl, name, MetadataMode.SHARED_READ));
+    locks.acquire(ddl, names.get(1), MetadataMode.EXCLUSIVE);
+    assertThat(ddl.metadata().covers(names.get(1), MetadataMode.EXCLUSIVE)).isTrue();
+
+    locks.releaseSince(ddl, 100);
+    locks.release(ddl, names.getFirst());
+
+    assertThat(ddl.metadata().covers(names.get(1), MetadataMode.EXCLUSIVE)).isFalse();
+    assertThat(names)
+        .filteredOn(name -> ddl.metadata().covers(name, MetadataMode.SHARED_READ))
+        .isEqualTo(names.subList(1, 100));
   }
 }
