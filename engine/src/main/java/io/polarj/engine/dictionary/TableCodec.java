@@ -367,6 +367,7 @@ final class TableCodec {
     if (length < 0 || length > in.available()) {
       throw new IOException("string of " + length + " bytes");
     }
-    return new String(in.readNBytes(length), StandardCharsets.UTF_8);
+    // Most names and options repeat across tables, and every node holds all definitions.
+    return new String(in.readNBytes(length), StandardCharsets.UTF_8).intern();
   }
 }

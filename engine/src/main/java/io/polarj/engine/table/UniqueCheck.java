@@ -9,7 +9,7 @@ import io.polarj.engine.lock.RowLockMode;
 import io.polarj.engine.lsm.LsmTree;
 import io.polarj.engine.trx.EngineTransaction;
 import java.util.Arrays;
-import java.util.stream.Stream;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
  * Adds secondary index entries and enforces unique keys.
@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 final class UniqueCheck {
   private static final int MUTEXES = 64;
 
-  private final Object[] mutexes = Stream.generate(Object::new).limit(MUTEXES).toArray();
+  /** Created on first use, because most tables have no unique secondary index. */
+  private final AtomicReferenceArray<Object> mutexes = new AtomicReferenceArray<>(MUTEXES);
 
   /**
    * Throws {@code DuplicateKey}, leaving the other row's entry locked in mode {@code onDuplicate}.
@@ -44,13 +45,21 @@ final class UniqueCheck {
       lsm.prepareAccess(sameKey); // Other keys share the mutex, and may not need the cold store.
     }
     while (true) {
-      synchronized (mutexes[Math.floorMod(Arrays.hashCode(sameKey.low()), MUTEXES)]) {
+      synchronized (mutexOf(sameKey.low())) {
         if (check(transaction, index, sameKey, row, onDuplicate) && write.attempt()) {
           return;
         }
       }
       transaction.locks().await();
     }
+  }
+
+  private Object mutexOf(byte[] key) {
+    int slot = Math.floorMod(Arrays.hashCode(key), MUTEXES);
+    if (mutexes.get(slot) == null) {
+      mutexes.compareAndSet(slot, null, new Object());
+    }
+    return mutexes.get(slot);
   }
 
   /** Returns true if the key is free, and false if a lock request was queued. */
