@@ -13,10 +13,10 @@ import io.polarj.storage.fixture.StepLoop;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.DiskArea;
 import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryPoolMXBean;
-import java.lang.management.MemoryUsage;
 import java.util.Arrays;
-import java.util.Objects;
+import java.util.regex.Pattern;
+import javax.management.JMException;
+import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -41,7 +41,7 @@ final class LargeDiskTest {
   private Disk disk;
 
   @Test
-  void costsFollowTheDataAndNotTheCapacity() {
+  void costsFollowTheDataAndNotTheCapacity() throws JMException {
     int gib = Integer.getInteger("polarj.disk.gib", 4);
     int blocks = gib * BLOCKS_PER_GIB;
     format(DiskGeometry.of(4 * TIB, 8 * MIB, 4 * MIB));
@@ -64,7 +64,7 @@ final class LargeDiskTest {
   }
 
   @Test
-  void emptyChunksTakeLittleHeap() {
+  void emptyChunksTakeLittleHeap() throws JMException {
     format(DiskGeometry.of(TIB, 8 * MIB, 8 * MIB));
     for (int index = 0; index < 10_000; index++) {
       chunk(index);
@@ -180,7 +180,7 @@ final class LargeDiskTest {
   }
 
   /** Measured by dropping the disk, so that little else can change in between. */
-  private long heapOfReopening() {
+  private long heapOfReopening() throws JMException {
     open();
     disk.table.sampleIdle();
     liveHeap();
@@ -191,12 +191,20 @@ final class LargeDiskTest {
     return heap;
   }
 
-  private static long liveHeap() {
-    ManagementFactory.getMemoryMXBean().gc();
-    return ManagementFactory.getMemoryPoolMXBeans().stream()
-        .map(MemoryPoolMXBean::getCollectionUsage)
-        .filter(Objects::nonNull)
-        .mapToLong(MemoryUsage::getUsed)
+  /** Counts objects, because the heap's usage includes the gaps that a collection leaves. */
+  private static long liveHeap() throws JMException {
+    Object histogram =
+        ManagementFactory.getPlatformMBeanServer()
+            .invoke(
+                new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                "gcClassHistogram",
+                new Object[] {null},
+                new String[] {String[].class.getName()});
+    return Pattern.compile("(?m)^ *\\d+: +\\d+ +(\\d+) +(\\S+)")
+        .matcher(histogram.toString())
+        .results()
+        .filter(row -> !row.group(2).contains("Filler"))
+        .mapToLong(row -> Long.parseLong(row.group(1)))
         .sum();
   }
 
