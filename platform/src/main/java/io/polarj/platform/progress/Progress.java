@@ -4,6 +4,7 @@ import io.polarj.platform.clock.Clock;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.disk.ByteSize;
 import java.time.Duration;
+import java.util.function.LongFunction;
 
 /**
  * Reports how many bytes an operation has processed, and estimates the time left from the average
@@ -11,6 +12,7 @@ import java.time.Duration;
  */
 public final class Progress implements AutoCloseable {
   private final String label;
+  private final LongFunction<String> unit;
   private final ProgressDisplay display;
   private final Clock clock;
   private final long startNanos;
@@ -21,8 +23,15 @@ public final class Progress implements AutoCloseable {
 
   /** A total of 0 means unknown. */
   public Progress(String label, long totalBytes, ProgressDisplay display, Clock clock) {
+    this(label, totalBytes, ByteSize::format, display, clock);
+  }
+
+  /** For work that is not measured in bytes. {@code unit} formats an amount of it. */
+  public Progress(
+      String label, long total, LongFunction<String> unit, ProgressDisplay display, Clock clock) {
+    this.unit = unit;
     this.label = label;
-    this.totalBytes = totalBytes;
+    this.totalBytes = total;
     this.display = display;
     this.clock = clock;
     startNanos = clock.nanoTime();
@@ -103,14 +112,13 @@ public final class Progress implements AutoCloseable {
   }
 
   private String describe(long elapsedNanos) {
-    String done = ByteSize.format(doneBytes);
+    String done = unit.apply(doneBytes);
     if (doneBytes == 0 || doneBytes > totalBytes) {
       return done + " in " + format(elapsedNanos / 1e9);
     }
     double secondsLeft = elapsedNanos / 1e9 * (totalBytes - doneBytes) / doneBytes;
     return "%s of %s (%s%%), %s left"
-        .formatted(
-            done, ByteSize.format(totalBytes), 100 * doneBytes / totalBytes, format(secondsLeft));
+        .formatted(done, unit.apply(totalBytes), 100 * doneBytes / totalBytes, format(secondsLeft));
   }
 
   private static String format(double seconds) {
