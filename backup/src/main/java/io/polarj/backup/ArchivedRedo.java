@@ -3,6 +3,7 @@ package io.polarj.backup;
 import io.polarj.engine.redo.RedoFormat;
 import io.polarj.engine.redo.RedoGroup;
 import io.polarj.engine.redo.Timelines;
+import io.polarj.engine.storage.RedoTail;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ final class ArchivedRedo {
   private final ArrayDeque<RedoGroup> groups = new ArrayDeque<>();
   private final List<Segment> segmentsRead = new ArrayList<>();
   private final Optional<Segment> missing;
-  private final ReadAhead contents;
+  private final ReadAhead<Segment, byte[]> contents;
   private long lsn;
 
   ArchivedRedo(Inventory inventory, TimelineHead head, long fromLsn) {
@@ -39,7 +40,7 @@ final class ArchivedRedo {
       chain.add(segment);
       covered = end;
     }
-    contents = new ReadAhead(repository, List.copyOf(chain).stream().map(Segment::key).iterator());
+    contents = new ReadAhead<>(List.copyOf(chain), inventory::read);
     missing =
         covered >= head.endLsn()
             ? Optional.empty()
@@ -75,6 +76,18 @@ final class ArchivedRedo {
             range.key(),
             "is missing: the redo from LSN %d to %d was lost or never archived. Restore with --until %d, or with --backup ID"
                 .formatted(range.startLsn(), range.endLsn(), range.startLsn())));
+  }
+
+  /** Visits the groups that end at or before the LSN. It must be the only read of this object. */
+  void forEachGroup(long toLsn, Step step, RedoTail.Sink visitor) throws IOException {
+    for (long reached = lsn; reached < toLsn; ) {
+      RedoGroup group = next();
+      if (group.endLsn() <= toLsn) {
+        visitor.accept(group);
+      }
+      step.advance(Math.min(group.endLsn(), toLsn) - reached);
+      reached = group.endLsn();
+    }
   }
 
   /** Returns null at the head. A gap or a damaged segment fails only the read that reaches it. */

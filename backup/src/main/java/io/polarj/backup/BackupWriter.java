@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.polarj.engine.instance.ColdReferences;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.lsm.ColdRequests;
-import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;
@@ -21,25 +20,15 @@ import io.polarj.platform.disk.ByteSize;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.SortedMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
-/**
- * Copies a snapshot into a repository. Blocks are named by their content, so neither an incremental
- * nor a resumed backup writes a block that the repository already has.
- */
+/** Copies the pages, the redo and the names of the cold objects of a snapshot into a repository. */
 public final class BackupWriter {
   private static final long REDO_BLOCK_BYTES = 1 << 20;
 
@@ -50,21 +39,23 @@ public final class BackupWriter {
   private final Optional<ColdMember> cold;
   private final Options options;
   private final Consumer<String> output;
-  private final Set<String> listed = ConcurrentHashMap.newKeySet();
-  private final Set<String> intact = ConcurrentHashMap.newKeySet();
-  private final AtomicLong storedBytes = new AtomicLong();
-  private final AtomicLong nextReadNanos = new AtomicLong(System.nanoTime());
+  private final ReadPace pace;
 
   /**
    * The options of one backup.
    *
-   * @param bytesPerSecond the limit for reading the snapshot, or 0
+   * @param bytesPerSecond the limit for reading the snapshot, 0 for none, or {@link
+   *     #AUTOMATIC_RATE}
    * @param checkReused whether existing blocks are read back, and replaced if they are damaged
    * @param init whether a target that was emptied or replaced is accepted
    * @param includeCold whether the cold objects are copied into the target
+   * @param full whether unchanged extents are read too
    */
   public record Options(
-      long bytesPerSecond, boolean checkReused, boolean init, boolean includeCold) {}
+      long bytesPerSecond, boolean checkReused, boolean init, boolean includeCold, boolean full) {
+    /** 64 MiB/s, or the rate that reads the pages in an hour if that is higher. */
+    public static final long AUTOMATIC_RATE = -1;
+  }
 
   /**
    * The storage's volume is a snapshot. Redo and pages that are kept elsewhere may keep changing.
@@ -83,6 +74,7 @@ public final class BackupWriter {
     this.cold = cold;
     this.options = options;
     this.output = output;
+    pace = new ReadPace(options.bytesPerSecond());
   }
 
   /** See {@link Manifest} for the parameters. */
@@ -94,28 +86,31 @@ public final class BackupWriter {
     Checkpoint checkpoint = CheckpointFile.read(snapshot);
     repository.claim(checkpoint, known, options.init());
     try (RepositoryLock lock = RepositoryLock.acquire(repository, "backup")) {
-      listed.addAll(repository.store().list(Repository.BLOCKS));
+      BlockWriter blocks = new BlockWriter(repository, options.checkReused(), output);
       List<BaseCopy.DataFile> files = BaseCopy.list(snapshot);
-      long dataBytes =
-          files.stream().mapToLong(BaseCopy.DataFile::pages).sum() * PageLayout.PAGE_BYTES;
-      RedoBlocks redo = new RedoBlocks(checkpoint, lock);
-      List<Extent> extents;
+      RedoBlocks redo = new RedoBlocks(checkpoint, blocks, lock);
+      SortedMap<Long, Region> regions;
       try (RedoTail tail = new RedoTail(storage.log(checkpoint), checkpoint.lsn(), redo::add)) {
-        List<Extent> copied =
+        regions =
             copyPages(
-                files, checkpoint, lock, tail, new Progress("copying pages", dataBytes, output));
+                files,
+                checkpoint,
+                blocks,
+                (pageId, count) -> {
+                  lock.renew();
+                  tail.check();
+                  return storage.copyPages(pageId, count, checkpoint.lsn());
+                });
         Set<Integer> dropped = tail.finish();
-        extents =
-            copied.stream()
-                .filter(extent -> !dropped.contains(PageId.space(extent.firstPageId())))
-                .toList();
+        regions.values().removeIf(region -> dropped.contains(region.spaceId()));
       }
       LogSummary end = redo.finish();
       output.accept("copied " + ByteSize.format(end.endLsn() - checkpoint.lsn()) + " of redo");
-      Contents blocks = new Contents(extents, redo.hashes);
-      String contents = store(blocks.encode());
-      Manifest.Cold coldObjects =
-          storeCold(blocks.coldReferences(repository, checkpoint.lsn()), lock);
+      Contents contents = new Contents(regions, redo.hashes);
+      ColdReferences references = contents.coldReferences(repository, checkpoint.lsn());
+      FormatLevel level = references.formatLevel();
+      String contentsBlock = blocks.store(contents.encode(repository, level));
+      Manifest.Cold coldObjects = storeCold(references, blocks, lock);
       // The primary may run on a host whose clock is ahead of this one's.
       long takenMillis = Math.max(millis, end.commitMillis());
       Manifest manifest =
@@ -125,20 +120,20 @@ public final class BackupWriter {
               Manifest.Start.of(checkpoint),
               end.endLsn(),
               end.timelines(),
-              dataBytes,
-              storedBytes.get(),
+              dataBytes(files),
+              blocks.storedBytes(),
               settings,
-              contents,
+              contentsBlock,
               coldObjects);
       lock.renew();
-      repository.write(manifest);
+      repository.write(manifest, level);
       return manifest;
     }
   }
 
   /** Returns null if the manifest names no cold store. */
-  private Manifest.Cold storeCold(ColdReferences references, RepositoryLock lock)
-      throws IOException {
+  private Manifest.Cold storeCold(
+      ColdReferences references, BlockWriter blocks, RepositoryLock lock) throws IOException {
     Set<String> names = new TreeSet<>();
     references.collect(names);
     if (cold.isEmpty()) {
@@ -154,7 +149,7 @@ public final class BackupWriter {
         throw new IOException(
             "--include-cold needs format level 0.4; run `polarj upgrade finalize` first");
       }
-      copyCold(cold.get().target(), names, lock);
+      copyCold(cold.get().target(), names, blocks, lock);
     }
     protect(cold.get(), options.includeCold() ? Set.of() : names);
     if (!named) {
@@ -164,26 +159,27 @@ public final class BackupWriter {
     return new Manifest.Cold(
         store.location(),
         store.id(),
-        store(String.join("\n", names).getBytes(UTF_8)),
+        blocks.store(String.join("\n", names).getBytes(UTF_8)),
         names.size(),
         options.includeCold());
   }
 
-  private void copyCold(ColdTarget source, Set<String> names, RepositoryLock lock)
+  private void copyCold(
+      ColdTarget source, Set<String> names, BlockWriter blocks, RepositoryLock lock)
       throws IOException {
-    Progress progress = new Progress("copying cold objects", names.size(), Long::toString, output);
-    Workers.forEach(
-        names,
-        Workers.TRANSFERS,
-        name -> {
-          lock.renew();
-          if (!reusable(Manifest.blockOf(name))) {
-            byte[] content = source.read(name);
-            pace(content.length);
-            store(Manifest.blockOf(name), content);
-          }
-          progress.add(1);
-        });
+    try (Step step = Step.ofObjects("copying cold objects", names.size(), output)) {
+      Workers.forEach(
+          names,
+          name -> {
+            lock.renew();
+            if (!blocks.reusable(Manifest.blockOf(name))) {
+              byte[] content = source.read(name);
+              pace.await(content.length);
+              blocks.store(Manifest.blockOf(name), content);
+            }
+            step.advance(1);
+          });
+    }
   }
 
   /**
@@ -205,76 +201,56 @@ public final class BackupWriter {
     }
   }
 
-  private List<Extent> copyPages(
+  private SortedMap<Long, Region> copyPages(
       List<BaseCopy.DataFile> files,
       Checkpoint checkpoint,
-      RepositoryLock lock,
-      RedoTail tail,
-      Progress progress)
+      BlockWriter blocks,
+      PageBackup.Source source)
       throws IOException {
-    Map<Long, Integer> pageCounts = new TreeMap<>();
-    for (BaseCopy.DataFile file : files) {
-      for (long page = 0; page < file.pages(); page += Extent.PAGES) {
-        pageCounts.put(
-            PageId.of(file.spaceId(), (int) page),
-            (int) Math.min(Extent.PAGES, file.pages() - page));
-      }
+    Optional<PreviousBackup> previous = PreviousBackup.find(blocks);
+    Optional<ChangedExtents> changes =
+        previous.isEmpty() || options.full()
+            ? Optional.empty()
+            : changesSince(previous.get(), checkpoint);
+    PageBackup pages = new PageBackup(source, blocks, pace, previous, changes);
+    SortedMap<Long, Region> regions;
+    try (Step step = Step.ofBytes("copying pages", dataBytes(files), output)) {
+      regions = pages.run(files, step);
     }
-    Map<Long, Extent> previous = previousExtents();
-    Queue<Extent> extents = new ConcurrentLinkedQueue<>();
-    Workers.forEach(
-        pageCounts.keySet(),
-        Workers.VOLUME_COPIES,
-        pageId -> {
-          lock.renew();
-          tail.check();
-          pace((long) pageCounts.get(pageId) * PageLayout.PAGE_BYTES);
-          byte[] pages = storage.copyPages(pageId, pageCounts.get(pageId), checkpoint.lsn());
-          extents.add(storeExtent(pageId, pages, previous.get(pageId)));
-          progress.add(pages.length);
-        });
-    return extents.stream().sorted(Comparator.comparingLong(Extent::firstPageId)).toList();
+    if (changes.isPresent()) {
+      output.accept(
+          "read %s of pages; the others are unchanged since backup %s"
+              .formatted(
+                  ByteSize.format(pages.readBytes()), previous.orElseThrow().manifest().id()));
+    }
+    return regions;
   }
 
-  private Map<Long, Extent> previousExtents() throws IOException {
-    for (String key : Manifest.keys(repository).reversed()) {
-      try {
-        return Contents.read(repository, repository.readJson(key, Manifest.class))
-            .extents()
-            .stream()
-            .collect(Collectors.toMap(Extent::firstPageId, extent -> extent));
-      } catch (DamagedObjectException e) {
-        warn(e);
-      }
+  private Optional<ChangedExtents> changesSince(PreviousBackup previous, Checkpoint checkpoint)
+      throws IOException {
+    try {
+      return Optional.of(
+          ChangedExtents.since(previous, repository, storage.log(checkpoint), checkpoint, output));
+    } catch (ChangedExtents.UnknownException e) {
+      output.accept("reading all pages: " + e.getMessage());
+      return Optional.empty();
     }
-    return Map.of();
   }
 
-  private Extent storeExtent(long pageId, byte[] pages, Extent previous) throws IOException {
-    String hash = Repository.hash(pages);
-    if (previous != null
-        && previous.hash().equals(hash)
-        && reusable(previous.base())
-        && (previous.delta() == null || reusable(previous.delta()))) {
-      return previous;
-    }
-    if (previous != null && !reusable(hash)) {
-      Optional<byte[]> delta = readBack(previous.base()).map(base -> Extent.xor(pages, base));
-      if (delta.isPresent() && Extent.nonZeroBytes(delta.get()) < Extent.nonZeroBytes(pages) / 4) {
-        return new Extent(pageId, hash, previous.base(), store(delta.get()));
-      }
-    }
-    return new Extent(pageId, hash, store(hash, pages), null);
+  private static long dataBytes(List<BaseCopy.DataFile> files) {
+    return files.stream().mapToLong(BaseCopy.DataFile::pages).sum() * PageLayout.PAGE_BYTES;
   }
 
   /** Blocks end at fixed LSN boundaries, so backups with overlapping redo share them. */
   private final class RedoBlocks {
+    private final BlockWriter blocks;
     private final RepositoryLock lock;
     private final List<String> hashes = new ArrayList<>();
     private final ByteArrayOutputStream block = new ByteArrayOutputStream();
     private LogSummary end;
 
-    RedoBlocks(Checkpoint checkpoint, RepositoryLock lock) {
+    RedoBlocks(Checkpoint checkpoint, BlockWriter blocks, RepositoryLock lock) {
+      this.blocks = blocks;
       this.lock = lock;
       end = LogSummary.at(checkpoint);
     }
@@ -284,65 +260,17 @@ public final class BackupWriter {
       block.writeBytes(group.bytes());
       if (group.startLsn() / REDO_BLOCK_BYTES != group.endLsn() / REDO_BLOCK_BYTES) {
         lock.renew();
-        pace(block.size());
-        hashes.add(store(block.toByteArray()));
+        pace.await(block.size());
+        hashes.add(blocks.store(block.toByteArray()));
         block.reset();
       }
     }
 
     LogSummary finish() throws IOException {
       if (block.size() > 0) {
-        hashes.add(store(block.toByteArray()));
+        hashes.add(blocks.store(block.toByteArray()));
       }
       return end;
-    }
-  }
-
-  private String store(byte[] content) throws IOException {
-    return store(Repository.hash(content), content);
-  }
-
-  private String store(String hash, byte[] content) throws IOException {
-    if (!reusable(hash)) {
-      storedBytes.addAndGet(repository.write(Repository.blockKey(hash), content));
-      intact.add(hash);
-    }
-    return hash;
-  }
-
-  private boolean reusable(String hash) throws IOException {
-    return intact.contains(hash)
-        || (options.checkReused()
-            ? readBack(hash).isPresent()
-            : listed.contains(Repository.blockKey(hash)));
-  }
-
-  private Optional<byte[]> readBack(String hash) throws IOException {
-    if (!listed.contains(Repository.blockKey(hash))) {
-      return Optional.empty();
-    }
-    try {
-      byte[] content = repository.readBlock(hash);
-      intact.add(hash);
-      return Optional.of(content);
-    } catch (DamagedObjectException e) {
-      listed.remove(Repository.blockKey(hash));
-      warn(e);
-      return Optional.empty();
-    }
-  }
-
-  private void warn(DamagedObjectException damage) {
-    output.accept("warning: " + damage.getMessage() + "; this backup does not reuse it");
-  }
-
-  private void pace(long bytes) {
-    if (options.bytesPerSecond() > 0) {
-      long nanos = bytes * 1_000_000_000L / options.bytesPerSecond();
-      long due = nextReadNanos.getAndUpdate(next -> Math.max(next, System.nanoTime()) + nanos);
-      for (long wait; (wait = due - System.nanoTime()) > 0; ) {
-        LockSupport.parkNanos(wait);
-      }
     }
   }
 }

@@ -158,7 +158,7 @@ public final class ColdPrune {
   }
 
   private void delete(Set<String> unused) throws IOException {
-    Workers.forEach(unused, Workers.TRANSFERS, objects::delete);
+    Workers.forEach(unused, objects::delete);
     for (Map.Entry<LogPosition, Set<String>> list : lists.entrySet()) {
       if (unused.containsAll(list.getValue())) {
         objects.delete(LISTS + list.getKey());

@@ -2,8 +2,6 @@ package io.polarj.backup;
 
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.instance.ColdReferences;
-import io.polarj.engine.replay.BaseCopy;
-import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -33,28 +31,25 @@ public final class ColdRestore {
   public record Options(StoreAccess access, Optional<Path> newStore, boolean allowMissing) {}
 
   private final RestorePlan plan;
-  private final FileSystem files;
   private final KnownStores known;
   private final Options options;
   private final Consumer<String> output;
 
-  ColdRestore(RestorePlan plan, FileSystem files, Options options, Consumer<String> output) {
+  ColdRestore(RestorePlan plan, KnownStores known, Options options, Consumer<String> output) {
     this.plan = plan;
-    this.files = files;
-    this.known = KnownStores.on(files);
+    this.known = known;
     this.options = options;
     this.output = output;
   }
 
   /** Returns the location of the store that the database needs, if any. */
-  Optional<String> run(Path data) throws IOException {
+  Optional<String> run(Path data, ColdReferences references) throws IOException {
     Manifest.Cold source = plan.backup().cold();
     if (source != null && known.find(source.store()).isEmpty()) {
       known.put(KnownStore.of(source.store(), KnownStore.Role.COLD, source.storeId()));
     }
     Set<String> names = new TreeSet<>();
-    new ColdReferences(first -> BaseCopy.read(files, first, ColdReferences.RUN_PAGES))
-        .collect(names);
+    references.collect(names);
     if (names.isEmpty()) {
       return Optional.empty();
     }
@@ -142,15 +137,14 @@ public final class ColdRestore {
     Map<String, String> damage = store.damage(names, output, _ -> {});
     if (store.exists()) {
       List<String> uploads = damage.keySet().stream().filter(included::contains).toList();
-      Progress progress =
-          new Progress("restoring cold objects", uploads.size(), Long::toString, output);
-      Workers.forEach(
-          uploads,
-          Workers.TRANSFERS,
-          name -> {
-            store.objects().put(name, plan.repository().readBlock(Manifest.blockOf(name)));
-            progress.add(1);
-          });
+      try (Step step = Step.ofObjects("restoring cold objects", uploads.size(), output)) {
+        Workers.forEach(
+            uploads,
+            name -> {
+              store.objects().put(name, plan.repository().readBlock(Manifest.blockOf(name)));
+              step.advance(1);
+            });
+      }
       uploads.forEach(damage::remove);
     }
     if (damage.isEmpty()) {

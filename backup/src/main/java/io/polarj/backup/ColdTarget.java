@@ -79,20 +79,19 @@ public record ColdTarget(ObjectStore objects) implements ColdStore {
       names.forEach(name -> damage.put(name, message));
       return damage;
     }
-    Progress progress =
-        new Progress("verifying cold objects", names.size(), Long::toString, output);
-    Workers.forEach(
-        names,
-        Workers.TRANSFERS,
-        name -> {
-          beforeRead.run(name);
-          try {
-            read(name);
-          } catch (DamagedObjectException e) {
-            damage.put(name, e.getMessage());
-          }
-          progress.add(1);
-        });
+    try (Step step = Step.ofObjects("verifying cold objects", names.size(), output)) {
+      Workers.forEach(
+          names,
+          name -> {
+            beforeRead.run(name);
+            try {
+              read(name);
+            } catch (DamagedObjectException e) {
+              damage.put(name, e.getMessage());
+            }
+            step.advance(1);
+          });
+    }
     return damage;
   }
 

@@ -1,7 +1,6 @@
 package io.polarj.backup;
 
 import io.polarj.engine.instance.ColdReferences;
-import io.polarj.engine.redo.RedoGroup;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,7 +37,7 @@ final class ColdVerification {
    * Adds the objects of a backup, and of every point between it and the next backup of each
    * history.
    */
-  void add(Manifest backup) throws IOException {
+  void add(Manifest backup, Step step) throws IOException {
     Set<String> own = new HashSet<>(backup.coldObjects(repository));
     Set<String> later = new HashSet<>();
     ColdReferences references = replay(backup, own);
@@ -49,26 +48,40 @@ final class ColdVerification {
     Set<String> external = new HashSet<>(own);
     external.removeAll(backup.includedObjects(repository));
     require(backup, external, "backup " + backup.id());
+    for (Continuation next : continuations(backup)) {
+      follow(references != null ? references : replay(backup, own), next, later, step);
+      references = null; // Each history advances a copy of its own.
+    }
+    later.removeAll(own);
+    require(backup, later, "the redo archive after backup " + backup.id());
+  }
+
+  /** The redo of one history from a backup to the next backup, a gap or the head. */
+  private record Continuation(ArchivedRedo redo, long fromLsn, long toLsn) {}
+
+  private List<Continuation> continuations(Manifest backup) {
+    List<Continuation> continuations = new ArrayList<>();
     for (TimelineHead head : inventory.leaves()) {
       List<Manifest> backups = inventory.backupsOf(head);
       if (backups.contains(backup)) {
+        ArchivedRedo redo = new ArchivedRedo(inventory, head, backup.endLsn());
         long endLsn =
             backups.stream()
                 .skip(backups.indexOf(backup) + 1L)
                 .mapToLong(Manifest::endLsn)
-                .min()
-                .orElse(head.endLsn());
-        follow(
-            references != null ? references : replay(backup, own),
-            head,
-            backup.endLsn(),
-            endLsn,
-            later);
-        references = null; // Each history advances a copy of its own.
+                .reduce(redo.missing().map(Segment::startLsn).orElse(head.endLsn()), Math::min);
+        continuations.add(new Continuation(redo, backup.endLsn(), endLsn));
       }
     }
-    later.removeAll(own);
-    require(backup, later, "the redo archive after backup " + backup.id());
+    return continuations;
+  }
+
+  /** The amount of archived redo that adding every backup reads. */
+  long redoBytes() {
+    return inventory.backups().stream()
+        .flatMap(backup -> continuations(backup).stream())
+        .mapToLong(next -> next.toLsn - next.fromLsn)
+        .sum();
   }
 
   /** Adds the objects of a backup alone. */
@@ -86,18 +99,16 @@ final class ColdVerification {
     return references;
   }
 
-  private void follow(
-      ColdReferences references, TimelineHead head, long fromLsn, long toLsn, Set<String> names)
+  private void follow(ColdReferences references, Continuation next, Set<String> names, Step step)
       throws IOException {
-    ArchivedRedo redo = new ArchivedRedo(inventory, head, fromLsn);
-    long endLsn = Math.min(toLsn, redo.missing().map(Segment::startLsn).orElse(toLsn));
-    for (long lsn = fromLsn; lsn < endLsn; ) {
-      RedoGroup group = redo.next();
-      references.apply(group);
-      references.collect(names);
-      lsn = group.endLsn();
-    }
-    intactSegments.addAll(redo.segmentsRead());
+    next.redo.forEachGroup(
+        next.toLsn,
+        step,
+        group -> {
+          references.apply(group);
+          references.collect(names);
+        });
+    intactSegments.addAll(next.redo.segmentsRead());
   }
 
   private void require(Manifest backup, Set<String> names, String user) {

@@ -1,8 +1,9 @@
 package io.polarj.backup;
 
 import io.polarj.engine.instance.ColdReferences;
+import io.polarj.engine.page.PageLayout;
 import java.io.IOException;
-import java.util.stream.Stream;
+import java.util.Arrays;
 
 /**
  * Up to 1 MiB of consecutive pages. A slightly changed extent is stored as its XOR with a full
@@ -15,8 +16,14 @@ import java.util.stream.Stream;
 record Extent(long firstPageId, String hash, String base, String delta) {
   static final int PAGES = ColdReferences.RUN_PAGES;
 
-  Stream<String> blocks() {
-    return delta == null ? Stream.of(base) : Stream.of(base, delta);
+  static final int BYTES = PAGES * PageLayout.PAGE_BYTES;
+
+  private static final byte[] UNUSED = new byte[BYTES];
+  private static final String UNUSED_HASH = Repository.hash(UNUSED);
+
+  /** Files grow ahead of their use, and comparing is much cheaper than hashing. */
+  static String hashOf(byte[] pages) {
+    return Arrays.equals(pages, UNUSED) ? UNUSED_HASH : Repository.hash(pages);
   }
 
   byte[] read(Repository repository) throws IOException {

@@ -18,6 +18,7 @@ public final class Inventory {
   private static final int SEGMENTS_SEARCHED_FOR_TIME = 16;
 
   private final Repository repository;
+  private final SegmentReader segmentReader;
   private final List<String> damage = new ArrayList<>();
   private final List<Manifest> backups;
   private final List<String> timelineKeys;
@@ -43,6 +44,7 @@ public final class Inventory {
   private Inventory(Repository repository, boolean listSegments) throws IOException {
     repository.requireExists();
     this.repository = repository;
+    segmentReader = new SegmentReader(repository);
     backups = readAll(Manifest.keys(repository), Manifest.class);
     timelineKeys = TimelineHead.keys(repository);
     archives = readAll(timelineKeys, TimelineHead.class);
@@ -55,9 +57,11 @@ public final class Inventory {
               head.id(), head, (first, later) -> first.advance(later.endLsn(), later.endMillis()));
           head.timelines().entries().forEach(timeline -> known.add(timeline.id()));
         });
+    // A merge can store redo again after a prune has removed it and its timeline.
+    long oldestLsn = backups.stream().mapToLong(Manifest::endLsn).min().orElse(0);
     for (Segment segment : segments) {
       heads.computeIfPresent(segment.timeline(), (_, head) -> head.advance(segment.endLsn(), 0));
-      if (known.add(segment.timeline())) {
+      if (segment.endLsn() > oldestLsn && known.add(segment.timeline())) {
         damage.add(
             new DamagedObjectException(
                     repository,
@@ -70,7 +74,7 @@ public final class Inventory {
 
   private <T> List<T> readAll(List<String> keys, Class<T> type) throws IOException {
     List<T> values = new ArrayList<>();
-    ReadAhead objects = new ReadAhead(repository, keys.iterator());
+    ReadAhead<String, byte[]> objects = new ReadAhead<>(keys, repository::read);
     for (String key : keys) {
       try {
         values.add(repository.parseJson(key, objects.next(), type));
@@ -107,6 +111,11 @@ public final class Inventory {
 
   List<Segment> segments() {
     return segments;
+  }
+
+  /** Returns the groups of a segment, even if it has been merged since it was listed. */
+  byte[] read(Segment segment) throws IOException {
+    return segmentReader.read(segment);
   }
 
   /** The furthest known point of each timeline, in the order in which the timelines began. */
@@ -202,16 +211,15 @@ public final class Inventory {
     Segment.forEach(
         repository,
         segment -> {
-          if (segment.endLsn() <= gapLsn
-              && head.timelines().contains(segment.timeline(), segment.endLsn())) {
-            last.put(segment.endLsn(), segment);
+          if (precedes(head, gapLsn, segment, segment.startLsn() + 1)) {
+            last.merge(segment.startLsn(), segment, (a, b) -> a.covers(b) ? a : b);
             if (last.size() > SEGMENTS_SEARCHED_FOR_TIME) {
               last.pollFirstEntry();
             }
           }
         });
     for (Segment segment : last.reversed().values()) {
-      long millis = newestTime(segment);
+      long millis = newestTime(head, gapLsn, segment);
       if (millis != 0) {
         return millis - 1;
       }
@@ -219,9 +227,15 @@ public final class Inventory {
     return 0;
   }
 
-  private long newestTime(Segment segment) throws IOException {
+  /** Whether the segment's redo up to the LSN lies before a gap in the head's history. */
+  private static boolean precedes(TimelineHead head, long gapLsn, Segment segment, long lsn) {
+    return lsn <= gapLsn && head.timelines().contains(segment.timeline(), lsn);
+  }
+
+  private long newestTime(TimelineHead head, long gapLsn, Segment segment) throws IOException {
     try {
-      return RedoGroup.split(segment.startLsn(), repository.read(segment.key())).stream()
+      return RedoGroup.split(segment.startLsn(), read(segment)).stream()
+          .filter(group -> precedes(head, gapLsn, segment, group.endLsn()))
           .flatMap(group -> LogicalRecord.of(group).stream())
           .mapToLong(LogicalRecord::millis)
           .max()

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Describes one backup. It is written last, so a backup without a manifest does not exist.
@@ -112,18 +111,5 @@ public record Manifest(
         HexFormat.of().parseHex(start.payload()),
         timelines,
         0);
-  }
-
-  /** The keys of all blocks that a restore of this backup reads. */
-  Set<String> blockKeys(Repository repository) throws IOException {
-    Contents all = Contents.read(repository, this);
-    return Stream.of(
-            Stream.of(contents),
-            Stream.ofNullable(cold).map(Cold::names),
-            includedObjects(repository).stream().map(Manifest::blockOf),
-            all.redo().stream(),
-            all.extents().stream().flatMap(Extent::blocks))
-        .flatMap(hashes -> hashes.map(Repository::blockKey))
-        .collect(Collectors.toSet());
   }
 }

@@ -18,39 +18,73 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Makes the target's data files equal to a backup's, and downloads only the extents that differ.
- */
-final class PageRestore {
-  private static final int EXTENT_BYTES = Extent.PAGES * PageLayout.PAGE_BYTES;
-
-  private final Repository repository;
-  private final FileSystem target;
-  private final List<Extent> extents;
-
-  PageRestore(Repository repository, FileSystem target, List<Extent> extents) {
-    this.repository = repository;
-    this.target = target;
-    this.extents = extents;
+/** Writes the pages of a backup with several threads. */
+record PageRestore(Repository repository, Contents contents, Step step) {
+  interface Sink {
+    void write(long firstPageId, byte[] pages) throws IOException;
   }
 
-  void run(Progress progress) throws IOException {
-    removeOtherFiles();
-    Workers.forEach(
-        extents,
-        Workers.TRANSFERS,
-        extent -> {
-          byte[] pages = existing(extent);
-          if (!Repository.hash(pages).equals(extent.hash())) {
-            pages = extent.read(repository);
-            write(extent, pages);
-          }
-          progress.add(pages.length);
-        });
+  /** Only the downloads are concurrent, because a copy takes one write at a time. */
+  void intoCopy(Sink copy) throws IOException {
+    Object writing = new Object();
+    try (Workers workers = new Workers()) {
+      contents.forEachList(
+          repository,
+          extents -> {
+            for (Extent extent : extents) {
+              workers.submit(() -> {
+                byte[] pages = extent.read(repository);
+                synchronized (writing) {
+                  copy.write(extent.firstPageId(), pages);
+                }
+                step.advance(pages.length);
+              });
+            }
+          });
+    }
   }
 
-  /** Removes the log, and the data files that the backup lacks or that have outgrown it. */
-  private void removeOtherFiles() throws IOException {
+  /**
+   * Makes the target's data files equal to the backup's, and downloads only the extents that
+   * differ.
+   */
+  void intoFiles(FileSystem target) throws IOException {
+    Map<String, Long> keptSizes = removeOtherFiles(target);
+    try (Workers workers = new Workers()) {
+      contents.forEachList(
+          repository,
+          extents -> {
+            allocate(target, extents.getFirst(), extents.getLast());
+            for (Extent extent : extents) {
+              boolean existed = offset(extent) < keptSizes.getOrDefault(path(extent), 0L);
+              workers.submit(
+                  () -> restore(target, extent, existed ? existing(target, extent) : new byte[0]));
+            }
+          });
+    }
+  }
+
+  /**
+   * Allocates a region in one piece, because writes that allocate would wait for each other. Its
+   * last extent may be short, and is left to its write.
+   */
+  private static void allocate(FileSystem target, Extent first, Extent last) throws IOException {
+    if (first.equals(last)) {
+      return;
+    }
+    try (PolarFile file = target.open(path(first), Set.of(OpenMode.WRITE, OpenMode.CREATE))) {
+      if (file.size() < offset(last)) {
+        file.truncate(offset(last)); // A local file would otherwise be filled with zeros.
+      }
+      file.allocate(offset(first), offset(last) - offset(first));
+    }
+  }
+
+  /**
+   * Removes the log, and the data files that the backup lacks or that have outgrown it. Returns the
+   * sizes of the others.
+   */
+  private Map<String, Long> removeOtherFiles(FileSystem target) throws IOException {
     if (!target.exists("/data") || !target.exists("/redo")) {
       BaseCopy.clear(target);
     }
@@ -58,32 +92,38 @@ final class PageRestore {
       target.unlink(CheckpointFile.PATH);
     }
     Map<String, Long> maxSizes = new HashMap<>();
-    extents.forEach(
-        extent -> maxSizes.merge(path(extent), offset(extent) + EXTENT_BYTES, Math::max));
+    contents
+        .filePages()
+        .forEach((spaceId, pages) ->
+            maxSizes.put(Tablespaces.path(spaceId), pages * PageLayout.PAGE_BYTES));
+    Map<String, Long> kept = new HashMap<>();
     for (String directory : List.of("/redo", "/data")) {
       for (FileStat file : target.readdir(directory)) {
         String path = directory + "/" + file.name();
         if (file.size() > maxSizes.getOrDefault(path, -1L)) {
           target.unlink(path);
+        } else {
+          kept.put(path, file.size());
         }
       }
     }
+    return kept;
   }
 
-  private byte[] existing(Extent extent) throws IOException {
-    if (!target.exists(path(extent))) {
-      return new byte[0];
-    }
+  private static byte[] existing(FileSystem target, Extent extent) throws IOException {
     try (PolarFile file = target.open(path(extent), Set.of(OpenMode.READ));
         Arena arena = Arena.ofConfined()) {
-      MemorySegment pages = arena.allocate(EXTENT_BYTES, 4096);
+      MemorySegment pages = arena.allocate(Extent.BYTES, 4096);
       return pages.asSlice(0, file.read(offset(extent), pages)).toArray(ValueLayout.JAVA_BYTE);
     }
   }
 
-  /** Writes are serialized because each may extend the same file. */
-  private synchronized void write(Extent extent, byte[] pages) throws IOException {
-    byte[] old = existing(extent);
+  private void restore(FileSystem target, Extent extent, byte[] old) throws IOException {
+    if (Extent.hashOf(old).equals(extent.hash())) {
+      step.advance(old.length);
+      return;
+    }
+    byte[] pages = extent.read(repository);
     if (pages.length > 0 && Extent.nonZeroBytes(old) > 0) {
       // BaseCopy does not write unused pages, so stale ones would remain.
       try (PolarFile file = target.open(path(extent), Set.of(OpenMode.WRITE));
@@ -92,6 +132,7 @@ final class PageRestore {
       }
     }
     BaseCopy.write(target, extent.firstPageId(), pages);
+    step.advance(pages.length);
   }
 
   private static String path(Extent extent) {

@@ -5,25 +5,39 @@ import java.io.InterruptedIOException;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 
 /** Reads objects in order, with the next few in flight. One thread calls it. */
-final class ReadAhead {
-  private final Repository repository;
-  private final Iterator<String> keys;
-  private final ArrayDeque<FutureTask<byte[]>> inFlight = new ArrayDeque<>();
+final class ReadAhead<K, V> {
+  private static final Executor THREADS =
+      Executors.newCachedThreadPool(
+          Thread.ofPlatform().daemon().name("backup-read-ahead").factory());
 
-  ReadAhead(Repository repository, Iterator<String> keys) {
-    this.repository = repository;
-    this.keys = keys;
+  interface Reader<K, V> {
+    V read(K key) throws IOException;
+  }
+
+  private final Iterator<K> keys;
+  private final Reader<K, V> reader;
+  private final ArrayDeque<FutureTask<V>> inFlight = new ArrayDeque<>();
+
+  ReadAhead(Iterable<K> keys, Reader<K, V> reader) {
+    this.keys = keys.iterator();
+    this.reader = reader;
+  }
+
+  boolean hasNext() {
+    return !inFlight.isEmpty() || keys.hasNext();
   }
 
   /** A failure is reported only by the call that reaches its object. */
-  byte[] next() throws IOException {
+  V next() throws IOException {
     while (inFlight.size() < Workers.TRANSFERS && keys.hasNext()) {
-      String key = keys.next();
-      inFlight.add(new FutureTask<>(() -> repository.read(key)));
-      Thread.ofPlatform().daemon().name("backup-read-ahead").start(inFlight.getLast());
+      K key = keys.next();
+      inFlight.add(new FutureTask<>(() -> reader.read(key)));
+      THREADS.execute(inFlight.getLast());
     }
     try {
       return inFlight.remove().get();
@@ -31,7 +45,7 @@ final class ReadAhead {
       throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while reading " + repository.location());
+      throw new InterruptedIOException("interrupted while reading the backup target");
     }
   }
 }

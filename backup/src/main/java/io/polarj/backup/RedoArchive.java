@@ -6,6 +6,7 @@ import io.polarj.engine.redo.RedoCursor;
 import io.polarj.engine.redo.RedoFormat;
 import io.polarj.engine.redo.Timelines;
 import io.polarj.engine.replay.DurableRedo;
+import io.polarj.platform.FormatLevel;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
@@ -19,15 +20,16 @@ import org.slf4j.LoggerFactory;
 /**
  * Appends a primary's durable redo to a repository. The repository is the only record of the
  * position, so a new primary continues where its predecessor stopped. One thread calls {@link
- * #catchUp}; the other methods are thread-safe.
+ * #catchUp}, and one {@link #mergeSegments}; the other methods are thread-safe.
  */
 final class RedoArchive {
   private static final Logger LOG = LoggerFactory.getLogger(RedoArchive.class);
-  private static final long SEGMENT_BYTES = 4 << 20;
+  private static final int MAX_SEGMENTS_PER_MERGE = 50_000;
 
   private final Kernel kernel;
   private final KnownStores known;
   private final Repository repository;
+  private final SegmentMerger merger;
   private final long startMillis = System.currentTimeMillis();
   private TimelineHead head;
   private volatile long archivedLsn;
@@ -39,6 +41,8 @@ final class RedoArchive {
     this.kernel = kernel;
     this.known = known;
     this.repository = repository;
+    // The merger's responses must not hide a stalled upload.
+    merger = new SegmentMerger(new Repository(repository.store()), MAX_SEGMENTS_PER_MERGE);
     kernel.holdRedo(() -> Math.max(archivedLsn, kernel.checkpointLsn() - maxHeldBytes));
   }
 
@@ -72,6 +76,13 @@ final class RedoArchive {
     if (gapEndLsn != 0 && newestBackupLsn() >= gapEndLsn) {
       gapEndLsn = 0;
     }
+  }
+
+  /** Returns the number of deleted segments. A running restore of release 0.3 would miss them. */
+  int mergeSegments() throws IOException {
+    return archivedLsn != 0 && kernel.formatLevel().atLeast(FormatLevel.V0_4)
+        ? merger.run(kernel.timelines())
+        : 0;
   }
 
   /** False if the target was emptied or replaced by an older copy, or a write's reply was lost. */
@@ -133,7 +144,7 @@ final class RedoArchive {
             .filter(fork -> fork > fromLsn)
             .reduce(limitLsn, Math::min);
     ByteArrayOutputStream groups = new ByteArrayOutputStream();
-    long end = read(fromLsn, limit, SEGMENT_BYTES, groups);
+    long end = read(fromLsn, limit, Segment.TARGET_BYTES, groups);
     if (end > fromLsn) {
       long timeline = kernel.timelines().idAt(fromLsn + 1);
       repository.write(new Segment(timeline, fromLsn, end).key(), groups.toByteArray());

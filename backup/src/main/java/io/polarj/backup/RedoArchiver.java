@@ -23,6 +23,7 @@ public final class RedoArchiver {
   private static final int IDLE_INTERVALS = 10;
   private static final long STALL_SECONDS = 10;
   private static final long AUDIT_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(10);
+  private static final long MERGE_INTERVAL_MINUTES = 10;
   private static final int MAX_STATUS_CHARS = 400;
 
   private final Kernel kernel;
@@ -31,6 +32,9 @@ public final class RedoArchiver {
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("redo-archiver").factory());
+  private final ScheduledExecutorService mergeThread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("redo-merger").factory());
   private volatile String error = "";
   private int idleIntervals;
   private long auditNanos = System.nanoTime();
@@ -44,6 +48,9 @@ public final class RedoArchiver {
     this.archive = archive;
     var _ =
         thread.scheduleWithFixedDelay(this::poll, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+    var _ =
+        mergeThread.scheduleWithFixedDelay(
+            this::merge, MERGE_INTERVAL_MINUTES, MERGE_INTERVAL_MINUTES, TimeUnit.MINUTES);
   }
 
   /**
@@ -61,6 +68,20 @@ public final class RedoArchiver {
         && (lagBytes() > 0 || !error.isEmpty() || ++idleIntervals >= IDLE_INTERVALS)) {
       idleIntervals = 0;
       catchUp();
+    }
+  }
+
+  private void merge() {
+    try {
+      if (error.isEmpty()) {
+        archive.mergeSegments();
+      }
+    } catch (IOException | RuntimeException e) {
+      if (!mergeThread.isShutdown()) {
+        LOG.warn(
+            "merging the segments of the redo archive failed and will be retried: {}",
+            e.getMessage());
+      }
     }
   }
 
@@ -145,6 +166,7 @@ public final class RedoArchiver {
 
   public void stop() {
     thread.shutdown();
+    mergeThread.shutdownNow();
     archive.detach();
     store.close();
   }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.luben.zstd.Zstd;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.recovery.Checkpoint;
+import io.polarj.platform.FormatLevel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -12,8 +13,11 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The compressed and checksummed objects of one database in a backup target. An object is the bytes
@@ -26,11 +30,12 @@ public final class Repository {
   private static final byte[] MAGIC = {'P', 'J', 'B', 1};
 
   /**
-   * A manifest that names cold objects. Releases up to 0.3 would prune its blocks, and refuse this
-   * format.
+   * A manifest whose contents have regions, and which may name cold objects. Releases up to 0.3
+   * would prune its blocks, and refuse this format.
    */
-  private static final byte[] COLD_MANIFEST_MAGIC = {'P', 'J', 'B', 2};
+  private static final byte[] MANIFEST_MAGIC = {'P', 'J', 'B', 2};
 
+  private static final Pattern BLOCK_KEY = Pattern.compile(BLOCKS + "(..)/(?=\\1)([0-9a-f]{64})");
   private static final int HEADER_BYTES = MAGIC.length + 32;
   private static final int COMPRESSION_LEVEL = 1;
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -99,6 +104,18 @@ public final class Repository {
         });
   }
 
+  /** Visits the hashes of the blocks under a prefix, and skips foreign objects. */
+  void forEachBlock(String prefix, Consumer<String> visitor) throws IOException {
+    forEachKey(
+        prefix,
+        key -> {
+          Matcher block = BLOCK_KEY.matcher(key);
+          if (block.matches()) {
+            visitor.accept(block.group(2));
+          }
+        });
+  }
+
   static String blockKey(String hash) {
     return BLOCKS + hash.substring(0, 2) + "/" + hash;
   }
@@ -116,11 +133,8 @@ public final class Repository {
     return write(key, MAGIC, content);
   }
 
-  void write(Manifest backup) throws IOException {
-    write(
-        backup.key(),
-        backup.cold() == null ? MAGIC : COLD_MANIFEST_MAGIC,
-        JSON.writeValueAsBytes(backup));
+  void write(Manifest backup, FormatLevel level) throws IOException {
+    write(backup.key(), level.atLeast(FormatLevel.V0_4) ? MANIFEST_MAGIC : MAGIC, toJson(backup));
   }
 
   private int write(String key, byte[] magic, byte[] content) throws IOException {
@@ -137,8 +151,29 @@ public final class Repository {
   }
 
   byte[] read(String key) throws IOException {
-    byte[] object =
-        store.get(key).orElseThrow(() -> new DamagedObjectException(this, key, "is missing"));
+    return find(key).orElseThrow(() -> missing(key));
+  }
+
+  /** Empty if the object does not exist. */
+  Optional<byte[]> find(String key) throws IOException {
+    Optional<byte[]> object = store.get(key);
+    if (object.isEmpty()) {
+      return object;
+    }
+    byte[] frame = verifiedFrame(key, object.get());
+    return Optional.of(Zstd.decompress(frame, Math.toIntExact(Zstd.getFrameContentSize(frame))));
+  }
+
+  /** Fails like {@link #read}, but does not decompress the object. */
+  void verify(String key) throws IOException {
+    verifiedFrame(key, store.get(key).orElseThrow(() -> missing(key)));
+  }
+
+  private DamagedObjectException missing(String key) {
+    return new DamagedObjectException(this, key, "is missing");
+  }
+
+  private byte[] verifiedFrame(String key, byte[] object) throws IOException {
     if (object.length <= HEADER_BYTES) {
       throw new DamagedObjectException(this, key, "is damaged: it is truncated");
     }
@@ -148,16 +183,20 @@ public final class Repository {
         checksum(key, magic, frame), Arrays.copyOfRange(object, MAGIC.length, HEADER_BYTES))) {
       throw new DamagedObjectException(this, key, "is damaged: its checksum is wrong");
     }
-    if (!Arrays.equals(magic, MAGIC) && !Arrays.equals(magic, COLD_MANIFEST_MAGIC)) {
+    if (!Arrays.equals(magic, MAGIC) && !Arrays.equals(magic, MANIFEST_MAGIC)) {
       throw new IOException(
           "%s/%s has backup format %d; use a newer version of PolarJ"
               .formatted(location(), key, magic[3]));
     }
-    return Zstd.decompress(frame, Math.toIntExact(Zstd.getFrameContentSize(frame)));
+    return frame;
+  }
+
+  static byte[] toJson(Object value) throws IOException {
+    return JSON.writeValueAsBytes(value);
   }
 
   void writeJson(String key, Object value) throws IOException {
-    write(key, JSON.writeValueAsBytes(value));
+    write(key, toJson(value));
   }
 
   <T> T readJson(String key, Class<T> type) throws IOException {

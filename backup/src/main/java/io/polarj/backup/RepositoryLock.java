@@ -6,6 +6,11 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a prune from deleting the blocks that a running backup relies on. Each contender writes its
@@ -13,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * expires when its process has ended on this host, or after ten minutes without renewal.
  */
 final class RepositoryLock implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RepositoryLock.class);
   private static final String PREFIX = "locks/";
   private static final long EXPIRY_MILLIS = 600_000;
   private static final long RENEWAL_MILLIS = 30_000;
@@ -23,6 +29,9 @@ final class RepositoryLock implements AutoCloseable {
   private final Repository repository;
   private final String operation;
   private final String key = PREFIX + UUID.randomUUID();
+  private final ScheduledExecutorService renewer =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("backup-lock").factory());
   private long renewedMillis;
 
   record Holder(String operation, String host, long pid, long millis) {}
@@ -42,6 +51,9 @@ final class RepositoryLock implements AutoCloseable {
           lock.removeIfExpired(other);
         }
       }
+      var _ =
+          lock.renewer.scheduleWithFixedDelay(
+              lock::renewInBackground, RENEWAL_MILLIS, RENEWAL_MILLIS, TimeUnit.MILLISECONDS);
       return lock;
     } catch (IOException e) {
       try (lock) {
@@ -91,6 +103,17 @@ final class RepositoryLock implements AutoCloseable {
     }
   }
 
+  /** Listing the blocks of a large repository is one step that outlasts the lock. */
+  private synchronized void renewInBackground() {
+    try {
+      if (!renewer.isShutdown()) {
+        renew();
+      }
+    } catch (IOException e) {
+      LOG.debug("the lock was not renewed; the next step retries or fails", e);
+    }
+  }
+
   private synchronized void write() throws IOException {
     long now = System.currentTimeMillis();
     repository.writeJson(key, new Holder(operation, host(), ProcessHandle.current().pid(), now));
@@ -98,7 +121,8 @@ final class RepositoryLock implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
+  public synchronized void close() throws IOException {
+    renewer.shutdown();
     HELD.remove(key);
     repository.store().delete(key);
   }

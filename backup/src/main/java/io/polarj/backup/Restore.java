@@ -1,11 +1,13 @@
 package io.polarj.backup;
 
 import io.polarj.engine.buffer.FlushBound;
+import io.polarj.engine.logservice.LogStorage;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;
 import io.polarj.engine.recovery.RedoRetention;
-import io.polarj.engine.redo.RedoGroup;
+import io.polarj.engine.replay.BaseCopy;
 import io.polarj.engine.replay.ControlFile;
+import io.polarj.engine.replay.CopyTarget;
 import io.polarj.engine.replay.FileCopy;
 import io.polarj.engine.replay.LogSummary;
 import io.polarj.engine.replay.StandbyKernel;
@@ -14,6 +16,9 @@ import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.net.MessageWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
@@ -22,102 +27,124 @@ import java.util.function.Consumer;
  *
  * <p>An interrupted restore resumes. Once a backup is complete in the target, its log is continued
  * if it leads to the requested point. Otherwise the pages are written again, except the extents
- * that already have the backup's hash.
+ * that already have the backup's hash. A restore into log mode starts over.
  */
 final class Restore {
-  private static final long BACKLOG_BYTES = 128 << 20;
+  static final long BACKLOG_BYTES = 128 << 20;
+
+  private static final Duration BACKLOG_TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration BACKLOG_POLL = Duration.ofMillis(20);
   private static final int APPEND_BYTES = 2 << 20;
 
   /** Exists while the files hold a complete backup and a prefix of the redo after it. */
   private static final ControlFile RESUMABLE = new ControlFile("/restored-backup", 1);
 
   private final RestorePlan plan;
-  private final FileSystem target;
+  private final DatabaseStorage storage;
+  private final FileSystem volume;
+  private final boolean usesLog;
   private final Consumer<String> output;
 
-  Restore(RestorePlan plan, FileSystem target, Consumer<String> output) {
+  Restore(RestorePlan plan, DatabaseStorage storage, Consumer<String> output) {
     this.plan = plan;
-    this.target = target;
+    this.storage = storage;
     this.output = output;
+    volume = storage.volume();
+    usesLog = storage instanceof LogStorage;
+  }
+
+  /** Keeps a later restore from continuing the log of these files. */
+  static void forgetProgress(FileSystem files) throws IOException {
+    BaseCopy.removeIfPresent(files, RESUMABLE.path());
   }
 
   LogSummary run() throws IOException {
-    if (canContinueLog()) {
-      try (StandbyKernel kernel =
-          StandbyKernel.open(DatabaseStorage.onVolume(target), BACKLOG_BYTES)) {
+    if (!usesLog && canContinueLog()) {
+      try (StandbyKernel kernel = StandbyKernel.open(storage, BACKLOG_BYTES);
+          Step step = beginReplay(kernel)) {
         output.accept("resuming at LSN " + kernel.received().endLsn());
-        return appendArchive(kernel, beginReplay(kernel));
+        return appendArchive(kernel, step);
       }
     }
-    if (target.exists(RESUMABLE.path())) {
-      target.unlink(RESUMABLE.path());
-    }
+    forgetProgress(volume);
     Contents contents = Contents.read(plan.repository(), plan.backup());
-    new PageRestore(plan.repository(), target, contents.extents())
-        .run(new Progress("restoring pages", plan.backup().dataBytes(), output));
-    Checkpoint checkpoint = plan.backup().checkpoint();
-    try (StandbyKernel kernel =
-        StandbyKernel.afterCopy(
-            DatabaseStorage.onVolume(target),
-            new FileCopy(target),
-            checkpoint,
-            checkpoint.epoch() + 1,
-            BACKLOG_BYTES)) {
-      Progress progress = beginReplay(kernel);
-      ReadAhead blocks =
-          new ReadAhead(
-              plan.repository(), contents.redo().stream().map(Repository::blockKey).iterator());
-      for (int i = 0; i < contents.redo().size(); i++) {
-        append(kernel, blocks.next(), progress);
+    try (StandbyKernel kernel = restorePages(contents);
+        Step step = beginReplay(kernel)) {
+      ReadAhead<String, byte[]> blocks =
+          new ReadAhead<>(contents.redo(), plan.repository()::readBlock);
+      while (blocks.hasNext()) {
+        long before = kernel.received().endLsn();
+        append(kernel, blocks.next());
+        step.advance(kernel.received().endLsn() - before);
       }
-      RESUMABLE.write(target, new MessageWriter().putString(plan.backup().contents()));
-      return appendArchive(kernel, progress);
+      RESUMABLE.write(volume, new MessageWriter().putString(plan.backup().contents()));
+      return appendArchive(kernel, step);
     }
   }
 
   private boolean canContinueLog() throws IOException {
-    if (RESUMABLE
-        .read(target)
-        .filter(in -> in.getString().equals(plan.backup().contents()))
-        .isEmpty()) {
-      return false;
-    }
-    LogSummary log = LogSummary.scan(target, CheckpointFile.read(target));
-    return plan.passesThrough(log);
+    return RESUMABLE
+            .read(volume)
+            .filter(in -> in.getString().equals(plan.backup().contents()))
+            .isPresent()
+        && plan.passesThrough(LogSummary.scan(volume, CheckpointFile.read(volume)));
   }
 
-  private Progress beginReplay(StandbyKernel kernel) {
+  /** Returns a kernel whose log is empty, and begins at the backup's checkpoint. */
+  private StandbyKernel restorePages(Contents contents) throws IOException {
+    Checkpoint checkpoint = plan.backup().checkpoint();
+    try (CopyTarget copy = usesLog ? storage.beginCopy() : new FileCopy(volume);
+        Step step = Step.ofBytes("restoring pages", plan.backup().dataBytes(), output)) {
+      PageRestore pages = new PageRestore(plan.repository(), contents, step);
+      if (usesLog) {
+        pages.intoCopy(copy::write);
+      } else {
+        pages.intoFiles(volume);
+      }
+      return StandbyKernel.afterCopy(
+          storage, copy, checkpoint, checkpoint.epoch() + 1, BACKLOG_BYTES);
+    }
+  }
+
+  private Step beginReplay(StandbyKernel kernel) {
     kernel.failWhenOutOfSpace();
     kernel.bounds(FlushBound.NONE, RedoRetention.NONE);
-    return new Progress("replaying redo", plan.stopLsn() - kernel.received().endLsn(), output);
+    return Step.ofBytes("replaying redo", plan.stopLsn() - kernel.received().endLsn(), output);
   }
 
-  private LogSummary appendArchive(StandbyKernel kernel, Progress progress) throws IOException {
-    long lsn = kernel.received().endLsn();
-    ArchivedRedo redo = plan.redoFrom(lsn);
+  private LogSummary appendArchive(StandbyKernel kernel, Step step) throws IOException {
     ByteArrayOutputStream batch = new ByteArrayOutputStream();
-    while (lsn < plan.stopLsn()) {
-      RedoGroup group = redo.next();
-      lsn = group.endLsn();
-      if (lsn <= plan.stopLsn()) {
-        batch.writeBytes(group.bytes());
-      }
-      if (batch.size() >= APPEND_BYTES || lsn >= plan.stopLsn()) {
-        append(kernel, batch.toByteArray(), progress);
-        batch.reset();
-      }
-    }
+    plan.redoFrom(kernel.received().endLsn())
+        .forEachGroup(
+            plan.stopLsn(),
+            step,
+            group -> {
+              batch.writeBytes(group.bytes());
+              if (batch.size() >= APPEND_BYTES) {
+                append(kernel, batch.toByteArray());
+                batch.reset();
+              }
+            });
+    append(kernel, batch.toByteArray());
     kernel.replayAll();
     return kernel.received();
   }
 
-  private static void append(StandbyKernel kernel, byte[] groups, Progress progress)
-      throws IOException {
-    long before = kernel.received().endLsn();
-    kernel.append(groups);
+  /** Log nodes release their space only once the page servers have stored the redo. */
+  private static void append(StandbyKernel kernel, byte[] groups) throws IOException {
     if (kernel.backlogged()) {
       kernel.replayAll();
     }
-    progress.add(kernel.received().endLsn() - before);
+    long deadline = System.nanoTime() + BACKLOG_TIMEOUT.toNanos();
+    while (kernel.backlogged()) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw new InterruptedIOException("the restore was interrupted");
+      }
+      if (System.nanoTime() - deadline > 0) {
+        throw new IOException("the log nodes take no more redo: " + kernel.error());
+      }
+      LockSupport.parkNanos(BACKLOG_POLL.toNanos());
+    }
+    kernel.append(groups);
   }
 }

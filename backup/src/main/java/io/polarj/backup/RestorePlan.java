@@ -17,7 +17,7 @@ public final class RestorePlan {
   private final Manifest backup;
   private final long stopLsn;
 
-  private RestorePlan(Inventory inventory, TimelineHead head, Manifest backup, RestorePoint point)
+  RestorePlan(Inventory inventory, TimelineHead head, Manifest backup, RestorePoint point)
       throws IOException {
     this.inventory = inventory;
     this.head = head;
@@ -161,13 +161,17 @@ public final class RestorePlan {
     if (millis == backup.millis() && redo.gap().isPresent()) {
       return lsn; // A backup's own time needs no archive.
     }
-    for (RedoGroup group; (group = redo.next()) != null; ) {
-      long time = LogicalRecord.of(group).stream().mapToLong(LogicalRecord::millis).max().orElse(0);
-      if (time > millis) {
-        break;
-      }
-      if (time != 0) {
-        lsn = group.endLsn();
+    try (Step step = Step.ofBytes("finding the restore point", head.endLsn() - lsn, _ -> {})) {
+      for (RedoGroup group; (group = redo.next()) != null; ) {
+        step.advance(group.endLsn() - group.startLsn());
+        long time =
+            LogicalRecord.of(group).stream().mapToLong(LogicalRecord::millis).max().orElse(0);
+        if (time > millis) {
+          break;
+        }
+        if (time != 0) {
+          lsn = group.endLsn();
+        }
       }
     }
     return lsn;
@@ -183,6 +187,10 @@ public final class RestorePlan {
 
   Repository repository() {
     return inventory.repository();
+  }
+
+  TimelineHead head() {
+    return head;
   }
 
   long stopLsn() {

@@ -2,7 +2,6 @@ package io.polarj.backup;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +15,12 @@ import java.util.Set;
 public record Retention(int count, long sinceMillis) {
   /** The IDs of the removed backups, and the number of other removed objects. */
   public record Pruned(List<String> backups, int objects) {}
+
+  private record Unused(BlockSet blocks, List<Segment> segments, Set<String> timelineKeys) {
+    int count() {
+      return blocks.size() + segments.size() + timelineKeys.size();
+    }
+  }
 
   /**
    * Removes manifests first, so an interrupted prune leaves only complete backups. With {@code
@@ -33,26 +38,46 @@ public record Retention(int count, long sinceMillis) {
       Inventory inventory = stableInventory(repository, manifests.size());
       Set<String> kept = kept(inventory, manifests);
       List<String> expired = manifests.stream().filter(key -> !kept.contains(key)).toList();
-      List<List<String>> unused = unused(inventory, kept);
+      Unused unused = unused(inventory, kept);
       if (verify && !expired.isEmpty()) {
-        requireIntact(repository, manifests.getLast(), lock);
+        requireIntact(repository, manifests.getLast());
         requireColdObjects(inventory, access, lock);
       }
       if (!dryRun) {
-        Workers.Task<String> delete =
-            key -> {
-              lock.renew();
-              repository.store().delete(key);
-            };
-        Workers.forEach(expired, Workers.TRANSFERS, delete);
-        for (List<String> keys : unused) {
-          Workers.forEach(keys, Workers.TRANSFERS, delete);
-        }
+        delete(repository, lock, expired, unused);
         repository.store().removePartialWrites();
       }
       return new Pruned(
           expired.stream().map(key -> key.substring(Manifest.PREFIX.length())).toList(),
-          unused.stream().mapToInt(List::size).sum());
+          unused.count());
+    }
+  }
+
+  private static void delete(
+      Repository repository, RepositoryLock lock, List<String> manifests, Unused unused)
+      throws IOException {
+    try (Step step =
+        Step.ofObjects("removing objects", (long) manifests.size() + unused.count(), _ -> {})) {
+      Workers.Task<String> delete =
+          key -> {
+            lock.renew();
+            repository.store().delete(key);
+            step.advance(1);
+          };
+      Workers.forEach(manifests, delete);
+      for (String directory : unused.blocks.directories()) {
+        List<String> keys = new ArrayList<>();
+        repository.forEachBlock(
+            directory,
+            hash -> {
+              if (unused.blocks.contains(hash)) {
+                keys.add(Repository.blockKey(hash));
+              }
+            });
+        Workers.forEach(keys, delete);
+      }
+      Workers.forEach(unused.segments, segment -> delete.run(segment.key()));
+      Workers.forEach(unused.timelineKeys, delete);
     }
   }
 
@@ -94,22 +119,28 @@ public record Retention(int count, long sinceMillis) {
     return kept;
   }
 
-  private static void requireIntact(Repository repository, String manifest, RepositoryLock lock)
+  private static void requireIntact(Repository repository, String manifest) throws IOException {
+    List<Manifest> newest = List.of(repository.readJson(manifest, Manifest.class));
+    try (Step step =
+            Step.ofObjects(
+                "verifying the newest backup", BlockWalk.count(repository, newest), _ -> {});
+        Workers workers = new Workers()) {
+      BlockWalk.all(
+          repository, newest, hash -> workers.submit(() -> requireBlock(repository, hash, step)));
+    }
+  }
+
+  private static void requireBlock(Repository repository, String hash, Step step)
       throws IOException {
-    Workers.forEach(
-        repository.readJson(manifest, Manifest.class).blockKeys(repository),
-        Workers.TRANSFERS,
-        key -> {
-          lock.renew();
-          try {
-            repository.read(key);
-          } catch (DamagedObjectException e) {
-            throw new IOException(
-                e.getMessage()
-                    + "; nothing was pruned, because the newest backup needs it. Create a new backup",
-                e);
-          }
-        });
+    try {
+      repository.verify(Repository.blockKey(hash));
+    } catch (DamagedObjectException e) {
+      throw new IOException(
+          e.getMessage()
+              + "; nothing was pruned, because the newest backup needs it. Create a new backup",
+          e);
+    }
+    step.advance(1);
   }
 
   private static void requireColdObjects(
@@ -127,29 +158,19 @@ public record Retention(int count, long sinceMillis) {
     }
   }
 
-  /**
-   * Returns blocks, segments and timelines, in that order. Fails if a kept backup is incomplete.
-   */
-  private static List<List<String>> unused(Inventory inventory, Set<String> kept)
-      throws IOException {
+  /** Fails if a kept backup is incomplete. */
+  private static Unused unused(Inventory inventory, Set<String> kept) throws IOException {
     Repository repository = inventory.repository();
-    Set<String> blocks = new HashSet<>(repository.store().list(Repository.BLOCKS));
-    Set<String> needed = new HashSet<>();
-    List<Long> ends = new ArrayList<>();
+    List<Manifest> backups = new ArrayList<>();
     for (String key : kept) {
-      Manifest backup = repository.readJson(key, Manifest.class);
-      needed.addAll(backup.blockKeys(repository));
-      ends.add(backup.endLsn());
+      backups.add(repository.readJson(key, Manifest.class));
     }
-    for (String key : needed) {
-      if (!blocks.remove(key)) {
-        throw new DamagedObjectException(
+    BlockSet blocks =
+        BlockWalk.requirePresent(
             repository,
-            key,
+            backups,
             "is missing from a backup to keep, so nothing was pruned; create a new backup");
-      }
-    }
-    long oldestLsn = Collections.min(ends);
+    long oldestLsn = backups.stream().mapToLong(Manifest::endLsn).min().orElseThrow();
     Set<String> timelines = new HashSet<>(inventory.timelineKeys());
     inventory.heads().stream()
         .filter(head -> head.endLsn() >= oldestLsn)
@@ -158,12 +179,9 @@ public record Retention(int count, long sinceMillis) {
         .filter(segment -> segment.endLsn() > oldestLsn)
         .forEach(segment ->
             timelines.remove(TimelineHead.PREFIX + TimelineHead.name(segment.timeline())));
-    return List.of(
-        blocks.stream().filter(key -> key.matches(Repository.BLOCKS + "../[0-9a-f]{64}")).toList(),
-        inventory.segments().stream()
-            .filter(segment -> segment.endLsn() <= oldestLsn)
-            .map(Segment::key)
-            .toList(),
-        List.copyOf(timelines));
+    return new Unused(
+        blocks,
+        inventory.segments().stream().filter(segment -> segment.endLsn() <= oldestLsn).toList(),
+        timelines);
   }
 }

@@ -1,57 +1,73 @@
 package io.polarj.backup;
 
 import java.io.IOException;
-import java.util.Collection;
-import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.io.InterruptedIOException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.stream.IntStream;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 
-/** Overlaps the latency of a few transfers. */
-final class Workers {
+/**
+ * Overlaps the latency of a few transfers. One thread submits them, and waits while all workers are
+ * busy, so that no queue builds up.
+ */
+final class Workers implements AutoCloseable {
   /** Concurrent requests to a target. Each holds up to a few MiB. */
   static final int TRANSFERS = 16;
-
-  /** Concurrent copies from or to a volume, which competes with commits. */
-  static final int VOLUME_COPIES = 4;
 
   interface Task<T> {
     void run(T item) throws IOException;
   }
 
-  private Workers() {}
+  interface Job {
+    void run() throws IOException;
+  }
+
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("backup-", 1).factory());
+  private final Semaphore idle = new Semaphore(TRANSFERS);
+  private final AtomicReference<Throwable> failure = new AtomicReference<>();
 
   /** After a failure, lets the running tasks finish, skips the others and throws. */
-  static <T> void forEach(Collection<T> items, int count, Task<T> task) throws IOException {
-    Queue<T> queue = new ConcurrentLinkedQueue<>(items);
-    Callable<Void> worker =
-        () -> {
-          try {
-            for (T item; (item = queue.poll()) != null; ) {
-              task.run(item);
-            }
-            return null;
-          } finally {
-            queue.clear();
-          }
-        };
-    List<Future<Void>> results;
-    try (ExecutorService threads =
-        Executors.newThreadPerTaskExecutor(
-            Thread.ofPlatform().daemon().name("backup-", 1).factory())) {
-      results =
-          IntStream.range(0, Math.min(count, items.size()))
-              .mapToObj(_ -> threads.submit(worker))
-              .toList();
-    }
-    for (Future<Void> result : results) {
-      if (result.state() == Future.State.FAILED) {
-        throw new IOException(result.exceptionNow().getMessage(), result.exceptionNow());
+  static <T> void forEach(Iterable<T> items, Task<T> task) throws IOException {
+    try (Workers workers = new Workers()) {
+      for (T item : items) {
+        workers.submit(() -> task.run(item));
       }
     }
+  }
+
+  /** Throws if an earlier job has failed. */
+  void submit(Job job) throws IOException {
+    try {
+      idle.acquire();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the transfer was interrupted");
+    }
+    requireNoFailure();
+    threads.execute(() -> {
+      try {
+        job.run();
+      } catch (IOException | RuntimeException | Error e) {
+        failure.compareAndSet(null, e);
+      } finally {
+        idle.release();
+      }
+    });
+  }
+
+  private void requireNoFailure() throws IOException {
+    Throwable first = failure.get();
+    if (first != null) {
+      throw new IOException(first.getMessage(), first);
+    }
+  }
+
+  /** Waits for the submitted jobs, and throws if one has failed. */
+  @Override
+  public void close() throws IOException {
+    threads.close();
+    requireNoFailure();
   }
 }

@@ -16,6 +16,9 @@ import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.storage.DatabaseStorage;
+import io.polarj.pfs.file.FileSystem;
+import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.disk.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,10 +29,8 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -156,7 +157,8 @@ class BackupTest {
   @Test
   void aFailedRestoreCannotStartAndANewBackupReplacesDamagedBlocks() throws IOException {
     database.insert(0, 10);
-    for (Extent extent : Contents.read(repository, database.backUp(repository)).extents()) {
+    for (Extent extent :
+        Contents.read(repository, database.backUp(repository)).allExtents(repository)) {
       repository.store().put(Repository.blockKey(extent.base()), new byte[3]);
     }
     RestoredFiles restored = new RestoredFiles(root.resolve("restored"));
@@ -168,6 +170,51 @@ class BackupTest {
     finishRestore(restored, plan(LATEST));
     assertThat(restored.ready()).isTrue();
     assertThat(restored.sizeBytes()).isGreaterThan(1 << 20);
+  }
+
+  @Test
+  void aDirectRestoreKeepsNoPagesAndResumesInTheVolume() throws IOException {
+    database.insert(0, 4000);
+    List<Extent> extents =
+        Contents.read(repository, database.backUp(repository)).allExtents(repository);
+    RedoArchive archive = database.archive(repository, AMPLE);
+    database.insert(4000, 1);
+    archive.catchUp();
+    Path lastBlock = target.resolve(Repository.blockKey(extents.getLast().base()));
+    Path away = Files.move(lastBlock, root.resolve("away"));
+    RestoredFiles restored = new RestoredFiles(root.resolve("restored"));
+    ColdRestore.Options cold = new ColdRestore.Options(ACCESS, Optional.empty(), false);
+    assertThatThrownBy(() -> restored.prepareDirect(plan(LATEST), cold, _ -> {}))
+        .hasMessageContaining(lastBlock + " is missing");
+
+    Files.write(lastBlock, new byte[100]);
+    restored.prepareDirect(plan(LATEST), cold, _ -> {});
+    assertThat(restored.hasPages()).isFalse();
+    restored.finish();
+    database.insert(4001, 1);
+    archive.catchUp();
+    assertThat(archive.mergeSegments()).isPositive();
+    FileSystem volume = new LocalFileSystem(Files.createDirectory(root.resolve("volume")), false);
+    Workers.Job start =
+        () ->
+            restored.importInto(DatabaseStorage.onVolume(volume), database.config, ACCESS, _ -> {});
+    assertThatThrownBy(start::run).hasMessageContaining(lastBlock + " is damaged");
+
+    Files.move(away, lastBlock, StandardCopyOption.REPLACE_EXISTING);
+    repository.store().delete(Repository.blockKey(extents.getFirst().base()));
+    start.run();
+    try (LocalDatabase started = new LocalDatabase(volume)) {
+      assertThat(started.ids()).hasSize(4001);
+    }
+  }
+
+  @Test
+  void redoThatAMergeStoresAfterAPruneIsNoDamage() throws IOException {
+    long lsn = database.backUp(repository).endLsn();
+    repository.write(new Segment(1, lsn - 8, lsn).key(), new byte[8]);
+    assertThat(findings()).isEmpty();
+    repository.write(new Segment(1, lsn, lsn + 8).key(), new byte[8]);
+    assertRefused(TimelineHead.PREFIX);
   }
 
   @Test
@@ -377,7 +424,8 @@ class BackupTest {
   @Test
   void anInterruptedRestoreDownloadsOnlyWhatItLacks() throws IOException {
     database.insert(0, 4000);
-    List<Extent> extents = Contents.read(repository, database.backUp(repository)).extents();
+    List<Extent> extents =
+        Contents.read(repository, database.backUp(repository)).allExtents(repository);
     RedoArchive archive = database.archive(repository, AMPLE);
     long early = database.insert(4000, 1);
     for (int batch = 0; batch < 3; batch++) {
@@ -475,10 +523,10 @@ class BackupTest {
   void aPruneKeepsOlderBackupsIfTheNewestIsDamaged() throws IOException {
     Manifest older = database.backUp(repository);
     database.insert(0, 200);
-    Set<String> own = new HashSet<>(database.backUp(repository).blockKeys(repository));
-    own.removeAll(older.blockKeys(repository));
-    own.remove(Repository.blockKey(new Inventory(repository).backups().getLast().contents()));
-    String damaged = own.iterator().next();
+    List<Extent> own =
+        Contents.read(repository, database.backUp(repository)).allExtents(repository);
+    own.removeAll(Contents.read(repository, older).allExtents(repository));
+    String damaged = Repository.blockKey(own.getLast().base());
     repository.store().put(damaged, new byte[100]);
     assertThatThrownBy(() ->
             new Retention(1, System.currentTimeMillis()).prune(repository, ACCESS, false, true))

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.polarj.backup.store.MissingTargetException;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.lsm.ColdObjects;
@@ -61,7 +62,13 @@ class ColdBackupTest {
         .isEqualTo(level == FormatLevel.V0_4 ? Set.copyOf(objects()) : Set.of());
     assertThat(new String(repository().read(backup.key()), UTF_8).contains("cold"))
         .isEqualTo(level == FormatLevel.V0_4);
+    assertThat(repository().store().get(backup.key()).orElseThrow()[3])
+        .isEqualTo((byte) (level == FormatLevel.V0_4 ? 2 : 1));
+    assertThat(new ObjectMapper().readTree(repository().readBlock(backup.contents())).fieldNames())
+        .toIterable()
+        .containsExactly(level == FormatLevel.V0_4 ? "regions" : "extents", "redo");
     assertThat(findings()).isEmpty();
+
     String name = objects().getFirst();
     Path file = Path.of(mounts.cold, name);
     byte[] content = Files.readAllBytes(file);
@@ -258,7 +265,7 @@ class ColdBackupTest {
         .hasMessageContaining("is not the store");
     assertThatThrownBy(cluster::pruneCold)
         .hasMessageContainingAll("nothing was deleted", "is not the store");
-    cluster.backUp(target, new BackupWriter.Options(0, true, true, false));
+    cluster.backUp(target, new BackupWriter.Options(0, true, true, false, false));
     cluster.archive();
     assertThat(findings()).isEmpty();
   }

@@ -1,14 +1,19 @@
 package io.polarj.backup;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.polarj.backup.store.S3Settings;
 import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.buffer.FlushBound;
+import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.lsm.ColdSettings;
 import io.polarj.engine.lsm.ColdStore;
 import io.polarj.engine.lsm.ColdUse;
+import io.polarj.engine.page.PageId;
+import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.recovery.RedoRetention;
 import io.polarj.engine.redo.RedoCursor;
 import io.polarj.engine.replay.BaseCopy;
@@ -25,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 
 /**
@@ -37,6 +43,13 @@ final class LocalCluster implements AutoCloseable {
   final ColdUsers.Cluster name;
   final List<LocalCluster> standbys = new CopyOnWriteArrayList<>();
   final List<LocalCluster> branches = new ArrayList<>();
+
+  /** The output of the last backup. */
+  final List<String> backupOutput = new CopyOnWriteArrayList<>();
+
+  /** The bytes of tables that the last backup read. */
+  final AtomicLong tableBytesRead = new AtomicLong();
+
   private final Mounts mounts;
   private final SnapshotVolume volume;
   private final KnownStores known;
@@ -80,13 +93,15 @@ final class LocalCluster implements AutoCloseable {
     return cluster;
   }
 
+  static void load(Mounts mounts, RestoredFiles restored, FileSystem volume) throws IOException {
+    restored.importInto(
+        DatabaseStorage.onVolume(volume), config(mounts, ColdStore.NONE), mounts.access(), _ -> {});
+  }
+
   /** The first start after a restore. */
-  static LocalCluster of(Mounts mounts, long id, RestoredFiles restored, Optional<String> archive)
-      throws IOException {
-    LocalCluster cluster =
-        new LocalCluster(
-            mounts, ColdUsers.Cluster.of(id, "restored"), new SnapshotVolume(mounts.root));
-    restored.importInto(cluster.files(), _ -> {});
+  static LocalCluster of(
+      Mounts mounts, long id, SnapshotVolume restored, Optional<String> archive) {
+    LocalCluster cluster = new LocalCluster(mounts, ColdUsers.Cluster.of(id, "restored"), restored);
     cluster.restart(archive);
     return cluster;
   }
@@ -178,6 +193,14 @@ final class LocalCluster implements AutoCloseable {
     archiver.catchUp();
   }
 
+  int mergeSegments() throws IOException {
+    return archiver.mergeSegments();
+  }
+
+  void checkpoint() {
+    engine.kernel().flushAndCheckpoint();
+  }
+
   void shipTo(LocalCluster follower) throws IOException {
     Kernel kernel = engine.kernel();
     ByteArrayOutputStream groups = new ByteArrayOutputStream();
@@ -192,20 +215,48 @@ final class LocalCluster implements AutoCloseable {
   }
 
   Manifest backUp(String target, boolean includeCold) throws IOException {
-    return backUp(target, new BackupWriter.Options(0, false, false, includeCold));
+    return backUp(target, new BackupWriter.Options(0, false, false, includeCold, false));
   }
 
   Manifest backUp(String target, BackupWriter.Options options) throws IOException {
     try (SnapshotVolume snapshot = volume.snapshot()) {
       snapshot.trim();
-      return new BackupWriter(
-              mounts.repository(target),
-              DatabaseStorage.onVolume(snapshot.files()),
-              known,
-              Optional.of(commandMember()),
-              options,
-              _ -> {})
-          .write(System.currentTimeMillis(), Map.of());
+      backupOutput.clear();
+      tableBytesRead.set(0);
+      DatabaseStorage storage =
+          SnapshotReads.from(
+              snapshot.files(),
+              (pageId, count) -> {
+                byte[] pages = BaseCopy.read(snapshot.files(), pageId, count);
+                tableBytesRead.addAndGet(
+                    PageId.space(pageId) < Tablespaces.FIRST_TABLE ? 0 : pages.length);
+                return pages;
+              });
+      Manifest backup =
+          new BackupWriter(
+                  mounts.repository(target),
+                  storage,
+                  known,
+                  Optional.of(commandMember()),
+                  options,
+                  backupOutput::add)
+              .write(System.currentTimeMillis(), Map.of());
+      mounts.ifMounted(target, repository -> assertSamePages(repository, backup, snapshot.files()));
+      return backup;
+    }
+  }
+
+  /** The extents must have the hashes that a full backup would compute. */
+  private static void assertSamePages(Repository repository, Manifest backup, FileSystem snapshot)
+      throws IOException {
+    for (Extent extent : Contents.read(repository, backup).allExtents(repository)) {
+      long first = extent.firstPageId();
+      long filePages =
+          snapshot.stat(Tablespaces.path(PageId.space(first))).size() / PageLayout.PAGE_BYTES;
+      int count = (int) Math.min(Extent.PAGES, filePages - PageId.pageNo(first));
+      assertThat(extent.hash())
+          .as("extent %s", PageId.toString(first))
+          .isEqualTo(Repository.hash(BaseCopy.read(snapshot, first, count)));
     }
   }
 

@@ -62,7 +62,11 @@ final class LocalDatabase implements AutoCloseable {
   }
 
   LocalDatabase(RestoredFiles restored) throws IOException {
-    files = restored.open();
+    this(restored.open());
+  }
+
+  LocalDatabase(FileSystem files) {
+    this.files = files;
     engine = PrimaryEngine.open(files, EngineConfig.small());
     engine.awaitRollbackOfLosers();
     assertThat(engine.check()).isEmpty();
@@ -118,7 +122,7 @@ final class LocalDatabase implements AutoCloseable {
               DatabaseStorage.onVolume(files),
               KnownStores.on(files),
               cold,
-              new BackupWriter.Options(0, true, init, false),
+              new BackupWriter.Options(0, true, init, false, false),
               _ -> {})
           .write(System.currentTimeMillis(), Map.of());
     } finally {

@@ -78,12 +78,26 @@ final class Mounts {
     missing.clear();
   }
 
+  /** Waits for a request that has read ahead, and may still run the fault. */
+  synchronized void endFault() {
+    fault = Fault.NONE;
+  }
+
   StoreAccess access() {
     return new StoreAccess(Optional.of(cold), this::open);
   }
 
   Repository repository(String location) {
     return new Repository(open(location));
+  }
+
+  /** The action sees no faults, and other requests wait for it. */
+  synchronized void ifMounted(String target, Workers.Task<Repository> action) throws IOException {
+    Repository repository =
+        new Repository(ObjectStore.open(target, S3Settings.NONE, Duration.ZERO));
+    if (repository.exists()) {
+      action.run(repository);
+    }
   }
 
   /** The store as a command sees it: subject to the {@link #fault}. */

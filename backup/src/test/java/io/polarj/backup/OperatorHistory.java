@@ -40,7 +40,8 @@ final class OperatorHistory implements AutoCloseable {
   }
 
   /** A restore whose cluster has not started yet. */
-  private record Restored(RestoredFiles files, String target, ModelTables tables) {}
+  private record Restored(
+      RestoredFiles files, String target, Manifest backup, ModelTables tables) {}
 
   private final Random random;
   private final Mounts mounts;
@@ -70,6 +71,7 @@ final class OperatorHistory implements AutoCloseable {
     weigh(10, this::statement);
     weigh(3, this::backUp);
     weigh(4, this::archive);
+    weigh(2, this::checkpoint);
     weigh(3, this::pruneCold);
     weigh(3, _ -> pruneColdEverywhere());
     weigh(2, _ -> pruneBackups(any(mounts.targets)));
@@ -150,16 +152,50 @@ final class OperatorHistory implements AutoCloseable {
     String target =
         cluster.archiveTarget().filter(_ -> random.nextBoolean()).orElse(any(mounts.targets));
     boolean includeCold = level.atLeast(FormatLevel.V0_4) && random.nextInt(4) == 0;
-    write(
-        includeCold ? "backup with cold objects" : "backup",
-        cluster,
-        target,
-        () -> cluster.backUp(target, includeCold));
+    backUp(cluster, target, includeCold);
+    if (random.nextInt(3) == 0) {
+      for (int i = random.nextInt(4); i > 0; i--) {
+        any(List.<Operation>of(this::statement, this::checkpoint, this::archive)).run(cluster);
+      }
+      backUp(cluster, target, includeCold);
+    }
     if (random.nextInt(3) == 0) {
       pruneBackups(target);
     }
     if (!cluster.isStandby() && random.nextBoolean()) {
       releaseColdObjects(cluster);
+    }
+  }
+
+  private void backUp(LocalCluster cluster, String target, boolean includeCold) throws IOException {
+    write(
+        includeCold ? "backup with cold objects" : "backup",
+        cluster,
+        target,
+        () -> {
+          cluster.backUp(target, includeCold);
+          if (cluster.backupOutput.stream().anyMatch(line -> line.contains("unchanged"))) {
+            counts.merge("backup of changed extents", 1, Integer::sum);
+          }
+        });
+  }
+
+  private void checkpoint(LocalCluster cluster) throws IOException {
+    if (!cluster.isStandby()) {
+      attempt("checkpoint", cluster.name, false, cluster::checkpoint);
+    }
+  }
+
+  /** Stands for the background merges of all primaries. */
+  private void mergeEverywhere() throws IOException {
+    for (String target : mounts.targets) {
+      mounts.ifMounted(
+          target,
+          repository -> {
+            for (TimelineHead head : new Inventory(repository).archives()) {
+              new SegmentMerger(repository, Integer.MAX_VALUE).run(head.timelines());
+            }
+          });
     }
   }
 
@@ -176,6 +212,13 @@ final class OperatorHistory implements AutoCloseable {
   private void archive(LocalCluster cluster) throws IOException {
     if (cluster.archiveTarget().isPresent()) {
       write("archive", cluster, cluster.archiveTarget().get(), cluster::archive);
+      if (random.nextInt(3) == 0) {
+        command(
+            "merge",
+            cluster.name,
+            false,
+            () -> counts.merge("merged segments", cluster.mergeSegments(), Integer::sum));
+      }
     }
   }
 
@@ -299,17 +342,22 @@ final class OperatorHistory implements AutoCloseable {
                   .filter(each -> each.allowed().size() == 1)
                   .toList());
       RestoredFiles files = new RestoredFiles(Files.createTempDirectory(mounts.root, "restored"));
-      attempt(
-          "restore",
-          offer.description(),
-          false,
-          () ->
-              files.restore(
-                  offer.plan(),
-                  new ColdRestore.Options(mounts.access(), Optional.empty(), false),
-                  _ -> {}));
+      ColdRestore.Options cold = new ColdRestore.Options(mounts.access(), Optional.empty(), false);
+      if (random.nextBoolean()) {
+        attempt(
+            "restore",
+            offer.description(),
+            false,
+            () -> files.restore(offer.plan(), cold, _ -> {}));
+      } else {
+        attempt(
+            "direct restore",
+            offer.description(),
+            false,
+            () -> files.prepareDirect(offer.plan(), cold, _ -> {}));
+      }
       files.finish();
-      restored.add(new Restored(files, target, offer.allowed().getFirst()));
+      restored.add(new Restored(files, target, offer.plan().backup(), offer.allowed().getFirst()));
       if (random.nextBoolean()) {
         startRestored();
       }
@@ -318,17 +366,34 @@ final class OperatorHistory implements AutoCloseable {
 
   private void startRestored() throws IOException {
     Restored next = restored.removeFirst();
+    SnapshotVolume volume = new SnapshotVolume(mounts.root);
+    if (!load(next, volume)) {
+      volume.close();
+      return;
+    }
     Optional<String> archive = anyArchive();
     attempt(
         "start restored",
         archive,
         false,
-        () -> clusters.add(LocalCluster.of(mounts, nextId++, next.files, archive)));
+        () -> clusters.add(LocalCluster.of(mounts, nextId++, volume, archive)));
     LocalCluster cluster = clusters.getLast();
     oracle.mark(cluster.run((_, _) -> next.tables), next.tables);
     used.add(Map.entry(cluster, next.target));
     register(cluster);
     checkRows(cluster);
+  }
+
+  /** Repeats a load that a fault has interrupted. Returns false if its backup has been pruned. */
+  private boolean load(Restored next, SnapshotVolume volume) throws IOException {
+    Action load = () -> LocalCluster.load(mounts, next.files, volume.files());
+    command("load restored", next.backup.id(), next.files.direct(), load);
+    if (!next.files.ready()) {
+      return true;
+    }
+    mounts.mountAll();
+    boolean pruned = !inventory(next.target).orElseThrow().backups().contains(next.backup);
+    return attempt("resume load", next.backup.id(), pruned, load);
   }
 
   private void loseOrForget(LocalCluster cluster) throws IOException {
@@ -367,11 +432,14 @@ final class OperatorHistory implements AutoCloseable {
     }
   }
 
-  /** One command in five is killed, or loses a store for a few of its requests. */
+  /**
+   * One command in five is killed, or loses a store for a few of its requests. One in ten meets a
+   * merge of segments.
+   */
   private void command(String name, Object detail, boolean mayFail, Action action)
       throws IOException {
     int kind = random.nextInt(10);
-    int first = random.nextInt(30);
+    int first = random.nextInt(random.nextBoolean() ? 20 : 60);
     int last = first + random.nextInt(1, 4);
     String store = anyStore();
     AtomicInteger requests = new AtomicInteger();
@@ -395,9 +463,17 @@ final class OperatorHistory implements AutoCloseable {
               mounts.mountAll();
             }
           };
+    } else if (kind == 2) {
+      fault = ", with a merge at request " + first;
+      mounts.fault =
+          () -> {
+            if (requests.getAndIncrement() == first) {
+              mergeEverywhere();
+            }
+          };
     }
-    attempt(name, detail + fault, mayFail || !fault.isEmpty() || mounts.anyMissing(), action);
-    mounts.fault = Mounts.Fault.NONE;
+    attempt(name, detail + fault, mayFail || kind < 2 || mounts.anyMissing(), action);
+    mounts.endFault();
     if (kind == 1) {
       mounts.mountAll();
     }
@@ -424,6 +500,9 @@ final class OperatorHistory implements AutoCloseable {
     Optional<Inventory> inventory = inventory(target);
     if (inventory.isEmpty()) {
       return;
+    }
+    if (random.nextBoolean()) {
+      attempt("merge after listing", target, false, this::mergeEverywhere);
     }
     List<String> damage = oracle.damage(inventory.get());
     if (!forgottenTargets.contains(target)) {

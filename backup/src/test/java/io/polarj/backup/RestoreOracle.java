@@ -7,6 +7,7 @@ import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.redo.Timelines;
 import io.polarj.pfs.file.FileSystem;
+import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.disk.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -163,12 +164,23 @@ final class RestoreOracle {
     Path data = Files.createTempDirectory(mounts.root, "trial");
     RestoredFiles restored = new RestoredFiles(data);
     String cold = offer.selfContained ? data.resolve("cold").toString() : mounts.cold;
-    restored.restore(
-        offer.plan,
+    ColdRestore.Options options =
         new ColdRestore.Options(
-            new StoreAccess(Optional.of(cold), mounts::open), Optional.empty(), false),
-        _ -> {});
-    try (FileSystem files = restored.open()) {
+            new StoreAccess(Optional.of(cold), mounts::open), Optional.empty(), false);
+    boolean direct = random.nextBoolean();
+    if (direct) {
+      restored.prepareDirect(offer.plan, options, _ -> {});
+    } else {
+      restored.restore(offer.plan, options, _ -> {});
+    }
+    restored.finish();
+    try (FileSystem files =
+        direct
+            ? new LocalFileSystem(Files.createDirectory(data.resolve("volume")), false)
+            : restored.open()) {
+      if (direct) {
+        LocalCluster.load(mounts, restored, files);
+      }
       PrimaryEngine engine =
           PrimaryEngine.open(
               files, LocalCluster.config(mounts, ColdTarget.open(cold, S3Settings.NONE)));

@@ -38,11 +38,15 @@ class BackupClusterTest {
 
   @Test
   void aDestroyedClusterIsRestoredToJustBeforeADrop() throws Exception {
-    restoreBeforeDrop(root, root.resolve("target").toString(), "");
+    restoreBeforeDrop(root, root.resolve("target").toString(), "", "--direct");
   }
 
-  /** {@code access} holds the settings that the target needs. */
-  static void restoreBeforeDrop(Path root, String target, String access) throws Exception {
+  /**
+   * {@code access} holds the settings that the target needs, and {@code method} is an option of the
+   * restore.
+   */
+  static void restoreBeforeDrop(Path root, String target, String access, String method)
+      throws Exception {
     String cold = "\ncold.target = " + target + "-cold\n";
     Path data =
         configure(root.resolve("data"), access + "binlog = on\nbackup.archive = " + target + cold);
@@ -88,7 +92,7 @@ class BackupClusterTest {
         access.isEmpty()
             ? root.resolve("restored")
             : configure(root.resolve("restored"), access + "binlog = on");
-    tool(restored, "restore", "--from", target, "--until", beforeDrop.toString()).done();
+    tool(restored, "restore", "--from", target, "--until", beforeDrop.toString(), method).done();
     try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(restored, 1);
         SqlSession sql = SqlSession.open(cluster.jdbcUrl("app"));
         SqlSession replica = SqlSession.open(cluster.replicaJdbcUrl(1, "app"))) {
@@ -184,7 +188,7 @@ class BackupClusterTest {
           CompletableFuture.runAsync(
               () -> {
                 assertThat(tool(data, "backup", "create").done().out()).contains("100%");
-                tool(data, "backup", "create").done();
+                assertThat(tool(data, "backup", "create").done().out()).contains("unchanged");
               },
               work -> Thread.ofPlatform().start(work));
       while (!backups.isDone()) {

@@ -25,6 +25,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Embedded clusters with {@code storage.mode = log}, through SQL and the command line. */
 @Tag("slow")
@@ -36,9 +38,10 @@ class LogModeClusterTest {
 
   @TempDir Path root;
 
-  @Test
-  void aBackupAndItsArchiveAreRestoredIntoLogMode() throws Exception {
-    BackupClusterTest.restoreBeforeDrop(root, root.resolve("target").toString(), LOG_MODE);
+  @ParameterizedTest
+  @ValueSource(strings = {"--direct", "--no-direct"})
+  void aBackupAndItsArchiveAreRestoredIntoLogMode(String method) throws Exception {
+    BackupClusterTest.restoreBeforeDrop(root, root.resolve("target").toString(), LOG_MODE, method);
   }
 
   @Test

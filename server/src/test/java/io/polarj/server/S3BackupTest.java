@@ -42,7 +42,10 @@ class S3BackupTest {
   @Test
   void aDestroyedClusterIsRestoredToJustBeforeADrop(@TempDir Path root) throws Exception {
     BackupClusterTest.restoreBeforeDrop(
-        root, BUCKET + "/site/db", SeaweedServer.settings(server.port(), SeaweedServer.SECRET));
+        root,
+        BUCKET + "/site/db",
+        SeaweedServer.settings(server.port(), SeaweedServer.SECRET),
+        "--no-direct");
     try (ObjectStore cold = store(BUCKET + "/site/db-cold", server.port(), SeaweedServer.SECRET)) {
       assertThat(cold.list(ColdObjects.PREFIX))
           .as("after the prunes, only the two indexes of the restored table")

@@ -127,7 +127,9 @@ public final class BaseCopy {
         used--;
       }
       file.write(offset(firstPageId), pages.asSlice(0, (long) used * PageLayout.PAGE_BYTES));
-      file.allocate(offset(firstPageId), bytes.length);
+      if (used < bytes.length / PageLayout.PAGE_BYTES) {
+        file.allocate(offset(firstPageId), bytes.length);
+      }
       file.sync();
     }
   }

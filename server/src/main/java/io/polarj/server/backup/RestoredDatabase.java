@@ -4,7 +4,7 @@ import io.polarj.backup.ColdRestore;
 import io.polarj.backup.RestorePlan;
 import io.polarj.backup.RestoredFiles;
 import io.polarj.backup.StoreAccess;
-import io.polarj.engine.instance.EngineConfig;
+import io.polarj.engine.error.EngineException;
 import io.polarj.engine.replay.LogSummary;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.file.FileSystem;
@@ -83,8 +83,29 @@ public final class RestoredDatabase {
     }
   }
 
-  /** Runs the plan and returns the end of the restored log. */
-  public LogSummary create(RestorePlan plan, boolean allowMissingCold, Consumer<String> output)
+  /**
+   * Whether the disk can hold the backup's files, and on a single host also the volume's copies. An
+   * interrupted restore has already claimed its share.
+   */
+  public boolean hasSpaceForFiles(RestorePlan plan) throws IOException {
+    if (files.hasPages()) {
+      return true;
+    }
+    Path existing = data.toAbsolutePath();
+    while (Files.notExists(existing)) {
+      existing = existing.getParent();
+    }
+    int copies =
+        1 + (Files.exists(data.resolve(TopologyFile.FILE)) ? 0 : Settings.read(data).copies());
+    return Files.getFileStore(existing).getUsableSpace() / copies >= plan.backup().dataBytes();
+  }
+
+  /**
+   * Runs the plan, or with {@code direct} saves it for the first start. Returns the end of the
+   * restored log.
+   */
+  public LogSummary create(
+      RestorePlan plan, boolean direct, boolean allowMissingCold, Consumer<String> output)
       throws IOException {
     try (DataDirectory directory = DataDirectory.open(data)) {
       requireUnused();
@@ -92,8 +113,9 @@ public final class RestoredDatabase {
       StoreAccess access = BackupTargets.access(Settings.read(data));
       boolean oneHost = Files.notExists(data.resolve(TopologyFile.FILE));
       Optional<Path> newStore = Optional.of(data.resolve(COLD_DIRECTORY)).filter(_ -> oneHost);
+      ColdRestore.Options cold = new ColdRestore.Options(access, newStore, allowMissingCold);
       RestoredFiles.Result result =
-          files.restore(plan, new ColdRestore.Options(access, newStore, allowMissingCold), output);
+          direct ? files.prepareDirect(plan, cold, output) : files.restore(plan, cold, output);
       if (Files.notExists(data.resolve(Settings.FILE))) {
         PrivateFiles.write(
             data.resolve(Settings.FILE),
@@ -135,6 +157,10 @@ public final class RestoredDatabase {
   }
 
   public FileSystem open() throws IOException {
+    if (files.direct()) {
+      throw new IOException(
+          "a direct restore has no files before its first start; run `polarj up` first");
+    }
     return files.open();
   }
 
@@ -154,16 +180,21 @@ public final class RestoredDatabase {
     }
   }
 
-  /** Moves the files into the volume. An interrupted import starts over at the next start. */
-  public void importInto(FileSystem volume, Consumer<String> output) throws IOException {
-    CopyMarker.write(volume);
-    files.importInto(volume, output);
-  }
-
-  /** Like {@link #importInto}, for a cluster in log mode. */
-  public void importThroughLog(
-      DatabaseStorage storage, EngineConfig config, Consumer<String> output) throws IOException {
-    CopyMarker.write(storage.volume());
-    files.importThroughLog(storage, config, output);
+  /** Moves the database into the storage. The next start repeats an interrupted import. */
+  public void importInto(DatabaseStorage storage, Settings settings, Consumer<String> output) {
+    String remedy = "check the free space, volume.size and disk.size";
+    try {
+      if (files.direct()) {
+        remedy =
+            "check the backup target and the free space, then start again, or restore into a new directory";
+      }
+      CopyMarker.write(storage.volume());
+      files.importInto(
+          storage, settings.primaryEngine(data), BackupTargets.access(settings), output);
+    } catch (IOException | EngineException e) {
+      throw new StartException(
+          "cannot copy the restored database into the volume: " + e.getMessage() + "; " + remedy,
+          e);
+    }
   }
 }

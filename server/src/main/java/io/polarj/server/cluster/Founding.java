@@ -1,6 +1,5 @@
 package io.polarj.server.cluster;
 
-import io.polarj.engine.error.EngineException;
 import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.client.BlockingPolarCtrl;
 import io.polarj.polarctrl.protocol.NodeStatus;
@@ -152,18 +151,7 @@ record Founding(HostPlan plan, Networks networks, TopologyConnection topology, S
     Settings settings = plan.settings();
     try (VolumeAccess access =
         VolumeAccess.readWrite("restore", plan.cluster(), networks, null, settings, () -> {})) {
-      if (plan.cluster().usesLog()) {
-        restored.importThroughLog(
-            access.storage(settings), settings.primaryEngine(plan.data()), waits.progress());
-      } else {
-        restored.importInto(access.fileSystem(), waits.progress());
-      }
-    } catch (IOException | EngineException e) {
-      throw new StartException(
-          "cannot copy the restored database into the volume: "
-              + e.getMessage()
-              + "; check the free space, volume.size and disk.size",
-          e);
+      restored.importInto(access.storage(settings), settings, waits.progress());
     }
   }
 }

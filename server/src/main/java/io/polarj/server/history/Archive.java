@@ -35,7 +35,7 @@ public final class Archive {
 
   public void backUp(Path data) throws IOException {
     SnapshotBackup.create(
-        data, repository, new BackupWriter.Options(0, false, false, false), _ -> {});
+        data, repository, new BackupWriter.Options(0, false, false, false, false), _ -> {});
   }
 
   public void prune() throws IOException {
@@ -54,7 +54,8 @@ public final class Archive {
             new RestorePoint.Latest(),
             Optional.empty(),
             Optional.empty());
-    new RestoredDatabase(data).create(plan, false, _ -> {});
+    new RestoredDatabase(data)
+        .create(plan, /* direct= */ false, /* allowMissingCold= */ false, _ -> {});
   }
 
   /** Ending the fault fails if the directory was created again. */

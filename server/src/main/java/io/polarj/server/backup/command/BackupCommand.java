@@ -45,10 +45,10 @@ public final class BackupCommand {
       @Option(
               names = "--rate",
               paramLabel = "SIZE",
-              defaultValue = "64M",
               converter = SizeArgument.class,
-              description = "Maximum bytes read per second; 0 means no limit (default: 64M).")
-          long rate,
+              description =
+                  "Maximum bytes read per second; 0 means no limit (default: 64M, or more if that would take over an hour).")
+          Optional<Long> rate,
       @Option(
               names = "--quick",
               description = "Reuse the target's unchanged blocks without reading them back.")
@@ -62,11 +62,17 @@ public final class BackupCommand {
               names = "--include-cold",
               description =
                   "Also copy the objects of cold tables, so that the backup needs no cold store.")
-          boolean includeCold) {
-    if (rate != 0 && rate < MIN_RATE) {
+          boolean includeCold,
+      @Option(
+              names = "--full",
+              description = "Read every page, even if the redo shows that it is unchanged.")
+          boolean full) {
+    if (rate.filter(limit -> limit != 0 && limit < MIN_RATE).isPresent()) {
       throw new StartException("--rate must be 0 or at least 64K");
     }
-    BackupWriter.Options options = new BackupWriter.Options(rate, !quick, init, includeCold);
+    BackupWriter.Options options =
+        new BackupWriter.Options(
+            rate.orElse(BackupWriter.Options.AUTOMATIC_RATE), !quick, init, includeCold, full);
     target.run(repository -> backUp(target.data(), repository, options));
   }
 

@@ -48,6 +48,13 @@ public final class RestoreCommand implements Runnable {
           "Finish although cold objects are damaged or missing. Reading their rows then fails.")
   private boolean allowMissingCold;
 
+  @Option(
+      names = "--direct",
+      negatable = true,
+      description =
+          "Keep no local copy: the first `polarj up` reads the target and writes straight into the volume (default: only if the copy does not fit).")
+  private Boolean direct;
+
   @Override
   public void run() {
     RestorePoint point = until == null ? new RestorePoint.Latest() : parse(until);
@@ -61,13 +68,19 @@ public final class RestoreCommand implements Runnable {
               : RestorePlan.of(
                   inventory, point, Optional.ofNullable(backup), Optional.ofNullable(timeline));
       System.out.println("restoring backup " + plan.backup().id());
-      LogSummary end = database.create(plan, allowMissingCold, System.out::println);
+      boolean deferred = direct != null ? direct : !database.hasSpaceForFiles(plan);
+      LogSummary end = database.create(plan, deferred, allowMissingCold, System.out::println);
       System.out.println(
-          "restored to LSN "
+          (deferred ? "prepared a direct restore to LSN " : "restored to LSN ")
               + end.endLsn()
               + (end.commitMillis() == 0
                   ? ""
                   : "; the last commit is from " + Instant.ofEpochMilli(end.commitMillis())));
+      if (deferred) {
+        System.out.printf(
+            "The first start reads and verifies the pages in %s. Keep this backup until then.%n",
+            repository.location());
+      }
       System.out.printf(
           "A backup omits the passwords, TLS and archive settings of polarj.conf. Review %s,%nthen run `polarj up --data %s`.%n",
           target.data().resolve(Settings.FILE), target.data());
