@@ -6,14 +6,18 @@ import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.page.PageBytes;
 import io.polarj.engine.page.PageId;
+import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.replay.BaseCopy;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.OpenMode;
 import io.polarj.pfs.file.PolarFile;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.FormatLevel;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,6 +76,39 @@ class LargeBackupTest {
     }
   }
 
+  @Test
+  void pagesOnBothSidesOfARegionBoundaryAreRestored(
+      @TempDir(factory = Mounts.InMemory.class) Path root) throws IOException {
+    Mounts mounts = new Mounts(root);
+    Repository repository = mounts.repository(mounts.targets.getFirst());
+    long firstPageId = PageId.of(SPACE, Region.PAGES - 70);
+    int count = 140;
+    try (FileSystem files =
+        new LocalFileSystem(Files.createDirectory(root.resolve("volume")), false)) {
+      PrimaryEngine.create(files, EngineConfig.small(), FormatLevel.NEWEST).close();
+      byte[] template = BaseCopy.read(files, PageId.of(Tablespaces.DICTIONARY, 0), 1);
+      MemorySegment page = MemorySegment.ofArray(template);
+      for (long pageId = firstPageId; pageId < firstPageId + count; pageId++) {
+        page.set(PageBytes.INT, PageLayout.SPACE, SPACE);
+        page.set(PageBytes.INT, PageLayout.PAGE_NO, PageId.pageNo(pageId));
+        PageBytes.seal(page);
+        BaseCopy.write(files, pageId, template);
+      }
+      Manifest backup = backUp(DatabaseStorage.onVolume(files), repository);
+      try (FileSystem restored =
+          new LocalFileSystem(Files.createDirectory(root.resolve("restored")), false)) {
+        new Restore(
+                RestorePlan.of(new Inventory(repository), backup.id()),
+                DatabaseStorage.onVolume(restored),
+                _ -> {})
+            .run();
+        assertThat(BaseCopy.list(restored)).isEqualTo(BaseCopy.list(files));
+        assertThat(BaseCopy.read(restored, firstPageId, count))
+            .isEqualTo(BaseCopy.read(files, firstPageId, count));
+      }
+    }
+  }
+
   public static void main(String[] arguments) throws IOException {
     try (FileSystem files = new LocalFileSystem(Path.of(arguments[0]), false);
         PolarFile table =
@@ -112,15 +149,20 @@ class LargeBackupTest {
           reads.incrementAndGet();
           return content(pageId);
         };
-    new BackupWriter(
+    backUp(SnapshotReads.from(files, source), repository);
+    return reads.get();
+  }
+
+  private static Manifest backUp(DatabaseStorage storage, Repository repository)
+      throws IOException {
+    return new BackupWriter(
             repository,
-            SnapshotReads.from(files, source),
-            KnownStores.on(files),
+            storage,
+            KnownStores.on(storage.volume()),
             Optional.empty(),
             new BackupWriter.Options(0, true, false, false, false),
             System.out::println)
         .write(System.currentTimeMillis(), Map.of());
-    return reads.get();
   }
 
   /** Returns the number of synthetic extents that arrived with their content. */
