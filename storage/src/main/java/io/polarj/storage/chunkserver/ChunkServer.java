@@ -245,7 +245,7 @@ public final class ChunkServer {
     if (disk == null) {
       return null;
     }
-    ChunkReport.Health health = repairs.total();
+    Repairs.Totals health = repairs.total();
     Map<String, Long> counters = new TreeMap<>(loop.events());
     for (DiskArea area : DiskArea.values()) {
       counters.put(area.counter(), disk.writtenBytes(area));

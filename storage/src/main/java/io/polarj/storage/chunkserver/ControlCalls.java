@@ -25,7 +25,7 @@ import io.polarj.storage.store.Disk;
 import io.polarj.storage.store.DiskReplica;
 import io.polarj.storage.store.ReplicaInfo;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -42,7 +42,7 @@ final class ControlCalls {
   private final int node;
   private final Disk disk;
   private final Peers peers;
-  private final SortedMap<ChunkId, Group> groups;
+  private final NavigableMap<ChunkId, Group> groups;
   private final Consumer<DiskReplica> serve;
   private final Consumer<ChunkId> dropped;
   private final TreeSet<ChunkId> detaching = new TreeSet<>();
@@ -52,7 +52,7 @@ final class ControlCalls {
       int node,
       Disk disk,
       Peers peers,
-      SortedMap<ChunkId, Group> groups,
+      NavigableMap<ChunkId, Group> groups,
       Consumer<DiskReplica> serve,
       Consumer<ChunkId> dropped) {
     this.node = node;
@@ -441,8 +441,12 @@ final class ControlCalls {
     DiskGeometry geometry = disk.superblock().geometry();
     long room = geometry.checkpointAreaBytes() - DiskGeometry.PAGE_BYTES;
     room -= (long) Long.BYTES * geometry.tablePages();
-    for (Group group : groups.values()) {
-      room -= STATE_BYTES + group.stored().info().nameBytes();
+    room -= STATE_BYTES * groups.size();
+    // Only the first chunk of a volume stores names.
+    for (var first = groups.firstEntry();
+        first != null;
+        first = groups.higherEntry(new ChunkId(first.getKey().volume(), Integer.MAX_VALUE))) {
+      room -= first.getValue().stored().info().nameBytes();
     }
     return room;
   }

@@ -34,6 +34,11 @@ final class Quiescence {
 
   private static final int WAKES_PER_BEAT = 128;
 
+  /** The rate while the loop is late, or {@link #MANY_AWAKE} groups are awake. */
+  private static final int MIN_WAKES_PER_BEAT = 8;
+
+  private static final int MANY_AWAKE = 768;
+
   private final ChunkServerConfig config;
   private final EventLoop loop;
   private final Peers peers;
@@ -43,6 +48,7 @@ final class Quiescence {
   private final TreeMap<Integer, PingSession> sessions = new TreeMap<>();
   private final TreeMap<ChunkId, Group> awake = new TreeMap<>();
   private final LinkedHashSet<ChunkId> toWake = new LinkedHashSet<>();
+  private long beatNanos;
   private int wakesLeft = WAKES_PER_BEAT;
 
   /** Null unless quiescence is enabled and the node serves. */
@@ -66,6 +72,7 @@ final class Quiescence {
 
   void start() {
     if (config.quiesceMillis() > 0) {
+      beatNanos = loop.clock().nanoTime();
       beat();
     }
   }
@@ -118,7 +125,11 @@ final class Quiescence {
   }
 
   private void beat() {
-    timer = loop.schedule(config.raft().heartbeatMillis() * 1_000_000L, this::beat);
+    long intervalNanos = config.raft().heartbeatMillis() * 1_000_000L;
+    long now = loop.clock().nanoTime();
+    boolean late = now - beatNanos > 2 * intervalNanos;
+    beatNanos = now;
+    timer = loop.schedule(intervalNanos, this::beat);
     for (int node : peers.nodes()) {
       PingSession peer = session(node);
       peer.beat();
@@ -128,7 +139,9 @@ final class Quiescence {
         peers.send(node, new RaftMessage.TakeOver(PING_OFFER, config.node(), 0));
       }
     }
-    for (wakesLeft = WAKES_PER_BEAT; wakesLeft > 0 && !toWake.isEmpty(); wakesLeft--) {
+    wakesLeft =
+        Math.clamp(late ? 0 : MANY_AWAKE - awake.size(), MIN_WAKES_PER_BEAT, WAKES_PER_BEAT);
+    for (; wakesLeft > 0 && !toWake.isEmpty(); wakesLeft--) {
       groups.get(toWake.removeFirst()).replica().wake();
     }
   }

@@ -257,6 +257,7 @@ final class Comparison {
           if (answer.digests()[i] == own) {
             differing.remove(answer.from());
           } else if (differing.add(answer.from())) {
+            repairs.markAffected(replica);
             logDifference(at, answer.from(), low);
           }
         }

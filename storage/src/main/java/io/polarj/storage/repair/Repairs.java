@@ -32,6 +32,7 @@ public final class Repairs {
   private final Donor donor;
   private final Comparison comparison;
   private final NavigableMap<ChunkId, ReplicaHealth> replicas = new TreeMap<>();
+  private final NavigableMap<ChunkId, ReplicaHealth> affected = new TreeMap<>();
   private final NavigableMap<Long, SectorRepair> asked = new TreeMap<>();
   private final NavigableMap<Long, EntryRepair> askedEntries = new TreeMap<>();
   private final ArrayDeque<SectorRepair> queue = new ArrayDeque<>();
@@ -65,6 +66,7 @@ public final class Repairs {
     stored.onLostEntries((header, wanted, found) -> {
       EntryRepair repair = new EntryRepair(this, replica, header, wanted, found);
       replica.entryRepairs.add(repair);
+      markAffected(replica);
       loop.execute(repair::ask);
     });
   }
@@ -72,6 +74,7 @@ public final class Repairs {
   /** Stops tracking a deleted replica. */
   public void remove(ChunkId chunk) {
     ReplicaHealth replica = replicas.remove(chunk);
+    affected.remove(chunk);
     if (replica != null) {
       replica.close();
       replica.repairs.clear();
@@ -98,23 +101,28 @@ public final class Repairs {
             Comparison.outlier(replica));
   }
 
-  /** The totals of all replicas. {@code passes} is their minimum, and {@code outlier} is 0. */
-  public ChunkReport.Health total() {
+  /** The sums over all replicas, with the meanings in {@link ChunkReport.Health}. */
+  public record Totals(long damaged, long repaired, int open, int divergent) {}
+
+  public Totals total() {
     long damaged = 0;
     long repaired = 0;
-    long scrubbed = 0;
-    long passes = replicas.isEmpty() ? 0 : Long.MAX_VALUE;
     int open = 0;
     int divergent = 0;
-    for (ReplicaHealth replica : replicas.values()) {
+    for (ReplicaHealth replica : affected.values()) {
       damaged += replica.damaged;
       repaired += replica.repaired;
-      scrubbed += replica.scrubbed;
-      passes = Math.min(passes, replica.passes);
       open += replica.open();
       divergent += replica.differences.blocks();
     }
-    return new ChunkReport.Health(damaged, repaired, open, scrubbed, passes, divergent, 0);
+    return new Totals(damaged, repaired, open, divergent);
+  }
+
+  /** Includes the replica in the totals, after damage or a difference was found. */
+  void markAffected(ReplicaHealth replica) {
+    if (tracks(replica)) {
+      affected.put(replica.chunk(), replica);
+    }
   }
 
   /** Whether the range has known damage. */
@@ -178,6 +186,7 @@ public final class Repairs {
       replica.repairs.put(key, repair);
     }
     replica.damaged += repair.add(sectors);
+    markAffected(replica);
     if (begins) {
       enqueue(repair);
     }

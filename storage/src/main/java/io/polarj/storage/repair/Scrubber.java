@@ -16,6 +16,7 @@ import java.util.Map;
  */
 public final class Scrubber {
   private static final long TICK_NANOS = 50_000_000L;
+  private static final long SLEEP_NANOS = 60_000_000_000L;
   private static final long SECOND_NANOS = 1_000_000_000L;
 
   /** Keeps thousands of empty chunks from being compared all at once. */
@@ -32,6 +33,7 @@ public final class Scrubber {
   private boolean busy;
   private boolean closed;
   private boolean betweenPasses;
+  private boolean sleeping;
   private boolean hurried;
   private long passBeganNanos;
   private long lastTickNanos;
@@ -67,7 +69,10 @@ public final class Scrubber {
     }
     beginPass();
     hurried = true;
-    if (timer == null) {
+    if (sleeping) {
+      timer.cancel();
+    }
+    if (timer == null || sleeping) {
       tick();
     }
   }
@@ -118,8 +123,10 @@ public final class Scrubber {
     if (closed || (betweenPasses && settings.periodMillis() == 0)) {
       return;
     }
-    timer = loop.schedule(TICK_NANOS, this::tick);
     long now = loop.clock().nanoTime();
+    sleeping =
+        betweenPasses && now - passBeganNanos + SLEEP_NANOS < settings.periodMillis() * 1_000_000L;
+    timer = loop.schedule(sleeping ? SLEEP_NANOS : TICK_NANOS, this::tick);
     if (betweenPasses) {
       if (now - passBeganNanos >= settings.periodMillis() * 1_000_000L) {
         beginPass();

@@ -4,7 +4,10 @@ import static io.polarj.storage.chunkserver.VirtualCluster.CHUNK;
 import static io.polarj.storage.chunkserver.VirtualCluster.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.storage.protocol.ChunkId;
+import io.polarj.storage.protocol.CreateChunk;
 import io.polarj.storage.protocol.DeleteChunk;
+import io.polarj.storage.protocol.GroupMember;
 import io.polarj.storage.protocol.ReadReply;
 import io.polarj.storage.protocol.ReadRequest;
 import io.polarj.storage.protocol.Status;
@@ -13,6 +16,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class QuiescenceTest {
@@ -101,6 +105,28 @@ final class QuiescenceTest {
       cluster =
           new VirtualCluster(builder -> builder.quiesceMillis = builder.node == older ? 0 : 1);
       assertThat(replicas()).noneMatch(RaftReplica::quiescent);
+    }
+  }
+
+  @Test
+  void manyGroupsStartGraduallyAndAllGetALeader() {
+    int count = 300;
+    cluster = new VirtualCluster(8 << 20, 2 << 20, builder -> builder.quiesceMillis = 500);
+    List<ChunkId> chunks = IntStream.range(0, count).mapToObj(i -> new ChunkId(5, i)).toList();
+    List<GroupMember> members = replicas().getFirst().members().voters();
+    for (GroupMember member : members) {
+      chunks.forEach(chunk ->
+          cluster.links[member.node()].send(new CreateChunk(1, chunk, 1 << 20, 1, members)));
+    }
+    cluster.loop.advance(SECOND / 100);
+    assertThat(chunks).anyMatch(chunk -> cluster.servers[1].replica(chunk).quiescent());
+    cluster.loop.advance(3 * SECOND);
+    cluster.stop(3);
+    cluster.loop.advance(5 * SECOND);
+    for (ChunkId chunk : chunks) {
+      assertThat(List.of(cluster.servers[1].replica(chunk), cluster.servers[2].replica(chunk)))
+          .allMatch(RaftReplica::quiescent)
+          .anyMatch(RaftReplica::leads);
     }
   }
 }

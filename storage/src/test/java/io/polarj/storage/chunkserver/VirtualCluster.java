@@ -71,6 +71,7 @@ final class VirtualCluster {
 
   private final Consumer<ChunkServerConfig.Builder> settings;
   private final long deviceBytes;
+  private final long chunkStateBytes;
   private long sequence;
   private int starts;
 
@@ -79,7 +80,13 @@ final class VirtualCluster {
   }
 
   VirtualCluster(long deviceBytes, Consumer<ChunkServerConfig.Builder> settings) {
+    this(deviceBytes, 64 << 10, settings);
+  }
+
+  VirtualCluster(
+      long deviceBytes, long chunkStateBytes, Consumer<ChunkServerConfig.Builder> settings) {
     this.deviceBytes = deviceBytes;
+    this.chunkStateBytes = chunkStateBytes;
     this.settings = settings;
     for (int node = 1; node <= NODES; node++) {
       startWithNewDisk(node);
@@ -250,7 +257,7 @@ final class VirtualCluster {
   }
 
   private DiskGeometry geometry() {
-    return DiskGeometry.of(deviceBytes, 1 << 20, 64 << 10);
+    return DiskGeometry.of(deviceBytes, 1 << 20, chunkStateBytes);
   }
 
   static Address address(int node) {

@@ -5,6 +5,7 @@ import io.polarj.polarctrl.view.NodeState;
 import io.polarj.storage.protocol.ChunkId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -78,11 +79,12 @@ public final class ChunkHealth {
     List<Integer> learners = leader == null ? List.of() : leader.report().learners();
     List<Integer> healthy = new ArrayList<>();
     List<Integer> lost = new ArrayList<>();
+    SortedMap<Integer, ReportTable.Replica> replicas = reports.replicas(chunk);
     for (int node : voters) {
-      if (healthy(chunk, node, nowNanos)) {
+      if (healthy(replicas.get(node), node, nowNanos)) {
         healthy.add(node);
-      }
-      if (lost(chunk, node, nowNanos)) {
+        absentSince(chunk, node, false, nowNanos);
+      } else if (lost(chunk, node, nowNanos)) {
         lost.add(node);
       }
     }
@@ -90,7 +92,10 @@ public final class ChunkHealth {
   }
 
   public boolean healthy(ChunkId chunk, int node, long nowNanos) {
-    ReportTable.Replica replica = reports.replica(chunk, node);
+    return healthy(reports.replica(chunk, node), node, nowNanos);
+  }
+
+  private boolean healthy(ReportTable.Replica replica, int node, long nowNanos) {
     return nodes.up(node, nowNanos) && replica != null && !replica.failed();
   }
 

@@ -33,6 +33,9 @@ public final class ControlCalls {
   /** A node that misses more requests in a row is reported as not responding. */
   private static final int MAX_UNANSWERED = 10;
 
+  /** More calls than this poll for their leaders less often, so as not to delay the elections. */
+  private static final int ELECTION_POLLS = 256;
+
   private enum State {
     /** Queued for a slot. */
     WAITING,
@@ -116,7 +119,8 @@ public final class ControlCalls {
   private long nextId;
 
   /**
-   * @param limit the maximum number in flight
+   * @param limit the maximum number in flight: of bulk requests in total, and of others for each
+   *     known ChunkServer
    * @param firstId must exceed every request ID of earlier runs
    */
   public ControlCalls(
@@ -197,7 +201,7 @@ public final class ControlCalls {
           call.at = hinted;
           send(call, nowNanos);
         } else {
-          backOff(call, nowNanos + retryNanos / 4);
+          backOff(call, nowNanos + retryNanos / 4 * (1 + open.size() / ELECTION_POLLS));
         }
       }
       case BUSY, IN_DOUBT -> backOff(call, nowNanos + retryNanos);
@@ -235,8 +239,15 @@ public final class ControlCalls {
     call.state = state;
   }
 
+  /** A server commits the fences that arrive together with one flush, so each gets a full batch. */
+  private boolean hasSlot() {
+    return waiting.isEmpty()
+        ? !waitingInBackground.isEmpty() && inFlight < limit
+        : inFlight < limit * Math.max(1, nodes.count());
+  }
+
   private void fill(long nowNanos) {
-    while (inFlight < limit && !(waiting.isEmpty() && waitingInBackground.isEmpty())) {
+    while (hasSlot()) {
       Call call = (waiting.isEmpty() ? waitingInBackground : waiting).poll();
       if (!call.ended) {
         send(call, nowNanos);

@@ -191,6 +191,10 @@ public final class NodeTable {
     return nodes.get(number);
   }
 
+  int count() {
+    return nodes.size();
+  }
+
   public Iterable<Node> all() {
     return nodes.values();
   }

@@ -27,6 +27,7 @@ public final class ReportTable {
   /** A replica's newest report. */
   public static final class Replica {
     private ChunkReport report;
+    private boolean failed;
     private long failedNanos;
     private int missed;
 
@@ -38,7 +39,7 @@ public final class ReportTable {
     }
 
     boolean failed() {
-      return report.role() == ChunkRole.FAILED;
+      return failed;
     }
 
     /** When it first reported a failure. Valid only while {@link #failed}. */
@@ -78,11 +79,16 @@ public final class ReportTable {
     long incarnation;
     long beat;
     int complete;
+    int chunkCount;
     final TreeSet<ChunkId> seen = new TreeSet<>();
     final TreeSet<ChunkId> known = new TreeSet<>();
   }
 
   private final TreeMap<ChunkId, Chunk> chunks = new TreeMap<>();
+
+  /** The chunks in which some replica has late reports. */
+  private final TreeSet<ChunkId> lagging = new TreeSet<>();
+
   private final TreeMap<Integer, Round> rounds = new TreeMap<>();
 
   /** Records the reports, and returns the chunks whose leader or members have changed. */
@@ -100,6 +106,7 @@ public final class ReportTable {
       round.seen.clear(); // A heartbeat was lost, and its reports with it.
     }
     round.beat = beat.beat();
+    round.chunkCount = beat.chunkCount();
     for (ChunkReport report : beat.reports()) {
       round.seen.add(report.chunk());
       round.known.add(report.chunk());
@@ -116,8 +123,9 @@ public final class ReportTable {
   private boolean record(int node, ChunkReport report, long nowNanos) {
     Chunk chunk = chunks.computeIfAbsent(report.chunk(), id -> new Chunk());
     Replica replica = chunk.replicas.computeIfAbsent(node, number -> new Replica());
-    boolean failedBefore = replica.report != null && replica.failed();
+    boolean failedBefore = replica.failed;
     replica.report = report;
+    replica.failed = report.role() == ChunkRole.FAILED;
     replica.missed = 0;
     if (replica.failed() && !failedBefore) {
       replica.failedNanos = nowNanos;
@@ -125,6 +133,12 @@ public final class ReportTable {
     if (chunk.leader != null && chunk.leader.previousCommit != UNKNOWN) {
       boolean late = report.appliedIndex() < chunk.leader.previousCommit;
       replica.lateReports = late ? replica.lateReports + 1 : 0;
+      if (late) {
+        lagging.add(report.chunk());
+      } else if (lagging.contains(report.chunk())
+          && chunk.replicas.values().stream().allMatch(other -> other.lateReports == 0)) {
+        lagging.remove(report.chunk());
+      }
     }
     learnNames(chunk.names, report);
     return updateLeader(chunk, node, report);
@@ -203,6 +217,7 @@ public final class ReportTable {
     }
     if (chunk.replicas.isEmpty()) {
       chunks.remove(id);
+      lagging.remove(id);
     }
   }
 
@@ -239,7 +254,10 @@ public final class ReportTable {
   /** Whether the node has reported all its chunks, without this one. */
   public boolean surelyAbsent(ChunkId id, int node) {
     Round round = rounds.get(node);
-    return round != null && round.complete >= ROUNDS_TO_MISS && replica(id, node) == null;
+    return round != null
+        && round.complete >= ROUNDS_TO_MISS
+        && round.known.size() >= round.chunkCount // New replicas may await their first report.
+        && replica(id, node) == null;
   }
 
   /** Whether the node has reported all its chunks since it started. */
@@ -264,14 +282,15 @@ public final class ReportTable {
 
   /** Whether the replica on that node persistently lacks what its leader has committed. */
   public boolean behind(ChunkId id, int node) {
-    Replica replica = replica(id, node);
+    Replica replica = lagging.contains(id) ? replica(id, node) : null;
     return replica != null && !replica.failed() && replica.lateReports >= REPORTS_TO_BE_BEHIND;
   }
 
   /** How many member replicas of each node are {@link #behind}. */
   public SortedMap<Integer, Integer> behindByNode() {
     TreeMap<Integer, Integer> counts = new TreeMap<>();
-    chunks.forEach((id, chunk) -> {
+    lagging.forEach(id -> {
+      Chunk chunk = chunks.get(id);
       if (chunk.leader != null) {
         ChunkReport led = chunk.leader.report;
         Stream.concat(led.voters().stream(), led.learners().stream())
@@ -285,6 +304,17 @@ public final class ReportTable {
   /** Every chunk that some node reports. */
   public Iterable<ChunkId> reported() {
     return chunks.keySet();
+  }
+
+  /** The volumes of the reported chunks. */
+  public List<Long> volumes() {
+    List<Long> volumes = new ArrayList<>();
+    ChunkId first = chunks.isEmpty() ? null : chunks.firstKey();
+    while (first != null) {
+      volumes.add(first.volume());
+      first = chunks.higherKey(new ChunkId(first.volume(), Integer.MAX_VALUE));
+    }
+    return volumes;
   }
 
   /** How many chunks each node leads. */

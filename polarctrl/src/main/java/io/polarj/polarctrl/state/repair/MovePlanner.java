@@ -39,6 +39,9 @@ public final class MovePlanner {
   private static final long REFUSAL_MEMORY_NANOS = 600_000_000_000L;
   private static final int MAX_REFUSED_PLANS = 8;
 
+  /** Saving a plan blocks the loop, which also renews leases. */
+  private static final long MAX_PLANNING_NANOS = 200_000_000L;
+
   /** A move that is needed. Its target is chosen when it starts, and a TRIM has none. */
   private record Need(
       PlanKind kind, ChunkHealth.Assessment chunk, int source, int learner, boolean startable) {
@@ -143,8 +146,10 @@ public final class MovePlanner {
     stuck = 0;
     message = "";
     int begun = 0;
+    long planningNanos = clock.nanoTime();
     for (Need need : needs) {
-      String reason = begun < freeSlots ? tryToBegin(need, targets) : obstacle(need);
+      boolean late = begun > 0 && clock.nanoTime() - planningNanos > MAX_PLANNING_NANOS;
+      String reason = begun < freeSlots && !late ? tryToBegin(need, targets) : obstacle(need);
       if (reason == null) {
         begun += plans.of(need.id()) == null ? 0 : 1;
       } else {

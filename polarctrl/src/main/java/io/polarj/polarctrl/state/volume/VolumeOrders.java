@@ -101,6 +101,9 @@ public final class VolumeOrders {
     }
     checked = true;
     checkedNanos = nowNanos;
+    if (detaching.isEmpty() && reports.volumes().stream().noneMatch(volumes::deleted)) {
+      return;
+    }
     int budget = MAX_REQUESTS;
     for (ChunkId chunk : reports.reported()) {
       boolean gone = volumes.deleted(chunk.volume());

@@ -20,6 +20,7 @@ final class ReportTableTest {
 
   private final ReportTable reports = new ReportTable();
   private long beat;
+  private int chunkCount = 1;
 
   private List<ChunkId> hear(int node, ChunkRole role, long term, List<Integer> voters) {
     return hear(node, role, term, voters, 9);
@@ -43,7 +44,7 @@ final class ReportTableTest {
             "",
             10,
             5,
-            1,
+            chunkCount,
             List.of(report)),
         beat);
   }
@@ -89,5 +90,16 @@ final class ReportTableTest {
     hear(2, ChunkRole.LEADER, OLD, List.of(1, 2, 3));
     assertThat(hear(1, ChunkRole.LEADER, AFTER_LOSS, List.of(1))).containsExactly(CHUNK);
     assertThat(reports.leaderNode(CHUNK)).isEqualTo(1);
+  }
+
+  @Test
+  void replicaIsNotAbsentWhileItsNodeHasUnreportedOnes() {
+    ChunkId other = new ChunkId(1, 1);
+    hear(1, ChunkRole.LEADER, OLD, List.of(1));
+    hear(1, ChunkRole.LEADER, OLD, List.of(1));
+    assertThat(reports.surelyAbsent(other, 1)).isTrue();
+    chunkCount = 2;
+    hear(1, ChunkRole.LEADER, OLD, List.of(1));
+    assertThat(reports.surelyAbsent(other, 1)).isFalse();
   }
 }
