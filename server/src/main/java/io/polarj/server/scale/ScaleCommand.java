@@ -34,6 +34,7 @@ public final class ScaleCommand implements Callable<Integer> {
 
   private enum Kind {
     DATA,
+    THIN,
     TABLES
   }
 
@@ -44,6 +45,13 @@ public final class ScaleCommand implements Callable<Integer> {
 
   @Option(names = "--sizes", split = ",", paramLabel = "MIB", description = "Sizes of the data.")
   private List<Integer> sizes = List.of(0, 1024, 4096, 12288);
+
+  @Option(
+      names = "--volumes",
+      split = ",",
+      paramLabel = "GIB",
+      description = "Sizes of the thin volume.")
+  private List<Integer> volumes = List.of(16, 102_400);
 
   @Option(names = "--tables", split = ",", paramLabel = "N", description = "Numbers of tables.")
   private List<Integer> tables = List.of(5_000, 50_000);
@@ -66,6 +74,7 @@ public final class ScaleCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     Arguments arguments = new Arguments(spec.commandLine());
     sizes.forEach(size -> arguments.atLeast(0, size, "--sizes"));
+    volumes.forEach(size -> arguments.atLeast(8, size, "--volumes"));
     tables.forEach(count -> arguments.atLeast(1, count, "--tables"));
     arguments.atLeast(1, failovers, "--failovers");
     arguments.between(1, 65_000, port, "--port");
@@ -78,6 +87,12 @@ public final class ScaleCommand implements Callable<Integer> {
           for (long size : sizes) {
             figures.beginColumn(size + " MiB");
             run(figures, SMALL_POOLS, operations -> LargeTableScenario.run(operations, size << 20));
+          }
+        }
+        case THIN -> {
+          for (int size : volumes) {
+            figures.beginColumn(size + " GiB");
+            run(figures, ThinVolumeScenario.settings(SMALL_POOLS, size), ThinVolumeScenario::run);
           }
         }
         case TABLES -> {
