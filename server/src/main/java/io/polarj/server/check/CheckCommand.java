@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -88,7 +89,8 @@ public final class CheckCommand implements Callable<Integer> {
                 : wrong + " findings");
         return wrong == 0 ? 0 : 1;
       }
-      wrong += print(missingCopies(path, cluster, settings));
+      List<VolumeView> volumes = volumes(path, cluster, settings);
+      wrong += print(missingCopies(volumes));
       if (volume == null || volume.equals(ClusterIdentity.VOLUME)) {
         System.out.println("opening the database");
         wrong +=
@@ -102,7 +104,9 @@ public final class CheckCommand implements Callable<Integer> {
                             "disks, volume, redo and pages hold; a standby's trees are not checked",
                     CheckCommand::listOutdatedIndexes));
       }
-      if (!ClusterIdentity.VOLUME.equals(volume)) {
+      Stream<String> wanted =
+          volume == null ? volumes.stream().map(VolumeView::name) : Stream.of(volume);
+      if (!wanted.allMatch(ClusterIdentity.VOLUME::equals)) {
         wrong += checkFiles(path, cluster, settings);
       }
       System.out.println(wrong == 0 ? "all is well: " + checked : wrong + " findings");
@@ -143,28 +147,31 @@ public final class CheckCommand implements Callable<Integer> {
     }
   }
 
-  /** Compares the copies on the disks with the volumes that PolarCtrl knows. */
-  private List<String> missingCopies(Path path, ClusterIdentity cluster, Settings settings) {
-    List<String> findings = new ArrayList<>();
+  private static List<VolumeView> volumes(Path path, ClusterIdentity cluster, Settings settings) {
     try (PolarCtrlRole ctrl =
         PolarCtrlRole.startOffline(path, cluster, settings, Networks.together(cluster, settings))) {
-      for (VolumeView each : ctrl.ask(Operator::volumes)) {
-        List<String> chunks =
-            LongStream.range(0, Math.ceilDiv(each.sizeBytes(), each.chunkBytes()))
-                .mapToObj(index -> new ChunkId(each.id(), (int) index))
-                .filter(chunk -> copies.getOrDefault(chunk, 0) < each.replicas())
-                .map(chunk -> chunk + " has " + copies.getOrDefault(chunk, 0))
-                .toList();
-        if (!chunks.isEmpty() && (volume == null || volume.equals(each.name()))) {
-          findings.add(
-              "volume %s: %d chunks have fewer than %d copies (%s); start the cluster to rebuild them"
-                  .formatted(
-                      each.name(),
-                      chunks.size(),
-                      each.replicas(),
-                      String.join(
-                          ", ", chunks.subList(0, Math.min(chunks.size(), LISTED_CHUNKS)))));
-        }
+      return ctrl.ask(Operator::volumes);
+    }
+  }
+
+  /** Compares the copies on the disks with the volumes that PolarCtrl knows. */
+  private List<String> missingCopies(List<VolumeView> volumes) {
+    List<String> findings = new ArrayList<>();
+    for (VolumeView each : volumes) {
+      List<String> chunks =
+          LongStream.range(0, Math.ceilDiv(each.sizeBytes(), each.chunkBytes()))
+              .mapToObj(index -> new ChunkId(each.id(), (int) index))
+              .filter(chunk -> copies.getOrDefault(chunk, 0) < each.replicas())
+              .map(chunk -> chunk + " has " + copies.getOrDefault(chunk, 0))
+              .toList();
+      if (!chunks.isEmpty() && (volume == null || volume.equals(each.name()))) {
+        findings.add(
+            "volume %s: %d chunks have fewer than %d copies (%s); start the cluster to rebuild them"
+                .formatted(
+                    each.name(),
+                    chunks.size(),
+                    each.replicas(),
+                    String.join(", ", chunks.subList(0, Math.min(chunks.size(), LISTED_CHUNKS)))));
       }
     }
     return findings;
