@@ -184,17 +184,19 @@ public final class TreeCheck {
   private void records(
       PageRef page, int pageNo, int level, byte[] low, byte[] high, List<byte[]> keys) {
     int count = NodeLayout.count(page);
+    int heapTop = NodeLayout.heapTop(page);
     int heap = 0;
     byte[] previous = null;
     for (int slot = 0; slot < count; slot++) {
       int record = NodeLayout.record(page, slot);
-      int bytes = NodeLayout.recordBytes(page, record);
+      byte[] key = new byte[NodeLayout.keyLength(page, record)];
+      int bytes = NodeLayout.recordBytes(key.length, NodeLayout.valueLength(page, record));
       heap += bytes;
-      if (record < NodeLayout.heapTop(page) || record + bytes > PageLayout.PAGE_BYTES) {
+      if (record < heapTop || record + bytes > PageLayout.PAGE_BYTES) {
         report(pageNo, "slot " + slot + " has a record outside the heap");
         return;
       }
-      byte[] key = NodeLayout.key(page, slot);
+      page.getBytes(record + NodeLayout.RECORD_HEADER, key, 0, key.length);
       if (previous != null && Arrays.compareUnsigned(previous, key) >= 0) {
         report(pageNo, "slot " + slot + " is out of order");
       }
@@ -233,8 +235,11 @@ public final class TreeCheck {
   private void values(Mtr mtr, PageRef leaf, List<byte[]> keys) {
     boolean prefetched = false;
     for (int slot = 0; slot < keys.size(); slot++) {
-      byte[] value = NodeLayout.storedValue(leaf, slot);
-      if (NodeLayout.overflow(leaf, NodeLayout.record(leaf, slot))) {
+      int record = NodeLayout.record(leaf, slot);
+      byte[] key = keys.get(slot);
+      byte[] value = new byte[NodeLayout.valueLength(leaf, record)];
+      leaf.getBytes(record + NodeLayout.RECORD_HEADER + key.length, value, 0, value.length);
+      if (NodeLayout.overflow(leaf, record)) {
         if (!prefetched) {
           mtr.prefetch(Arrays.stream(NodeReferences.of(leaf)).mapToLong(tree::page).toArray());
           prefetched = true;
@@ -242,7 +247,7 @@ public final class TreeCheck {
         value = overflow(mtr, value);
       }
       if (findings.isEmpty()) {
-        listener.record(keys.get(slot), value);
+        listener.record(key, value);
       }
     }
   }

@@ -163,7 +163,7 @@ public final class EngineCheck {
   }
 
   private void undoSpace() {
-    PageSet unlisted = PageSet.of(Tablespaces.UNDO, transactions.segments().pages());
+    PageSet unlisted = transactions.segments().pages();
     undoShrinker
         .withheldPages()
         .filter(page -> !unlisted.add(PageId.of(Tablespaces.UNDO, page)))

@@ -11,11 +11,11 @@ import io.polarj.engine.mtr.MtrSource;
 import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
+import io.polarj.engine.page.PageSet;
 import io.polarj.engine.page.PageType;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
-import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 
@@ -391,16 +391,16 @@ public final class UndoLog {
   }
 
   /** Adds the pages of a stream and of the long bodies that its records refer to. */
-  void addPages(UndoSegment segment, Set<Integer> pages) {
+  void addPages(UndoSegment segment, PageSet pages) {
     int page = segment.headPage();
-    while (page != PageLayout.NO_PAGE && pages.add(page)) {
+    while (page != PageLayout.NO_PAGE && pages.add(PageId.of(spaceId, page))) {
       page = next(page, PageType.UNDO);
     }
     long at = segment.head;
     for (Entry entry = forward(at, false); entry != null; entry = forward(at, false)) {
       if (entry.hasLongBody()) {
         int body = ByteBuffer.wrap(entry.body).order(ByteOrder.LITTLE_ENDIAN).getInt(4);
-        while (body != PageLayout.NO_PAGE && pages.add(body)) {
+        while (body != PageLayout.NO_PAGE && pages.add(PageId.of(spaceId, body))) {
           body = next(body, PageType.OVERFLOW);
         }
       }

@@ -6,12 +6,11 @@ import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
+import io.polarj.engine.page.PageSet;
 import io.polarj.engine.page.PageType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.TreeSet;
 
 /**
  * The rollback segments of the undo tablespace. A segment is leased by one transaction at a time.
@@ -255,10 +254,10 @@ public final class UndoSegments {
   }
 
   /** All pages in use. */
-  public NavigableSet<Integer> pages() {
-    NavigableSet<Integer> pages = new TreeSet<>();
+  public PageSet pages() {
+    PageSet pages;
     synchronized (this) {
-      pages.addAll(directoryPages);
+      pages = PageSet.of(log.spaceId(), directoryPages);
     }
     all().forEach(segment -> log.addPages(segment, pages));
     return pages;

@@ -356,12 +356,12 @@ class BulkWriteTest {
     engine.diagnostics().purgeNow();
     engine.bounds().purgeHorizon(() -> 0);
     run(engine, t -> change(t, rows, null).finish());
-    int undoPages = engine.transactions().segments().pages().size();
+    long undoPages = engine.transactions().segments().pages().size();
 
     StoppingPurge stopping = new StoppingPurge();
     assertThat(stopping.purge.runOnce()).isZero();
     assertThat(engine.purgeStatus().orElseThrow().backlog()).isOne();
-    assertThat(engine.transactions().segments().pages()).hasSizeLessThan(undoPages / 4);
+    assertThat(engine.transactions().segments().pages().size()).isLessThan(undoPages / 4);
     assertThat(records()).isBetween(1L, rows / 4L);
 
     restart(new Random(1));

@@ -8,9 +8,10 @@ import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.kernel.KernelSettings;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.MtrSource;
+import io.polarj.engine.page.PageId;
+import io.polarj.engine.page.PageSet;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Undo records whose bodies need their own pages. */
@@ -75,9 +76,9 @@ final class LongUndoTest {
       UndoLog.Entry left = log.forward(at, true);
       assertThat(left.record()).isNull();
       log.purged(left);
-      TreeSet<Integer> pages = new TreeSet<>();
+      PageSet pages = new PageSet();
       log.addPages(segment, pages);
-      assertThat(pages).containsExactly(segment.lastPage);
+      assertThat(pages.stream().mapToInt(PageId::pageNo)).containsExactly(segment.lastPage);
     }
   }
 }
