@@ -340,7 +340,7 @@ public final class ApplyQueue {
         unapplied.pass();
         continue;
       }
-      boolean ready = mayStart(slot);
+      boolean ready = mayStart(slot) && !awaitsLoad(i, slot);
       boolean blocked = ready && blocked(slot);
       waits |= blocked;
       if (!ready || blocked || !start(i, slot)) {
@@ -364,6 +364,14 @@ public final class ApplyQueue {
    */
   private boolean mayStart(Slot slot) {
     return slot != null && slot.committed && slot.durable && !slot.applying;
+  }
+
+  /**
+   * Every completed load starts a scan. A replay would spend most of its time in the conflict
+   * checks of the entries that cannot start before the next one.
+   */
+  private boolean awaitsLoad(long index, Slot slot) {
+    return slot.payload == null && (loading.size() == PARALLEL_LOADS || loading.contains(index));
   }
 
   private boolean blocked(Slot slot) {
@@ -402,15 +410,14 @@ public final class ApplyQueue {
       return false;
     }
     if (slot.payload == null) {
-      if (loading.size() < PARALLEL_LOADS && loading.add(index)) {
-        journal.read(
-            index,
-            entry -> {
-              loading.remove(index);
-              slot.payload = entry.payload();
-              process();
-            });
-      }
+      loading.add(index);
+      journal.read(
+          index,
+          entry -> {
+            loading.remove(index);
+            slot.payload = entry.payload();
+            process();
+          });
       return false;
     }
     slot.applying = true;
