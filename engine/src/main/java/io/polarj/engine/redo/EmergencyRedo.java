@@ -77,7 +77,7 @@ final class EmergencyRedo {
   /** A large write that reaches a new disk block serves as a probe. */
   void recordWrite(long lsn, long bytes) {
     if (bytes > PIECE_BYTES && lsn % fileBytes % DISK_BLOCK_BYTES + bytes > DISK_BLOCK_BYTES) {
-      probedLsn = lsn;
+      probedLsn = lsn + bytes;
     }
   }
 

@@ -135,6 +135,13 @@ final class BlockAppenderTest {
   }
 
   @Test
+  void aLargeWriteIsNotFollowedByAProbe() {
+    assertThat(commit(EmergencyRedo.PROBE_INTERVAL_BYTES)).isTrue();
+    finish(0, null);
+    assertThat(commit(BLOCK)).isTrue();
+  }
+
+  @Test
   void smallAsynchronousWritesStopForAProbeOfTheDisks() throws IOException {
     while (commit(BLOCK)) {
       finish(0, null);
