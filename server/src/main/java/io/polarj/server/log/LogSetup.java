@@ -80,6 +80,14 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     }
   }
 
+  /** Stops logging elections and other routine events, unless a level was chosen. */
+  public static void omitEvents() {
+    if (System.getProperty(CONFIGURATION_FILE) == null
+        && LoggerFactory.getILoggerFactory() instanceof LoggerContext logging) {
+      EVENT_LOGGERS.forEach(name -> logging.getLogger(name).setLevel(null));
+    }
+  }
+
   /** The progress report in a line of another process's log, if it has one. */
   public static Optional<String> progressIn(String line) {
     return Optional.of(PROGRESS_LINE.matcher(line))

@@ -9,6 +9,7 @@ import io.polarj.server.cluster.OfflineCtrl;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Settings;
+import io.polarj.server.log.LogSetup;
 import io.polarj.server.role.VolumeAccess;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -59,6 +60,7 @@ final class ThinVolumeScenario {
   }
 
   private static void fill(Path data) throws IOException {
+    LogSetup.omitEvents();
     ClusterIdentity identity = ClusterIdentity.read(data);
     Settings settings = Settings.read(data);
     try (DataDirectory _ = DataDirectory.open(data);

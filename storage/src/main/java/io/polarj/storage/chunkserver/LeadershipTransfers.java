@@ -143,7 +143,7 @@ final class LeadershipTransfers {
     }
     for (Group group : groups) {
       ChunkId chunk = group.stored().info().chunk();
-      if (!group.leads()) {
+      if (!group.leads() || group.replica().inBackground()) {
         settledAfterStall.add(chunk);
       } else if (group.replica().status().serving() && !settledAfterStall.contains(chunk)) {
         int successor = successor(group, node -> !peers.inProcess(node));

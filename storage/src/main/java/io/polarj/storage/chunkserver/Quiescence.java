@@ -194,6 +194,11 @@ final class Quiescence {
     }
 
     @Override
+    public boolean crowded() {
+      return awake.size() > WAKES_PER_BEAT;
+    }
+
+    @Override
     public boolean watches(int node) {
       return session(node).acceptsNotices();
     }

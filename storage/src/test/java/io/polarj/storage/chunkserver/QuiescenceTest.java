@@ -120,9 +120,9 @@ final class QuiescenceTest {
     }
     cluster.loop.advance(SECOND / 100);
     assertThat(chunks).anyMatch(chunk -> cluster.servers[1].replica(chunk).quiescent());
-    cluster.loop.advance(3 * SECOND);
+    cluster.loop.advance(10 * SECOND);
     cluster.stop(3);
-    cluster.loop.advance(5 * SECOND);
+    cluster.loop.advance(10 * SECOND);
     for (ChunkId chunk : chunks) {
       assertThat(List.of(cluster.servers[1].replica(chunk), cluster.servers[2].replica(chunk)))
           .allMatch(RaftReplica::quiescent)

@@ -227,7 +227,10 @@ final class Leader {
   }
 
   private boolean quorumHeard() {
-    long limit = core.settings.electionMaxMillis() * 1_000_000L + core.delays.allowanceNanos();
+    long limit =
+        core.settings.electionMaxMillis() * 1_000_000L
+            + core.delays.allowanceNanos()
+            + core.roles.backgroundAllowanceNanos();
     Predicate<Progress> heard = peer -> core.now() - peer.heardNanos < limit;
     return serving() ? quorum.majority(heard) : quorum.bothMajorities(heard);
   }

@@ -11,6 +11,9 @@ public interface NodeWatch {
   /** How long a group must be without reads and writes before it quiesces. */
   long idleNanos();
 
+  /** Whether so many groups are awake here that their messages may be delayed. */
+  boolean crowded();
+
   /** Whether this node and that one currently watch each other. */
   boolean watches(int node);
 

@@ -82,6 +82,11 @@ public final class RaftReplica {
     roles.wake();
   }
 
+  /** Whether no client uses the replica, while many groups of its node are awake. */
+  public boolean inBackground() {
+    return roles.inBackground();
+  }
+
   public boolean quiescent() {
     return roles.quiescent();
   }

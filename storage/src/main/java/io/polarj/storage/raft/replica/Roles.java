@@ -86,6 +86,8 @@ final class Roles {
   /** The election timeout is multiplied by this if the replica is damaged or stalled as leader. */
   private static final int YIELD_FACTOR = 3;
 
+  private static final long BACKGROUND_ALLOWANCE_NANOS = 2_000_000_000L;
+
   private final Core core;
   private final Voter voter;
   private final Trimmer trimmer;
@@ -103,6 +105,10 @@ final class Roles {
   private NodeWatch watch;
 
   private boolean quiescent;
+
+  /** Whether a leader was heard, or a vote was cast, since the start or the last quiescence. */
+  private boolean contacted;
+
   private boolean yielded;
   private boolean claimsLeadership;
   private boolean closed;
@@ -330,6 +336,7 @@ final class Roles {
 
   /** Resets the election timeout, after a leader's message or a granted vote. */
   void heard() {
+    contacted = true;
     heardNanos = core.now();
   }
 
@@ -374,8 +381,13 @@ final class Roles {
       electionTimer = core.delays.schedule(patience - quiet, () -> electionDue(timeoutNanos));
       return;
     }
+    if (leader == null && contacted && quiet < patience + backgroundAllowanceNanos()) {
+      scheduleElection();
+      return;
+    }
     if (leader == null && eligible()) {
       campaignNanos = core.now();
+      contacted = true;
       campaign(null, false);
     }
     scheduleElection();
@@ -401,8 +413,22 @@ final class Roles {
     wake();
   }
 
+  private boolean unused() {
+    return watch != null && core.now() - usedNanos >= watch.idleNanos();
+  }
+
+  /** See {@link RaftReplica#inBackground}. */
+  boolean inBackground() {
+    return unused() && watch.crowded();
+  }
+
+  /** How much longer the replica waits for a peer, because another election would add load. */
+  long backgroundAllowanceNanos() {
+    return inBackground() ? BACKGROUND_ALLOWANCE_NANOS : 0;
+  }
+
   boolean quiesceLeader() {
-    if (watch != null && core.now() - usedNanos >= watch.idleNanos() && leader.quiesce(watch)) {
+    if (unused() && leader.quiesce(watch)) {
       core.loop.reached(RaftProbe.GROUP_QUIESCED);
       suspend();
     }
@@ -421,6 +447,7 @@ final class Roles {
 
   void suspend() {
     quiescent = true;
+    contacted = false;
     electionTimer.cancel();
   }
 
