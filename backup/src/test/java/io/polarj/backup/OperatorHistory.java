@@ -357,6 +357,7 @@ final class OperatorHistory implements AutoCloseable {
             () -> files.prepareDirect(offer.plan(), cold, _ -> {}));
       }
       files.finish();
+      oracle.markFork(offer);
       restored.add(new Restored(files, target, offer.plan().backup(), offer.allowed().getFirst()));
       if (random.nextBoolean()) {
         startRestored();

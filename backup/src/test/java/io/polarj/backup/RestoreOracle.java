@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,9 @@ final class RestoreOracle {
   private final Random random;
   private final List<Mark> marks = new ArrayList<>();
 
+  /** A restore to a time forks after a statement's commit, which may be before its mark. */
+  private final Map<LogPosition, ModelTables> forks = new HashMap<>();
+
   RestoreOracle(Mounts mounts, long seed) {
     this.mounts = mounts;
     this.random = new Random(seed);
@@ -41,6 +45,13 @@ final class RestoreOracle {
 
   void mark(LogPosition position, ModelTables tables) {
     marks.add(new Mark(position, endMillisecond(), tables));
+  }
+
+  /** Records that a new history begins at the offer's point, which must have only one result. */
+  void markFork(Offer offer) {
+    long lsn = offer.plan.stopLsn();
+    forks.put(
+        new LogPosition(offer.plan.head().timelines().idAt(lsn), lsn), offer.allowed.getFirst());
   }
 
   /** Returns the time once it has passed, so that no later commit shares it. */
@@ -116,6 +127,10 @@ final class RestoreOracle {
   }
 
   private ModelTables rowsAt(Timelines history, long lsn) {
+    ModelTables atFork = forks.get(new LogPosition(history.idAt(lsn), lsn));
+    if (atFork != null) {
+      return atFork;
+    }
     return marksOf(history)
         .filter(mark -> mark.position.lsn() <= lsn)
         .map(Mark::tables)
