@@ -51,7 +51,7 @@ final class RestoreOracle {
   void markFork(Offer offer) {
     long lsn = offer.plan.stopLsn();
     forks.put(
-        new LogPosition(offer.plan.head().timelines().idAt(lsn), lsn), offer.allowed.getFirst());
+        new LogPosition(lsn, offer.plan.head().timelines().idAt(lsn)), offer.allowed.getFirst());
   }
 
   /** Returns the time once it has passed, so that no later commit shares it. */
@@ -127,7 +127,7 @@ final class RestoreOracle {
   }
 
   private ModelTables rowsAt(Timelines history, long lsn) {
-    ModelTables atFork = forks.get(new LogPosition(history.idAt(lsn), lsn));
+    ModelTables atFork = forks.get(new LogPosition(lsn, history.idAt(lsn)));
     if (atFork != null) {
       return atFork;
     }
