@@ -21,6 +21,7 @@
     <module>sim</module>
     <module>bench</module>
     <module>server</module>
+    <module>tools</module>
     <module>example</module>
   </modules>
 
@@ -103,6 +104,7 @@
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-sim</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-bench</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-server</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.polarj</groupId><artifactId>polarj-server</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>${agrona.version}</version></dependency>
       <dependency>
         <groupId>com.ibm.disni</groupId><artifactId>disni</artifactId><version>${disni.version}</version>

@@ -4,9 +4,6 @@
   <parent><groupId>io.polarj</groupId><artifactId>polarj-parent</artifactId><version>0.4.0</version></parent>
   <artifactId>polarj-server</artifactId>
   <name>PolarJ server</name>
-  <properties>
-    <assembly.skipAssembly>false</assembly.skipAssembly>
-  </properties>
   <dependencies>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-platform</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-storage</artifactId></dependency>
@@ -18,8 +15,6 @@
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-backup</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-sql</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-proxy</artifactId></dependency>
-    <dependency><groupId>io.polarj</groupId><artifactId>polarj-sim</artifactId></dependency>
-    <dependency><groupId>io.polarj</groupId><artifactId>polarj-bench</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId><scope>runtime</scope></dependency>
@@ -29,7 +24,7 @@
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>chart.js</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.polarj</groupId><artifactId>polarj-bench</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId></dependency>
     <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
@@ -38,78 +33,13 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Jars of an earlier build would stay on the class path beside their new versions. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-clean-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>remove-old-jars</id>
-            <phase>prepare-package</phase>
-            <goals><goal>clean</goal></goals>
-            <configuration>
-              <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets><fileset><directory>${project.build.directory}/lib</directory></fileset></filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>license-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>third-party</id>
-            <phase>prepare-package</phase>
-            <goals><goal>add-third-party</goal></goals>
-            <configuration>
-              <skipAddThirdParty>${assembly.skipAssembly}</skipAddThirdParty>
-              <outputDirectory>${project.build.directory}</outputDirectory>
-              <includedScopes>compile,runtime</includedScopes>
-              <excludedGroups>io\.polarj</excludedGroups>
-              <sortArtifactByName>true</sortArtifactByName>
-              <failOnMissing>true</failOnMissing>
-              <force>true</force>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <!-- The class path of ./polarj: this module and everything it needs, as jars in one folder. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>collect</id>
-            <phase>package</phase>
-            <goals><goal>copy-dependencies</goal></goals>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <configuration><outputDirectory>${project.build.directory}/lib</outputDirectory></configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-assembly-plugin</artifactId>
         <executions>
           <execution>
-            <id>distribution</id>
-            <phase>package</phase>
-            <goals><goal>single</goal></goals>
-            <configuration>
-              <descriptors><descriptor>src/assembly/distribution.xml</descriptor></descriptors>
-              <finalName>polarj-${project.version}</finalName>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-              <tarLongFileMode>posix</tarLongFileMode>
-            </configuration>
+            <!-- Fixtures for the tests of tools. Maven resolves this jar even with -Dmaven.test.skip. -->
+            <goals><goal>test-jar</goal></goals>
+            <configuration><skip>false</skip></configuration>
           </execution>
         </executions>
       </plugin>
@@ -130,18 +60,6 @@
             <configuration>
               <groups>exclusive</groups>
               <forkCount>1</forkCount>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Tests named *IT run the package, so they follow its assembly. -->
-            <id>package-tests</id>
-            <phase>integration-test</phase>
-            <goals><goal>test</goal></goals>
-            <configuration>
-              <includes><include>**/*IT.java</include></includes>
-              <systemPropertyVariables>
-                <polarj.package>${project.build.directory}/polarj-${project.version}.tar.gz</polarj.package>
-              </systemPropertyVariables>
             </configuration>
           </execution>
         </executions>

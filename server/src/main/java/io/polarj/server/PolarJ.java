@@ -1,6 +1,5 @@
 package io.polarj.server;
 
-import io.polarj.bench.BenchCommand;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.backup.command.BackupCommand;
 import io.polarj.server.backup.command.ColdCommand;
@@ -13,7 +12,6 @@ import io.polarj.server.command.DownCommand;
 import io.polarj.server.command.ReaderCommand;
 import io.polarj.server.command.RoleCommand;
 import io.polarj.server.command.SettingsCommand;
-import io.polarj.server.command.SimulationCommand;
 import io.polarj.server.command.StandbyCommand;
 import io.polarj.server.command.StatusCommand;
 import io.polarj.server.command.SwitchoverCommand;
@@ -24,30 +22,23 @@ import io.polarj.server.config.StartException;
 import io.polarj.server.config.SupportedPlatform;
 import io.polarj.server.ctl.CtlCommand;
 import io.polarj.server.ctl.HostCommand;
-import io.polarj.server.history.BinlogChainCommand;
-import io.polarj.server.history.HistoryCommand;
 import io.polarj.server.log.LogSetup;
 import io.polarj.server.migrate.MigrateCommand;
 import io.polarj.server.pfs.PfsCommand;
-import io.polarj.server.scale.ScaleCommand;
 import io.polarj.server.security.CertsCommand;
 import io.polarj.server.setup.InitCommand;
-import io.polarj.server.soak.SoakCommand;
 import io.polarj.server.sql.SqlCommand;
-import io.polarj.server.trial.FailoverCommand;
-import io.polarj.server.trial.FaultsCommand;
-import io.polarj.server.trial.HopCommand;
-import io.polarj.server.trial.RecoveryCommand;
-import io.polarj.server.trial.RestartCommand;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** The {@code polarj} program. */
 @Command(
@@ -55,6 +46,7 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     version = "PolarJ 0.4.0",
     description = "A shared-storage relational database that MySQL clients talk to.",
+    modelTransformer = PolarJ.ProvidedCommands.class,
     subcommands = {
       InitCommand.class,
       UpCommand.class,
@@ -77,9 +69,7 @@ import picocli.CommandLine.Command;
       CheckCommand.class,
       PfsCommand.class,
       SettingsCommand.class,
-      RoleCommand.class,
-      SimulationCommand.class,
-      BenchCommand.class
+      RoleCommand.class
     })
 public final class PolarJ implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(PolarJ.class);
@@ -91,7 +81,7 @@ public final class PolarJ implements Runnable {
   /** Commands that log to DIR/log/COMMAND.log instead of the terminal. */
   private static final Set<String> LOG_TO_FILE = Set.of("up", "check", "backup", "restore");
 
-  @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
+  @CommandLine.Spec private CommandSpec spec;
 
   public static void main(String[] arguments) {
     try {
@@ -119,7 +109,7 @@ public final class PolarJ implements Runnable {
         return failed(e, new PrintWriter(System.err, false, System.err.charset()), arguments);
       }
     }
-    CommandLine line = everything();
+    CommandLine line = new CommandLine(new PolarJ());
     line.setExecutionExceptionHandler(
         (e, command, result) -> failed(e, command.getErr(), arguments));
     line.setExecutionStrategy(parsed -> {
@@ -155,25 +145,21 @@ public final class PolarJ implements Runnable {
         : null;
   }
 
-  static CommandLine everything() {
-    CommandLine line = new CommandLine(new PolarJ());
-    CommandLine bench = line.getSubcommands().get("bench");
-    bench.addSubcommand(new BinlogChainCommand());
-    bench.addSubcommand(new FaultsCommand());
-    bench.addSubcommand(new FailoverCommand());
-    bench.addSubcommand(new HistoryCommand());
-    bench.addSubcommand(new HopCommand());
-    bench.addSubcommand(new RecoveryCommand());
-    bench.addSubcommand(new RestartCommand());
-    bench.addSubcommand(
-        new CommandLine(new ScaleCommand()).setCaseInsensitiveEnumValuesAllowed(true));
-    bench.addSubcommand(new SoakCommand());
-    line.getSubcommands().get("sim").setUnmatchedOptionsArePositionalParams(true);
-    return line;
-  }
-
   @Override
   public void run() {
     spec.commandLine().usage(System.out);
+  }
+
+  /** Adds the commands of each {@link CommandProvider} on the class path. */
+  static final class ProvidedCommands implements CommandLine.IModelTransformer {
+    @Override
+    public CommandSpec transform(CommandSpec program) {
+      for (CommandProvider provider : ServiceLoader.load(CommandProvider.class)) {
+        provider
+            .commands()
+            .forEach(command -> program.addSubcommand(command.getCommandName(), command));
+      }
+      return program;
+    }
   }
 }

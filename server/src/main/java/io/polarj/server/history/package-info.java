@@ -1,4 +1,0 @@
-/**
- * The failover trial: list-append transactions on real processes, and the checker of their history.
- */
-package io.polarj.server.history;

@@ -1,0 +1,4 @@
+/**
+ * The failover trial: list-append transactions on real processes, and the checker of their history.
+ */
+package io.polarj.tools.history;

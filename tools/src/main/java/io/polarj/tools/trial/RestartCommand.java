@@ -1,0 +1,145 @@
+package io.polarj.tools.trial;
+
+import io.polarj.server.config.StartException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
+import java.util.function.ToLongFunction;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code polarj bench restart}: measures the downtime of a ChunkServer with many chunks that is
+ * killed and restarted immediately.
+ */
+@Command(
+    name = "restart",
+    mixinStandardHelpOptions = true,
+    description = "Time from kill -9 of a ChunkServer until it listens, and serves all its chunks.")
+public final class RestartCommand implements Callable<Integer> {
+  private static final long CHUNK_BYTES = 16L << 20;
+  private static final int PAGES_PER_CHUNK = 256;
+  private static final int WRITERS = 32;
+  private static final long LIMIT_MILLIS = 60_000;
+
+  /** No round starts after this much time. */
+  private static final long ROUNDS_MILLIS = 110_000;
+
+  private static final String INFO_LOGGING = "-DPOLARJ_LOG_LEVEL=INFO";
+  private static final String REJOINED_MESSAGE = "every replica is back in its group";
+
+  @Mixin private Trials trials;
+
+  @Option(names = "--rounds", defaultValue = "5", description = "Restarts per configuration.")
+  private int rounds;
+
+  @Option(
+      names = "--chunks",
+      defaultValue = "100",
+      description = "Number of chunks, with three replicas each.")
+  private int chunks;
+
+  @Option(names = "--jvm", description = "JVM option for every other restart; repeatable.")
+  private List<String> jvmOptions = new ArrayList<>();
+
+  /** Milliseconds since the kill, and the CPU time that the new process used until it listened. */
+  private record Restart(long listens, long serves, long cpu) {}
+
+  private final List<Restart> plain = new ArrayList<>();
+  private final List<Restart> other = new ArrayList<>();
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    long bytes = chunks * CHUNK_BYTES;
+    Map<String, String> settings =
+        Map.of(
+            "volume.size", (bytes >> 20) + "M",
+            "chunk.size", (CHUNK_BYTES >> 20) + "M",
+            "disk.size", (((2 * bytes) >> 20) + 256) + "M");
+    return trials.run(
+        settings,
+        (processes, data) -> {
+          try (TrialVolume volume = TrialVolume.create(processes, bytes, CHUNK_BYTES);
+              ClusterState state = new ClusterState(processes.cluster())) {
+            write(volume, 5_000);
+            long end = System.nanoTime() + ROUNDS_MILLIS * 1_000_000;
+            for (int round = 0; round < rounds && System.nanoTime() < end; round++) {
+              RoleJvm victim = processes.server(1 + round % Trials.SERVERS);
+              // The first restart has more log to replay, so alternate the order.
+              for (int turn = 0; turn < 2; turn++) {
+                boolean baseline = round % 2 == turn;
+                if (baseline || !jvmOptions.isEmpty()) {
+                  (baseline ? plain : other)
+                      .add(restart(victim, state, baseline ? List.of() : jvmOptions));
+                  write(volume, 500);
+                }
+              }
+            }
+            print("as it is", plain);
+            if (!other.isEmpty()) {
+              print("with " + String.join(" ", jvmOptions), other);
+            }
+            System.out.println(Trials.load());
+          }
+        });
+  }
+
+  private static void write(TrialVolume volume, long millis) throws InterruptedException {
+    int pages = volume.info().chunks() * PAGES_PER_CHUNK;
+    VerifiedIo io = new VerifiedIo(volume, pages, WRITERS, 0, 0);
+    io.start(System.nanoTime());
+    Pause.millis(millis);
+    io.stop();
+    if (io.writes().failed() > 0) {
+      throw new StartException("a write failed: " + io.lastError());
+    }
+  }
+
+  private static Restart restart(RoleJvm victim, ClusterState state, List<String> jvmOptions)
+      throws IOException {
+    List<String> options = new ArrayList<>(jvmOptions);
+    options.add(INFO_LOGGING);
+    await("healthy", () -> state.healthy() && state.behind() == 0);
+    long seen = Files.size(victim.log());
+    long began = System.nanoTime();
+    victim.kill();
+    victim.start(options);
+    victim.awaitReady();
+    long cpu = victim.cpuNanos();
+    long listens = System.nanoTime() - began;
+    await("served by " + victim.name(), () -> victim.loggedSince(seen, REJOINED_MESSAGE));
+    long serves = System.nanoTime() - began;
+    return new Restart(listens / 1_000_000, serves / 1_000_000, cpu / 1_000_000);
+  }
+
+  private static void print(String what, List<Restart> restarts) {
+    System.out.printf(
+        "| %s | %d times | listens after %s | serves all after %s | CPU until it listens %s |%n",
+        what,
+        restarts.size(),
+        figures(restarts, Restart::listens),
+        figures(restarts, Restart::serves),
+        figures(restarts, Restart::cpu));
+  }
+
+  private static String figures(List<Restart> restarts, ToLongFunction<Restart> figure) {
+    List<Long> sorted = restarts.stream().mapToLong(figure).sorted().boxed().toList();
+    return "%d ms (%d to %d)"
+        .formatted(sorted.get(sorted.size() / 2), sorted.getFirst(), sorted.getLast());
+  }
+
+  private static void await(String what, BooleanSupplier condition) {
+    long end = System.nanoTime() + LIMIT_MILLIS * 1_000_000;
+    while (!condition.getAsBoolean()) {
+      if (System.nanoTime() > end) {
+        throw new StartException("the chunks are not " + what + " within a minute");
+      }
+      Pause.millis(5);
+    }
+  }
+}

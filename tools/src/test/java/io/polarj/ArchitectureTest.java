@@ -1,0 +1,341 @@
+package io.polarj;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethodCall;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Checks the architecture on the compiled production classes of all modules: allowed module
+ * dependencies, no package cycles, only the loop's clock and seeded randomness in sans-I/O code,
+ * and libraries confined to their packages. Add new modules and packages to the tables below.
+ */
+@Tag("slow")
+class ArchitectureTest {
+  private static final JavaClasses CLASSES =
+      new ClassFileImporter()
+          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          .withImportOption(location -> !location.contains("-tests.jar"))
+          .importPackages("io.polarj");
+
+  /** The modules that each module may depend on, from the lowest layer up. */
+  private static final Map<String, List<String>> MODULES = new LinkedHashMap<>();
+
+  static {
+    MODULES.put("platform", List.of());
+    MODULES.put("storage", List.of("platform"));
+    MODULES.put("logstore", List.of("platform"));
+    MODULES.put("polarctrl", List.of("storage", "platform"));
+    MODULES.put("pfs", List.of("polarctrl", "storage", "platform"));
+    MODULES.put("engine", List.of("pfs", "polarctrl", "logstore", "storage", "platform"));
+    MODULES.put("replication", List.of("engine", "pfs", "polarctrl", "storage", "platform"));
+    MODULES.put("backup", List.of("engine", "pfs", "platform"));
+    MODULES.put("sql", List.of("replication", "engine", "pfs", "polarctrl", "storage", "platform"));
+    MODULES.put("proxy", List.of("sql", "polarctrl", "platform"));
+    MODULES.put("sim", List.of("pfs", "polarctrl", "storage", "platform"));
+    MODULES.put(
+        "bench",
+        List.of("sql", "replication", "engine", "pfs", "polarctrl", "storage", "platform"));
+    MODULES.put(
+        "server",
+        List.of(
+            "proxy",
+            "sql",
+            "backup",
+            "replication",
+            "engine",
+            "pfs",
+            "polarctrl",
+            "logstore",
+            "storage",
+            "platform"));
+    MODULES.put("tools", List.copyOf(MODULES.keySet()));
+  }
+
+  /** The engine's packages in the order of its README. A package may use only earlier ones. */
+  private static final List<String> ENGINE_ORDER =
+      List.of(
+          "schema",
+          "error",
+          "api",
+          "background",
+          "page",
+          "redo",
+          "buffer",
+          "mtr",
+          "space",
+          "recovery",
+          "replay",
+          "storage",
+          "logservice",
+          "kernel",
+          "codec",
+          "temporary",
+          "btree",
+          "lsm",
+          "changebuffer",
+          "lock",
+          "trx",
+          "reclaim",
+          "dictionary",
+          "binlog",
+          "table",
+          "partition",
+          "statistics",
+          "alter",
+          "check",
+          "instance");
+
+  /**
+   * Packages that are entirely sans-I/O: driven by one event loop, with injected time and
+   * randomness.
+   */
+  private static final String[] SANS_IO_PACKAGES = {
+    "io.polarj.storage..",
+    "io.polarj.logstore..",
+    "io.polarj.polarctrl.state..",
+    "io.polarj.polarctrl.store..",
+    "io.polarj.polarctrl.protocol..",
+    "io.polarj.polarctrl.topology..",
+    "io.polarj.proxy.routing..",
+    "io.polarj.replication.protocol..",
+    "io.polarj.replication.shipping.."
+  };
+
+  /** Sans-I/O classes that share a package with the threads that drive them. */
+  private static final Set<String> SANS_IO_CLASSES =
+      Set.of(
+          "io.polarj.pfs.polarswitch.SwitchCore",
+          "io.polarj.pfs.polarswitch.RouteTable",
+          "io.polarj.pfs.polarswitch.ring.RingClient",
+          "io.polarj.pfs.polarswitch.ring.ServedClient",
+          "io.polarj.replication.failover.NodeAgent",
+          "io.polarj.replication.primary.Announcer",
+          "io.polarj.replication.replica.ReplicaLink");
+
+  private static final DescribedPredicate<JavaClass> SANS_IO =
+      JavaClass.Predicates.resideInAnyPackage(SANS_IO_PACKAGES)
+          .or(
+              DescribedPredicate.describe(
+                  "are sans-I/O classes",
+                  type -> SANS_IO_CLASSES.contains(outermost(type).getName())))
+          .as("sans-I/O code");
+
+  private static JavaClass outermost(JavaClass type) {
+    JavaClass at = type;
+    while (at.getEnclosingClass().isPresent()) {
+      at = at.getEnclosingClass().get();
+    }
+    return at;
+  }
+
+  private static String everythingIn(String module) {
+    return "io.polarj." + module + "..";
+  }
+
+  @Test
+  void everyModuleIsImportedAndListed() {
+    // A rule would pass vacuously if its classes were not imported.
+    for (String module : MODULES.keySet()) {
+      assertThat(CLASSES.stream().filter(type -> in(type, module)).count())
+          .as("classes of module %s", module)
+          .isGreaterThan(5);
+    }
+    for (String sansIo : SANS_IO_CLASSES) {
+      assertThat(CLASSES.contain(sansIo)).as("class %s", sansIo).isTrue();
+    }
+    assertThat(
+            CLASSES.stream()
+                .filter(type -> !type.getPackageName().equals("io.polarj")) // these tests
+                .filter(type -> MODULES.keySet().stream().noneMatch(module -> in(type, module))))
+        .as("classes of no known module")
+        .isEmpty();
+  }
+
+  private static boolean in(JavaClass type, String module) {
+    String all = "io.polarj." + module;
+    return type.getPackageName().equals(all) || type.getPackageName().startsWith(all + ".");
+  }
+
+  @Test
+  void modulesUseOnlyModulesBelowThem() {
+    MODULES.forEach((module, allowed) -> {
+      List<String> forbidden = new ArrayList<>();
+      for (String other : MODULES.keySet()) {
+        if (!other.equals(module) && !allowed.contains(other)) {
+          forbidden.add(everythingIn(other));
+        }
+      }
+      if (!forbidden.isEmpty()) {
+        noClasses()
+            .that()
+            .resideInAPackage(everythingIn(module))
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(forbidden.toArray(String[]::new))
+            .allowEmptyShould(true)
+            .check(CLASSES);
+      }
+    });
+  }
+
+  @Test
+  void productionCodeNeverUsesTheSimulatedPlatform() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages("io.polarj.sim..", "io.polarj.platform.sim..", "io.polarj.bench..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("io.polarj.platform.sim..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void packagesHaveNoCycles() {
+    slices().matching("io.polarj.(**)").should().beFreeOfCycles().check(CLASSES);
+  }
+
+  @Test
+  void enginePackagesUseOnlyThoseBeforeThem() {
+    for (int i = 0; i < ENGINE_ORDER.size(); i++) {
+      String[] later =
+          ENGINE_ORDER.subList(i + 1, ENGINE_ORDER.size()).stream()
+              .map(name -> "io.polarj.engine." + name + "..")
+              .toArray(String[]::new);
+      if (later.length > 0) {
+        noClasses()
+            .that()
+            .resideInAPackage("io.polarj.engine." + ENGINE_ORDER.get(i) + "..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(later)
+            .check(CLASSES);
+      }
+    }
+    assertThat(
+            CLASSES.stream()
+                .filter(type -> in(type, "engine"))
+                .map(type -> type.getPackageName().substring("io.polarj.engine".length()))
+                .filter(rest -> !rest.isEmpty())
+                .map(rest -> rest.substring(1).split("\\.", -1)[0]))
+        .as("engine packages of the table")
+        .isSubsetOf(ENGINE_ORDER);
+  }
+
+  @Test
+  void sansIoCodeHasNoThreadsAndNoLocks() {
+    noClasses()
+        .that(SANS_IO)
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching(
+            "java\\.lang\\.Thread(\\$.*|Local|Group)?"
+                + "|java\\.util\\.concurrent\\.locks\\..*"
+                + "|java\\.util\\.concurrent\\.(Executor.*|ScheduledExecutor.*|ForkJoin.*|"
+                + "ThreadPool.*|CountDownLatch|CyclicBarrier|Phaser|Semaphore|Exchanger|"
+                + ".*BlockingQueue|.*TransferQueue)"
+                + "|java\\.util\\.Timer")
+        .check(CLASSES);
+    noMethods()
+        .that()
+        .areDeclaredInClassesThat(SANS_IO)
+        .should()
+        .haveModifier(JavaModifier.SYNCHRONIZED)
+        .check(CLASSES);
+  }
+
+  @Test
+  void sansIoCodeUsesNoSystemClockOrRandomness() {
+    noClasses()
+        .that(SANS_IO)
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching(
+            "java\\.util\\.Random|java\\.util\\.SplittableRandom|java\\.security\\.SecureRandom"
+                + "|java\\.util\\.concurrent\\.ThreadLocalRandom|java\\.util\\.random\\..*"
+                + "|java\\.time\\.Clock")
+        .check(CLASSES);
+    noClasses()
+        .that(SANS_IO)
+        .should()
+        .callMethodWhere(
+            calls("java.lang.System", "nanoTime|currentTimeMillis")
+                .or(calls("java\\.time\\..*", "now"))
+                .or(calls("java.util.UUID", "randomUUID"))
+                .or(calls("java.lang.(Strict)?Math", "random")))
+        .check(CLASSES);
+  }
+
+  private static DescribedPredicate<JavaMethodCall> calls(String owners, String methods) {
+    return DescribedPredicate.describe(
+        owners + "." + methods,
+        call ->
+            call.getTargetOwner().getName().matches(owners)
+                && call.getTarget().getName().matches(methods));
+  }
+
+  @Test
+  void nettyIsUsedOnlyInNetworkPackages() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(
+            "io.polarj.platform.net..",
+            "io.polarj.sql.protocol..",
+            "io.polarj.proxy..",
+            "io.polarj.server..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("io.netty..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void rdmaLibraryIsUsedByOneClassOnly() {
+    noClasses()
+        .that()
+        .haveNameNotMatching("io\\.polarj\\.platform\\.net\\.rdma\\.DisniVerbs(\\$.*)?")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("com.ibm.disni..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void calciteIsUsedOnlyInSql() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("io.polarj.sql..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("org.apache.calcite..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void nativeCallsAreMadeOnlyInPlatform() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("io.polarj.platform..")
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching(
+            "java\\.lang\\.foreign\\.(Linker(\\$.*)?|SymbolLookup|FunctionDescriptor)"
+                + "|sun\\.misc\\.Unsafe|jdk\\.internal\\..*")
+        .check(CLASSES);
+  }
+}

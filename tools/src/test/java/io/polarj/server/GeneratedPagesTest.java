@@ -1,0 +1,79 @@
+package io.polarj.server;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.Repository;
+import io.polarj.server.config.Settings;
+import io.polarj.sql.validate.BuiltInFunctions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+/**
+ * The generated pages of the manual match the code. Each has an introduction, a marker, and then
+ * the generated text, which this test rewrites if the property {@code polarj.regenerate} is true.
+ */
+class GeneratedPagesTest {
+  private static final String MARKER =
+      "<!-- The rest of this page is generated. To update it, run docs/regenerate. -->\n\n";
+
+  @Test
+  void theCommandReferenceIsCurrent() throws IOException {
+    String reference = CommandReference.of(new CommandLine(PolarJ.class));
+
+    assertThat(reference).contains("### polarj branch list").doesNotContain("branch serve");
+    check("docs/operators/COMMANDS.md", reference);
+  }
+
+  @Test
+  void theListOfFunctionsIsCurrent() throws IOException {
+    String scalar =
+        BuiltInFunctions.scalar().stream()
+            .collect(groupingBy(name -> name.charAt(0), TreeMap::new, toList()))
+            .values()
+            .stream()
+            .map(GeneratedPagesTest::paragraph)
+            .collect(joining("\n"));
+
+    assertThat(BuiltInFunctions.scalar()).contains("IF", "ST_X").doesNotContain("ST_AREA", "DIV");
+    check(
+        "docs/users/FUNCTIONS.md",
+        String.join(
+            "\n",
+            "## Scalar functions\n",
+            scalar,
+            "## Aggregate functions\n",
+            paragraph(BuiltInFunctions.aggregate()),
+            "## Window functions\n",
+            paragraph(BuiltInFunctions.window())));
+  }
+
+  @Test
+  void theSettingsReferenceIsCurrent() throws IOException {
+    check("docs/operators/SETTINGS.md", "```properties\n" + Settings.describe() + "```\n");
+  }
+
+  /** Lists the names, wrapped at 100 columns. */
+  private static String paragraph(List<String> names) {
+    String line = names.stream().map(name -> "`" + name + "`").collect(joining(", "));
+    return line.replaceAll("(.{1,100})(?: |$)", "$1\n");
+  }
+
+  private static void check(String path, String generated) throws IOException {
+    Path page = Repository.root().resolve(path);
+    String text = Files.readString(page);
+    assertThat(text).as(path).contains(MARKER);
+    String expected = text.substring(0, text.indexOf(MARKER)) + MARKER + generated;
+    if (Boolean.getBoolean("polarj.regenerate")) {
+      Files.writeString(page, expected);
+    }
+    assertThat(page).as("%s is out of date: run docs/regenerate", path).hasContent(expected);
+  }
+}
