@@ -89,6 +89,13 @@ class TidyTest {
   }
 
   @Test
+  void allTestsTakeTheSameSeedProperties() {
+    assertThat(matching(Pattern.compile("\"(?!polarj\\.seed)[\\w.]+\\.seeds?\"")))
+        .as("use polarj.seed for the first seed, and polarj.seeds for their number")
+        .isEmpty();
+  }
+
+  @Test
   void noUnfinishedWorkMarkers() {
     assertThat(matching(UNFINISHED_MARKER)).isEmpty();
   }

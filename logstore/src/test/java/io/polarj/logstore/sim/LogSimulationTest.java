@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the production state machines under seeded faults. {@code -Dlogstore.seeds=N} sets the
- * number of seeds, and {@code -Dlogstore.seed=N} the first.
+ * Runs the production state machines under seeded faults. {@code -Dpolarj.seeds=N} sets the number
+ * of seeds, and {@code -Dpolarj.seed=N} the first.
  */
 class LogSimulationTest {
   private static final int SLICE = 150;
@@ -29,10 +29,10 @@ class LogSimulationTest {
 
   @Test
   void invariantsHoldAndTheLogProgressesUnderFaults() {
-    long first = Long.getLong("logstore.seed", 1);
+    long first = Long.getLong("polarj.seed", 1);
     int seeds =
         Integer.getInteger(
-            "logstore.seeds", Boolean.getBoolean("polarj.campaign") ? CAMPAIGN : SLICE);
+            "polarj.seeds", Boolean.getBoolean("polarj.campaign") ? CAMPAIGN : SLICE);
     Map<String, Long> reached = new TreeMap<>();
     for (long seed = first; seed < first + seeds; seed++) {
       World world = run(seed);

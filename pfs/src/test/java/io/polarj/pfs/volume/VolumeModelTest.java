@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Compares random operations with an in-memory model, under write failures, crashes at any write,
- * remounts and a following read-only mount. Use {@code -Dpfs.seeds=N -Dpfs.seed=FIRST} for other
- * seeds.
+ * remounts and a following read-only mount. Use {@code -Dpolarj.seeds=N -Dpolarj.seed=FIRST} for
+ * other seeds.
  */
 @Tag("slow")
 final class VolumeModelTest {
@@ -52,8 +52,8 @@ final class VolumeModelTest {
 
   @Test
   void volumeMatchesTheModelAcrossCrashesAndRemounts() throws IOException {
-    long first = Long.getLong("pfs.seed", 1);
-    long count = Long.getLong("pfs.seeds", 12);
+    long first = Long.getLong("polarj.seed", 1);
+    long count = Long.getLong("polarj.seeds", 12);
     int deaths = run(1009); // regression: an interrupted write exposed data beyond the file size
     withLinks = true;
     for (long seed = first; seed < first + count; seed++) {

@@ -26,7 +26,7 @@ final class MoveSimulationTest {
 
   @Test
   void invariantsHoldUnderEveryFaultAndTheClusterHeals() {
-    for (long seed = 1; seed <= Integer.getInteger("polarctrl.seeds", 12); seed++) {
+    for (long seed = 1; seed <= Integer.getInteger("polarj.seeds", 12); seed++) {
       try {
         run(seed);
       } catch (AssertionError | RuntimeException e) {

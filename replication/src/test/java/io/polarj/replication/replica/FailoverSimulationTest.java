@@ -19,20 +19,20 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class FailoverSimulationTest {
   private static final int SEEDS =
-      Integer.getInteger("failover.seeds", Boolean.getBoolean("polarj.campaign") ? 5_000 : 30);
+      Integer.getInteger("polarj.seeds", Boolean.getBoolean("polarj.campaign") ? 5_000 : 30);
 
   private final FailoverWorld world = new FailoverWorld(1);
   private final SimNode first = world.nodes.getFirst();
 
   @Test
   void invariantsHoldUnderRandomFaultsAndTheClusterRecovers() {
-    long from = Long.getLong("failover.seed", 1);
+    long from = Long.getLong("polarj.seed", 1);
     long elections = 0;
     for (long seed = from; seed < from + SEEDS; seed++) {
       try {
         elections += runFaults(new FailoverWorld(seed));
       } catch (AssertionError | RuntimeException e) {
-        throw new AssertionError("-Dfailover.seed=" + seed, e);
+        throw new AssertionError("-Dpolarj.seed=" + seed, e);
       }
     }
     assertThat(elections).isGreaterThan(SEEDS);

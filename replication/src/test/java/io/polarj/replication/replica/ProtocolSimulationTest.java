@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 class ProtocolSimulationTest {
-  private static final int SEEDS = Integer.getInteger("replication.seeds", 40);
+  private static final int SEEDS = Integer.getInteger("polarj.seeds", 40);
 
   @Test
   void guaranteesHoldUnderEveryFault() {
-    long first = Long.getLong("replication.seed", 1);
+    long first = Long.getLong("polarj.seed", 1);
     for (long seed = first; seed < first + SEEDS; seed++) {
       run(seed);
     }

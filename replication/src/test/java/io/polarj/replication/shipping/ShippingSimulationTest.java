@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  */
 class ShippingSimulationTest {
   private static final int SEEDS =
-      Integer.getInteger("replication.seeds", Boolean.getBoolean("polarj.campaign") ? 5000 : 40);
+      Integer.getInteger("polarj.seeds", Boolean.getBoolean("polarj.campaign") ? 5000 : 40);
   private static final long MILLI = 1_000_000L;
 
   /** More than a random run writes, but small enough that progress is saved during it. */
@@ -32,7 +32,7 @@ class ShippingSimulationTest {
 
   @Test
   void standbysKeepAnExactPrefixUnderCrashesPausesAndPartitions() throws IOException {
-    long first = Long.getLong("replication.seed", 1);
+    long first = Long.getLong("polarj.seed", 1);
     for (long next = first; next < first + SEEDS; next++) {
       start(next, next % 2 == 0);
       addStandby(true);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class RandomJoinsTest {
-  private static final long SEED = Long.getLong("joins.seed", 29);
+  private static final long SEED = Long.getLong("polarj.seed", 29);
   private static final int QUERIES = Integer.getInteger("joins.queries", 150);
   private static final List<String> SUBQUERY_HINTS =
       List.of("SUBQUERY(INTOEXISTS)", "SUBQUERY(MATERIALIZATION)", "SEMIJOIN(LOOSESCAN)");
