@@ -12,6 +12,9 @@ import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.polarj.sim.fault.EnabledBugs;
+import io.polarj.storage.raft.BugInjector;
+import io.polarj.storage.raft.InjectedBug;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -202,6 +205,26 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.polarj.platform.sim..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void onlyTheSimulatorCanSwitchOnInjectedBugs() {
+    assertThat(InjectedBug.values()).noneMatch(BugInjector.NONE::injects);
+    JavaClass injector = CLASSES.get(BugInjector.class);
+    assertThat(injector.getMethods())
+        .as("an abstract method would allow lambdas")
+        .noneMatch(method -> method.getModifiers().contains(JavaModifier.ABSTRACT));
+    assertThat(injector.getAllSubclasses())
+        .extracting(JavaClass::getName)
+        .containsExactlyInAnyOrder(
+            BugInjector.NONE.getClass().getName(), EnabledBugs.class.getName());
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(everythingIn("sim"))
+        .should()
+        .dependOnClassesThat()
+        .belongToAnyOf(EnabledBugs.class)
         .check(CLASSES);
   }
 

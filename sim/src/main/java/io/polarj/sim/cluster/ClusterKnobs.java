@@ -2,6 +2,7 @@ package io.polarj.sim.cluster;
 
 import io.polarj.platform.random.RandomStream;
 import io.polarj.sim.cluster.ClusterOptions.Trait;
+import io.polarj.sim.fault.EnabledBugs;
 import io.polarj.storage.chunkserver.ChunkServerConfig;
 import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.raft.RaftSettings;
@@ -116,11 +117,11 @@ final class ClusterKnobs {
           builder.trimBatch = 1 + rng.nextInt(16);
           builder.copyBytes = 4096 << rng.nextInt(5);
           builder.queueLimit = 64;
-          builder.injectedBugs = options.injectedBugs();
+          builder.bugs = new EnabledBugs(options.injectedBugs());
         });
     DiskOptions disk =
         new DiskOptions(rng.nextInt(128 << 10), rng.nextInt(256 << 10))
-            .withInjectedBugs(options.injectedBugs());
+            .withBugs(new EnabledBugs(options.injectedBugs()));
     return ChunkServerConfig.of(
             ServerNode.CLUSTER, 1, ServerNode.address(1), "host", List.of(CtrlHost.ADDRESS))
         .with(builder -> {

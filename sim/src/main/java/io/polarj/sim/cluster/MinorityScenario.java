@@ -14,6 +14,7 @@ import io.polarj.polarctrl.config.MoveSettings;
 import io.polarj.polarctrl.protocol.CtrlCodec;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.sim.fault.Completions;
+import io.polarj.sim.fault.EnabledBugs;
 import io.polarj.sim.fault.RunTrace;
 import io.polarj.sim.fault.SimHost;
 import io.polarj.sim.history.Violation;
@@ -143,7 +144,7 @@ public final class MinorityScenario {
           builder.maxDirtyBytes = 1 << 20;
           builder.copyBytesPerSecond = 1 << 20;
           builder.disk = new DiskOptions(WAL_BYTES, 256 << 10);
-          builder.raft = builder.raft.with(raft -> raft.injectedBugs = injectedBugs);
+          builder.raft = builder.raft.with(raft -> raft.bugs = new EnabledBugs(injectedBugs));
         });
   }
 

@@ -7,6 +7,7 @@ import io.polarj.platform.loop.Timer;
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
 import io.polarj.platform.random.RandomStream;
+import io.polarj.sim.fault.EnabledBugs;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.GroupMember;
 import io.polarj.storage.raft.InjectedBug;
@@ -79,7 +80,7 @@ final class RaftScript {
           builder.trimBatch = 64;
           builder.copyBytes = BLOCK;
           builder.queueLimit = 64;
-          builder.injectedBugs = injectedBugs;
+          builder.bugs = new EnabledBugs(injectedBugs);
         });
     for (int id : members) {
       Node node = new Node(id);

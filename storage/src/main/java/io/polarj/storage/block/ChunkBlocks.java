@@ -7,14 +7,13 @@ import io.polarj.storage.disk.BufferPool;
 import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.SectorPatch;
-import io.polarj.storage.raft.InjectedBug;
+import io.polarj.storage.raft.BugInjector;
 import io.polarj.storage.raft.apply.ChunkStore;
 import io.polarj.storage.raft.apply.Era;
 import io.polarj.storage.raft.log.EntryHeader;
 import io.polarj.storage.raft.log.SnapshotSet;
 import java.io.IOException;
 import java.util.BitSet;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -35,7 +34,7 @@ public final class ChunkBlocks implements ChunkStore {
       SpaceWaiters spaceWaiters,
       DirtySectors dirty,
       Consumer<IoCallback> sync,
-      Set<InjectedBug> injectedBugs) {
+      BugInjector bugs) {
     DiskGeometry geometry() {
       return table.geometry();
     }

@@ -2,7 +2,6 @@ package io.polarj.storage.block;
 
 import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.protocol.ChunkId;
-import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.apply.Era;
 import io.polarj.storage.raft.log.SnapshotSet;
 import java.util.ArrayList;
@@ -39,9 +38,7 @@ final class ChunkMap {
     this.disk = disk;
     this.replica = replica;
     this.chunk = chunk;
-    this.versions =
-        new VersionMap(
-            disk.table(), blocks, disk.injectedBugs().contains(InjectedBug.SKIP_COPY_ON_WRITE));
+    this.versions = new VersionMap(disk.table(), blocks, disk.bugs());
     this.copies = new BlockCopies(disk, this::reportDamage, this::awaitSpace);
   }
 

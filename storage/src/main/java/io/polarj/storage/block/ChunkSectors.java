@@ -170,7 +170,7 @@ public final class ChunkSectors {
     int block = versions.at(logicalBlock, VersionMap.era(snapshot));
     int crc = Checksum.of(bytes, 0, SECTOR_BYTES);
     if (crc != disk.table().crc(block, sector)) {
-      if (!disk.injectedBugs().contains(InjectedBug.REPAIR_FROM_STALE_PEER)) {
+      if (!disk.bugs().injects(InjectedBug.REPAIR_FROM_STALE_PEER)) {
         return Repair.OTHER_BYTES;
       }
       disk.table().put(block, sector, crc);

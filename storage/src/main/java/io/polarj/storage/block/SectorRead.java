@@ -118,7 +118,7 @@ final class SectorRead {
   }
 
   private void arrived(Run run, ByteBuffer buffer, IOException failed) {
-    boolean trusting = disk.injectedBugs().contains(InjectedBug.TRUST_CORRUPT_BLOCK);
+    boolean trusting = disk.bugs().injects(InjectedBug.TRUST_CORRUPT_BLOCK);
     for (int i = 0; i < run.count; i++) {
       boolean good =
           failed == null

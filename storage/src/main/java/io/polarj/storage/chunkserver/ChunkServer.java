@@ -151,7 +151,7 @@ public final class ChunkServer {
             () -> disk.freeBlocks(),
             this::logSpace);
     disk.onCheckpoint(this::onCheckpointed);
-    repairs = new Repairs(config.node(), loop, disk, peers::post, config.disk().injectedBugs());
+    repairs = new Repairs(config.node(), loop, disk, peers::post, config.disk().bugs());
     scrubber = new Scrubber(config.scrub(), loop, repairs);
     transfers = new LeadershipTransfers(config, loop, disk, peers, this::logSpace);
     clients = new ClientCalls(config, loop, disk, peers, groups, repairs, transfers);

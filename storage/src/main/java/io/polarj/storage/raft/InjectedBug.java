@@ -1,6 +1,6 @@
 package io.polarj.storage.raft;
 
-/** Bugs that tests inject to verify that the checkers detect them. Never set in production. */
+/** Bugs that a {@link BugInjector} switches on to verify that the checkers detect them. */
 public enum InjectedBug {
   /** A merge accepts entries of any segment, and leaves holes that a later replica can fill. */
   REVIVE_GHOST,

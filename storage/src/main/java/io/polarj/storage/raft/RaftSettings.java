@@ -1,7 +1,6 @@
 package io.polarj.storage.raft;
 
 import io.polarj.storage.settings.RecordBuilder;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -19,7 +18,7 @@ import java.util.function.Consumer;
  * @param trimBatch the number of additional entries that triggers a trim
  * @param copyBytes the size of a piece of a full copy
  * @param queueLimit the maximum number of writes that wait for the window
- * @param injectedBugs bugs to inject; empty except in tests
+ * @param bugs {@link BugInjector#NONE} outside the simulator and tests
  */
 public record RaftSettings(
     int heartbeatMillis,
@@ -35,7 +34,7 @@ public record RaftSettings(
     int trimBatch,
     int copyBytes,
     int queueLimit,
-    Set<InjectedBug> injectedBugs) {
+    BugInjector bugs) {
 
   public static final RaftSettings DEFAULT =
       RecordBuilder.finish(RaftSettings.class, new Builder());
@@ -64,7 +63,6 @@ public record RaftSettings(
     if (copyBytes <= 0 || copyBytes % 4096 != 0 || copyBytes > 1 << 20) {
       throw new IllegalArgumentException("copyBytes " + copyBytes);
     }
-    injectedBugs = Set.copyOf(injectedBugs);
   }
 
   /** Sets the election timeout to between {@code millis} and 1.75 times that. */
@@ -96,10 +94,10 @@ public record RaftSettings(
     public int trimBatch = 1024;
     public int copyBytes = 128 << 10;
     public int queueLimit = 4096;
-    public Set<InjectedBug> injectedBugs = Set.of();
+    public BugInjector bugs = BugInjector.NONE;
   }
 
   public boolean injects(InjectedBug bug) {
-    return injectedBugs.contains(bug);
+    return bugs.injects(bug);
   }
 }

@@ -4,13 +4,13 @@ import io.polarj.platform.loop.EventLoop;
 import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.ChunkReport;
+import io.polarj.storage.raft.BugInjector;
 import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.replica.RaftReplica;
 import io.polarj.storage.store.Disk;
 import io.polarj.storage.store.DiskReplica;
 import java.util.ArrayDeque;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -28,7 +28,7 @@ public final class Repairs {
   private final EventLoop loop;
   private final Disk disk;
   private final RepairTransport transport;
-  private final Set<InjectedBug> injectedBugs;
+  private final BugInjector bugs;
   private final Donor donor;
   private final Comparison comparison;
   private final NavigableMap<ChunkId, ReplicaHealth> replicas = new TreeMap<>();
@@ -40,17 +40,12 @@ public final class Repairs {
   private long lastId;
   private boolean closed;
 
-  public Repairs(
-      int self,
-      EventLoop loop,
-      Disk disk,
-      RepairTransport transport,
-      Set<InjectedBug> injectedBugs) {
+  public Repairs(int self, EventLoop loop, Disk disk, RepairTransport transport, BugInjector bugs) {
     this.self = self;
     this.loop = loop;
     this.disk = disk;
     this.transport = transport;
-    this.injectedBugs = Set.copyOf(injectedBugs);
+    this.bugs = bugs;
     this.donor = new Donor(self, transport);
     this.comparison = new Comparison(this, loop);
   }
@@ -219,7 +214,7 @@ public final class Repairs {
   }
 
   boolean injects(InjectedBug bug) {
-    return injectedBugs.contains(bug);
+    return bugs.injects(bug);
   }
 
   long nextId() {

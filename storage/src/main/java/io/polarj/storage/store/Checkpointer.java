@@ -196,7 +196,7 @@ final class Checkpointer {
     writtenBytes += (long) pages.cardinality() * DiskGeometry.PAGE_BYTES;
     long cutAt = replayFrom;
     Runnable write = () -> writeImage(length, cutAt, retired);
-    boolean injected = disk.injectedBugs.contains(InjectedBug.CHECKPOINT_BEFORE_FLUSH);
+    boolean injected = disk.bugs.injects(InjectedBug.CHECKPOINT_BEFORE_FLUSH);
     Countdown before = new Countdown(injected ? write : () -> flush(write));
     before.add();
     disk.dirty.drain(() -> before.completed(null));

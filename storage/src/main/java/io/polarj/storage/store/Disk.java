@@ -18,6 +18,7 @@ import io.polarj.storage.protocol.GroupMember;
 import io.polarj.storage.protocol.SnapshotName;
 import io.polarj.storage.protocol.SnapshotNameCodec;
 import io.polarj.storage.protocol.VolumeLabel;
+import io.polarj.storage.raft.BugInjector;
 import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.wal.Wal;
 import io.polarj.storage.wal.WalArea;
@@ -26,7 +27,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -53,7 +53,7 @@ public final class Disk {
   private final HostCapacity host;
   private final long maxBlocks;
   private final SpaceReleaser idle;
-  final Set<InjectedBug> injectedBugs;
+  final BugInjector bugs;
   private final WalArea area;
   private Checkpointer checkpointer;
   private Wal wal;
@@ -71,7 +71,7 @@ public final class Disk {
       DiskOptions options) {
     this.device = device;
     this.loop = loop;
-    this.injectedBugs = options.injectedBugs();
+    this.bugs = options.bugs();
     this.superblock = superblock;
     DiskGeometry geometry = superblock.geometry();
     this.maxBlocks = options.maxBlocks();
@@ -92,7 +92,7 @@ public final class Disk {
             new SpaceWaiters(loop, table, this::reclaim, () -> failure != null),
             dirty,
             this::sync,
-            options.injectedBugs());
+            options.bugs());
   }
 
   public Superblock superblock() {
@@ -382,7 +382,7 @@ public final class Disk {
    * and the table, that replay cannot change it.
    */
   public void syncForClone(IoCallback done) {
-    if (injectedBugs.contains(InjectedBug.CLONE_BEFORE_DURABLE)) {
+    if (bugs.injects(InjectedBug.CLONE_BEFORE_DURABLE)) {
       loop.execute(() -> done.completed(null));
     } else {
       sync(done);
@@ -507,10 +507,7 @@ public final class Disk {
   }
 
   void opened(WalEnd end, long tail, long generation) {
-    wal = new Wal(area, loop, buffers, end, tail, this::fail);
-    if (injectedBugs.contains(InjectedBug.LOG_BEFORE_FLUSH)) {
-      wal.confirmUnflushed();
-    }
+    wal = new Wal(area, loop, buffers, bugs, end, tail, this::fail);
     space.open(wal);
     for (DiskReplica replica : replicas.values()) {
       replica.diskLog().open(wal);

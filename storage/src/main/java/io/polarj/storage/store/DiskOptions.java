@@ -2,8 +2,7 @@ package io.polarj.storage.store;
 
 import io.polarj.storage.block.BlockTable;
 import io.polarj.storage.disk.DiskGeometry;
-import io.polarj.storage.raft.InjectedBug;
-import java.util.Set;
+import io.polarj.storage.raft.BugInjector;
 
 /**
  * The options of an open disk.
@@ -16,7 +15,7 @@ import java.util.Set;
  * @param blockMemoryBytes the memory available for block metadata, which limits the used blocks at
  *     {@link BlockTable#MEMORY_PER_BLOCK} each
  * @param hostSharers the number of disks on this disk's file system, including itself
- * @param injectedBugs bugs to inject; empty except in tests
+ * @param bugs {@link BugInjector#NONE} outside the simulator and tests
  */
 public record DiskOptions(
     long logCacheBytes,
@@ -25,7 +24,7 @@ public record DiskOptions(
     int idleMillis,
     long blockMemoryBytes,
     int hostSharers,
-    Set<InjectedBug> injectedBugs) {
+    BugInjector bugs) {
   private static final int DEFAULT_SLOW_MILLIS = 500;
   private static final int DEFAULT_IDLE_MILLIS = 60_000;
   public static final DiskOptions DEFAULT = new DiskOptions(8L << 20, 4L << 20);
@@ -38,45 +37,27 @@ public record DiskOptions(
         DEFAULT_IDLE_MILLIS,
         Long.MAX_VALUE,
         1,
-        Set.of());
+        BugInjector.NONE);
   }
 
   public DiskOptions withSlowMillis(int millis) {
     return new DiskOptions(
-        logCacheBytes,
-        writeBackBytes,
-        millis,
-        idleMillis,
-        blockMemoryBytes,
-        hostSharers,
-        injectedBugs);
+        logCacheBytes, writeBackBytes, millis, idleMillis, blockMemoryBytes, hostSharers, bugs);
   }
 
   public DiskOptions withIdleMillis(int millis) {
     return new DiskOptions(
-        logCacheBytes,
-        writeBackBytes,
-        slowMillis,
-        millis,
-        blockMemoryBytes,
-        hostSharers,
-        injectedBugs);
+        logCacheBytes, writeBackBytes, slowMillis, millis, blockMemoryBytes, hostSharers, bugs);
   }
 
   public DiskOptions withBlockMemory(long bytes) {
     return new DiskOptions(
-        logCacheBytes, writeBackBytes, slowMillis, idleMillis, bytes, hostSharers, injectedBugs);
+        logCacheBytes, writeBackBytes, slowMillis, idleMillis, bytes, hostSharers, bugs);
   }
 
   public DiskOptions withHostSharers(int disks) {
     return new DiskOptions(
-        logCacheBytes,
-        writeBackBytes,
-        slowMillis,
-        idleMillis,
-        blockMemoryBytes,
-        disks,
-        injectedBugs);
+        logCacheBytes, writeBackBytes, slowMillis, idleMillis, blockMemoryBytes, disks, bugs);
   }
 
   /** The heap for the bitmaps and page versions of a full disk of that size: 16 MiB per TiB. */
@@ -89,13 +70,12 @@ public record DiskOptions(
     return blockMemoryBytes / BlockTable.MEMORY_PER_BLOCK;
   }
 
-  public DiskOptions withInjectedBugs(Set<InjectedBug> bugs) {
+  public DiskOptions withBugs(BugInjector bugs) {
     return new DiskOptions(
         logCacheBytes, writeBackBytes, slowMillis, idleMillis, blockMemoryBytes, hostSharers, bugs);
   }
 
   public DiskOptions {
-    injectedBugs = Set.copyOf(injectedBugs);
     if (logCacheBytes < 0
         || writeBackBytes < 0
         || slowMillis < 0

@@ -4,6 +4,8 @@ import io.polarj.platform.disk.IoCallback;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.storage.disk.BufferPool;
 import io.polarj.storage.disk.Outcome;
+import io.polarj.storage.raft.BugInjector;
+import io.polarj.storage.raft.InjectedBug;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -36,6 +38,7 @@ public final class Wal {
   private final WalArea area;
   private final EventLoop loop;
   private final BufferPool buffers;
+  private final BugInjector bugs;
   private final ArrayDeque<Batch> waiting = new ArrayDeque<>();
   private final long session;
   private final Consumer<IOException> onFailure;
@@ -49,7 +52,6 @@ public final class Wal {
   private long durable;
   private long newestBatch;
   private boolean startScheduled;
-  private boolean confirmsUnflushed;
 
   /** The size of the largest batch, so that the next buffer rarely has to grow. */
   private int nextBufferBytes = SMALLEST_BUFFER_BYTES;
@@ -70,6 +72,7 @@ public final class Wal {
       WalArea area,
       EventLoop loop,
       BufferPool buffers,
+      BugInjector bugs,
       WalEnd start,
       long tail,
       Consumer<IOException> onFailure) {
@@ -77,6 +80,7 @@ public final class Wal {
     this.onFailure = onFailure;
     this.loop = loop;
     this.buffers = buffers;
+    this.bugs = bugs;
     this.session = start.session() + 1;
     this.nextSequence = start.sequence() + 1;
     this.previousCrc = start.crc();
@@ -263,11 +267,6 @@ public final class Wal {
     onFailure.accept(error);
   }
 
-  /** Injects a violation of INV-WAL-1. For tests only. */
-  public void confirmUnflushed() {
-    confirmsUnflushed = true;
-  }
-
   /** The error that stopped the log, or null. */
   public IOException failure() {
     return failure;
@@ -290,7 +289,7 @@ public final class Wal {
     Batch batch = waiting.pollFirst();
     inFlight = batch;
     previousCrc = batch.seal(nextSequence++, previousCrc);
-    if (confirmsUnflushed) {
+    if (bugs.injects(InjectedBug.LOG_BEFORE_FLUSH)) {
       area.write(batch.start, batch.buffer, error -> written(batch, error));
     } else {
       area.writeDurably(batch.start, batch.buffer, error -> written(batch, error));

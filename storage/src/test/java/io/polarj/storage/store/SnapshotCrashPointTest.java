@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.platform.random.RandomStream;
+import io.polarj.storage.raft.BugInjector;
 import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.RequestId;
 import io.polarj.storage.raft.apply.Era;
@@ -17,7 +18,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,10 +60,14 @@ class SnapshotCrashPointTest {
   @Test
   void overwritingASnapshotIsDetected() {
     DiskBench bench = DiskBench.formatted(DEVICE_BYTES);
-    DiskOptions injected =
-        new DiskOptions(64 << 10, 64 << 10)
-            .withInjectedBugs(Set.of(InjectedBug.SKIP_COPY_ON_WRITE));
-    assertThat(bench.open(injected)).isNull();
+    BugInjector skipCopyOnWrite =
+        new BugInjector() {
+          @Override
+          public boolean injects(InjectedBug bug) {
+            return bug == InjectedBug.SKIP_COPY_ON_WRITE;
+          }
+        };
+    assertThat(bench.open(new DiskOptions(64 << 10, 64 << 10).withBugs(skipCopyOnWrite))).isNull();
     Incarnation incarnation = new Incarnation(bench, bench.create(), 0, SnapshotSet.NONE);
     incarnation.runWorkload(1);
     org.assertj.core.api.Assertions.assertThatThrownBy(() -> check(incarnation, ENTRIES, "planted"))

@@ -1,5 +1,7 @@
 package io.polarj.storage.raft.replica;
 
+import io.polarj.storage.raft.BugInjector;
+import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.log.EntryHeader;
 import io.polarj.storage.raft.log.Journal;
 import io.polarj.storage.raft.log.Slot;
@@ -11,16 +13,11 @@ import io.polarj.storage.raft.log.Slot;
  */
 final class ConflictWindow {
   private final int lookBehind;
-  private final boolean blind;
+  private final BugInjector bugs;
 
-  /**
-   * Creates a window.
-   *
-   * @param blind injects {@code InjectedBug#BLIND_BATCHES}
-   */
-  ConflictWindow(int lookBehind, boolean blind) {
+  ConflictWindow(int lookBehind, BugInjector bugs) {
     this.lookBehind = lookBehind;
-    this.blind = blind;
+    this.bugs = bugs;
   }
 
   EntryHeader complete(EntryHeader entry, Journal journal) {
@@ -32,7 +29,7 @@ final class ConflictWindow {
       if (earlier < journal.hard().barrierStart()) {
         break; // closed before the segment opened
       }
-      if (slot == null && blind) {
+      if (slot == null && bugs.injects(InjectedBug.BLIND_BATCHES)) {
         continue;
       }
       if (slot == null) {

@@ -60,8 +60,7 @@ final class Proposals {
   Proposals(Core core, Consumer<LogEntry> log) {
     this.core = core;
     this.log = log;
-    this.conflicts =
-        new ConflictWindow(core.settings.lookBehind(), core.injects(InjectedBug.BLIND_BATCHES));
+    this.conflicts = new ConflictWindow(core.settings.lookBehind(), core.settings.bugs());
   }
 
   /** Called when serving starts: everything below the index is closed and applied. */
