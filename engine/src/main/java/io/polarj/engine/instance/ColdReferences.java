@@ -3,7 +3,7 @@ package io.polarj.engine.instance;
 import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.dictionary.StoredTable;
-import io.polarj.engine.lsm.ColdObjects;
+import io.polarj.engine.lsm.LsmTrees;
 import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.mtr.TreeLatches;
@@ -81,7 +81,7 @@ public final class ColdReferences {
       for (long indexId : changedIndexes) {
         Tree tree = coldTrees.get(indexId);
         if (tree != null) {
-          names.addAll(ColdObjects.ofTree(pages, tree.spaceId, tree.rootPageNo, indexId));
+          names.addAll(LsmTrees.coldObjects(pages, tree.spaceId, tree.rootPageNo, indexId));
         }
       }
       changedIndexes.clear();

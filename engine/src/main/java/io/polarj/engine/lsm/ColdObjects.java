@@ -1,9 +1,6 @@
 package io.polarj.engine.lsm;
 
 import io.polarj.engine.error.EngineException;
-import io.polarj.engine.mtr.MtrSource;
-import io.polarj.engine.mtr.PageWatches;
-import io.polarj.engine.mtr.TreeLatches;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -12,7 +9,6 @@ import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -127,29 +123,6 @@ public final class ColdObjects implements AutoCloseable {
   /** Whether the content has the digest in the name. */
   public static boolean isIntact(String name, byte[] content) {
     return name(digest(content)).equals(name);
-  }
-
-  /** The objects that a tree's manifest lists. Reads no other page. */
-  public static List<String> ofTree(MtrSource mtrs, int spaceId, int rootPageNo, long indexId) {
-    TreeLocation tree =
-        new TreeLocation(
-            mtrs,
-            new TreeLatches(),
-            new PageWatches(),
-            new LongAdder(),
-            null,
-            null,
-            null,
-            spaceId,
-            rootPageNo,
-            indexId);
-    return new Manifest(tree)
-        .read().entries().stream()
-            .filter(entry -> entry.state() == ManifestEntry.State.LEVEL_2)
-            .map(entry -> ExtentInfo.decode(entry.description()))
-            .filter(ExtentInfo::isCold)
-            .map(info -> name(info.object()))
-            .toList();
   }
 
   static String name(byte[] digest) {

@@ -150,4 +150,28 @@ public final class LsmTrees implements AutoCloseable {
   public void close() {
     cold.close();
   }
+
+  /** The cold objects that a tree's manifest lists. Reads no other page. */
+  public static List<String> coldObjects(
+      MtrSource mtrs, int spaceId, int rootPageNo, long indexId) {
+    TreeLocation tree =
+        new TreeLocation(
+            mtrs,
+            new TreeLatches(),
+            new PageWatches(),
+            new LongAdder(),
+            null,
+            null,
+            null,
+            spaceId,
+            rootPageNo,
+            indexId);
+    return new Manifest(tree)
+        .read().entries().stream()
+            .filter(entry -> entry.state() == ManifestEntry.State.LEVEL_2)
+            .map(entry -> ExtentInfo.decode(entry.description()))
+            .filter(ExtentInfo::isCold)
+            .map(info -> ColdObjects.name(info.object()))
+            .toList();
+  }
 }

@@ -16,6 +16,7 @@ import io.polarj.sql.expr.convert.TemporalConversion;
 import io.polarj.sql.parse.Programs;
 import io.polarj.sql.program.CreationContext;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.temporal.Interval;
 import io.polarj.sql.temporal.TemporalParser.ParsedDate;
 import io.polarj.sql.variable.Variables;
 import java.time.Instant;
@@ -185,7 +186,10 @@ final class EventStatements {
     if (amount == null) {
       throw SqlError.WRONG_TEMPORAL_VALUE.with("INTERVAL", "NULL");
     }
-    Recurrence every = Recurrence.of(amount, written.unit());
+    Recurrence every =
+        Interval.parts(written.unit()).size() == 1
+            ? Recurrence.of(Values.toLong(amount), written.unit())
+            : Recurrence.of(Values.toText(amount), written.unit());
     long start =
         written.start() == null ? now.getEpochSecond() : requireSecond(written.start(), "STARTS");
     if (written.end() == null) {

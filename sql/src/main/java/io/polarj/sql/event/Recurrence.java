@@ -1,7 +1,6 @@
 package io.polarj.sql.event;
 
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.expr.Values;
 import io.polarj.sql.temporal.Interval;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
@@ -17,10 +16,13 @@ public record Recurrence(long amount, String unit) {
   private static final long DAY_SECONDS = 86_400;
   private static final long MAX_YEARS = 10_000;
 
-  /** Takes the value of the expression before the unit, or throws error 1542. */
-  public static Recurrence of(Object value, String unit) {
-    List<String> parts = Interval.parts(unit);
-    long amount = parts.size() == 1 ? Values.toLong(value) : parse(Values.toText(value), unit);
+  /** For a compound unit, whose amount is a text such as '1:30'. */
+  public static Recurrence of(String text, String unit) {
+    return of(parse(text, unit), unit);
+  }
+
+  /** Throws error 1542 if the amount is out of range. */
+  public static Recurrence of(long amount, String unit) {
     if (amount < 1 || amount > MAX_AMOUNT) {
       throw SqlError.EVENT_INTERVAL_NOT_POSITIVE_OR_TOO_BIG.with();
     }

@@ -37,6 +37,7 @@ import io.polarj.sql.partition.Partitioner;
 import io.polarj.sql.plan.PlanContext;
 import io.polarj.sql.plan.QueryPlanner;
 import io.polarj.sql.plan.ScanLocking;
+import io.polarj.sql.plan.SubQueries;
 import io.polarj.sql.program.OutputFile;
 import io.polarj.sql.program.VariableTarget;
 import io.polarj.sql.rel.BufferedResult;
@@ -94,6 +95,7 @@ final class StatementPlanner {
         new PlanContext(
             peek,
             parameters != null,
+            SubQueries::new,
             new ScanLocking(bound, session.readLocking()),
             engine,
             def ->

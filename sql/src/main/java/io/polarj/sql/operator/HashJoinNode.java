@@ -22,7 +22,7 @@ public record HashJoinNode(
     Expr condition,
     JoinKind kind,
     double estimatedRows)
-    implements PlanNode {
+    implements StagedNode {
   @Override
   public RowSource open(Execution execution) {
     RowSource parallel = ParallelScan.tryOpen(this, execution, ParallelScan::buffer);
@@ -33,8 +33,14 @@ public record HashJoinNode(
     return new Join(left.open(execution), table, execution, table::release);
   }
 
+  @Override
+  public PlanNode input() {
+    return left;
+  }
+
   /** The probe side as a stage. Workers can share its hash table if that stays in memory. */
-  Stage newStage() {
+  @Override
+  public Stage newStage() {
     return new HashTable();
   }
 

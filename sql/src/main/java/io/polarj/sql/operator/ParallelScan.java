@@ -71,12 +71,9 @@ final class ParallelScan implements RowSource, StatementMemory.Resource {
     }
     List<Stage> stages = new ArrayList<>();
     for (PlanNode node = plan; ; ) {
-      if (node instanceof RowWiseNode rowWise) {
-        stages.addFirst(rowWise);
-        node = rowWise.input();
-      } else if (node instanceof HashJoinNode join) {
-        stages.addFirst(join.newStage());
-        node = join.left();
+      if (node instanceof StagedNode staged) {
+        stages.addFirst(staged.newStage());
+        node = staged.input();
       } else if (node instanceof ScanNode(TableAccess access) && access.scansOneIndex()) {
         return new ParallelScan(access, stages, execution, reducer);
       } else {

@@ -1,8 +1,11 @@
 package io.polarj.sql.operator;
 
 /** An operator that is a stateless {@link Stage}, and so can run in a parallel scan. */
-interface RowWiseNode extends PlanNode, Stage {
-  PlanNode input();
+interface RowWiseNode extends StagedNode, Stage {
+  @Override
+  default Stage newStage() {
+    return this;
+  }
 
   @Override
   default RowSource open(Execution execution) {

@@ -503,11 +503,11 @@ final class AccessPaths {
 
   /** Builds the physical form of a path. {@code wholeRows} is set if DML needs the stored rows. */
   TableAccess access(AccessPath path, RowReader reader, Expr residual, boolean wholeRows) {
-    KeyPlan ranges = path.ranges() == null ? null : path.ranges().compile(context, compilation);
+    KeyPlan ranges = path.ranges() == null ? null : path.ranges().compile(compilation);
     KeyUse keyUse =
         path.ranges() == null ? KeyUse.NONE : path.ranges().keyUse(path.type(), compilation);
     if (path.match() instanceof ArraySearch search) {
-      ranges = search.compile(context, compilation);
+      ranges = search.compile(compilation);
       keyUse = search.keyUse(compilation);
     }
     boolean impossible = path.size().ranges() == 0;

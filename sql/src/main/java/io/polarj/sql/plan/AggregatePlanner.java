@@ -25,9 +25,9 @@ final class AggregatePlanner {
   /** Up to this many rows, sorting the duplicates too costs less than hashing every row. */
   private static final int MAX_SORTED_DISTINCT_ROWS = 1000;
 
-  private final QueryPlanner planner;
+  private final LevelPlanner planner;
 
-  AggregatePlanner(QueryPlanner planner) {
+  AggregatePlanner(LevelPlanner planner) {
     this.planner = planner;
   }
 
@@ -92,7 +92,7 @@ final class AggregatePlanner {
             input.node(), plain.groupFields(), plain.orders(), plain.calls(), rows),
         rows,
         input.cost() + input.rows(),
-        QueryPlanner.begins(ascending(ImmutableBitSet.range(order.size())), request.order()));
+        Orders.begins(ascending(ImmutableBitSet.range(order.size())), request.order()));
   }
 
   /**
@@ -115,7 +115,7 @@ final class AggregatePlanner {
     PlanNode sorted =
         new SortNode(
             input.node(),
-            QueryPlanner.rowOrder(aggregate.getInput().getRowType(), inputOrder),
+            Orders.rowOrder(aggregate.getInput().getRowType(), inputOrder),
             new Limits(null, null));
     AggregateNode plain = aggregateNode(aggregate, groups, sorted, rows);
     return new Planned(
@@ -152,7 +152,7 @@ final class AggregatePlanner {
             ? input.node()
             : new SortNode(
                 input.node(),
-                QueryPlanner.rowOrder(aggregate.getInput().getRowType(), order),
+                Orders.rowOrder(aggregate.getInput().getRowType(), order),
                 new Limits(null, null));
     AggregateNode plain = aggregateNode(aggregate, aggregate.getGroupSet(), sorted, input.rows());
     PlanNode node =
@@ -181,9 +181,7 @@ final class AggregatePlanner {
     RelDataType type = aggregate.getInput().getRowType();
     int[] groups = groupSet.toArray();
     ValueOrder[] orders =
-        Arrays.stream(groups)
-            .mapToObj(g -> QueryPlanner.valueOrder(type, g))
-            .toArray(ValueOrder[]::new);
+        Arrays.stream(groups).mapToObj(g -> Orders.valueOrder(type, g)).toArray(ValueOrder[]::new);
     List<AggregateNode.Call> calls = new ArrayList<>();
     for (AggregateCall call : aggregate.getAggCallList()) {
       List<Integer> arguments = new ArrayList<>(call.getArgList());

@@ -111,7 +111,7 @@ record ArraySearch(TableDef table, IndexDef index, List<Call> calls, IndexRanges
         AccessPaths.DIVE_COST + rows * rowCost);
   }
 
-  KeyPlan compile(PlanContext context, Compilation compilation) {
+  KeyPlan compile(Compilation compilation) {
     ColumnType element =
         TableExpressions.elementType(
             table.columns().get(arrayColumn(table, index)).generation().sql());
@@ -124,7 +124,7 @@ record ArraySearch(TableDef table, IndexDef index, List<Call> calls, IndexRanges
                     compilation.compile(call.value),
                     MySqlTypes.columnType(call.value.getType())))
             .toList(),
-        others == null ? null : others.compile(context, compilation));
+        others == null ? null : others.compile(compilation));
   }
 
   KeyUse keyUse(Compilation compilation) {

@@ -17,20 +17,24 @@ import org.apache.calcite.util.ImmutableBitSet;
 final class Compilation {
   private final RexCompiler compiler;
   private final RexCompiler conditions;
-  private final SubQueries subQueries;
+  private final SubQueryPlanner subQueries;
   private final Set<Integer> outer;
   private final IdentityHashMap<RexNode, References> references = new IdentityHashMap<>();
 
   /** {@code outer} holds the ids of the enclosing levels' correlation variables. */
   Compilation(PlanContext context, Set<Integer> outer) {
     this.outer = Set.copyOf(outer);
-    this.subQueries = new SubQueries(context, this.outer);
+    this.subQueries = context.subQueryPlanner(this.outer);
     this.compiler = new RexCompiler(subQueries);
     this.conditions = compiler.forConditions();
   }
 
   Set<Integer> outer() {
     return outer;
+  }
+
+  SubQueryPlanner subQueries() {
+    return subQueries;
   }
 
   Expr compile(RexNode node) {

@@ -31,9 +31,9 @@ import org.apache.calcite.util.ImmutableBitSet;
 final class DependentTables {
   private static final int EXPECTED_ITERATIONS = 10;
 
-  private final QueryPlanner planner;
+  private final LevelPlanner planner;
 
-  DependentTables(QueryPlanner planner) {
+  DependentTables(LevelPlanner planner) {
     this.planner = planner;
   }
 
@@ -131,7 +131,7 @@ final class DependentTables {
             IntStream.range(0, width).mapToObj(field -> stored(union, field)).toArray(Expr[]::new));
     RowOrder distinct =
         union.distinct()
-            ? QueryPlanner.rowOrder(
+            ? Orders.rowOrder(
                 union.getRowType(),
                 IntStream.range(0, width)
                     .mapToObj(field -> new Request.FieldOrder(field, false))

@@ -340,14 +340,14 @@ final class IndexRanges {
   }
 
   /** Returns null if there are no conditions to evaluate. */
-  KeyPlan compile(PlanContext context, Compilation compilation) {
+  KeyPlan compile(Compilation compilation) {
     if (compiled == null && (skipped > 0 || !terms.isEmpty())) {
-      compiled = plan(new RestrictionCompiler(layout, compilation), context, compilation);
+      compiled = plan(new RestrictionCompiler(layout, compilation), compilation);
     }
     return compiled;
   }
 
-  private KeyPlan plan(RestrictionCompiler compiler, PlanContext context, Compilation compilation) {
+  private KeyPlan plan(RestrictionCompiler compiler, Compilation compilation) {
     if (skipped == 0 && terms.size() == used && allEqualities()) {
       return new KeyLookup(
           layout, IntStream.range(0, used).mapToObj(i -> compiler.value(equality(i))).toList());
@@ -361,7 +361,7 @@ final class IndexRanges {
     KeyColumn column = layout.find(in.column());
     KeyValue rows =
         new KeyValue(
-            new SubQueries(context, compilation.outer()).values((RexSubQuery) in.subQuery().node()),
+            compilation.subQueries().values((RexSubQuery) in.subQuery().node()),
             in.subQuery().conversion());
     if (column.whole() && in.exact()) {
       return new SubQueryKeys(

@@ -24,7 +24,7 @@ final class JoinPlanner {
 
   private record StepKey(int input, ImmutableBitSet joinedNeighbors) {}
 
-  private final QueryPlanner planner;
+  private final LevelPlanner planner;
   private final Request request;
   private final JoinGraph graph;
   private final int width;
@@ -32,7 +32,7 @@ final class JoinPlanner {
   private final Planned[] alone;
   private final Map<StepKey, JoinStep> steps = new HashMap<>();
 
-  JoinPlanner(QueryPlanner planner, Join join, Request request) {
+  JoinPlanner(LevelPlanner planner, Join join, Request request) {
     this.planner = planner;
     this.request = request;
     this.graph = new JoinGraph(planner.compilation(), join, request.conditions());
@@ -41,7 +41,7 @@ final class JoinPlanner {
     this.alone = new Planned[graph.inputs().size()];
   }
 
-  QueryPlanner planner() {
+  LevelPlanner planner() {
     return planner;
   }
 
@@ -84,7 +84,7 @@ final class JoinPlanner {
   }
 
   private double sortCost(double rows, double rowsRead) {
-    return request.order().isEmpty() ? 0 : QueryPlanner.sortCost(rows, Math.min(rows, rowsRead));
+    return request.order().isEmpty() ? 0 : Orders.sortCost(rows, Math.min(rows, rowsRead));
   }
 
   private IntStream firstInputs() {

@@ -47,7 +47,7 @@ final class JoinStep {
   record Lookup(double cost, double rows, boolean single, boolean locksLess, Operator operator) {}
 
   private final JoinPlanner joins;
-  private final QueryPlanner planner;
+  private final LevelPlanner planner;
   private final JoinInput input;
   private final ImmutableBitSet known;
   private final List<RexNode> conditions;

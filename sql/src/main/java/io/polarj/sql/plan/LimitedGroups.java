@@ -24,14 +24,14 @@ import org.apache.calcite.util.ImmutableBitSet;
 
 /** Plans a GROUP BY or DISTINCT of which only the first groups are read. Single-use. */
 final class LimitedGroups {
-  private final QueryPlanner planner;
+  private final LevelPlanner planner;
   private final Aggregate aggregate;
   private final ImmutableBitSet keys;
 
   /** Whether each input row is a group of its own. */
   private final boolean rowsAreGroups;
 
-  LimitedGroups(QueryPlanner planner, Aggregate aggregate) {
+  LimitedGroups(LevelPlanner planner, Aggregate aggregate) {
     this.planner = planner;
     this.aggregate = aggregate;
     this.keys = aggregate.getGroupSet();
@@ -119,11 +119,11 @@ final class LimitedGroups {
       RelDataType type = aggregate.getInput().getRowType();
       ValueOrder[] orders =
           Arrays.stream(fields)
-              .mapToObj(field -> QueryPlanner.valueOrder(type, field))
+              .mapToObj(field -> Orders.valueOrder(type, field))
               .toArray(ValueOrder[]::new);
       return new StreamingDistinctNode(input, fields, orders, groups);
     }
-    RowOrder sorted = QueryPlanner.rowOrder(aggregate.getInput().getRowType(), order);
+    RowOrder sorted = Orders.rowOrder(aggregate.getInput().getRowType(), order);
     return new SegmentedAggregateNode(
         input, sorted, hash.groupFields(), hash.orders(), hash.calls(), groups);
   }

@@ -61,7 +61,7 @@ final class Membership {
     this.subQuery = subQuery;
     this.body = SubQueryBody.of(subQuery);
     this.allowed = body.strategies();
-    this.comparisons = SubQueries.comparisons(subQuery);
+    this.comparisons = SubQueryPlanner.comparisons(subQuery);
     this.operands = operands;
     this.nullAware = nullAware;
   }

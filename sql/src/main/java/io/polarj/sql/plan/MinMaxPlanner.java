@@ -34,7 +34,7 @@ import org.apache.calcite.util.ImmutableBitSet;
  * rows computes the result.
  */
 final class MinMaxPlanner {
-  private final QueryPlanner planner;
+  private final LevelPlanner planner;
   private final Aggregate aggregate;
   private final TableScan scan;
   private final TableDef def;
@@ -47,7 +47,7 @@ final class MinMaxPlanner {
   private final AccessPaths paths;
 
   private MinMaxPlanner(
-      QueryPlanner planner,
+      LevelPlanner planner,
       Aggregate aggregate,
       TableScan scan,
       List<RexNode> conditions,
@@ -63,7 +63,7 @@ final class MinMaxPlanner {
   }
 
   /** The plan, or null if the aggregation is not of that kind or reading all rows is cheaper. */
-  static Planned plan(QueryPlanner planner, Aggregate aggregate, Request request) {
+  static Planned plan(LevelPlanner planner, Aggregate aggregate, Request request) {
     if (!aggregate.getAggCallList().stream().allMatch(MinMaxPlanner::ignoresDuplicates)) {
       return null;
     }

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.calcite.rel.RelNode;
@@ -40,6 +41,7 @@ public final class PlanContext {
   private final Map<Integer, TableEstimates> estimates = new HashMap<>();
   private final ScanLocking locking;
   private final Engine engine;
+  private final SubQueryPlanner.Factory subQueries;
   private final ValueEstimates.Recorder values;
   private boolean prefersIndexes;
   private boolean reusable = true;
@@ -54,6 +56,7 @@ public final class PlanContext {
   public PlanContext(
       Execution peek,
       boolean parametersKnown,
+      SubQueryPlanner.Factory subQueries,
       ScanLocking locking,
       Engine engine,
       Function<TableDef, Table> opener,
@@ -61,6 +64,7 @@ public final class PlanContext {
     this.peek = peek;
     this.values = new ValueEstimates.Recorder(peek);
     this.parametersKnown = parametersKnown;
+    this.subQueries = subQueries;
     this.locking = locking;
     this.engine = engine;
     this.opener = opener;
@@ -136,6 +140,10 @@ public final class PlanContext {
   /** Sampling rows in the session's transaction would open its snapshot too early. */
   Transaction beginSampling() {
     return engine.begin(IsolationLevel.READ_UNCOMMITTED, true);
+  }
+
+  SubQueryPlanner subQueryPlanner(Set<Integer> outer) {
+    return subQueries.create(this, outer);
   }
 
   /** Estimates each subquery once, however many access paths and join orders ask for it. */

@@ -1,19 +1,11 @@
 package io.polarj.sql.plan;
 
-import io.polarj.engine.schema.ColumnType;
-import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.function.Volatility;
-import io.polarj.sql.operator.ConstantFilterNode;
-import io.polarj.sql.operator.FilterNode;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.ProjectNode;
-import io.polarj.sql.operator.RowOrder;
-import io.polarj.sql.operator.RowReader;
-import io.polarj.sql.operator.ScanNode;
 import io.polarj.sql.operator.SetOperationNode;
-import io.polarj.sql.operator.TableAccess;
 import io.polarj.sql.operator.ValueOrder;
 import io.polarj.sql.operator.ValuesNode;
 import io.polarj.sql.rel.JsonTableRel;
@@ -21,19 +13,11 @@ import io.polarj.sql.rel.LateralJoin;
 import io.polarj.sql.rel.Materialized;
 import io.polarj.sql.rel.RecursiveUnion;
 import io.polarj.sql.rel.SharedRows;
-import io.polarj.sql.rel.StoredCalls;
 import io.polarj.sql.rel.WindowRel;
-import io.polarj.sql.type.MySqlTypes;
-import io.polarj.sql.validate.PolarTable;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Filter;
@@ -46,27 +30,15 @@ import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.core.Values;
-import org.apache.calcite.rel.type.RelDataType;
-import org.apache.calcite.rel.type.RelDataTypeField;
-import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /** Plans one query level. Single-use. */
-public final class QueryPlanner {
-  private static final double SORT_COST = 0.3;
-
-  private final PlanContext context;
-  private final Compilation compilation;
-  private final boolean handle;
-
+public final class QueryPlanner extends LevelPlanner {
   private QueryPlanner(PlanContext context, Set<Integer> outer, boolean handle) {
-    this.context = context;
-    this.compilation = new Compilation(context, outer);
-    this.handle = handle;
+    super(context, outer, handle);
   }
 
   /** Plans a query whose fields are sent to the client. */
@@ -119,27 +91,15 @@ public final class QueryPlanner {
             new Request(RequiredFields.evaluated(needed), List.of(), List.of(), rowsRead));
   }
 
-  /** Plans a part of this level that also reads the correlation variable. */
+  @Override
   Planned nested(RelNode rel, int variable, RequiredFields needs) {
-    Set<Integer> visible = new HashSet<>(compilation.outer());
+    Set<Integer> visible = new HashSet<>(compilation().outer());
     visible.add(variable);
-    return new QueryPlanner(context, visible, false)
+    return new QueryPlanner(context(), visible, false)
         .plan(LogicalRewrites.rewrite(rel), Request.of(needs));
   }
 
-  /** Whether the rows end with the stored row, for UPDATE or DELETE. */
-  boolean returnsStoredRows() {
-    return handle;
-  }
-
-  PlanContext context() {
-    return context;
-  }
-
-  Compilation compilation() {
-    return compilation;
-  }
-
+  @Override
   Planned plan(RelNode rel, Request request) {
     return switch (rel) {
       case Filter filter -> filter(filter, request);
@@ -174,70 +134,8 @@ public final class QueryPlanner {
         : new SemiJoins(
                 this,
                 filter.getInput(),
-                request.conditions(SharedConditions.of(conditions, context)))
+                request.conditions(SharedConditions.of(conditions, context())))
             .plan();
-  }
-
-  /** Adds a filter for the conditions that could not be pushed down. */
-  Planned filtered(Planned planned, List<RexNode> conditions) {
-    if (conditions.isEmpty()) {
-      return planned;
-    }
-    Map<Boolean, List<RexNode>> byConstant =
-        conditions.stream().collect(Collectors.partitioningBy(this::readsNoRow));
-    List<RexNode> perRow = byConstant.get(false);
-    double rows = planned.rows() * Conditions.selectivity(perRow);
-    PlanNode node = planned.node();
-    if (!perRow.isEmpty()) {
-      node = new FilterNode(node, conjunction(perRow), rows);
-    }
-    if (!byConstant.get(true).isEmpty()) {
-      node = new ConstantFilterNode(node, conjunction(byConstant.get(true)));
-    }
-    return new Planned(node, rows, planned.cost() + planned.rows() * 0.2, planned.ordered());
-  }
-
-  private boolean readsNoRow(RexNode condition) {
-    References references = compilation.references(condition);
-    return references.movable()
-        && references.fields().isEmpty()
-        && !references.callsStoredFunction();
-  }
-
-  /** Compiles the AND of the conditions, cheapest first. Returns null if there are none. */
-  Expr conjunction(List<RexNode> conditions) {
-    if (conditions.isEmpty()) {
-      return null;
-    }
-    // With stored functions the order is visible. MySQL keeps it, except for simple equalities.
-    Comparator<RexNode> order =
-        StoredCalls.inAny(conditions)
-            ? Comparator.comparing(c -> !isSimpleEquality(c))
-            : Comparator.comparing(c -> compilation.references(c).hasSubQuery());
-    Expr[] parts = conditions.stream().sorted(order).map(compilation::filter).toArray(Expr[]::new);
-    if (parts.length == 1) {
-      return parts[0];
-    }
-    return (row, execution) -> {
-      for (Expr part : parts) {
-        if (!part.holds(row, execution)) {
-          return 0L;
-        }
-      }
-      return 1L;
-    };
-  }
-
-  private boolean isSimpleEquality(RexNode condition) {
-    return condition.isA(SqlKind.EQUALS)
-        && ((RexCall) condition)
-            .getOperands().stream()
-                .allMatch(
-                    side -> side instanceof RexInputRef || compilation.references(side).constant());
-  }
-
-  ImmutableBitSet fields(List<RexNode> nodes) {
-    return compilation.fields(nodes);
   }
 
   private Planned project(Project project, Request request) {
@@ -247,7 +145,7 @@ public final class QueryPlanner {
     RequiredFields above = request.needs().plus(fields(kept));
     ImmutableBitSet.Builder evaluated = ImmutableBitSet.builder();
     ImmutableBitSet.Builder passed = ImmutableBitSet.builder();
-    int[] from = new int[projects.size() + (handle ? 1 : 0)];
+    int[] from = new int[projects.size() + (returnsStoredRows() ? 1 : 0)];
     Expr[] expressions = new Expr[from.length];
     for (int i = 0; i < projects.size(); i++) {
       from[i] = -1;
@@ -259,10 +157,10 @@ public final class QueryPlanner {
           passed.set(ref.getIndex());
         }
       } else if (above.all().get(i)) {
-        evaluated.addAll(compilation.references(projects.get(i)).fields());
+        evaluated.addAll(compilation().references(projects.get(i)).fields());
       }
     }
-    if (handle) {
+    if (returnsStoredRows()) {
       from[projects.size()] = width(project.getInput());
     }
     List<Request.FieldOrder> order =
@@ -278,12 +176,12 @@ public final class QueryPlanner {
       if (from[i] < 0) {
         expressions[i] =
             above.all().get(i) || References.assigns(projects.get(i))
-                ? compilation.compile(projects.get(i))
+                ? compilation().compile(projects.get(i))
                 : (row, context) -> null;
       }
     }
     PlanNode node =
-        identity(from, width(project.getInput()) + (handle ? 1 : 0))
+        identity(from, width(project.getInput()) + (returnsStoredRows() ? 1 : 0))
             ? input.node()
             : new ProjectNode(input.node(), from, expressions);
     boolean onlyConstantKeys = order.isEmpty() && !request.order().isEmpty();
@@ -319,100 +217,6 @@ public final class QueryPlanner {
     return below;
   }
 
-  /**
-   * Plans a table whose columns start at {@code offset} in a row of {@code width} fields. The
-   * request refers to the fields of that row.
-   */
-  Planned scan(TableScan scan, int offset, int width, Request request) {
-    PolarTable table = scan.getTable().unwrap(PolarTable.class);
-    if (table.virtual()) {
-      VirtualAccess access =
-          new VirtualAccess(this, table.def(), offset, request.conditions(), ImmutableBitSet.of());
-      return new Planned(access.node(width), access.rows(), access.cost(), false);
-    }
-    AccessPaths paths = new AccessPaths(scan, offset, context, compilation);
-    int columns = table.def().columns().size();
-    List<RexNode> conditions = request.conditions();
-    AccessPath path =
-        paths.best(
-            conditions,
-            ImmutableBitSet.of(),
-            neededColumns(request.needs(), conditions, offset, columns),
-            request.order(),
-            request.rowsRead());
-    return new Planned(
-        new ScanNode(access(table.def(), paths, path, offset, width, request.needs())),
-        path.rows(),
-        path.cost(),
-        path.ordered());
-  }
-
-  ImmutableBitSet neededColumns(
-      RequiredFields needs, List<RexNode> conditions, int offset, int columns) {
-    return needs.plus(fields(conditions)).slice(offset, columns).all();
-  }
-
-  /** The physical form of a path. */
-  TableAccess access(
-      TableDef def,
-      AccessPaths paths,
-      AccessPath path,
-      int offset,
-      int width,
-      RequiredFields needs) {
-    int columns = def.columns().size();
-    RequiredFields own = needs.plus(fields(path.rest())).slice(offset, columns);
-    ImmutableBitSet filtered =
-        RequiredFields.evaluated(fields(path.rest())).slice(offset, columns).all();
-    int[] decoded =
-        IntStream.concat(
-                Arrays.stream(filtered.toArray()),
-                Arrays.stream(own.all().except(filtered).toArray()))
-            .toArray();
-    boolean[] raw = new boolean[decoded.length];
-    for (int i = 0; i < decoded.length; i++) {
-      raw[i] = !own.evaluated().get(decoded[i]) && rawText(def.columns().get(decoded[i]).type());
-    }
-    RowReader reader =
-        new RowReader(
-            width + (handle ? 1 : 0), offset, decoded, raw, filtered.cardinality(), handle);
-    return paths.access(path, reader, conjunction(path.rest()), handle);
-  }
-
-  private static boolean rawText(ColumnType type) {
-    return switch (type.kind()) {
-      case CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT -> true;
-      default -> false;
-    };
-  }
-
-  /** The cost of a sort that keeps only its first {@code kept} rows. */
-  static double sortCost(double rows, double kept) {
-    return SORT_COST * rows * (1 + Math.log(Math.max(2, kept)));
-  }
-
-  /** Whether rows sorted in the first order are also sorted in the second. */
-  static boolean begins(List<Request.FieldOrder> order, List<Request.FieldOrder> asked) {
-    return order.size() >= asked.size() && order.subList(0, asked.size()).equals(asked);
-  }
-
-  static RowOrder rowOrder(RelDataType type, List<Request.FieldOrder> order) {
-    int[] fields = new int[order.size()];
-    ValueOrder[] orders = new ValueOrder[fields.length];
-    boolean[] descending = new boolean[fields.length];
-    for (int i = 0; i < fields.length; i++) {
-      fields[i] = order.get(i).field();
-      orders[i] = valueOrder(type, fields[i]);
-      descending[i] = order.get(i).descending();
-    }
-    return new RowOrder(fields, orders, descending);
-  }
-
-  static ValueOrder valueOrder(RelDataType type, int field) {
-    RelDataTypeField typed = type.getFieldList().get(field);
-    return ValueOrder.of(MySqlTypes.columnType(typed.getType()));
-  }
-
   private Planned setOperation(SetOp setOp, Request request) {
     int width = width(setOp);
     boolean pass = setOp instanceof Union && setOp.all && request.conditions().isEmpty();
@@ -431,7 +235,7 @@ public final class QueryPlanner {
     ValueOrder[] orders = new ValueOrder[width];
     for (int i = 0; i < width; i++) {
       fields[i] = i;
-      orders[i] = valueOrder(setOp.getRowType(), i);
+      orders[i] = Orders.valueOrder(setOp.getRowType(), i);
     }
     SetOperationNode.Kind kind =
         switch (setOp) {
@@ -447,7 +251,7 @@ public final class QueryPlanner {
   private Planned values(Values values) {
     List<Expr[]> rows = new ArrayList<>();
     for (List<RexLiteral> tuple : values.getTuples()) {
-      rows.add(tuple.stream().map(compilation::compile).toArray(Expr[]::new));
+      rows.add(tuple.stream().map(compilation()::compile).toArray(Expr[]::new));
     }
     return new Planned(new ValuesNode(rows), rows.size(), rows.size(), rows.size() <= 1);
   }

@@ -51,9 +51,11 @@ final class RangeEstimates {
         .size(
             context.ordinal(def),
             statistics.table(),
-            known,
+            known.index(),
+            known.skipped(),
+            known.restriction(),
             1,
-            () -> known.compile(context, compilation))
+            () -> known.compile(compilation))
         .map(size -> size.wholeIndex() ? new RangeSize(statistics.rows(), 1, true) : size)
         .orElseGet(() -> guessed(ranges));
   }
@@ -87,8 +89,7 @@ final class RangeEstimates {
   }
 
   private Planned estimate(Restriction.InSubQuery in) {
-    return new SubQueries(context, compilation.outer())
-        .estimate((RexSubQuery) in.subQuery().node());
+    return compilation.subQueries().estimate((RexSubQuery) in.subQuery().node());
   }
 
   /** Whether matching a subquery's rows with a list of values costs less than half a scan. */
@@ -156,7 +157,7 @@ final class RangeEstimates {
   /** Testing the sample in each execution would be too slow, so a dive detects other sizes. */
   private void watchOneGroup(IndexRanges skipping, double groups) {
     IndexRanges known = context.parametersKnown() ? skipping.peekable(compilation) : null;
-    if (known != null && known.compile(context, compilation) instanceof RangePlan plan) {
+    if (known != null && known.compile(compilation) instanceof RangePlan plan) {
       statistics
           .sampleRow()
           .ifPresent(row ->
@@ -165,7 +166,9 @@ final class RangeEstimates {
                   .size(
                       context.ordinal(def),
                       statistics.table(),
-                      known,
+                      known.index(),
+                      known.skipped(),
+                      known.restriction(),
                       groups,
                       () -> plan.inGroupOf(row)));
     }

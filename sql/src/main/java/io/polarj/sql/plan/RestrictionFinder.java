@@ -261,7 +261,7 @@ final class RestrictionFinder {
       return Restriction.unknown();
     }
     KeyConversion conversion =
-        new KeyConversion(type(column), SubQueries.comparisons(in).getFirst());
+        new KeyConversion(type(column), SubQueryPlanner.comparisons(in).getFirst());
     return conversion.usable()
         ? new Restriction.InSubQuery(column, new Restriction.Operand(in, conversion))
         : Restriction.unknown();

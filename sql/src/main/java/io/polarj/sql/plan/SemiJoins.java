@@ -40,11 +40,11 @@ final class SemiJoins {
   /** A conjunct as equalities between the outer row and the fields of {@code keys}. */
   private record Candidate(RexSubQuery condition, Decorrelated keys, boolean forced) {}
 
-  private final QueryPlanner planner;
+  private final LevelPlanner planner;
   private final RelNode input;
   private final Request request;
 
-  SemiJoins(QueryPlanner planner, RelNode input, Request request) {
+  SemiJoins(LevelPlanner planner, RelNode input, Request request) {
     this.planner = planner;
     this.input = input;
     this.request = request;

@@ -15,9 +15,9 @@ import org.apache.calcite.util.ImmutableBitSet;
 
 /** Plans ORDER BY and LIMIT. */
 final class SortPlanner {
-  private final QueryPlanner planner;
+  private final LevelPlanner planner;
 
-  SortPlanner(QueryPlanner planner) {
+  SortPlanner(LevelPlanner planner) {
     this.planner = planner;
   }
 
@@ -38,7 +38,7 @@ final class SortPlanner {
                 .toList();
     ImmutableBitSet keys =
         ImmutableBitSet.of(collations.stream().map(c -> c.getFieldIndex()).toList());
-    boolean asAsked = QueryPlanner.begins(order, request.order());
+    boolean asAsked = Orders.begins(order, request.order());
     double limit = limited ? limit(sort) : Double.POSITIVE_INFINITY;
     double rowsRead = !limited && asAsked && kept.isEmpty() ? request.rowsRead() : limit;
     List<Request.FieldOrder> deciding = UniqueKeys.shorten(sort.getInput(), order);
@@ -55,11 +55,11 @@ final class SortPlanner {
 
     Planned planned;
     if (!collations.isEmpty() && !input.ordered()) {
-      double cost = QueryPlanner.sortCost(input.rows(), input.rows());
+      double cost = Orders.sortCost(input.rows(), input.rows());
       planned =
           new Planned(
               new SortNode(
-                  input.node(), QueryPlanner.rowOrder(sort.getInput().getRowType(), order), limits),
+                  input.node(), Orders.rowOrder(sort.getInput().getRowType(), order), limits),
               rows,
               input.cost() + cost,
               asAsked);

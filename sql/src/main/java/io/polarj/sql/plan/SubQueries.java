@@ -1,11 +1,12 @@
 package io.polarj.sql.plan;
 
+import static io.polarj.sql.plan.SubQueryPlanner.comparisons;
+
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.compare.ComparisonType;
 import io.polarj.sql.expr.compare.Comparisons;
 import io.polarj.sql.expr.compile.RexCompiler;
-import io.polarj.sql.expr.compile.SubQueryCompiler;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.ProjectNode;
 import io.polarj.sql.operator.SubQueryRows;
@@ -27,14 +28,14 @@ import org.apache.calcite.sql.fun.SqlQuantifyOperator;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /** Plans the subqueries in the expressions of one query level. */
-final class SubQueries implements SubQueryCompiler {
+public final class SubQueries implements SubQueryPlanner {
   private final PlanContext context;
   private final Set<Integer> outer;
 
   /** A subquery that serves as a key and in a filter is planned once, and runs once. */
   private final IdentityHashMap<RexSubQuery, Expr> scalars = new IdentityHashMap<>(0);
 
-  SubQueries(PlanContext context, Set<Integer> outer) {
+  public SubQueries(PlanContext context, Set<Integer> outer) {
     this.context = context;
     this.outer = outer;
   }
@@ -57,8 +58,8 @@ final class SubQueries implements SubQueryCompiler {
     };
   }
 
-  /** {@code nullAware}: whether the caller distinguishes NULL from false. */
-  Expr in(RexSubQuery subQuery, List<Expr> values, boolean nullAware) {
+  @Override
+  public Expr in(RexSubQuery subQuery, List<Expr> values, boolean nullAware) {
     return comparisons(subQuery).stream().allMatch(ComparisonType::hashable)
         ? new Membership(context, this, subQuery, operands(subQuery, values), nullAware).compile()
         : compared(subQuery, values, SqlKind.EQUALS);
@@ -71,8 +72,8 @@ final class SubQueries implements SubQueryCompiler {
         .toList();
   }
 
-  /** An expression whose value is the list of the subquery's values. */
-  Expr values(RexSubQuery subQuery) {
+  @Override
+  public Expr values(RexSubQuery subQuery) {
     return allRows(subQuery).column();
   }
 
@@ -83,8 +84,8 @@ final class SubQueries implements SubQueryCompiler {
     return visible;
   }
 
-  /** A plan that is only good for its rows and its cost. */
-  Planned estimate(RexSubQuery subQuery) {
+  @Override
+  public Planned estimate(RexSubQuery subQuery) {
     return context.subQueryEstimate(
         subQuery.rel, () -> plan(subQuery.rel, Double.POSITIVE_INFINITY));
   }
@@ -112,15 +113,6 @@ final class SubQueries implements SubQueryCompiler {
     boolean reruns = References.callsWithoutTables(rel) || (!free.isEmpty() && StoredCalls.in(rel));
     return new SubQueryRows(
         planned.node(), context.newSlot(), own, read.toArray(int[][]::new), reruns);
-  }
-
-  /** How each operand is compared with its column of the subquery. */
-  static List<ComparisonType> comparisons(RexSubQuery subQuery) {
-    return IntStream.range(0, subQuery.getOperands().size())
-        .mapToObj(i ->
-            ComparisonType.of(
-                subQuery.getOperands().get(i), RexInputRef.of(i, subQuery.rel.getRowType())))
-        .toList();
   }
 
   private SubQueryRows allRows(RexSubQuery subQuery) {

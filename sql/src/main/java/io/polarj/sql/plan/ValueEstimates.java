@@ -109,10 +109,15 @@ public final class ValueEstimates {
      * ranges within one of that many groups.
      */
     Optional<RangeSize> size(
-        int ordinal, Table table, IndexRanges ranges, double groups, Supplier<KeyPlan> plan) {
-      IndexDef index = ranges.index();
+        int ordinal,
+        Table table,
+        IndexDef index,
+        int skipped,
+        Restriction restriction,
+        double groups,
+        Supplier<KeyPlan> plan) {
       return sizes.computeIfAbsent(
-          new Ranges(ordinal, index.id(), ranges.skipped(), ranges.restriction()),
+          new Ranges(ordinal, index.id(), skipped, restriction),
           _ -> {
             KeyPlan keys = plan.get();
             RangeSize size = RangeSize.measure(table, index, keys, peek);

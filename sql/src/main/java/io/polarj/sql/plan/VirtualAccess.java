@@ -34,7 +34,7 @@ final class VirtualAccess {
     }
   }
 
-  private final QueryPlanner planner;
+  private final LevelPlanner planner;
   private final TableDef def;
   private final VirtualRows source;
   private final int offset;
@@ -45,7 +45,7 @@ final class VirtualAccess {
 
   /** {@code known}: the fields that have values before the table is read. */
   VirtualAccess(
-      QueryPlanner planner,
+      LevelPlanner planner,
       TableDef def,
       int offset,
       List<RexNode> conditions,

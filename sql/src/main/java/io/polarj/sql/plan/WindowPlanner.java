@@ -23,7 +23,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 final class WindowPlanner {
   private WindowPlanner() {}
 
-  static Planned plan(QueryPlanner planner, WindowRel window, Request request) {
+  static Planned plan(LevelPlanner planner, WindowRel window, Request request) {
     RelDataType type = window.getInput().getRowType();
     List<Request.FieldOrder> partition = order(window.partition());
     List<Request.FieldOrder> order = order(window.order());
@@ -50,7 +50,7 @@ final class WindowPlanner {
             .plus(planner.fields(above))
             .slice(0, type.getFieldCount())
             .plus(fieldsRead(window, sort));
-    boolean ordered = QueryPlanner.begins(sort, request.order());
+    boolean ordered = Orders.begins(sort, request.order());
     boolean streams =
         !partition.isEmpty()
             || window.calls().stream().noneMatch(call -> readsWholePartition(call, window));
@@ -60,12 +60,12 @@ final class WindowPlanner {
     PlanNode sorted =
         sort.isEmpty() || input.ordered()
             ? input.node()
-            : new SortNode(input.node(), QueryPlanner.rowOrder(type, sort), new Limits(null, null));
+            : new SortNode(input.node(), Orders.rowOrder(type, sort), new Limits(null, null));
     PlanNode node =
         new WindowNode(
             sorted,
-            QueryPlanner.rowOrder(type, partition),
-            QueryPlanner.rowOrder(type, order),
+            Orders.rowOrder(type, partition),
+            Orders.rowOrder(type, order),
             window.calls().stream().map(call -> call(call, window)).toList());
     return planner.filtered(
         new Planned(node, input.rows(), input.cost() + 2 * input.rows(), ordered), above);
@@ -104,7 +104,7 @@ final class WindowPlanner {
     RowOrder rangeKey =
         call.rangeKey() < 0
             ? null
-            : QueryPlanner.rowOrder(
+            : Orders.rowOrder(
                 window.getRowType(),
                 order(List.of(window.order().getFirst().withFieldIndex(call.rangeKey()))));
     return new WindowNode.Call(
