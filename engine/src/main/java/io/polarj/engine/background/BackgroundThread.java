@@ -1,5 +1,6 @@
 package io.polarj.engine.background;
 
+import io.polarj.platform.loop.Uninterruptible;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
@@ -162,17 +163,7 @@ public final class BackgroundThread implements AutoCloseable {
 
   /** Waits for the thread to end. Not interruptible, because the thread may be using pages. */
   public void join() {
-    boolean interrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Uninterruptible.join(thread);
   }
 
   @Override

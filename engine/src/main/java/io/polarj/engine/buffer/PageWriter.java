@@ -10,6 +10,7 @@ import io.polarj.engine.redo.OutOfSpaceState.WriteKind;
 import io.polarj.pfs.file.PolarFile;
 import io.polarj.pfs.file.SectorSet;
 import io.polarj.platform.disk.IoCallback;
+import io.polarj.platform.loop.Uninterruptible;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -301,18 +302,7 @@ final class PageWriter implements PageCleaner {
   }
 
   private static void awaitAll(CountDownLatch left) {
-    boolean interrupted = false;
-    while (true) {
-      try {
-        left.await();
-        break;
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Uninterruptible.waitWhile(() -> left.getCount() > 0, left::await);
   }
 
   @Override

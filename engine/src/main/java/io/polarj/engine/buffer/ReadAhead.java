@@ -5,6 +5,7 @@ import static io.polarj.engine.page.PageLayout.PAGE_BYTES;
 import io.polarj.engine.buffer.PageLoader.Load;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.page.PageId;
+import io.polarj.platform.loop.Uninterruptible;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -201,17 +202,6 @@ final class ReadAhead implements AutoCloseable {
   public void close() {
     threads.shutdown();
     threads.getQueue().clear();
-    boolean interrupted = false;
-    // ExecutorService.close would pass an interrupt on, and an interrupt closes a file channel.
-    while (!threads.isTerminated()) {
-      try {
-        threads.awaitTermination(1, TimeUnit.SECONDS);
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Uninterruptible.awaitTermination(threads);
   }
 }

@@ -10,6 +10,7 @@ import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.OpenMode;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.file.PolarFile;
+import io.polarj.platform.loop.Uninterruptible;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.foreign.Arena;
@@ -168,17 +169,9 @@ public final class RedoFiles implements AutoCloseable {
 
   /** Also returns after a failure, a close or a refusal for lack of space. Requires the lock. */
   private void waitWhile(BooleanSupplier notYet) {
-    boolean interrupted = false;
-    while (notYet.getAsBoolean() && failure() == null && !closed && !nextFileRefused()) {
-      try {
-        wait();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Uninterruptible.waitWhile(
+        () -> notYet.getAsBoolean() && failure() == null && !closed && !nextFileRefused(),
+        this::wait);
   }
 
   private synchronized void awaitReady(long number) throws IOException {

@@ -11,6 +11,7 @@ import io.polarj.pfs.volume.journal.JournalWriter;
 import io.polarj.pfs.volume.meta.BlockMap;
 import io.polarj.pfs.volume.meta.BlockMap.Run;
 import io.polarj.platform.loop.EventLoop;
+import io.polarj.platform.loop.Uninterruptible;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -214,17 +215,8 @@ final class Blocks {
 
   /** Waits for blocks that are quarantined or being discarded, if they would suffice. */
   private void awaitSpace(int wanted) {
-    boolean interrupted = false;
-    while (map.free() < wanted && map.free() + pending >= wanted) {
-      try {
-        map.wait();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Uninterruptible.waitWhile(
+        () -> map.free() < wanted && map.free() + pending >= wanted, map::wait);
   }
 
   /** Persists a higher high-water mark in the anchor before any block above the old one is used. */

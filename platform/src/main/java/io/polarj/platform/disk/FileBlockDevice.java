@@ -1,6 +1,7 @@
 package io.polarj.platform.disk;
 
 import io.polarj.platform.loop.EventLoop;
+import io.polarj.platform.loop.Uninterruptible;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +12,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The portable device: a FileChannel, with O_DIRECT where possible, whose blocking calls run on a
@@ -118,18 +118,7 @@ final class FileBlockDevice implements BlockDevice {
   @Override
   public void close() {
     workers.shutdown();
-    boolean interrupted = false;
-    boolean idle = false;
-    while (!idle) {
-      try {
-        idle = workers.awaitTermination(1, TimeUnit.MINUTES);
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Uninterruptible.awaitTermination(workers);
     try (channel) {
       durable.close();
     } catch (IOException e) {

@@ -2,6 +2,7 @@ package io.polarj.platform.disk;
 
 import io.polarj.platform.linux.SystemError;
 import io.polarj.platform.loop.ThreadLoop;
+import io.polarj.platform.loop.Uninterruptible;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -104,18 +105,8 @@ final class UringBlockDevice implements BlockDevice {
       return;
     }
     loop.execute(this::closeOnLoop);
-    boolean interrupted = false;
-    boolean waiting = true;
-    while (waiting) {
-      try {
-        waiting = !gone.await(20, TimeUnit.MILLISECONDS) && !loop.ended();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Uninterruptible.waitWhile(
+        () -> gone.getCount() > 0 && !loop.ended(), () -> gone.await(20, TimeUnit.MILLISECONDS));
   }
 
   /** A callback that throws must not prevent the other completions. */

@@ -167,17 +167,7 @@ public final class ThreadLoop implements EventLoop, AutoCloseable {
     if (inLoop()) {
       return;
     }
-    boolean interrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Uninterruptible.join(thread);
   }
 
   void forget(LoopTimer timer) {

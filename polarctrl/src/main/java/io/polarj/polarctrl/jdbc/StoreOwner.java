@@ -1,5 +1,6 @@
 package io.polarj.polarctrl.jdbc;
 
+import io.polarj.platform.loop.Uninterruptible;
 import io.polarj.polarctrl.store.StoreCandidate;
 import io.polarj.polarctrl.store.StoreException;
 import java.sql.Connection;
@@ -178,16 +179,8 @@ final class StoreOwner implements AutoCloseable {
   @Override
   public void close() {
     closed.countDown();
-    boolean interrupted = false;
-    while (answering != null && answering.isAlive()) {
-      try {
-        answering.join();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
+    if (answering != null) {
+      Uninterruptible.join(answering);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.server.role;
 
+import io.polarj.platform.loop.Uninterruptible;
 import io.polarj.server.config.StartException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,16 +77,6 @@ final class DiskReplacement implements AutoCloseable {
   @Override
   public void close() {
     thread.interrupt();
-    boolean interrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Uninterruptible.join(thread);
   }
 }

@@ -8,6 +8,7 @@ import io.polarj.pfs.volume.format.Anchor;
 import io.polarj.pfs.volume.format.MetadataObject;
 import io.polarj.pfs.volume.format.SuperBlock;
 import io.polarj.pfs.volume.format.VolumeLayout;
+import io.polarj.platform.loop.Uninterruptible;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -255,17 +256,7 @@ public final class JournalWriter {
 
   /** Waits, holding the monitor, until no write is in flight or the condition holds. */
   private void awaitTurn(BooleanSupplier over) {
-    boolean interrupted = false;
-    while (writing && !over.getAsBoolean()) {
-      try {
-        wait();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Uninterruptible.waitWhile(() -> writing && !over.getAsBoolean(), this::wait);
   }
 
   /** Writes a new batch, even if nothing is queued. */

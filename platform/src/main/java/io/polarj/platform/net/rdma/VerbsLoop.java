@@ -3,6 +3,7 @@ package io.polarj.platform.net.rdma;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.LoopPoller;
 import io.polarj.platform.loop.ThreadLoop;
+import io.polarj.platform.loop.Uninterruptible;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -245,8 +246,8 @@ final class VerbsLoop implements LoopPoller {
     closing = true;
     List<WatchedDevice> watched = call(() -> List.copyOf(devices));
     watched.forEach(WatchedDevice::stop);
-    join(events);
-    watched.forEach(device -> join(device.thread));
+    Uninterruptible.join(events);
+    watched.forEach(device -> Uninterruptible.join(device.thread));
     call(() -> {
       devices.clear();
       memory.close();
@@ -258,20 +259,6 @@ final class VerbsLoop implements LoopPoller {
       verbs.close();
     } catch (IOException e) {
       LOG.warn("closing RDMA: {}", e.getMessage());
-    }
-  }
-
-  private static void join(Thread thread) {
-    boolean interrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
     }
   }
 
