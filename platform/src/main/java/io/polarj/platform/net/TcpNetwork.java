@@ -197,7 +197,8 @@ public final class TcpNetwork implements Network {
   }
 
   Outbox outbox(io.netty.channel.EventLoop socketLoop, Runnable drain) {
-    return new Outbox(socketLoop, settings.queuedBytesPerConnection(), dropped, drain);
+    return new Outbox(
+        socketLoop, socketLoop::isTerminated, settings.queuedBytesPerConnection(), dropped, drain);
   }
 
   void send(Outbox outbox, Message message) {

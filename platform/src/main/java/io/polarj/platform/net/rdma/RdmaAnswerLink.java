@@ -4,6 +4,7 @@ import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Link;
 import io.polarj.platform.net.Message;
 import io.polarj.platform.net.MessageHandler;
+import io.polarj.platform.net.Outbox;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,7 +15,7 @@ final class RdmaAnswerLink implements Link, RdmaConnection.Owner {
   private final RdmaNetwork network;
   private final Address remote;
   private final MessageHandler handler;
-  private final SendQueue queue;
+  private final Outbox queue;
   private RdmaConnection connection;
   private boolean ended;
 

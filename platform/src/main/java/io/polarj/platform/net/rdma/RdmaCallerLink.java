@@ -5,6 +5,7 @@ import io.polarj.platform.net.Frames;
 import io.polarj.platform.net.Link;
 import io.polarj.platform.net.Message;
 import io.polarj.platform.net.MessageHandler;
+import io.polarj.platform.net.Outbox;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -21,7 +22,7 @@ final class RdmaCallerLink implements Link, RdmaConnection.Owner {
   private final RdmaNetwork network;
   private final Address peer;
   private final MessageHandler answers;
-  private final SendQueue queue;
+  private final Outbox queue;
   private final Frames frames;
   private RdmaConnection connection;
   private boolean linkClosed;

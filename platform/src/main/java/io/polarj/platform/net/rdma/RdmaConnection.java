@@ -7,6 +7,7 @@ import io.polarj.platform.loop.Timer;
 import io.polarj.platform.net.Frames;
 import io.polarj.platform.net.MalformedMessageException;
 import io.polarj.platform.net.Message;
+import io.polarj.platform.net.Outbox;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -53,7 +54,7 @@ final class RdmaConnection {
   private final VerbsLoop engine;
   private final RdmaSettings settings;
   private final Frames frames;
-  private final SendQueue queue;
+  private final Outbox queue;
   private final Owner owner;
   private final boolean caller;
   private final Verbs.Id id;
@@ -81,7 +82,7 @@ final class RdmaConnection {
       VerbsLoop engine,
       RdmaSettings settings,
       Frames frames,
-      SendQueue queue,
+      Outbox queue,
       Owner owner,
       InetSocketAddress peer)
       throws IOException {
@@ -102,7 +103,7 @@ final class RdmaConnection {
       VerbsLoop engine,
       RdmaSettings settings,
       Frames frames,
-      SendQueue queue,
+      Outbox queue,
       Owner owner,
       Verbs.Id requested) {
     this.engine = engine;

@@ -11,6 +11,7 @@ import io.polarj.platform.net.Message;
 import io.polarj.platform.net.MessageBatch;
 import io.polarj.platform.net.MessageHandler;
 import io.polarj.platform.net.Network;
+import io.polarj.platform.net.Outbox;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -154,11 +155,12 @@ public final class RdmaNetwork implements Network {
     return new Frames(codecs);
   }
 
-  SendQueue queue(Runnable drain) {
-    return new SendQueue(engine.loop(), settings.maxQueuedBytes(), dropped, drain);
+  Outbox queue(Runnable drain) {
+    return new Outbox(
+        engine.loop()::execute, engine.loop()::ended, settings.maxQueuedBytes(), dropped, drain);
   }
 
-  void send(SendQueue queue, Message message) {
+  void send(Outbox queue, Message message) {
     if (!loop.inLoop()) {
       loop.execute(() -> send(queue, message));
     } else if (closed) {
