@@ -274,7 +274,7 @@ public final class PolarSwitch implements FencedDevice {
   }
 
   private void discard(long offset, long bytes, long number, long timeoutNanos, IoCallback done) {
-    check(offset, bytes);
+    RequestChecks.requireAligned(offset, bytes);
     long deadline = loop.clock().nanoTime() + timeoutNanos;
     onLoop(
         done,
@@ -295,7 +295,7 @@ public final class PolarSwitch implements FencedDevice {
       SectorSet unchanged,
       long timeoutNanos,
       IoCallback done) {
-    check(offset, memory.byteSize());
+    RequestChecks.requireAligned(offset, memory.byteSize());
     if (!memory.isNative()) {
       throw new IllegalArgumentException("the segment must be native");
     }
@@ -353,38 +353,11 @@ public final class PolarSwitch implements FencedDevice {
   }
 
   private boolean admitted(boolean write, long offset, long bytes, IoCallback done) {
-    if (write && readOnly) {
-      done.completed(
-          new PfsException(Errno.EROFS, "volume '" + volume.name() + "' is open read-only"));
-      return false;
+    PfsException refusal =
+        RequestChecks.refusal(volume.name(), size, write && readOnly, offset, bytes);
+    if (refusal != null) {
+      done.completed(refusal);
     }
-    if (offset > size - bytes) {
-      done.completed(
-          new PfsException(
-              Errno.EINVAL,
-              "bytes "
-                  + offset
-                  + " + "
-                  + bytes
-                  + " of volume '"
-                  + volume.name()
-                  + "' exceed its size of "
-                  + size));
-      return false;
-    }
-    return true;
-  }
-
-  private static void check(long offset, long bytes) {
-    if (offset < 0 || offset % ALIGNMENT != 0 || bytes <= 0 || bytes % ALIGNMENT != 0) {
-      throw new IllegalArgumentException(
-          "offset "
-              + offset
-              + " and length "
-              + bytes
-              + " must be multiples of "
-              + ALIGNMENT
-              + ", and the length must be positive");
-    }
+    return refusal == null;
   }
 }

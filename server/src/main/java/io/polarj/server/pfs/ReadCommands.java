@@ -8,6 +8,7 @@ import io.polarj.pfs.file.OpenMode;
 import io.polarj.pfs.file.PolarFile;
 import io.polarj.pfs.file.SpaceStat;
 import io.polarj.pfs.volume.FileExtent;
+import io.polarj.pfs.volume.PfsVolume;
 import io.polarj.pfs.volume.VolumeDump;
 import io.polarj.platform.disk.ByteSize;
 import java.io.IOException;
@@ -79,11 +80,21 @@ final class ReadCommands {
     }
   }
 
-  @Command(name = "ls", mixinStandardHelpOptions = true, description = "List files.")
-  static final class Ls implements Callable<Integer> {
+  /** A command that mounts the volume or a snapshot read-only. */
+  abstract static class Read implements Callable<Integer> {
     @Mixin private PfsTarget target;
     @Mixin private ViewOptions view;
 
+    abstract void read(PfsVolume files) throws IOException;
+
+    @Override
+    public Integer call() {
+      return target.reading(view, this::read);
+    }
+  }
+
+  @Command(name = "ls", mixinStandardHelpOptions = true, description = "List files.")
+  static final class Ls extends Read {
     @Option(names = "-l", description = "Type, size, space taken, time of the last change, name.")
     private boolean details;
 
@@ -94,16 +105,12 @@ final class ReadCommands {
     private String path;
 
     @Override
-    public Integer call() {
-      return target.reading(
-          view,
-          files -> {
-            if (files.stat(path).directory()) {
-              list(files, path);
-            } else {
-              print(files.stat(path), details);
-            }
-          });
+    void read(PfsVolume files) throws IOException {
+      if (files.stat(path).directory()) {
+        list(files, path);
+      } else {
+        print(files.stat(path), details);
+      }
     }
 
     private void list(FileSystem files, String directory) throws IOException {
@@ -122,21 +129,14 @@ final class ReadCommands {
   }
 
   @Command(name = "tree", mixinStandardHelpOptions = true, description = "Draw a tree of files.")
-  static final class Tree implements Callable<Integer> {
-    @Mixin private PfsTarget target;
-    @Mixin private ViewOptions view;
-
+  static final class Tree extends Read {
     @Parameters(defaultValue = "/", description = "Path on the volume (default: /).")
     private String path;
 
     @Override
-    public Integer call() {
-      return target.reading(
-          view,
-          files -> {
-            System.out.println(path);
-            draw(files, path, "");
-          });
+    void read(PfsVolume files) throws IOException {
+      System.out.println(path);
+      draw(files, path, "");
     }
 
     private static void draw(FileSystem files, String directory, String indent) throws IOException {
@@ -154,24 +154,17 @@ final class ReadCommands {
   }
 
   @Command(name = "cat", mixinStandardHelpOptions = true, description = "Print files.")
-  static final class Cat implements Callable<Integer> {
+  static final class Cat extends Read {
     private static final int BUFFER_BYTES = 1 << 20;
-
-    @Mixin private PfsTarget target;
-    @Mixin private ViewOptions view;
 
     @Parameters(arity = "1..*", description = "Paths on the volume.")
     private List<String> paths;
 
     @Override
-    public Integer call() {
-      return target.reading(
-          view,
-          files -> {
-            for (String path : paths) {
-              print(files, path);
-            }
-          });
+    void read(PfsVolume files) throws IOException {
+      for (String path : paths) {
+        print(files, path);
+      }
     }
 
     private static void print(FileSystem files, String path) throws IOException {
@@ -192,29 +185,22 @@ final class ReadCommands {
       name = "stat",
       mixinStandardHelpOptions = true,
       description = "Show a file's attributes.")
-  static final class Stat implements Callable<Integer> {
-    @Mixin private PfsTarget target;
-    @Mixin private ViewOptions view;
-
+  static final class Stat extends Read {
     @Parameters(description = "Path on the volume.")
     private String path;
 
     @Override
-    public Integer call() {
-      return target.reading(
-          view,
-          files -> {
-            FileStat stat = files.stat(path);
-            System.out.printf(
-                "path %s%ninode %x%ntype %s%nlinks %d%nsize %d%nallocated %d%nmodified %s%n",
-                path,
-                stat.inode(),
-                kind(stat).text,
-                stat.links(),
-                stat.size(),
-                stat.allocatedBytes(),
-                Instant.ofEpochMilli(stat.modifiedMillis()));
-          });
+    void read(PfsVolume files) throws IOException {
+      FileStat stat = files.stat(path);
+      System.out.printf(
+          "path %s%ninode %x%ntype %s%nlinks %d%nsize %d%nallocated %d%nmodified %s%n",
+          path,
+          stat.inode(),
+          kind(stat).text,
+          stat.links(),
+          stat.size(),
+          stat.allocatedBytes(),
+          Instant.ofEpochMilli(stat.modifiedMillis()));
     }
   }
 
@@ -222,10 +208,7 @@ final class ReadCommands {
       name = "du",
       mixinStandardHelpOptions = true,
       description = "Show the space that directories use.")
-  static final class Du implements Callable<Integer> {
-    @Mixin private PfsTarget target;
-    @Mixin private ViewOptions view;
-
+  static final class Du extends Read {
     @Option(names = "-s", description = "Print only the total.")
     private boolean summary;
 
@@ -236,8 +219,8 @@ final class ReadCommands {
     private final Set<Long> counted = new HashSet<>();
 
     @Override
-    public Integer call() {
-      return target.reading(view, files -> System.out.println(sum(files, path) + "\t" + path));
+    void read(PfsVolume files) throws IOException {
+      System.out.println(sum(files, path) + "\t" + path);
     }
 
     private long sum(FileSystem files, String at) throws IOException {
@@ -259,22 +242,13 @@ final class ReadCommands {
   }
 
   @Command(name = "df", mixinStandardHelpOptions = true, description = "Show the volume's space.")
-  static final class Df implements Callable<Integer> {
-    @Mixin private PfsTarget target;
-    @Mixin private ViewOptions view;
-
+  static final class Df extends Read {
     @Override
-    public Integer call() {
-      return target.reading(
-          view,
-          files -> {
-            SpaceStat space = files.space();
-            System.out.printf(
-                "size %s, free %s, %d files%n",
-                ByteSize.format(space.totalBytes()),
-                ByteSize.format(space.freeBytes()),
-                space.files());
-          });
+    void read(PfsVolume files) throws IOException {
+      SpaceStat space = files.space();
+      System.out.printf(
+          "size %s, free %s, %d files%n",
+          ByteSize.format(space.totalBytes()), ByteSize.format(space.freeBytes()), space.files());
     }
   }
 
@@ -282,23 +256,16 @@ final class ReadCommands {
       name = "map",
       mixinStandardHelpOptions = true,
       description = "Show a file's extents: offset in the file, offset on the volume, bytes.")
-  static final class MapExtents implements Callable<Integer> {
-    @Mixin private PfsTarget target;
-    @Mixin private ViewOptions view;
-
+  static final class MapExtents extends Read {
     @Parameters(description = "Path on the volume.")
     private String path;
 
     @Override
-    public Integer call() {
-      return target.reading(
-          view,
-          files -> {
-            for (FileExtent extent : files.extents(path)) {
-              System.out.printf(
-                  "%12d %14d %12d%n", extent.fileOffset(), extent.volumeOffset(), extent.bytes());
-            }
-          });
+    void read(PfsVolume files) throws IOException {
+      for (FileExtent extent : files.extents(path)) {
+        System.out.printf(
+            "%12d %14d %12d%n", extent.fileOffset(), extent.volumeOffset(), extent.bytes());
+      }
     }
   }
 

@@ -4,6 +4,7 @@ import io.polarj.pfs.device.JoinedIo;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.polarswitch.FencedDevice;
+import io.polarj.pfs.polarswitch.RequestChecks;
 import io.polarj.pfs.polarswitch.SwitchSettings;
 import io.polarj.pfs.polarswitch.VolumeOpener;
 import io.polarj.platform.disk.IoCallback;
@@ -76,7 +77,7 @@ public final class DaemonDevice implements FencedDevice {
   /** Splits a transfer into parts that fit in shared memory. */
   private void transfer(int kind, long offset, MemorySegment memory, IoCallback done) {
     long bytes = memory.byteSize();
-    check(offset, bytes);
+    RequestChecks.requireAligned(offset, bytes);
     if (!memory.isNative()) {
       throw new IllegalArgumentException("the segment must be native");
     }
@@ -94,44 +95,17 @@ public final class DaemonDevice implements FencedDevice {
   }
 
   private boolean admitted(boolean write, long offset, long bytes, IoCallback done) {
-    long size = client.first().size();
-    PfsException refusal = null;
-    if (write && client.first().readOnly()) {
-      refusal =
-          new PfsException(
-              Errno.EROFS, "volume '" + request.volume().name() + "' is open read-only");
-    } else if (offset > size - bytes) {
-      refusal =
-          new PfsException(
-              Errno.EINVAL,
-              "bytes "
-                  + offset
-                  + " + "
-                  + bytes
-                  + " of volume '"
-                  + request.volume().name()
-                  + "' exceed its size of "
-                  + size);
+    PfsException refusal =
+        RequestChecks.refusal(
+            request.volume().name(),
+            client.first().size(),
+            write && client.first().readOnly(),
+            offset,
+            bytes);
+    if (refusal != null) {
+      loop.execute(() -> done.completed(refusal));
     }
-    if (refusal == null) {
-      return true;
-    }
-    PfsException error = refusal;
-    loop.execute(() -> done.completed(error));
-    return false;
-  }
-
-  private static void check(long offset, long bytes) {
-    if (offset < 0 || offset % ALIGNMENT != 0 || bytes <= 0 || bytes % ALIGNMENT != 0) {
-      throw new IllegalArgumentException(
-          "offset "
-              + offset
-              + " and length "
-              + bytes
-              + " must be multiples of "
-              + ALIGNMENT
-              + ", and the length must be positive");
-    }
+    return refusal == null;
   }
 
   @Override
@@ -146,7 +120,7 @@ public final class DaemonDevice implements FencedDevice {
 
   @Override
   public void discard(long offset, long bytes, IoCallback done) {
-    check(offset, bytes);
+    RequestChecks.requireAligned(offset, bytes);
     if (!admitted(true, offset, bytes, done)) {
       return;
     }
