@@ -70,24 +70,10 @@ public final class AdminServer implements AutoCloseable {
     this.routes = extension.routes();
   }
 
-  /** Listens at that address; port 0 chooses one. {@code aliases} are further host names. */
-  public static AdminServer start(
-      PolarCtrlServer ctrl, InetSocketAddress address, List<String> aliases) throws IOException {
-    return start(ctrl, address, aliases, "", AdminExtension.NONE);
-  }
-
-  /** Also serves the extension, and requires {@code token} unless it is empty. */
-  public static AdminServer start(
-      PolarCtrlServer ctrl,
-      InetSocketAddress address,
-      List<String> aliases,
-      String token,
-      AdminExtension extension)
-      throws IOException {
-    return start(ctrl, address, aliases, token, extension, Optional.empty());
-  }
-
-  /** Serves HTTPS instead of HTTP if {@code tls} is present. */
+  /**
+   * Listens at that address; port 0 chooses one. {@code aliases} are further host names. Requires
+   * {@code token} unless it is empty, and serves HTTPS instead of HTTP if {@code tls} is present.
+   */
   public static AdminServer start(
       PolarCtrlServer ctrl,
       InetSocketAddress address,

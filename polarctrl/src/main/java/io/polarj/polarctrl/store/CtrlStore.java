@@ -54,14 +54,10 @@ public interface CtrlStore extends AutoCloseable {
    * The instance that has taken the store over, or null. Once there is one, nothing can be saved,
    * and this instance must stop answering.
    */
-  default String successor() {
-    return null;
-  }
+  String successor();
 
   /** Whether this instance has lost the store or has given it up. */
-  default boolean ended() {
-    return successor() != null;
-  }
+  boolean ended();
 
   /** Why the store cannot be written at present. Thread-safe. */
   default Optional<String> failure() {
@@ -69,9 +65,7 @@ public interface CtrlStore extends AutoCloseable {
   }
 
   /** Whether no successor can be serving yet. PolarCtrl answers only while this holds. */
-  default boolean current() {
-    return successor() == null;
-  }
+  boolean current();
 
   @Override
   void close();

@@ -150,6 +150,22 @@ public final class MemoryCtrlStore implements CtrlStore {
     return "%019d.%010d".formatted(snapshot.volume(), snapshot.number());
   }
 
+  /** No other instance can open this store. */
+  @Override
+  public String successor() {
+    return null;
+  }
+
+  @Override
+  public boolean ended() {
+    return false;
+  }
+
+  @Override
+  public boolean current() {
+    return true;
+  }
+
   @Override
   public void close() {}
 }

@@ -31,6 +31,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -58,7 +59,10 @@ final class AdminServerTest {
         AdminServer.start(
             ctrl,
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            List.of("ctrl.example"));
+            List.of("ctrl.example"),
+            "",
+            AdminExtension.NONE,
+            Optional.empty());
     report(1, DiskState.HEALTHY);
   }
 

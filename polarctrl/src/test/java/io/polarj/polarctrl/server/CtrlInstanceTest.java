@@ -9,6 +9,7 @@ import io.polarj.platform.net.Address;
 import io.polarj.platform.net.InProcessHub;
 import io.polarj.platform.net.InProcessNetwork;
 import io.polarj.platform.net.Network;
+import io.polarj.polarctrl.admin.AdminExtension;
 import io.polarj.polarctrl.admin.AdminServer;
 import io.polarj.polarctrl.client.CtrlGroupNetwork;
 import io.polarj.polarctrl.client.TopologyClient;
@@ -235,7 +236,10 @@ final class CtrlInstanceTest {
     return AdminServer.start(
         running.get(host).server(),
         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-        List.of());
+        List.of(),
+        "",
+        AdminExtension.NONE,
+        Optional.empty());
   }
 
   private static HttpResponse<String> get(AdminServer admin, String path)
