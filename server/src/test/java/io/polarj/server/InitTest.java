@@ -84,7 +84,8 @@ final class InitTest {
     assertThat(added.clusterId()).isEqualTo(clusterId);
     assertThat(added.hosts().self().id()).isEqualTo(5);
     assertThat(added.polarCtrlInstances()).hasSize(3);
-    assertThat(ClusterIdentity.read(root.resolve("a")).hosts().all()).hasSize(4);
+    assertThat(ClusterIdentity.read(root.resolve("a")).hosts().running(Host.Role.STORAGE))
+        .hasSize(4);
     assertThat(Settings.read(root.resolve("e")).users())
         .isEqualTo(Settings.read(root.resolve("a")).users());
 

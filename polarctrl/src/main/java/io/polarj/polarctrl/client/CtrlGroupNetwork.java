@@ -20,7 +20,7 @@ public record CtrlGroupNetwork(Network network, List<Address> instances) impleme
 
   @Override
   public Link connect(Address peer, MessageHandler answers) {
-    return instances.contains(peer)
+    return instances.size() > 1 && instances.contains(peer)
         ? new GroupLink(
             peer, instances.stream().map(each -> network.connect(each, answers)).toList())
         : network.connect(peer, answers);

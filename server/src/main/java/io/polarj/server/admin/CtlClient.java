@@ -3,8 +3,6 @@ package io.polarj.server.admin;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.DataDirectory;
-import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.security.AdminPort;
@@ -17,7 +15,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -70,27 +67,13 @@ public final class CtlClient implements AutoCloseable {
     if (!settings.adminApi()) {
       throw new StartException("the setting ctrl.http.host is off: PolarCtrl has no admin API");
     }
-    if (cluster.multiHost()) {
-      // This host's own instance is the most likely to answer, and redirects if it is a standby.
-      return new CtlClient(
-          cluster.polarCtrlInstances().stream()
-              .sorted(Comparator.comparing(instance -> !instance.equals(cluster.localPolarCtrl())))
-              .map(instance ->
-                  URI.create(AdminPort.url(instance.host(), cluster.adminPort(), settings))
-                      .getAuthority())
-              .toList(),
-          AdminCredentials.of(settings),
-          "start a host with the role polarctrl");
-    }
-    String host = settings.get(Keys.CTRL_HTTP_HOST);
-    String reachable = host.equals("0.0.0.0") ? "127.0.0.1" : host;
-    String admin = reachable + ":" + cluster.adminPort();
-    return DataDirectory.inUse(data)
-        ? CtlClient.of(admin, settings)
-        : new CtlClient(
-            admin,
-            AdminCredentials.of(settings),
-            "nothing runs in %1$s: `polarj up --data %1$s` starts it".formatted(data));
+    return new CtlClient(
+        cluster.hosts().adminHosts(settings).stream()
+            .map(host -> host.equals("0.0.0.0") ? "127.0.0.1" : host)
+            .map(host -> AdminPort.authority(host, cluster.adminPort()))
+            .toList(),
+        AdminCredentials.of(settings),
+        cluster.hosts().startAdvice(data).orElse(UNREACHABLE_ADVICE));
   }
 
   /** {@code advice} ends the error message if the server does not answer. */

@@ -70,7 +70,7 @@ public final class RestoredDatabase {
     if (Files.notExists(data)) {
       return;
     }
-    boolean bundle = Files.exists(data.resolve(TopologyFile.FILE)) && KnownDisks.emptyRecord(data);
+    boolean bundle = isBundle() && KnownDisks.emptyRecord(data);
     try (Stream<Path> entries = Files.list(data)) {
       if (!entries
           .map(entry -> entry.getFileName().toString())
@@ -95,8 +95,7 @@ public final class RestoredDatabase {
     while (Files.notExists(existing)) {
       existing = existing.getParent();
     }
-    int copies =
-        1 + (Files.exists(data.resolve(TopologyFile.FILE)) ? 0 : Settings.read(data).copies());
+    int copies = 1 + (isBundle() ? 0 : Settings.read(data).copies());
     return Files.getFileStore(existing).getUsableSpace() / copies >= plan.backup().dataBytes();
   }
 
@@ -111,8 +110,7 @@ public final class RestoredDatabase {
       requireUnused();
       directory.restrictIfDedicated();
       StoreAccess access = BackupTargets.access(Settings.read(data));
-      boolean oneHost = Files.notExists(data.resolve(TopologyFile.FILE));
-      Optional<Path> newStore = Optional.of(data.resolve(COLD_DIRECTORY)).filter(_ -> oneHost);
+      Optional<Path> newStore = Optional.of(data.resolve(COLD_DIRECTORY)).filter(_ -> !isBundle());
       ColdRestore.Options cold = new ColdRestore.Options(access, newStore, allowMissingCold);
       RestoredFiles.Result result =
           direct ? files.prepareDirect(plan, cold, output) : files.restore(plan, cold, output);
@@ -122,20 +120,24 @@ public final class RestoredDatabase {
             SourceSettings.file(plan.backup().settings(), files.sizeBytes()));
       }
       if (access.coldTarget().isEmpty() && result.coldStore().isPresent()) {
-        configureColdStore(result.coldStore().get(), oneHost, output);
+        configureColdStore(result.coldStore().get(), output);
       }
       files.finish();
       return result.end();
     }
   }
 
-  private void configureColdStore(String location, boolean oneHost, Consumer<String> output)
-      throws IOException {
+  /** Whether {@code polarj init} created the directory. Any other has no identity to ask yet. */
+  private boolean isBundle() {
+    return Files.exists(data.resolve(TopologyFile.FILE));
+  }
+
+  private void configureColdStore(String location, Consumer<String> output) throws IOException {
     String line =
         Keys.COLD_TARGET.name()
             + " = "
             + location.replace("\\", "\\\\").replace("\n", "\\n").replace("\r", "\\r");
-    if (oneHost) {
+    if (!isBundle()) {
       Files.writeString(
           data.resolve(Settings.FILE),
           "\n" + line + "\n",

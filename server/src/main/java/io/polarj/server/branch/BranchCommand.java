@@ -120,8 +120,10 @@ public final class BranchCommand {
     } catch (IOException e) {
       throw new StartException("cannot list the branches: " + e.getMessage(), e);
     }
-    if (cluster.multiHost() && DataDirectory.inUse(data.path())) {
-      onOtherHosts(data.path())
+    if (DataDirectory.inUse(data.path())) {
+      cluster
+          .hosts()
+          .queryOthers(() -> onOtherHosts(data.path()))
           .forEach(branch -> table.row(branch.name(), "", "on another host", branch.volume()));
     }
     System.out.print(table);

@@ -82,7 +82,7 @@ public final class CheckCommand implements Callable<Integer> {
       for (LocalDisks.Result disk : new LocalDisks(directory.path(), cluster, settings).check()) {
         wrong += printDisk(disk);
       }
-      if (cluster.multiHost()) {
+      if (cluster.hosts().offlineRefusal().isPresent()) {
         System.out.println(
             wrong == 0
                 ? "this host's disks are valid; to check the database, start the hosts and repeat"

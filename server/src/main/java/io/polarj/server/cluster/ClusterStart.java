@@ -64,7 +64,11 @@ public record ClusterStart(
           processes
               ? new ProcessLauncher(data, plan.cluster(), plan.settings())
               : new ThreadLauncher(
-                  data, plan.cluster(), plan.settings(), plan.settings().sharedLoops());
+                  data,
+                  plan.cluster(),
+                  plan.settings(),
+                  plan.settings().sharedLoops(),
+                  plan.stopLimit());
       supervisor = new Supervisor(plan, launcher, directory, progress);
       supervisor.start(standby);
       return supervisor;
@@ -89,7 +93,7 @@ public record ClusterStart(
   private void prepare(DataDirectory directory, HostPlan plan) {
     ClusterIdentity cluster = plan.cluster();
     ClusterIdentity previous = ClusterIdentity.read(data);
-    source.checkMachine(plan, previous != null);
+    plan.checkMachine(previous != null);
     try {
       if (previous == null) {
         standby.ifPresent(setup -> setup.checkSource(plan.settings()));

@@ -6,7 +6,6 @@ import io.polarj.polarctrl.protocol.NodeStatus;
 import io.polarj.polarctrl.protocol.StatusReply;
 import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.ConfigurationException;
 import io.polarj.server.config.Host;
 import io.polarj.server.config.Hosts;
 import io.polarj.server.config.KnownDisks;
@@ -15,7 +14,6 @@ import io.polarj.server.config.StartException;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.VolumeAccess;
 import io.polarj.server.standby.StandbySetup;
-import io.polarj.storage.protocol.DiskState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -78,8 +76,8 @@ record Founding(HostPlan plan, Networks networks, TopologyConnection topology, S
     RestoredDatabase restored = new RestoredDatabase(plan.data());
     if (!founded()) {
       createVolume();
-    } else if (cluster.multiHost()) {
-      refuseNewDatabase(restored, standby);
+    } else {
+      plan.checkReload(restored, standby);
     }
     if (restored.pending()) {
       load(restored);
@@ -90,20 +88,6 @@ record Founding(HostPlan plan, Networks networks, TopologyConnection topology, S
 
   private boolean founded() {
     return topology.view().topology().appointment().term() > 0;
-  }
-
-  /** The nodes of other hosts may be using the volume. */
-  private static void refuseNewDatabase(RestoredDatabase restored, Optional<StandbySetup> standby) {
-    if (restored.pending()) {
-      throw new ConfigurationException(
-          "this cluster already has a database; a restored one needs a new cluster.id, empty disks"
-              + " and an empty ctrl.database");
-    }
-    if (standby.isPresent()) {
-      throw new ConfigurationException(
-          "--standby-of applies only to the first start of a multi-host cluster, which then keeps"
-              + " its role; omit it, and see `polarj standby --help`");
-    }
   }
 
   private void createVolume() {
@@ -122,7 +106,7 @@ record Founding(HostPlan plan, Networks networks, TopologyConnection topology, S
 
   /**
    * The first placement should see every disk and rack. A ChunkServer is ready before PolarCtrl has
-   * its first heartbeat. A single host does not wait for a failed disk, so that its start fails.
+   * its first heartbeat.
    */
   private String missingStorage() {
     StatusReply status;
@@ -133,12 +117,11 @@ record Founding(HostPlan plan, Networks networks, TopologyConnection topology, S
     }
     List<Integer> ready =
         status.nodes().stream()
-            .filter(
-                node -> node.live() && (node.disk() == DiskState.HEALTHY || !waits.otherHosts()))
+            .filter(node -> node.live() && !plan.awaits(node.disk()))
             .map(NodeStatus::node)
             .toList();
     List<String> missing =
-        plan.cluster().hosts().all().stream()
+        plan.cluster().hosts().running(Host.Role.STORAGE).stream()
             .filter(host -> !ready.containsAll(host.disks().keySet()))
             .map(Host::name)
             .toList();

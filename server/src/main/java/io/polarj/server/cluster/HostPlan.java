@@ -1,77 +1,102 @@
 package io.polarj.server.cluster;
 
-import io.polarj.proxy.LinkSockets;
+import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Host;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.LogMemberSpec;
+import io.polarj.server.config.NodeSpec;
 import io.polarj.server.config.Settings;
-import io.polarj.server.node.NodeSpec;
+import io.polarj.server.role.CtrlStoreChoice;
+import io.polarj.server.route.ClientRouter;
+import io.polarj.server.standby.StandbySetup;
+import io.polarj.storage.protocol.DiskState;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.OptionalInt;
+import org.jspecify.annotations.NullMarked;
 
-/** The roles that a topology gives this host, and the ports that they need. */
-record HostPlan(Path data, ClusterIdentity cluster, Settings settings, Ports ports) {
-  boolean runs(Host.Role role) {
-    return cluster.hosts().self().runs(role);
+/**
+ * The roles and ports that a topology gives this host, and every step in which the start and the
+ * supervision of one host differ from those of several.
+ */
+@NullMarked
+sealed interface HostPlan permits OneHostPlan, MultiHostPlan {
+  Path data();
+
+  ClusterIdentity cluster();
+
+  Settings settings();
+
+  Ports ports();
+
+  default boolean runs(Host.Role role) {
+    return cluster().hosts().self().runs(role);
   }
 
   /** Whether the database node of that name is this host's to run. */
-  boolean owns(String node) {
-    return !cluster.multiHost() || cluster.hosts().self().node().equals(node);
+  boolean owns(String node);
+
+  /** The nodes that start with the host, in the order of their start. */
+  List<RoleSpec.Node> nodes();
+
+  default RoleSpec.Node node(String name, int port) {
+    NodeSpec spec = new NodeSpec(name, NodeSpec.numberOf(name), port, ports().primary(), true);
+    return new RoleSpec.Node(spec, ports().readOnlyPrimary(), true);
   }
 
-  /**
-   * The nodes that start with the host. In a cluster of one host, the first becomes the primary.
-   */
-  List<RoleSpec.Node> nodes() {
-    if (cluster.multiHost()) {
-      Host self = cluster.hosts().self();
-      return runs(Host.Role.DATABASE) ? List.of(node(self.node(), ports.replica(1))) : List.of();
-    }
-    return IntStream.rangeClosed(0, ports.readers())
-        .mapToObj(number -> node(NodeSpec.name(number), ports.replica(number)))
-        .toList();
-  }
+  /** The number of those nodes that fill a replica's buffer pool. */
+  int replicaPools();
 
-  RoleSpec.Node node(String name, int port) {
-    NodeSpec spec = new NodeSpec(name, NodeSpec.numberOf(name), port, ports.primary(), true);
-    return new RoleSpec.Node(spec, ports.readOnlyPrimary(), true);
-  }
+  /** Empty if the host runs no proxy. Fails if no port is available. */
+  OptionalInt proxyPort();
 
-  /** Fails if the proxy's port is taken, unless a single host can choose another. */
-  Optional<RoleSpec.Proxy> proxy() {
-    return runs(Host.Role.PROXY)
-        ? ports.proxy(settings, !cluster.multiHost()).stream()
-            .mapToObj(RoleSpec.Proxy::new)
-            .findFirst()
-        : Optional.empty();
-  }
+  /** The limit of each {@link StartupWait}. */
+  Optional<Duration> startLimit();
+
+  /** How long a node in this process may stall in its shutdown before it is abandoned. */
+  Optional<Duration> stopLimit();
+
+  /** Whether the creation of the volume waits for a disk in this state. */
+  boolean awaits(DiskState disk);
+
+  /** Checks that a backup or a source may be loaded although a primary has been elected before. */
+  void checkReload(RestoredDatabase restored, Optional<StandbySetup> standby);
+
+  /** Runs before the first node starts. Returns the endpoints that already serve. */
+  List<String> prepareNodes(ClientRouter router, TopologyConnection topology);
+
+  /** The client port for a node that an operator adds. */
+  int choosePort();
+
+  /** Called with the client port of a removed node. */
+  void releasePort(ClientRouter router, int port);
+
+  /** Checks what may change without a change of the configuration: ports, mounts and free space. */
+  void checkMachine(boolean created);
 
   /** Fails before anything is started if a port is taken. The arguments name the remedies. */
-  void checkPorts(String clientRemedy, String internalRemedy) {
-    ports.all().forEach(port -> Ports.checkFree(ports.host(), port, clientRemedy));
-    var _ = proxy();
+  default void checkPorts(String clientRemedy, String internalRemedy) {
+    ClusterIdentity cluster = cluster();
+    ports().all().forEach(port -> Ports.checkFree(ports().host(), port, clientRemedy));
+    var _ = proxyPort();
     List<Integer> internal = new ArrayList<>();
     if (runs(Host.Role.POLARCTRL)) {
       internal.add(cluster.localPolarCtrl().port());
-      if (cluster.polarCtrlInstances().size() > 1) {
+      if (!new CtrlStoreChoice(data(), cluster, settings()).single()) {
         internal.add(cluster.ctrlStorePort());
       }
-      if (settings.adminApi()) {
-        Ports.checkFree(settings.get(Keys.CTRL_HTTP_HOST), cluster.adminPort(), internalRemedy);
+      if (settings().adminApi()) {
+        Ports.checkFree(settings().get(Keys.CTRL_HTTP_HOST), cluster.adminPort(), internalRemedy);
       }
     }
     cluster.localChunkServers().forEach(node -> internal.add(cluster.chunkServer(node).port()));
     LogMemberSpec.local(cluster).forEach(member -> internal.add(member.address(cluster).port()));
     if (runs(Host.Role.DATABASE)) {
       internal.add(cluster.announcer().port());
-      if (cluster.multiHost()) {
-        internal.addAll(List.of(cluster.relayPort(), LinkSockets.port(cluster.announcer())));
-      }
     }
     internal.forEach(port -> Ports.checkFree(cluster.bindHost(), port, internalRemedy));
   }

@@ -23,8 +23,7 @@ record MemoryPlan(long poolBytes, long redoBytes, long baseHeapBytes) {
   static MemoryPlan of(HostPlan plan, boolean processes) {
     Settings settings = plan.settings();
     int nodes = plan.nodes().size();
-    // With several hosts, a node is a replica that keeps its pool when it is promoted.
-    int replicas = plan.cluster().multiHost() ? nodes : nodes - 1;
+    int replicas = plan.replicaPools();
     int heaps = processes ? 1 + nodes + plan.cluster().localChunkServers().size() : 1;
     return new MemoryPlan(
         Math.min(nodes, 1) * settings.get(Keys.BUFFER_POOL_SIZE)

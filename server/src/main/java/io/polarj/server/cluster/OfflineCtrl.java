@@ -8,6 +8,7 @@ import io.polarj.server.config.StartException;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.PolarCtrlRole;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -25,11 +26,12 @@ public final class OfflineCtrl implements AutoCloseable {
   }
 
   public static OfflineCtrl start(Path data, ClusterIdentity cluster, Settings settings) {
-    if (cluster.multiHost()) {
-      throw new StartException(
-          "this directory holds only one host of a cluster; start the hosts and repeat the command");
+    Optional<String> refusal = cluster.hosts().offlineRefusal();
+    if (refusal.isPresent()) {
+      throw new StartException(refusal.get());
     }
-    OfflineCtrl offline = new OfflineCtrl(new ThreadLauncher(data, cluster, settings, true));
+    OfflineCtrl offline =
+        new OfflineCtrl(new ThreadLauncher(data, cluster, settings, true, Optional.empty()));
     try {
       offline.ctrl = PolarCtrlRole.startOffline(data, cluster, settings, offline.networks());
       offline.roles.add("polarctrl", offline.ctrl);

@@ -2,10 +2,10 @@ package io.polarj.server.cluster;
 
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.LogMemberSpec;
+import io.polarj.server.config.NodeSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.console.WebConsole;
 import io.polarj.server.node.NodeRole;
-import io.polarj.server.node.NodeSpec;
 import io.polarj.server.proxy.ProxyRole;
 import io.polarj.server.role.ChunkServerRole;
 import io.polarj.server.role.LogMemberRole;

@@ -64,9 +64,7 @@ final class RunningRoles implements AutoCloseable {
   List<Role> startStorage(ClusterIdentity cluster, Settings settings) {
     List<Role> servers = start(RoleSpec.ChunkServer.all(cluster, settings));
     List<String> failures = servers.stream().filter(Role::failed).map(Role::describe).toList();
-    if (failures.size() > 1 && !cluster.multiHost()) {
-      throw new StartException(String.join("\n", failures));
-    }
+    cluster.hosts().requireMajority(failures);
     return servers;
   }
 

@@ -2,20 +2,17 @@ package io.polarj.server.cluster;
 
 import io.polarj.server.config.StartException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The waits of a host's start. With other hosts they have no limit: those may start much later, and
- * they need this host's storage even while its node cannot start. A single host fails instead.
- */
-record StartupWait(boolean otherHosts, Consumer<String> progress) {
+/** The waits of a host's start. Without a limit, it also repeats the steps that fail. */
+record StartupWait(Optional<Duration> limit, Consumer<String> progress) {
   private static final Logger LOG = LoggerFactory.getLogger(StartupWait.class);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(2);
-  private static final Duration SINGLE_HOST_LIMIT = Duration.ofSeconds(90);
 
   /** Ordinary waits are over before they are reported. */
   private static final Duration QUIET_TIME = Duration.ofSeconds(3);
@@ -26,9 +23,8 @@ record StartupWait(boolean otherHosts, Consumer<String> progress) {
     String reported = "";
     for (String now = missing.get(); !now.isEmpty(); now = missing.get()) {
       long waitedNanos = System.nanoTime() - startNanos;
-      if (!otherHosts && waitedNanos > SINGLE_HOST_LIMIT.toNanos()) {
-        throw new StartException(
-            "waited %d s for %s".formatted(SINGLE_HOST_LIMIT.toSeconds(), now));
+      if (limit.isPresent() && waitedNanos > limit.get().toNanos()) {
+        throw new StartException("waited %d s for %s".formatted(limit.get().toSeconds(), now));
       }
       if (waitedNanos > QUIET_TIME.toNanos() && !now.equals(reported)) {
         progress.accept("up, waiting for " + now);
@@ -38,14 +34,14 @@ record StartupWait(boolean otherHosts, Consumer<String> progress) {
     }
   }
 
-  /** Repeats a step until it succeeds. */
+  /** Runs a step; without a limit, until it succeeds. */
   void retry(String subject, Runnable step) {
     until(() -> {
       try {
         step.run();
         return "";
       } catch (StartException e) {
-        if (!otherHosts || Thread.currentThread().isInterrupted()) {
+        if (limit.isPresent() || Thread.currentThread().isInterrupted()) {
           throw e;
         }
         LOG.error("{}; retrying", e.getMessage());

@@ -13,7 +13,6 @@ import io.polarj.server.route.ClientRouter;
 import io.polarj.server.route.Handoff;
 import io.polarj.server.route.RelayHandoff;
 import io.polarj.server.route.TopologyRoutes;
-import io.polarj.server.security.ClusterSecurity;
 import io.polarj.server.standby.StandbySetup;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -63,7 +62,7 @@ final class Supervisor implements Cluster {
     this.progress = progress;
     cluster = plan.cluster();
     ports = plan.ports();
-    waits = new StartupWait(cluster.multiHost(), progress);
+    waits = new StartupWait(plan.startLimit(), progress);
     storage = new RunningRoles(launcher);
     nodes = new RunningRoles(launcher);
     proxy = new RunningRoles(launcher);
@@ -92,7 +91,7 @@ final class Supervisor implements Cluster {
     }
     founding.awaitDatabase(standby);
     startNodes();
-    announce(proxy.start(plan.proxy().stream().toList()));
+    announce(proxy.start(plan.proxyPort().stream().mapToObj(RoleSpec.Proxy::new).toList()));
     endpoints.addAll(Branch.startAll(branches, progress));
   }
 
@@ -101,23 +100,11 @@ final class Supervisor implements Cluster {
   }
 
   private void startNodes() {
-    Handoff handoff = launcher.handoff();
-    router =
-        new ClientRouter(
-            ports.host(),
-            cluster.multiHost()
-                ? new RelayHandoff(
-                    handoff, this::relayAddress, ClusterSecurity.tls(plan.settings()).orElseThrow())
-                : handoff);
-    if (cluster.multiHost()) {
-      ports.all().forEach(router::listen); // Other hosts can serve these clients already.
-      endpoints.add(
-          "%-20s jdbc:mysql://%s:%d/   (wherever it runs)"
-              .formatted("primary", plan.settings().sqlHost(), ports.primary()));
-    } else {
-      // This process holds the data directory's lock, so the stored nodes are from an earlier run.
-      topology.execute(TopologyAction.RESET, "", topology.view().topology().appointment().term());
-    }
+    Handoff local = launcher.handoff();
+    Optional<Handoff> relay =
+        launcher.networks().relayTls().map(tls -> new RelayHandoff(local, this::relayAddress, tls));
+    router = new ClientRouter(ports.host(), relay.orElse(local));
+    endpoints.addAll(plan.prepareNodes(router, topology));
     topology.observe(this::follow);
     List<RoleSpec.Node> all = plan.nodes();
     startNodes(all.stream().limit(1).toList());
@@ -177,7 +164,7 @@ final class Supervisor implements Cluster {
   private void add(String name) {
     int port = 0;
     try {
-      port = cluster.multiHost() ? ports.replica(1) : ports.firstFree();
+      port = plan.choosePort();
       router.listen(port);
       nodes.start(List.of(plan.node(name, port)), topology::reportExit);
     } finally {
@@ -187,11 +174,8 @@ final class Supervisor implements Cluster {
     }
   }
 
-  /** With several hosts the port stays open, and leads to the replica of another host. */
   private void remove(String name, int port) {
-    if (port != ports.primary() && !cluster.multiHost()) {
-      router.stopListening(port);
-    }
+    plan.releasePort(router, port);
     nodes.stop(name);
     topology.execute(TopologyAction.FORGET, name, 0);
   }

@@ -9,6 +9,7 @@ import io.polarj.server.role.Role;
 import io.polarj.server.route.ClientAcceptor;
 import io.polarj.server.route.Handoff;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,8 +23,15 @@ final class ThreadLauncher implements Launcher {
 
   private final Map<String, ClientAcceptor> nodes = new ConcurrentHashMap<>();
   private final RoleContext context;
+  private final Optional<Duration> nodeStopLimit;
 
-  ThreadLauncher(Path data, ClusterIdentity cluster, Settings settings, boolean sharedLoop) {
+  ThreadLauncher(
+      Path data,
+      ClusterIdentity cluster,
+      Settings settings,
+      boolean sharedLoop,
+      Optional<Duration> nodeStopLimit) {
+    this.nodeStopLimit = nodeStopLimit;
     Networks networks = Networks.together(cluster, settings);
     ThreadLoop loop = sharedLoop ? ThreadLoop.start("storage", settings.idleMode()) : null;
     context = new RoleContext(data, cluster, settings, networks, loop, Optional.of(nodes));
@@ -32,16 +40,13 @@ final class ThreadLauncher implements Launcher {
   @Override
   public Role launch(RoleSpec spec, LongConsumer onExit) {
     Role role = spec.start(context);
-    return spec instanceof RoleSpec.Node && context.cluster().multiHost()
-        ? new Abandonable(spec.name(), role, context.data().resolve("log"))
+    return spec instanceof RoleSpec.Node && nodeStopLimit.isPresent()
+        ? new Abandonable(spec.name(), role, context.data().resolve("log"), nodeStopLimit.get())
         : role;
   }
 
-  /**
-   * A node cannot flush once most storage hosts have stopped. A process would be killed then; a
-   * thread is left behind, and the next start recovers from the redo log.
-   */
-  private record Abandonable(String name, Role role, Path logs) implements Role {
+  /** A thread cannot be killed, so it is left behind. The next start recovers from the redo log. */
+  private record Abandonable(String name, Role role, Path logs, Duration limit) implements Role {
     @Override
     public String describe() {
       return role.describe();
@@ -51,11 +56,11 @@ final class ThreadLauncher implements Launcher {
     public void close() {
       Thread stop = Thread.ofPlatform().daemon().name("stop-" + name).start(role::close);
       try {
-        if (!StopProgress.await(logs, stop::join, RoleProcess.STOP_STALL_LIMIT, _ -> {})) {
+        if (!StopProgress.await(logs, stop::join, limit, _ -> {})) {
           LOG.error(
               "{} has made no progress towards stopping for {} s and is abandoned",
               name,
-              RoleProcess.STOP_STALL_LIMIT.toSeconds());
+              limit.toSeconds());
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();

@@ -1,22 +1,19 @@
 package io.polarj.server.cluster;
 
-import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Host;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.TopologyFile;
+import io.polarj.server.config.UpOptions;
+import io.polarj.server.role.CtrlStoreChoice;
 import io.polarj.server.security.ClusterSecurity;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The origin of a host's topology: the options of {@code polarj up}, or a topology file. */
 public abstract sealed class TopologySource {
@@ -41,8 +38,8 @@ public abstract sealed class TopologySource {
   /** Reads and validates the configuration, and changes nothing. */
   abstract HostPlan read(Path data);
 
-  /** Checks what may change without a change of the configuration: ports, mounts and free space. */
-  abstract void checkMachine(HostPlan plan, boolean created);
+  /** Makes the options of a successful start the defaults of the next, unless a file holds them. */
+  public void remember(Path data, boolean processes) throws IOException {}
 
   /** Stores what the host's roles and tools read, apart from the identity. */
   void store(Path data) throws IOException {}
@@ -80,49 +77,17 @@ public abstract sealed class TopologySource {
                     settings.chunkServers())
                 .withMode(settings.get(Keys.STORAGE_MODE));
       }
-      return new HostPlan(
+      return new OneHostPlan(
           data, cluster, settings, new Ports(settings.get(Keys.MYSQL_HOST), port, readers));
     }
 
     @Override
-    void checkMachine(HostPlan plan, boolean created) {
-      String choose = "choose others with --port";
-      Path data = plan.data();
-      plan.checkPorts(
-          choose,
-          created
-              ? "it was assigned to this cluster at creation ("
-                  + data.resolve(ClusterIdentity.FILE)
-                  + "): stop the process that uses it"
-              : choose);
-      if (!created) {
-        RestoredDatabase restored = new RestoredDatabase(data);
-        checkSpace(
-            data,
-            plan.settings().newClusterBytes()
-                + (restored.pending()
-                    ? 3 * restored.requireFits(plan.settings().volumeBytes())
-                    : 0));
-      }
-    }
-
-    private static void checkSpace(Path data, long needed) {
-      try {
-        long free = Files.getFileStore(data).getUsableSpace();
-        if (free < needed) {
-          throw new StartException(
-              "%s has %d MiB of disk free and a new cluster needs %d: free some or choose another directory with --data"
-                  .formatted(data, free >> 20, needed >> 20));
-        }
-      } catch (IOException e) {
-        throw new StartException("cannot determine the free disk space for " + data + ": " + e, e);
-      }
+    public void remember(Path data, boolean processes) throws IOException {
+      new UpOptions(port, readers, processes).remember(data);
     }
   }
 
   private static final class File extends TopologySource {
-    private static final Logger LOG = LoggerFactory.getLogger(TopologySource.class);
-
     private final TopologyFile topology;
     private final String host;
 
@@ -143,37 +108,9 @@ public abstract sealed class TopologySource {
       new KnownDisks(data, cluster).requireSameCluster();
       Settings settings = Settings.read(data, topology, host);
       ClusterSecurity.requireClosed(settings);
-      if (cluster.polarCtrlInstances().size() == 1) {
-        LOG.warn("only one host has the role polarctrl: no failover is possible while it is down");
-      } else if (cluster.hosts().self().runs(Host.Role.POLARCTRL)
-          && isLocal(settings.get(Keys.CTRL_DATABASE))) {
-        throw new StartException(
-            "several hosts with the role polarctrl cannot share an H2 file: remove ctrl.database"
-                + " to use the built-in store, or name a PostgreSQL or MariaDB database");
-      }
-      return new HostPlan(
-          data,
-          cluster,
-          settings,
-          new Ports(settings.get(Keys.MYSQL_HOST), cluster.primaryPort(), 1));
-    }
-
-    /** Whether each instance would get a database of its own, and so become active. */
-    private static boolean isLocal(String url) {
-      return url.matches("(?i)jdbc:h2:(?!tcp:|ssl:).*");
-    }
-
-    @Override
-    void checkMachine(HostPlan plan, boolean created) {
-      for (int node : plan.cluster().localChunkServers()) {
-        Path disk = plan.cluster().diskDirectory(plan.data(), node);
-        if (!Files.isDirectory(disk)) {
-          throw new StartException(
-              "the disk directory " + disk + " does not exist; mount or create it");
-        }
-      }
-      String remedy = "check this host's address, bind and port in the topology";
-      plan.checkPorts(remedy, remedy);
+      new CtrlStoreChoice(data, cluster, settings).checkFailover();
+      Ports ports = new Ports(settings.get(Keys.MYSQL_HOST), cluster.primaryPort(), 1);
+      return new MultiHostPlan(data, cluster, settings, ports);
     }
 
     @Override

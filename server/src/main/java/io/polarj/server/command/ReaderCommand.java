@@ -6,14 +6,9 @@ import io.polarj.polarctrl.topology.Topology;
 import io.polarj.polarctrl.topology.TopologyAction;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.server.cluster.TopologyConnection;
-import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Host;
 import io.polarj.server.config.StartException;
-import io.polarj.server.node.NodeSpec;
 import java.time.Duration;
 import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -41,7 +36,9 @@ public final class ReaderCommand {
       try (TopologyConnection topology = RemoteCtrl.topology(data.path())) {
         Topology before = topology.view().topology();
         String name =
-            candidates(RemoteCtrl.running(data.path()))
+            RemoteCtrl.running(data.path())
+                .hosts()
+                .replicaNames()
                 .filter(candidate -> before.member(candidate).isEmpty())
                 .findFirst()
                 .orElseThrow(() ->
@@ -59,13 +56,6 @@ public final class ReaderCommand {
         System.out.printf("%-20s jdbc:mysql://%s/   (read-only)%n", name, added.sqlAddress());
         return 0;
       }
-    }
-
-    /** A host of a multi-host cluster runs at most one node. */
-    private static Stream<String> candidates(ClusterIdentity cluster) {
-      return cluster.multiHost()
-          ? cluster.hosts().running(Host.Role.DATABASE).stream().map(Host::node)
-          : IntStream.iterate(1, number -> number + 1).mapToObj(NodeSpec::name);
     }
 
     private static boolean settled(TopologyView view, String name) {

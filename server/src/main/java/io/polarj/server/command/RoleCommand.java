@@ -4,9 +4,9 @@ import io.polarj.server.cluster.RoleContext;
 import io.polarj.server.cluster.RoleSpec;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.LogMemberSpec;
+import io.polarj.server.config.NodeSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
-import io.polarj.server.node.NodeSpec;
 import io.polarj.server.proxy.ProxyRole;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.Role;
@@ -149,9 +149,7 @@ public final class RoleCommand implements Callable<Integer> {
           new RoleSpec.Node(new NodeSpec(0, port, port, true), readOnlyPort, supervised);
       case replica ->
           new RoleSpec.Node(
-              cluster.multiHost()
-                  ? NodeSpec.ofHost(cluster.hosts().self(), port)
-                  : new NodeSpec(node, ownPort, port, supervised),
+              cluster.hosts().replica(new NodeSpec(node, ownPort, port, supervised)),
               readOnlyPort,
               supervised);
     };

@@ -109,9 +109,7 @@ public final class UpCommand implements Callable<Integer> {
       throw e;
     }
     running.complete(cluster);
-    if (!multiHost()) {
-      remember();
-    }
+    remember(start);
     cluster.endpoints().forEach(System.out::println);
     System.out.println(
         WebConsole.describe(ClusterIdentity.read(data.path()), Settings.read(data.path())));
@@ -122,27 +120,18 @@ public final class UpCommand implements Callable<Integer> {
     return 0;
   }
 
-  private boolean multiHost() {
-    return topology != null || ClusterIdentity.hostName(data.path()).isPresent();
-  }
-
-  /** The options of a one-host cluster, with those of its previous start as defaults. */
-  private UpOptions options() {
-    UpOptions last = UpOptions.read(data.path());
-    return new UpOptions(
-        Objects.requireNonNullElse(port, last.port()),
-        Objects.requireNonNullElse(readers, last.readers()),
-        Objects.requireNonNullElse(processes, last.processes()));
-  }
-
   private ClusterStart start(Optional<StandbySetup> standby) {
-    if (!multiHost()) {
+    if (topology == null && ClusterIdentity.hostName(data.path()).isEmpty()) {
       if (host != null) {
         throw new StartException("--host requires --topology FILE");
       }
-      UpOptions options = options();
+      UpOptions last = UpOptions.read(data.path());
       return new ClusterStart(
-          data.path(), options.readers(), options.port(), options.processes(), standby);
+          data.path(),
+          Objects.requireNonNullElse(readers, last.readers()),
+          Objects.requireNonNullElse(port, last.port()),
+          Objects.requireNonNullElse(processes, last.processes()),
+          standby);
     }
     for (String option : List.of("--readers", "--port")) {
       if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
@@ -156,9 +145,9 @@ public final class UpCommand implements Callable<Integer> {
         data.path(), source, Objects.requireNonNullElse(processes, true), standby);
   }
 
-  private void remember() {
+  private void remember(ClusterStart start) {
     try {
-      options().remember(data.path());
+      start.source().remember(data.path(), start.processes());
     } catch (IOException e) {
       System.out.println("warning: the next start will not remember these options: " + e);
     }

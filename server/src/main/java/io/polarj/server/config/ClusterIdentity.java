@@ -30,9 +30,6 @@ public record ClusterIdentity(
   /** The distance from the primary's port to the first internal one. */
   public static final int INTERNAL_PORT_DISTANCE = 100;
 
-  private static final int ONE_HOST_FORMAT = 1;
-  private static final int MULTI_HOST_FORMAT = 2;
-
   /** With one host or several. Release 0.2 refuses it. */
   private static final int LOG_MODE_FORMAT = 3;
 
@@ -40,7 +37,7 @@ public record ClusterIdentity(
 
   /** A cluster of one host. */
   public ClusterIdentity(long clusterId, String host, int basePort, int chunkServers) {
-    this(clusterId, basePort, VOLUME, Hosts.single(host, chunkServers), StorageMode.POLARFS);
+    this(clusterId, basePort, VOLUME, OneHost.at(host, chunkServers), StorageMode.POLARFS);
   }
 
   static ClusterIdentity ofHost(long clusterId, int port, Hosts hosts) {
@@ -135,7 +132,7 @@ public record ClusterIdentity(
     try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
       properties.load(reader);
       int format = Integer.parseInt(properties.getProperty("format"));
-      if (format < ONE_HOST_FORMAT || format > LOG_MODE_FORMAT) {
+      if (format < OneHost.FORMAT || format > LOG_MODE_FORMAT) {
         throw new StartException(
             file + " has format " + format + "; this version of PolarJ reads formats 1 to 3");
       }
@@ -178,17 +175,7 @@ public record ClusterIdentity(
   private Properties properties() {
     Properties properties = new Properties();
     properties.setProperty("cluster.id", Long.toHexString(clusterId));
-    if (multiHost()) {
-      properties.setProperty("format", String.valueOf(MULTI_HOST_FORMAT));
-      properties.setProperty(HOST_NAME, hosts.self().name());
-      properties.setProperty("host.id", String.valueOf(hosts.self().id()));
-      properties.setProperty("port", String.valueOf(primaryPort()));
-    } else {
-      properties.setProperty("format", String.valueOf(ONE_HOST_FORMAT));
-      properties.setProperty("internal.host", host());
-      properties.setProperty("internal.port", String.valueOf(basePort));
-      properties.setProperty("chunkservers", String.valueOf(chunkServers()));
-    }
+    hosts.identity(basePort).forEach(properties::setProperty);
     if (mode == StorageMode.LOG) {
       properties.setProperty("format", String.valueOf(LOG_MODE_FORMAT));
     }
@@ -202,18 +189,13 @@ public record ClusterIdentity(
     PrivateFiles.write(dataDirectory.resolve(FILE), text.toString());
   }
 
-  public boolean multiHost() {
-    return hosts.all().size() > 1;
-  }
-
   /** The primary's port when the cluster was created. Only a one-host cluster can change it. */
   public int primaryPort() {
     return basePort - INTERNAL_PORT_DISTANCE;
   }
 
-  /** Every node of a multi-host cluster reports its replica port, even while it is the primary. */
   public TopologyView withClientAddresses(TopologyView view) {
-    return multiHost() ? view.with(view.topology().withPrimaryOn(primaryPort())) : view;
+    return hosts.withClientAddresses(view, primaryPort());
   }
 
   /** The address at which this host's roles listen. */
@@ -281,6 +263,7 @@ public record ClusterIdentity(
 
   /** The replication address of a database node. Nodes are numbered from 0. */
   public Address databaseNode(int number) {
-    return number == 0 || multiHost() ? announcer() : new Address(host(), adminPort() + number);
+    int index = hosts.nodeIndex(number);
+    return index == 0 ? announcer() : new Address(host(), adminPort() + index);
   }
 }

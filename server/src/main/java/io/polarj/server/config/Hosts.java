@@ -1,43 +1,74 @@
 package io.polarj.server.config;
 
+import io.polarj.platform.FormatLevel;
+import io.polarj.platform.net.tls.MutualTls;
+import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.IntStream;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
-/** The hosts of a cluster in the order of their topology, and the one that this is. */
-public record Hosts(List<Host> all, Host self) {
-  /** The topology of a one-host cluster: host 0 has every role, and its disks in its directory. */
-  static Hosts single(String address, int chunkServers) {
-    SortedMap<Integer, Path> disks = new TreeMap<>();
-    IntStream.rangeClosed(1, chunkServers).forEach(node -> disks.put(node, Path.of("")));
-    Host host =
-        new Host("local", 0, address, address, "", "", EnumSet.allOf(Host.Role.class), disks);
-    return new Hosts(List.of(host), host);
-  }
+/**
+ * The hosts of a cluster, seen from one of them. Everything in which roles and tools differ between
+ * one host and several is a method here; callers never ask which kind of cluster they are in.
+ */
+@NullMarked
+public sealed interface Hosts permits OneHost, SeveralHosts {
+  Host self();
 
-  public List<Host> running(Host.Role role) {
-    return all.stream().filter(host -> host.runs(role)).toList();
-  }
+  /** The hosts with a role, in the order of their topology. */
+  List<Host> running(Host.Role role);
 
   /** The host that creates the volume and fills it, in a new cluster. */
-  public Host founder() {
+  default Host founder() {
     return running(Host.Role.DATABASE).getFirst();
   }
 
-  public Host named(String name) {
-    return named(all, name);
-  }
+  /** The host that an operator has named. */
+  Host named(String name);
 
-  static Host named(List<Host> all, String name) {
-    return all.stream()
-        .filter(host -> host.name().equals(name))
-        .findFirst()
-        .orElseThrow(() ->
-            new StartException(
-                "the topology has no host '%s'; its hosts are %s"
-                    .formatted(name, String.join(", ", all.stream().map(Host::name).toList()))));
-  }
+  /** The entries of the identity file, apart from the cluster's ID. */
+  Map<String, String> identity(int basePort);
+
+  /** The name under which a service reports. {@code suffix} tells it from other hosts' services. */
+  String serviceName(String service, String suffix);
+
+  /** The zones of the log nodes and page servers on this host. */
+  List<String> logZones();
+
+  /** The names that an added replica can have, in order of preference. */
+  Stream<String> replicaNames();
+
+  /** The node that this host runs when asked for this replica. */
+  NodeSpec replica(NodeSpec requested);
+
+  /** The position of a database node among the nodes of its host, from 0. */
+  int nodeIndex(int number);
+
+  /** Replaces the addresses that the nodes report with those that clients use. */
+  TopologyView withClientAddresses(TopologyView view, int primaryPort);
+
+  /** The hosts at which the admin API answers, nearest first. */
+  List<String> adminHosts(Settings settings);
+
+  /** What to start if the admin API does not answer; empty if PolarCtrl should be running. */
+  Optional<String> startAdvice(Path data);
+
+  /** The protection of relayed clients and proxy links; empty if they never leave this host. */
+  Optional<MutualTls> relayTls(Optional<MutualTls> configured);
+
+  /** The format level that every host reads, whatever release it runs. */
+  FormatLevel guaranteedLevel();
+
+  /** Fails with the problems of this host's disks, one each, if chunks may lack a majority. */
+  void requireMajority(List<String> diskProblems);
+
+  /** Why a tool cannot open the stopped cluster's volumes from this host alone. */
+  Optional<String> offlineRefusal();
+
+  /** Runs a query about the other hosts, if there are any. */
+  <T> List<T> queryOthers(Supplier<List<T>> query);
 }

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -142,15 +141,14 @@ public final class KnownDisks {
 
   /** Refuses at once the start of a one-host cluster that lacks more than one disk. */
   public void requireMajority() {
-    List<Integer> missing = cluster.localChunkServers().stream().filter(this::missing).toList();
-    if (missing.size() > 1 && !cluster.multiHost()) {
-      throw new StartException(
-          missing.stream()
-              .map(node ->
-                  "disk %s is missing, and so is another: mount or restore one, or chunks lose their majority. %s"
-                      .formatted(file(node), remedy(node)))
-              .collect(Collectors.joining("\n")));
-    }
+    List<String> problems =
+        cluster.localChunkServers().stream()
+            .filter(this::missing)
+            .map(node ->
+                "disk %s is missing, and so is another: mount or restore one, or chunks lose their majority. %s"
+                    .formatted(file(node), remedy(node)))
+            .toList();
+    cluster.hosts().requireMajority(problems);
   }
 
   /** Whether the node has had a disk that is not there, and no operator has asked for a new one. */

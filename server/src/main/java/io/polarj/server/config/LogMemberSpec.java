@@ -44,7 +44,7 @@ public record LogMemberSpec(Kind kind, int node) {
     List<LogMemberSpec> members = new ArrayList<>();
     if (cluster.mode() == StorageMode.LOG && self.runs(Host.Role.STORAGE)) {
       for (Kind kind : Kind.values()) {
-        for (int i = 1; i <= kind.perZone * (cluster.multiHost() ? 1 : ZONES); i++) {
+        for (int i = 1; i <= kind.perZone * cluster.hosts().logZones().size(); i++) {
           members.add(new LogMemberSpec(kind, self.id() * Host.NODES_PER_HOST + i));
         }
       }
@@ -57,9 +57,7 @@ public record LogMemberSpec(Kind kind, int node) {
   }
 
   public String zone(ClusterIdentity cluster) {
-    return cluster.multiHost()
-        ? cluster.hosts().self().zone()
-        : "zone-" + (index() / kind.perZone + 1);
+    return cluster.hosts().logZones().get(index() / kind.perZone);
   }
 
   public Address address(ClusterIdentity cluster) {

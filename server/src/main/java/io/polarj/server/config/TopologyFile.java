@@ -191,7 +191,8 @@ public final class TopologyFile {
   /** The identity of the cluster on the named host. */
   public ClusterIdentity identity(String hostName) {
     List<Host> all = List.copyOf(hosts.keySet());
-    return ClusterIdentity.ofHost(clusterId, port, new Hosts(all, Hosts.named(all, hostName)))
+    return ClusterIdentity.ofHost(
+            clusterId, port, new SeveralHosts(all, SeveralHosts.named(all, hostName)))
         .withMode(mode());
   }
 
@@ -222,7 +223,7 @@ public final class TopologyFile {
   /** The host's section overrides the common settings, which override the {@code local} ones. */
   List<Assignment> settings(String hostName, List<Assignment> local, List<String> warnings)
       throws IOException {
-    Host host = Hosts.named(List.copyOf(hosts.keySet()), hostName);
+    Host host = SeveralHosts.named(List.copyOf(hosts.keySet()), hostName);
     List<Assignment> defaults =
         List.of(
             derived(Keys.MYSQL_HOST, host.bind()),

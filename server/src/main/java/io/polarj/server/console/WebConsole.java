@@ -59,11 +59,7 @@ public final class WebConsole implements AdminExtension {
       return "console              disabled: ctrl.http.host is off";
     }
     String host = settings.get(Keys.CTRL_HTTP_HOST);
-    boolean local = cluster.polarCtrlInstances().contains(cluster.localPolarCtrl());
-    String shown =
-        !cluster.multiHost() ? host : local ? cluster.host() : cluster.polarCtrl().host();
-    String line =
-        "console              " + AdminPort.url(shown, cluster.adminPort(), settings) + "/";
+    String line = "console              " + AdminPort.url(cluster, settings) + "/";
     if (AdminPort.isOpen(host, settings)) {
       return line
           + "   (disabled until ctrl.http.token is set)\nwarning: "

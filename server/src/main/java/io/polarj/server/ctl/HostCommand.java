@@ -117,9 +117,6 @@ public final class HostCommand {
           int seconds)
       throws InterruptedException {
     ClusterIdentity cluster = RemoteCtrl.running(data.path());
-    if (!cluster.multiHost()) {
-      throw new StartException("this cluster has only one host; see docs/operators/HOSTS.md");
-    }
     Host host = cluster.hosts().named(name);
     try (TopologyConnection topology = RemoteCtrl.topology(data.path());
         StorageAdmin storage = new StorageAdmin(data.path())) {
@@ -184,7 +181,7 @@ public final class HostCommand {
   private static void requireSpareHostInZone(
       Host host, ClusterIdentity cluster, List<NodeView> nodes) {
     boolean found =
-        cluster.hosts().all().stream()
+        cluster.hosts().running(Host.Role.STORAGE).stream()
             .filter(other -> !other.equals(host) && other.zone().equals(host.zone()))
             .anyMatch(other ->
                 nodes.stream()

@@ -146,8 +146,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
           new LinkServer(
               () -> accepts(Endpoint.PRIMARY) ? server(Endpoint.PRIMARY) : null, replica::server);
       stopLinks =
-          ProxyRole.acceptLinks(
-              node.cluster(), node.settings(), node.networks(), node.replicationAddress(), links);
+          ProxyRole.acceptLinks(node.cluster(), node.networks(), node.replicationAddress(), links);
     }
     node.loop().execute(agent::start);
     var _ =

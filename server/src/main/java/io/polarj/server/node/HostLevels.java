@@ -14,11 +14,13 @@ import io.polarj.server.role.Reporter;
 final class HostLevels {
   private static final int SAMPLES_BEFORE_RISE = 4;
 
+  private final FormatLevel guaranteed;
   private FormatLevel common;
   private int higherSamples;
 
-  HostLevels(boolean multiHost) {
-    common = multiHost ? FormatLevel.V0_2 : FormatLevel.NEWEST;
+  HostLevels(FormatLevel guaranteed) {
+    this.guaranteed = guaranteed;
+    common = guaranteed;
   }
 
   synchronized FormatLevel common() {
@@ -27,7 +29,9 @@ final class HostLevels {
 
   /** Does not wait for the answer. Without one, the level stays. */
   void refresh(PolarCtrlClient polarCtrl) {
-    var _ = polarCtrl.status().thenApply(HostLevels::lowest).thenAccept(this::sample);
+    if (!guaranteed.atLeast(FormatLevel.NEWEST)) {
+      var _ = polarCtrl.status().thenApply(HostLevels::lowest).thenAccept(this::sample);
+    }
   }
 
   private static FormatLevel lowest(StatusReply status) {

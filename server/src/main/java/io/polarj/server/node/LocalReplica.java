@@ -9,6 +9,7 @@ import io.polarj.replication.replica.ReplicaLink;
 import io.polarj.replication.replica.ReplicaNode;
 import io.polarj.replication.replica.ReplicaStatus;
 import io.polarj.server.config.Keys;
+import io.polarj.server.config.NodeSpec;
 import io.polarj.server.role.VolumeAccess;
 import io.polarj.sql.exec.ReplicationSource;
 import io.polarj.sql.exec.StandbyEndpoint;

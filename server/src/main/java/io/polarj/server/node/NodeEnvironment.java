@@ -6,6 +6,7 @@ import io.polarj.platform.spill.SpillSpace;
 import io.polarj.replication.ReplicationSettings;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Keys;
+import io.polarj.server.config.NodeSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.role.Networks;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Keys;
+import io.polarj.server.config.NodeSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.Role;
@@ -14,7 +15,6 @@ import io.polarj.server.route.Destination;
 import io.polarj.server.route.Endpoint;
 import io.polarj.server.route.Handoff;
 import io.polarj.server.route.RelayListener;
-import io.polarj.server.security.ClusterSecurity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -84,13 +84,11 @@ public final class NodeRole implements Role {
     return start(_ -> {
       connect.accept(node);
       ClusterIdentity cluster = environment.cluster();
-      if (cluster.multiHost()) {
-        Address address = new Address(cluster.bindHost(), cluster.relayPort());
-        cleanup.push(
-            new RelayListener(
-                    address, ClusterSecurity.tls(environment.settings()).orElseThrow(), node)
-                ::close);
-      }
+      Address address = new Address(cluster.bindHost(), cluster.relayPort());
+      environment
+          .networks()
+          .relayTls()
+          .ifPresent(tls -> cleanup.push(new RelayListener(address, tls, node)::close));
     });
   }
 

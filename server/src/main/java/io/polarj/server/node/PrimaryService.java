@@ -54,8 +54,9 @@ final class PrimaryService implements WriterService {
                   context.stores(),
                   context.access().volume().sizeBytes(),
                   node.settings());
-      // The nodes of one host always run the same release. Other hosts and standbys may be older.
-      if (!node.cluster().multiHost() && shipper.standbys().isEmpty()) {
+      // A standby may run an older release.
+      if (node.cluster().hosts().guaranteedLevel().atLeast(FormatLevel.NEWEST)
+          && shipper.standbys().isEmpty()) {
         engine.raiseFormatLevel(FormatLevel.NEWEST);
       }
       context.access().allowFormats(engine.formatLevel());

@@ -9,6 +9,7 @@ import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Keys;
+import io.polarj.server.config.NodeSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.security.SqlTls;

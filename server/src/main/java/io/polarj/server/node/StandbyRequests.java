@@ -205,7 +205,7 @@ final class StandbyRequests implements StandbyEndpoint {
    */
   private void finalizeOneHost() {
     if (standby.isEmpty()
-        && !context.node().cluster().multiHost()
+        && context.node().cluster().hosts().guaranteedLevel().atLeast(FormatLevel.NEWEST)
         && standbysLevel().atLeast(FormatLevel.NEWEST)) {
       var _ =
           CompletableFuture.runAsync(

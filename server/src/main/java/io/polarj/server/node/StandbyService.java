@@ -37,7 +37,7 @@ final class StandbyService implements WriterService {
     this.context = context;
     NodeEnvironment node = context.node();
     Settings settings = node.settings();
-    hosts = new HostLevels(node.cluster().multiHost());
+    hosts = new HostLevels(node.cluster().hosts().guaranteedLevel());
     replica = context.replica().pin();
     replicas =
         new StandbyReplicas(
@@ -128,9 +128,7 @@ final class StandbyService implements WriterService {
   }
 
   private void updateReadableLevel() {
-    if (context.node().cluster().multiHost()) {
-      hosts.refresh(context.access().polarCtrl());
-    }
+    hosts.refresh(context.access().polarCtrl());
     readableLevel = FormatLevel.min(hosts.common(), requests.standbysLevel());
   }
 

@@ -19,7 +19,6 @@ import io.polarj.server.config.StopProgress;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.Reporter;
 import io.polarj.server.role.Role;
-import io.polarj.server.security.ClusterSecurity;
 import io.polarj.server.security.SqlTls;
 import io.polarj.sql.protocol.proxied.LinkServer;
 import java.io.IOException;
@@ -28,7 +27,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,12 +53,12 @@ public final class ProxyRole implements Role {
   public ProxyRole(
       Path data, ClusterIdentity cluster, Settings settings, Networks networks, int port) {
     address = new Address(settings.sqlHost(), port);
-    name = cluster.multiHost() ? "proxy-" + cluster.hosts().self().name() : "proxy";
+    name = cluster.hosts().serviceName("proxy", cluster.hosts().self().name());
     drainLimit = settings.get(Keys.DRAIN_TIMEOUT);
     logDirectory = data.resolve("log");
     server =
         new ProxyServer(
-            sockets(cluster, settings),
+            new LinkSockets(networks.relayTls()),
             networks.localNodes(),
             SqlTls.forClients(settings),
             settings.get(Keys.PROXY_PRIMARY_WAIT));
@@ -101,14 +99,11 @@ public final class ProxyRole implements Role {
 
   /** Accepts the proxies' links for a node. Returns the action that stops listening. */
   public static Runnable acceptLinks(
-      ClusterIdentity cluster,
-      Settings settings,
-      Networks networks,
-      Address replicationAddress,
-      LinkServer links) {
+      ClusterIdentity cluster, Networks networks, Address replicationAddress, LinkServer links) {
     try {
       Runnable stopListening =
-          sockets(cluster, settings).listen(replicationAddress, cluster.bindHost(), links);
+          new LinkSockets(networks.relayTls())
+              .listen(replicationAddress, cluster.bindHost(), links);
       Runnable remove = networks.localNodes().add(replicationAddress, links);
       return () -> {
         remove.run();
@@ -117,13 +112,6 @@ public final class ProxyRole implements Role {
     } catch (IOException e) {
       throw new StartException(e.getMessage(), e);
     }
-  }
-
-  private static LinkSockets sockets(ClusterIdentity cluster, Settings settings) {
-    return new LinkSockets(
-        cluster.multiHost()
-            ? Optional.of(ClusterSecurity.tls(settings).orElseThrow())
-            : Optional.empty());
   }
 
   private ServiceInfo report() {

@@ -3,7 +3,11 @@ package io.polarj.server.role;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.polarctrl.jdbc.JdbcCtrlStore;
 import io.polarj.polarctrl.raft.ReplicatedStore;
+import io.polarj.polarctrl.store.StoreException;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Host;
+import io.polarj.server.config.Keys;
+import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,24 +17,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides where this host's PolarCtrl looks for its state. Existing state always wins over the
- * defaults, so a change of the topology never starts PolarCtrl on an empty store.
+ * Decides where this host's PolarCtrl keeps its state. The first rule that applies wins, so a
+ * change of the topology never starts PolarCtrl on an empty store:
  *
- * @param url the setting {@code ctrl.database}
+ * <ol>
+ *   <li>The built-in store, if it holds the state.
+ *   <li>The database that {@code ctrl.database} names.
+ *   <li>An H2 file, if it exists or the cluster has a single instance.
+ *   <li>A new built-in store.
+ * </ol>
  */
-record CtrlStoreChoice(Path data, ClusterIdentity cluster, String url) {
+public record CtrlStoreChoice(Path data, ClusterIdentity cluster, Settings settings) {
   private static final Logger LOG = LoggerFactory.getLogger(CtrlStoreChoice.class);
 
   Path builtInDirectory() {
     return data.resolve("polarctrl-store");
   }
 
-  Path h2Directory() {
+  private String url() {
+    return settings.get(Keys.CTRL_DATABASE);
+  }
+
+  private Path h2Directory() {
     return data.resolve("polarctrl");
   }
 
   /** Whether this PolarCtrl owns a database without competition. */
-  boolean single() {
+  public boolean single() {
     try {
       return cluster.polarCtrlInstances().size() == 1
           && !ReplicatedStore.holdsState(builtInDirectory());
@@ -40,20 +53,55 @@ record CtrlStoreChoice(Path data, ClusterIdentity cluster, String url) {
     }
   }
 
+  /** Warns of a topology without a standby instance, and refuses one where all would be active. */
+  public void checkFailover() {
+    if (cluster.polarCtrlInstances().size() == 1) {
+      LOG.warn("only one host has the role polarctrl: no failover is possible while it is down");
+    } else if (cluster.hosts().self().runs(Host.Role.POLARCTRL)
+        && url().matches("(?i)jdbc:h2:(?!tcp:|ssl:).*")) {
+      throw new StartException(
+          "several hosts with the role polarctrl cannot share an H2 file: remove ctrl.database"
+              + " to use the built-in store, or name a PostgreSQL or MariaDB database");
+    }
+  }
+
+  /** Opens the store of a {@link #single} instance. */
+  JdbcCtrlStore open() {
+    try {
+      return url().isEmpty() ? openH2() : JdbcCtrlStore.open(url(), cluster.clusterId());
+    } catch (IOException e) {
+      throw new StartException("polarctrl: cannot create " + h2Directory() + ": " + e, e);
+    } catch (StoreException | IllegalStateException e) {
+      throw new StartException("polarctrl: " + e.getMessage(), e);
+    }
+  }
+
+  private JdbcCtrlStore openH2() throws IOException {
+    Path directory = PrivateFiles.createDirectories(h2Directory());
+    JdbcCtrlStore store = JdbcCtrlStore.openDirectory(directory, cluster.clusterId());
+    try {
+      PrivateFiles.sync(directory); // H2 syncs its file, but not the directory entry
+      return store;
+    } catch (IOException e) {
+      store.close();
+      throw e;
+    }
+  }
+
   /**
    * The database of one of several instances, unless its state is in the built-in store. A host
    * that was the only instance keeps serving from its H2 file until the migration.
    */
   Optional<String> database() {
     if (builtInHoldsState()) {
-      if (!url.isEmpty()) {
+      if (!url().isEmpty()) {
         LOG.warn("PolarCtrl's state is in the built-in store; remove the setting ctrl.database");
       }
       retireH2();
       return Optional.empty();
     }
-    if (!url.isEmpty()) {
-      return Optional.of(url);
+    if (!url().isEmpty()) {
+      return Optional.of(url());
     }
     Optional<String> h2 = JdbcCtrlStore.existingFile(h2Directory());
     if (h2.isPresent()) {

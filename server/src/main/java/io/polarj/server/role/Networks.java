@@ -105,13 +105,15 @@ public final class Networks {
           case TCP -> new TcpNetwork(loop, codecs(), tcpSettings(), tls);
           case RDMA -> rdma(loop);
         };
-    if (cluster.multiHost()) {
-      outside = new BoundNetwork(outside, cluster.bindHost());
-    }
-    Network network = hub == null ? outside : new NodeNetwork(hub, loop, outside, members);
-    return cluster.multiHost()
-        ? new CtrlGroupNetwork(network, cluster.polarCtrlInstances())
-        : network;
+    Network bound = new BoundNetwork(outside, cluster.bindHost());
+    return new CtrlGroupNetwork(
+        hub == null ? bound : new NodeNetwork(hub, loop, bound, members),
+        cluster.polarCtrlInstances());
+  }
+
+  /** The protection of relayed clients and proxy links; empty if they never leave this host. */
+  public Optional<MutualTls> relayTls() {
+    return cluster.hosts().relayTls(tls);
   }
 
   /** The database nodes that this process's proxy reaches without a socket. */

@@ -1,7 +1,6 @@
 package io.polarj.server.role;
 
 import io.polarj.platform.FormatLevel;
-import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Network;
 import io.polarj.platform.net.tls.MutualTls;
@@ -75,8 +74,7 @@ public final class PolarCtrlRole implements Role {
       boolean withApi) {
     PolarCtrlRole role = new PolarCtrlRole(cluster);
     try {
-      CtrlStoreChoice store =
-          new CtrlStoreChoice(dataDirectory, cluster, settings.get(Keys.CTRL_DATABASE));
+      CtrlStoreChoice store = new CtrlStoreChoice(dataDirectory, cluster, settings);
       if (store.single()) {
         role.run(store, settings, networks);
       } else {
@@ -93,24 +91,8 @@ public final class PolarCtrlRole implements Role {
   }
 
   private void run(CtrlStoreChoice choice, Settings settings, Networks networks) {
-    String url = choice.url();
-    JdbcCtrlStore store;
-    Path directory = choice.h2Directory();
-    try {
-      store =
-          url.isEmpty()
-              ? JdbcCtrlStore.openDirectory(
-                  PrivateFiles.createDirectories(directory), cluster.clusterId())
-              : JdbcCtrlStore.open(url, cluster.clusterId());
-      running.push(store);
-      if (url.isEmpty()) {
-        PrivateFiles.sync(directory); // H2 syncs its file, but not the directory entry
-      }
-    } catch (IOException e) {
-      throw new StartException("polarctrl: cannot create " + directory + ": " + e, e);
-    } catch (StoreException | IllegalStateException e) {
-      throw new StartException("polarctrl: " + e.getMessage(), e);
-    }
+    JdbcCtrlStore store = choice.open();
+    running.push(store);
     startServer(
         networks,
         (loop, network) ->
@@ -209,10 +191,7 @@ public final class PolarCtrlRole implements Role {
               settings.get(Keys.CTRL_HTTP_TOKEN),
               console,
               ClusterSecurity.tls(settings).map(MutualTls::context)));
-      api =
-          ", admin "
-              + AdminPort.url(
-                  cluster.multiHost() ? cluster.host() : host, cluster.adminPort(), settings);
+      api = ", admin " + AdminPort.url(cluster, settings);
     } catch (IOException e) {
       throw new StartException(
           "polarctrl: the admin API cannot listen at "

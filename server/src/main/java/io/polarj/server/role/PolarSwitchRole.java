@@ -57,8 +57,7 @@ public final class PolarSwitchRole implements Role {
   }
 
   private static ServiceInfo info(SwitchDaemon daemon, ClusterIdentity cluster, long incarnation) {
-    String name =
-        cluster.multiHost() ? "polarswitch-" + cluster.hosts().self().id() : "polarswitch";
+    String name = cluster.hosts().serviceName("polarswitch", "" + cluster.hosts().self().id());
     Address host = new Address(cluster.host(), 0);
     String state = daemon.describe().join();
     return new ServiceInfo(name, ServiceKind.POLARSWITCH, incarnation, host, 0, 0, 0, 0, 0, state);

@@ -1,5 +1,6 @@
 package io.polarj.server.security;
 
+import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
@@ -14,13 +15,15 @@ public final class AdminPort {
 
   private AdminPort() {}
 
-  /** The admin port's URL, without a path. A cluster with certificates uses HTTPS. */
-  public static String url(String host, int port, Settings settings) {
-    return "%s://%s:%d"
-        .formatted(
-            settings.get(Keys.SECURITY_DIRECTORY).isEmpty() ? "http" : "https",
-            host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host,
-            port);
+  /** The nearest admin port's URL, without a path. A cluster with certificates uses HTTPS. */
+  public static String url(ClusterIdentity cluster, Settings settings) {
+    return (settings.get(Keys.SECURITY_DIRECTORY).isEmpty() ? "http://" : "https://")
+        + authority(cluster.hosts().adminHosts(settings).getFirst(), cluster.adminPort());
+  }
+
+  /** HOST:PORT, with brackets around an IPv6 address. */
+  public static String authority(String host, int port) {
+    return (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
   }
 
   /** Whether the port accepts requests from other hosts without a token. */

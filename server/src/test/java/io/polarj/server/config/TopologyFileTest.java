@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class TopologyFileTest {
-  private static final String TOPOLOGY =
+  static final String TOPOLOGY =
       """
       cluster.id = f00d
       port = 4000

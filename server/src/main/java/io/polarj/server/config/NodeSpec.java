@@ -1,6 +1,4 @@
-package io.polarj.server.node;
-
-import io.polarj.server.config.Host;
+package io.polarj.server.config;
 
 /**
  * The fixed identity of a database node. Node 0 is named {@code primary} and node N {@code
@@ -16,11 +14,6 @@ public record NodeSpec(String name, int number, int port, int primaryPort, boole
 
   public NodeSpec(int number, int port, int primaryPort, boolean promotable) {
     this(name(number), number, port, primaryPort, promotable);
-  }
-
-  /** The node of a host in a multi-host cluster. */
-  public static NodeSpec ofHost(Host host, int primaryPort) {
-    return new NodeSpec(host.node(), host.id(), primaryPort + 1, primaryPort, true);
   }
 
   public static String name(int number) {

@@ -1,0 +1,117 @@
+package io.polarj.server.cluster;
+
+import io.polarj.polarctrl.topology.TopologyAction;
+import io.polarj.server.backup.RestoredDatabase;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.NodeSpec;
+import io.polarj.server.config.Settings;
+import io.polarj.server.config.StartException;
+import io.polarj.server.route.ClientRouter;
+import io.polarj.server.standby.StandbySetup;
+import io.polarj.storage.protocol.DiskState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+
+/** Runs a whole cluster. No other host can supply a missing part, so its start fails early. */
+@NullMarked
+record OneHostPlan(Path data, ClusterIdentity cluster, Settings settings, Ports ports)
+    implements HostPlan {
+  private static final Duration START_LIMIT = Duration.ofSeconds(90);
+
+  @Override
+  public boolean owns(String node) {
+    return true;
+  }
+
+  /** The first becomes the primary. */
+  @Override
+  public List<RoleSpec.Node> nodes() {
+    return IntStream.rangeClosed(0, ports.readers())
+        .mapToObj(number -> node(NodeSpec.name(number), ports.replica(number)))
+        .toList();
+  }
+
+  @Override
+  public int replicaPools() {
+    return ports.readers();
+  }
+
+  @Override
+  public OptionalInt proxyPort() {
+    return ports.proxy(settings, /* movable= */ true);
+  }
+
+  @Override
+  public Optional<Duration> startLimit() {
+    return Optional.of(START_LIMIT);
+  }
+
+  @Override
+  public Optional<Duration> stopLimit() {
+    return Optional.empty();
+  }
+
+  @Override
+  public boolean awaits(DiskState disk) {
+    return false;
+  }
+
+  /** No node runs yet, so none is using the volume. */
+  @Override
+  public void checkReload(RestoredDatabase restored, Optional<StandbySetup> standby) {}
+
+  /** This process holds the data directory's lock, so the stored nodes are from an earlier run. */
+  @Override
+  public List<String> prepareNodes(ClientRouter router, TopologyConnection topology) {
+    topology.execute(TopologyAction.RESET, "", topology.view().topology().appointment().term());
+    return List.of();
+  }
+
+  @Override
+  public int choosePort() {
+    return ports.firstFree();
+  }
+
+  @Override
+  public void releasePort(ClientRouter router, int port) {
+    if (port != ports.primary()) {
+      router.stopListening(port);
+    }
+  }
+
+  @Override
+  public void checkMachine(boolean created) {
+    String choose = "choose others with --port";
+    if (created) {
+      checkPorts(
+          choose,
+          "it was assigned to this cluster at creation (%s): stop the process that uses it"
+              .formatted(data.resolve(ClusterIdentity.FILE)));
+    } else {
+      checkPorts(choose, choose);
+      RestoredDatabase restored = new RestoredDatabase(data);
+      long restoredBytes = restored.pending() ? restored.requireFits(settings.volumeBytes()) : 0;
+      checkSpace(settings.newClusterBytes() + 3 * restoredBytes);
+    }
+  }
+
+  private void checkSpace(long needed) {
+    try {
+      long free = Files.getFileStore(data).getUsableSpace();
+      if (free < needed) {
+        throw new StartException(
+            "%s has %d MiB of disk free and a new cluster needs %d: free some or choose another directory with --data"
+                .formatted(data, free >> 20, needed >> 20));
+      }
+    } catch (IOException e) {
+      throw new StartException("cannot determine the free disk space for " + data + ": " + e, e);
+    }
+  }
+}
