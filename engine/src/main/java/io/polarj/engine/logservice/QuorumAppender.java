@@ -47,7 +47,7 @@ final class QuorumAppender implements LogAppender {
   private final AtomicInteger inFlight = new AtomicInteger();
   private final QuorumWriter writer;
   private final RingSpace space;
-  private final Membership membership;
+  private final LogMembership membership;
   private volatile Runnable completion = () -> {};
   private volatile long epoch;
   private volatile long takenLsn;
@@ -65,7 +65,7 @@ final class QuorumAppender implements LogAppender {
         new QuorumWriter(
             connection.loop, connection.network, connection.settings.log(), grant, new Events());
     space = new RingSpace(connection, writer, grant, outOfSpaceState, checkpointLsn);
-    membership = new Membership(connection, writer, grant.writerEpoch());
+    membership = new LogMembership(connection, writer, grant.writerEpoch());
     connection.loop.execute(() -> {
       connection.learn(grant);
       writer.start();
@@ -80,7 +80,7 @@ final class QuorumAppender implements LogAppender {
   static QuorumAppender recover(LogConnection connection, long checkpointLsn) throws IOException {
     QuorumAppender appender =
         new QuorumAppender(
-            connection, Membership.grantToNewWriter(connection.directory), checkpointLsn);
+            connection, LogMembership.grantToNewWriter(connection.directory), checkpointLsn);
     try {
       LogConnection.await(
           appender.recovered,

@@ -4,7 +4,7 @@ import io.polarj.logstore.protocol.Grant;
 import io.polarj.logstore.protocol.Member;
 import java.util.Optional;
 
-/** What the {@link Supervisor} needs from the control plane. Called on the supervisor's loop. */
+/** What the {@link LogSupervisor} needs from the control plane. Called on the supervisor's loop. */
 public interface Directory {
   /** The newest grant that is durable. */
   Grant grant();

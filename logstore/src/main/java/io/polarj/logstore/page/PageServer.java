@@ -59,7 +59,7 @@ public final class PageServer implements MessageHandler, AutoCloseable {
   private final PendingChanges pending;
   private final PeerPages peers;
   private final PageBuilder builder;
-  private final Checkpointer checkpointer;
+  private final PageCheckpointer checkpointer;
   private final Seeder seeder;
   private final PageReads reads;
   private final StoredPages storedPages;
@@ -101,7 +101,7 @@ public final class PageServer implements MessageHandler, AutoCloseable {
     this.peers = new PeerPages(loop, network, format, logSettings.tickNanos());
     this.builder = new PageBuilder(loop, format, pages, pending, peers, this::fail);
     this.checkpointer =
-        new Checkpointer(format, pages, pending, builder, settings, store.lastCheckpoint());
+        new PageCheckpointer(format, pages, pending, builder, settings, store.lastCheckpoint());
     this.seeder =
         new Seeder(pages, pending, peers, checkpointer, settings, loop.clock(), new Events());
     this.reads = new PageReads(loop, pending, builder, settings);

@@ -27,7 +27,7 @@ final class Seeder {
   private final Pages pages;
   private final PendingChanges pending;
   private final PeerPages peers;
-  private final Checkpointer checkpointer;
+  private final PageCheckpointer checkpointer;
   private final PageSettings settings;
   private final Clock clock;
   private final Host host;
@@ -44,7 +44,7 @@ final class Seeder {
       Pages pages,
       PendingChanges pending,
       PeerPages peers,
-      Checkpointer checkpointer,
+      PageCheckpointer checkpointer,
       PageSettings settings,
       Clock clock,
       Host host) {

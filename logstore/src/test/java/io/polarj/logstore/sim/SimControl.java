@@ -1,7 +1,7 @@
 package io.polarj.logstore.sim;
 
 import io.polarj.logstore.control.Directory;
-import io.polarj.logstore.control.Supervisor;
+import io.polarj.logstore.control.LogSupervisor;
 import io.polarj.logstore.page.PageStore;
 import io.polarj.logstore.protocol.Grant;
 import io.polarj.logstore.protocol.Layout;
@@ -30,7 +30,7 @@ final class SimControl extends SimProcess implements Directory {
 
   @Override
   void run() {
-    new Supervisor(loop, network, world.lossNanos, this).start();
+    new LogSupervisor(loop, network, world.lossNanos, this).start();
   }
 
   @Override

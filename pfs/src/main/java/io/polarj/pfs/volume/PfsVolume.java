@@ -53,7 +53,7 @@ public final class PfsVolume implements FileSystem {
   private final VolumeMetadata metadata;
   private final Names names;
   private final Growth growth;
-  private volatile Follower follower;
+  private volatile JournalFollower follower;
   private volatile Runnable whenChanged = () -> {};
 
   /** For a damaged volume, the reason why each affected inode is unreadable. */
@@ -92,7 +92,7 @@ public final class PfsVolume implements FileSystem {
             io, clock, BlockQuarantine.QUARANTINE_NANOS, loaded.superBlock(), loaded.namespace());
     volume.lastPoll = new JournalPoll(begun, volume.metadata.restores());
     volume.metadata.inJournal(loaded.journal().data());
-    volume.follower = new Follower(loader, loaded, volume.metadata);
+    volume.follower = new JournalFollower(loader, loaded, volume.metadata);
     return volume;
   }
 
@@ -151,7 +151,7 @@ public final class PfsVolume implements FileSystem {
    * become writable, and this host must hold the lock. After a failure the mount stays read-only.
    */
   public void promote(VolumeLock lock) throws IOException {
-    Follower before = promotable();
+    JournalFollower before = promotable();
     checkOwned(io.device(), lock);
     synchronized (before) {
       own(new VolumeLoader(io).load(), lock);
@@ -163,9 +163,9 @@ public final class PfsVolume implements FileSystem {
     promotable();
   }
 
-  private Follower promotable() throws PfsException {
+  private JournalFollower promotable() throws PfsException {
     metadata.checkOpen();
-    Follower now = follower;
+    JournalFollower now = follower;
     if (now == null) {
       throw new PfsException(
           Errno.EINVAL,
@@ -297,7 +297,7 @@ public final class PfsVolume implements FileSystem {
   @Override
   public void refresh() throws IOException {
     metadata.checkOpen();
-    Follower following = follower;
+    JournalFollower following = follower;
     if (following == null) {
       if (metadata.isStale()) {
         throw new PfsException(

@@ -27,7 +27,7 @@ final class InstanceLog {
   }
 
   /** While the store is not {@code needed}, only this instance's failures are logged. */
-  void report(Membership membership, boolean needed) {
+  void report(StoreMembership membership, boolean needed) {
     for (StoreView.Instance instance : membership.describe()) {
       String host = instance.host();
       Seen now =

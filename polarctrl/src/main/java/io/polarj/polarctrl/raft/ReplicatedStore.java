@@ -79,7 +79,7 @@ public final class ReplicatedStore implements AutoCloseable {
 
   /**
    * The future completes when the instance listens. The loop must not be one that waits for the
-   * store, and the network must speak {@link StoreCodec}. The caller closes both after the store.
+   * store, and the network must speak {@link PeerMessageCodec}. The caller closes both after the store.
    */
   public static CompletableFuture<ReplicatedStore> start(
       EventLoop loop, Network network, StoreSettings settings) {
@@ -170,13 +170,13 @@ public final class ReplicatedStore implements AutoCloseable {
     reconfigure(membership -> membership.without(host));
   }
 
-  private void reconfigure(Function<Membership, List<String>> change) {
+  private void reconfigure(Function<StoreMembership, List<String>> change) {
     RaftMember running = member;
     RaftCtrlStore store = owner;
     if (running == null || store == null || !store.current()) {
       throw new RefusedException(CtrlStatus.ERROR, "this instance does not own the store; retry");
     }
-    Membership now = membership();
+    StoreMembership now = membership();
     List<String> members = change.apply(now);
     try {
       RaftMember.await(running.reconfigure(now.members(), members));
@@ -296,7 +296,7 @@ public final class ReplicatedStore implements AutoCloseable {
     if (directory == null || !failure.isEmpty() || !directory.exists()) {
       openDirectory();
     }
-    Membership now = membership();
+    StoreMembership now = membership();
     Optional<StoreGroup> group = directory.group().or(now::groupToJoin);
     boolean forImport = importRequested;
     if (group.isEmpty() && (forImport ? now.allBlank() : now.mustCreate())) {
@@ -316,7 +316,7 @@ public final class ReplicatedStore implements AutoCloseable {
   }
 
   private void lead(RaftMember leader) {
-    Membership now = membership();
+    StoreMembership now = membership();
     RaftCtrlStore store = wasOwned(leader) ? owner : null;
     boolean betterSuccessor =
         !eligible(leader) && now.successor().filter(PeerStatus::eligible).isPresent();
@@ -336,7 +336,7 @@ public final class ReplicatedStore implements AutoCloseable {
     }
   }
 
-  private void replace(RaftMember leader, Membership now, String host) {
+  private void replace(RaftMember leader, StoreMembership now, String host) {
     LOG.warn("{} has lost its copy of the built-in store, and receives a new one", host);
     replacement =
         leader
@@ -405,11 +405,11 @@ public final class ReplicatedStore implements AutoCloseable {
         failure);
   }
 
-  private Membership membership() {
+  private StoreMembership membership() {
     Map<String, PeerStatus> statuses = network.statuses();
     statuses.put(settings.host(), status());
     RaftMember running = member;
-    return new Membership(
+    return new StoreMembership(
         settings.host(),
         settings.instances().keySet(),
         statuses,

@@ -31,7 +31,7 @@ import org.awaitility.core.ConditionFactory;
 /** Instances of the built-in store on an in-process network that encodes and can be cut. */
 public final class StoreCluster implements AutoCloseable {
   static final int SNAPSHOT_INTERVAL = 16;
-  private static final CodecRegistry CODECS = new CodecRegistry(new StoreCodec());
+  private static final CodecRegistry CODECS = new CodecRegistry(new PeerMessageCodec());
 
   private record Running(ReplicatedStore store, Network network) {}
 

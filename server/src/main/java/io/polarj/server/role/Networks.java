@@ -22,7 +22,7 @@ import io.polarj.platform.net.tls.MutualTls;
 import io.polarj.polarctrl.client.CtrlGroupNetwork;
 import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.polarctrl.protocol.CtrlCodec;
-import io.polarj.polarctrl.raft.StoreCodec;
+import io.polarj.polarctrl.raft.PeerMessageCodec;
 import io.polarj.polarctrl.topology.Topology;
 import io.polarj.polarctrl.topology.TopologyCodec;
 import io.polarj.proxy.LocalNodes;
@@ -165,7 +165,7 @@ public final class Networks {
         new PeerCodec(),
         new CtrlCodec(),
         new TopologyCodec(),
-        new StoreCodec(),
+        new PeerMessageCodec(),
         new MonitorCodec(),
         new ReplicationCodec(),
         new LogCodec(),

@@ -50,7 +50,7 @@ public final class SubQueries implements SubQueryPlanner {
       case SCALAR_QUERY ->
           scalars.computeIfAbsent(
               subQuery, _ -> rows(subQuery.rel, explained(subQuery, 2)).scalar());
-      case EXISTS -> new Membership(context, this, subQuery, List.of(), false).compile();
+      case EXISTS -> new MembershipPlanner(context, this, subQuery, List.of(), false).compile();
       case IN -> in(subQuery, values, true);
       case SOME, ALL ->
           compared(subQuery, values, ((SqlQuantifyOperator) subQuery.getOperator()).comparisonKind);
@@ -61,7 +61,7 @@ public final class SubQueries implements SubQueryPlanner {
   @Override
   public Expr in(RexSubQuery subQuery, List<Expr> values, boolean nullAware) {
     return comparisons(subQuery).stream().allMatch(ComparisonType::hashable)
-        ? new Membership(context, this, subQuery, operands(subQuery, values), nullAware).compile()
+        ? new MembershipPlanner(context, this, subQuery, operands(subQuery, values), nullAware).compile()
         : compared(subQuery, values, SqlKind.EQUALS);
   }
 

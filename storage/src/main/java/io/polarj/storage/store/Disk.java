@@ -55,7 +55,7 @@ public final class Disk {
   private final SpaceReleaser idle;
   final BugInjector bugs;
   private final WalArea area;
-  private Checkpointer checkpointer;
+  private DiskCheckpointer checkpointer;
   private Wal wal;
   private long nextReplica = 1;
   private IOException failure;
@@ -512,7 +512,7 @@ public final class Disk {
     for (DiskReplica replica : replicas.values()) {
       replica.diskLog().open(wal);
     }
-    checkpointer = new Checkpointer(this, generation);
+    checkpointer = new DiskCheckpointer(this, generation);
     pollHost();
   }
 

@@ -1,7 +1,7 @@
 package io.polarj.engine.logservice;
 
 import io.polarj.logstore.control.Directory;
-import io.polarj.logstore.control.Supervisor;
+import io.polarj.logstore.control.LogSupervisor;
 import io.polarj.logstore.protocol.Grant;
 import io.polarj.logstore.protocol.Layout;
 import io.polarj.logstore.protocol.Member;
@@ -15,18 +15,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Keeps the members of a log complete for one writer. It runs the {@link Supervisor} and any {@link
+ * Keeps the members of a log complete for one writer. It runs the {@link LogSupervisor} and any {@link
  * Evacuation}, stores their decisions in the directory, and passes each new grant to the writer.
  * Confined to the loop.
  */
-final class Membership implements Directory, AutoCloseable {
+final class LogMembership implements Directory, AutoCloseable {
   private static final int GRANT_ATTEMPTS = 10;
   private static final long EVACUATION_STEP_NANOS = 1_000_000_000L;
 
   private final LogConnection connection;
   private final QuorumWriter writer;
   private final long writerEpoch;
-  private final Supervisor supervisor;
+  private final LogSupervisor supervisor;
   private final Ticker evacuationSteps;
   private final Map<Member, Member> spareByLost = new HashMap<>();
   private LogDirectory.Spares spares = new LogDirectory.Spares(List.of(), List.of());
@@ -36,12 +36,12 @@ final class Membership implements Directory, AutoCloseable {
   private boolean evacuating;
   private boolean closed;
 
-  Membership(LogConnection connection, QuorumWriter writer, long writerEpoch) {
+  LogMembership(LogConnection connection, QuorumWriter writer, long writerEpoch) {
     this.connection = connection;
     this.writer = writer;
     this.writerEpoch = writerEpoch;
     this.supervisor =
-        new Supervisor(
+        new LogSupervisor(
             connection.loop, connection.network, connection.settings.loss().toNanos(), this);
     this.evacuationSteps = new Ticker(connection.loop, EVACUATION_STEP_NANOS, this::evacuate);
   }

@@ -31,10 +31,10 @@ import org.slf4j.LoggerFactory;
  * they fetch the log from their peers. Until four of them have it, recovery also reads the former
  * set.
  */
-public final class Supervisor implements AutoCloseable {
+public final class LogSupervisor implements AutoCloseable {
   private static final int INQUIRIES_PER_TIMEOUT = 6;
 
-  private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
+  private static final Logger LOG = LoggerFactory.getLogger(LogSupervisor.class);
 
   private static final class Health {
     /** When it last answered. */
@@ -66,7 +66,7 @@ public final class Supervisor implements AutoCloseable {
    * @param lossNanos the silence after which a member is replaced. It must exceed the time that a
    *     member needs to restart, and the page servers' checkpoint interval.
    */
-  public Supervisor(EventLoop loop, Network network, long lossNanos, Directory directory) {
+  public LogSupervisor(EventLoop loop, Network network, long lossNanos, Directory directory) {
     if (lossNanos < INQUIRIES_PER_TIMEOUT) {
       throw new IllegalArgumentException("the loss timeout must be positive");
     }

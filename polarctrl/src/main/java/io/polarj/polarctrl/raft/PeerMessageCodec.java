@@ -13,7 +13,7 @@ import io.polarj.polarctrl.raft.PeerMessage.Release;
 import java.util.Optional;
 
 /** Encodes the messages of the built-in store, with type IDs from 0x0c00. */
-public final class StoreCodec implements MessageCodec {
+public final class PeerMessageCodec implements MessageCodec {
   private static final int TYPE_BASE = 0x0c00;
   private static final int PROBE = TYPE_BASE;
   private static final int PROBE_REPLY = TYPE_BASE + 1;

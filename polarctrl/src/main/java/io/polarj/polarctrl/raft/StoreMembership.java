@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param members the member IDs of the Raft configuration; empty if this instance knows none
  * @param reconfiguring whether that configuration is not yet in force on its own
  */
-record Membership(
+record StoreMembership(
     String self,
     Set<String> hosts,
     Map<String, PeerStatus> statuses,

@@ -21,7 +21,7 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
  * Plans one EXISTS or IN. It can run for each outer row, ideally as a probe of an index, or be
  * materialized once into a hash table. If both are possible, the execution chooses. Single-use.
  */
-final class Membership {
+final class MembershipPlanner {
   /** A run that costs no more than this is never worth replacing. */
   private static final double CHEAP_RUN = 30;
 
@@ -50,7 +50,7 @@ final class Membership {
    * @param operands the left side of IN, converted for the comparison
    * @param nullAware whether the caller distinguishes NULL from false
    */
-  Membership(
+  MembershipPlanner(
       PlanContext context,
       SubQueries subQueries,
       RexSubQuery subQuery,
@@ -171,7 +171,7 @@ final class Membership {
 
   private static boolean isSearchable(RelNode rel) {
     return rel instanceof Union
-        ? rel.getInputs().stream().allMatch(Membership::isSearchable)
+        ? rel.getInputs().stream().allMatch(MembershipPlanner::isSearchable)
         : Subtree.joinsTables(rel);
   }
 

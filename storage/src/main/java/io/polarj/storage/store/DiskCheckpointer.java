@@ -28,7 +28,7 @@ import java.util.List;
  * retains. INV-CKPT-3: nothing that a checkpoint needs is overwritten until the next one is
  * durable. Confined to one event loop.
  */
-final class Checkpointer {
+final class DiskCheckpointer {
   private static final long HURRY_AFTER_NANOS = 1_000_000_000L;
 
   private final Disk disk;
@@ -46,7 +46,7 @@ final class Checkpointer {
   private long begunNanos;
   private boolean moving;
 
-  Checkpointer(Disk disk, long generation) {
+  DiskCheckpointer(Disk disk, long generation) {
     this.disk = disk;
     this.tablePages = new TablePages(disk);
     this.generation = generation;

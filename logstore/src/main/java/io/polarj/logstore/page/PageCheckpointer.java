@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  * page to a target LSN, records that LSN and forgets the changes. It can be repeated after a crash.
  * One round runs at a time, and nothing else writes pages meanwhile.
  */
-final class Checkpointer {
+final class PageCheckpointer {
   private final PageFormat format;
   private final Pages pages;
   private final PendingChanges pending;
@@ -27,7 +27,7 @@ final class Checkpointer {
   private boolean complete;
   private boolean lastRoundFailed;
 
-  Checkpointer(
+  PageCheckpointer(
       PageFormat format,
       Pages pages,
       PendingChanges pending,
@@ -76,7 +76,7 @@ final class Checkpointer {
    * @param done receives false if a changed page was damaged and no peer could supply it
    */
   void run(long horizonLsn, long lastPageId, Consumer<Boolean> done) {
-    Invariant.check(!running, "Checkpointer", "two rounds overlap");
+    Invariant.check(!running, "PageCheckpointer", "two rounds overlap");
     running = true;
     complete = true;
     long targetLsn = pending.boundaryAtOrBelow(horizonLsn);

@@ -14,12 +14,12 @@ import java.util.Map;
  * writer has truncated unread batches, if there is a new writer, or if the volume has been restored
  * from a snapshot. Used by one thread at a time.
  */
-final class Follower {
+final class JournalFollower {
   private final VolumeLoader loader;
   private final VolumeMetadata metadata;
   private VolumeLoader.Loaded loaded;
 
-  Follower(VolumeLoader loader, VolumeLoader.Loaded loaded, VolumeMetadata metadata) {
+  JournalFollower(VolumeLoader loader, VolumeLoader.Loaded loaded, VolumeMetadata metadata) {
     this.loader = loader;
     this.loaded = loaded;
     this.metadata = metadata;
