@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Keeps the members of a log complete for one writer. It runs the {@link LogSupervisor} and any {@link
- * Evacuation}, stores their decisions in the directory, and passes each new grant to the writer.
- * Confined to the loop.
+ * Keeps the members of a log complete for one writer. It runs the {@link LogSupervisor} and any
+ * {@link Evacuation}, stores their decisions in the directory, and passes each new grant to the
+ * writer. Confined to the loop.
  */
 final class LogMembership implements Directory, AutoCloseable {
   private static final int GRANT_ATTEMPTS = 10;

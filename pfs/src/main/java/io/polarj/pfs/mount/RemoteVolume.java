@@ -74,7 +74,7 @@ public final class RemoteVolume implements AutoCloseable {
     this.cluster = cluster;
     this.loop = ThreadLoop.start("volume-" + name);
     this.network = networks.apply(loop);
-    this.client = new PolarCtrlClient(loop, network, cluster.polarCtrl(), RANDOM.nextLong() >>> 1);
+    this.client = new PolarCtrlClient(loop, network, cluster.polarCtrl());
   }
 
   /** Creates networks for a cluster that uses TCP. */

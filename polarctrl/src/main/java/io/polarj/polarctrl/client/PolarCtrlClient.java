@@ -31,6 +31,7 @@ import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.polarctrl.protocol.VolumeReply;
 import io.polarj.polarctrl.protocol.WatchRoutes;
 import io.polarj.polarctrl.protocol.WriterReply;
+import java.security.SecureRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -73,9 +74,13 @@ public final class PolarCtrlClient {
   private final TreeMap<Long, Watch> watches = new TreeMap<>();
   private long nextRequestId;
 
+  /** The network must belong to the loop. */
+  public PolarCtrlClient(EventLoop loop, Network network, Address polarCtrl) {
+    this(loop, network, polarCtrl, new SecureRandom().nextLong() >>> 1);
+  }
+
   /**
-   * The network must belong to the loop. {@code nonce} must be random, so that request IDs differ
-   * from those of other clients and earlier runs.
+   * {@code nonce} must make the request IDs differ from those of other clients and earlier runs.
    */
   public PolarCtrlClient(EventLoop loop, Network network, Address polarCtrl, long nonce) {
     this.loop = loop;

@@ -79,7 +79,8 @@ public final class ReplicatedStore implements AutoCloseable {
 
   /**
    * The future completes when the instance listens. The loop must not be one that waits for the
-   * store, and the network must speak {@link PeerMessageCodec}. The caller closes both after the store.
+   * store, and the network must speak {@link PeerMessageCodec}. The caller closes both after the
+   * store.
    */
   public static CompletableFuture<ReplicatedStore> start(
       EventLoop loop, Network network, StoreSettings settings) {

@@ -102,10 +102,7 @@ public final class BranchCommand {
 
   @Command(name = "list", mixinStandardHelpOptions = true, description = "Show the branches.")
   void list(@Mixin DataOption data) {
-    ClusterIdentity cluster = ClusterIdentity.read(data.path());
-    if (cluster == null) {
-      throw new StartException("there is no cluster in " + data.path() + "; name it with --data");
-    }
+    ClusterIdentity cluster = ClusterIdentity.require(data.path());
     TextTable table = new TextTable("BRANCH", "PORT", "STATE", "VOLUME");
     try {
       for (Branch branch : Branch.list(data.path())) {

@@ -34,7 +34,7 @@ public final class TopologyConnection implements AutoCloseable {
   public TopologyConnection(ClusterIdentity cluster, Networks networks) {
     network = networks.forNode(loop);
     SecureRandom random = new SecureRandom();
-    polarCtrl = new PolarCtrlClient(loop, network, cluster.polarCtrl(), random.nextLong() >>> 1);
+    polarCtrl = new PolarCtrlClient(loop, network, cluster.polarCtrl());
     client =
         new TopologyClient(
             loop,

@@ -13,7 +13,6 @@ import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.role.Networks;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
 
 /** A tool's connection to the PolarCtrl of a running cluster. */
@@ -28,10 +27,7 @@ public final class RemoteCtrl implements AutoCloseable {
     Networks networks = Networks.separate(cluster, settings);
     this.loop = ThreadLoop.start("tool");
     this.network = networks.forNode(loop);
-    this.ctrl =
-        new BlockingPolarCtrl(
-            new PolarCtrlClient(
-                loop, network, cluster.polarCtrl(), new SecureRandom().nextLong() >>> 1));
+    this.ctrl = new BlockingPolarCtrl(new PolarCtrlClient(loop, network, cluster.polarCtrl()));
   }
 
   /** Connects to the cluster of a data directory. Fails if it is not running. */
@@ -47,10 +43,7 @@ public final class RemoteCtrl implements AutoCloseable {
 
   /** The identity of the cluster that runs in the directory. */
   public static ClusterIdentity running(Path data) {
-    ClusterIdentity cluster = ClusterIdentity.read(data);
-    if (cluster == null) {
-      throw new StartException("there is no cluster in " + data + "; `polarj up` creates one");
-    }
+    ClusterIdentity cluster = ClusterIdentity.require(data);
     if (!DataDirectory.inUse(data)) {
       throw new StartException(
           "the cluster in " + data + " is not running; start it with `polarj up`");

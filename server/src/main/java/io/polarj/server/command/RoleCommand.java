@@ -109,11 +109,7 @@ public final class RoleCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     Thread input = Thread.ofPlatform().name("input").daemon().start(RoleCommand::haltAtEndOfInput);
-    ClusterIdentity cluster = ClusterIdentity.read(data.path());
-    if (cluster == null) {
-      throw new StartException(
-          "there is no cluster in " + data.path() + "; `polarj up` creates one");
-    }
+    ClusterIdentity cluster = ClusterIdentity.require(data.path());
     Settings settings = Settings.read(data.path());
     RoleSpec spec = spec(cluster, settings);
     Networks networks =

@@ -102,6 +102,17 @@ public record ClusterIdentity(
     }
   }
 
+  /** Like {@link #read}, but refuses a directory without a cluster. */
+  public static ClusterIdentity require(Path dataDirectory) {
+    ClusterIdentity cluster = read(dataDirectory);
+    if (cluster == null) {
+      throw new StartException(
+          "there is no cluster in %s; `polarj up` creates one, and --data names another directory"
+              .formatted(dataDirectory));
+    }
+    return cluster;
+  }
+
   private static StorageMode mode(Properties stored) {
     return String.valueOf(LOG_MODE_FORMAT).equals(stored.getProperty("format"))
         ? StorageMode.LOG

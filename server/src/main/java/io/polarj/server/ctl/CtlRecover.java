@@ -8,7 +8,6 @@ import io.polarj.server.cluster.OfflineCtrl;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Settings;
-import io.polarj.server.config.StartException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -80,10 +79,7 @@ final class CtlRecover implements Callable<Integer> {
   }
 
   private JsonNode offline() {
-    ClusterIdentity cluster = ClusterIdentity.read(target.data());
-    if (cluster == null) {
-      throw new StartException("there is no cluster in " + target.data());
-    }
+    ClusterIdentity cluster = ClusterIdentity.require(target.data());
     Settings settings = Settings.read(target.data());
     try (DataDirectory directory = DataDirectory.open(target.data());
         OfflineCtrl offline = OfflineCtrl.start(directory.path(), cluster, settings)) {

@@ -26,7 +26,6 @@ import io.polarj.server.route.ClientAcceptor;
 import io.polarj.server.route.Endpoint;
 import io.polarj.sql.protocol.MySqlServer;
 import io.polarj.sql.protocol.proxied.LinkServer;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -81,9 +80,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
     name = node.spec().name();
     ClusterIdentity cluster = node.cluster();
     Settings settings = node.settings();
-    polarCtrl =
-        new PolarCtrlClient(
-            node.loop(), network, cluster.polarCtrl(), new SecureRandom().nextLong() >>> 1);
+    polarCtrl = new PolarCtrlClient(node.loop(), network, cluster.polarCtrl());
     VolumeInfo volume =
         node.spec().number() == 0
             ? VolumeAccess.findOrCreate(polarCtrl, cluster, settings)

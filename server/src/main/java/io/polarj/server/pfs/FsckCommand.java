@@ -53,10 +53,7 @@ final class FsckCommand implements Callable<Integer> {
   }
 
   private FsckReport offline(Path data) {
-    ClusterIdentity cluster = ClusterIdentity.read(data);
-    if (cluster == null) {
-      throw new StartException("there is no cluster in " + data);
-    }
+    ClusterIdentity cluster = ClusterIdentity.require(data);
     try (DataDirectory directory = DataDirectory.open(data);
         OfflineCtrl offline = OfflineCtrl.start(directory.path(), cluster, Settings.read(data));
         VolumeCheck volumes = new VolumeCheck(cluster, offline.networks(), offline.loop())) {

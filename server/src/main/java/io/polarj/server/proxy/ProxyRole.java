@@ -79,8 +79,7 @@ public final class ProxyRole implements Role {
             cluster.volume(),
             random.nextLong(),
             server::update);
-    PolarCtrlClient polarCtrl =
-        new PolarCtrlClient(loop, network, cluster.polarCtrl(), random.nextLong() >>> 1);
+    PolarCtrlClient polarCtrl = new PolarCtrlClient(loop, network, cluster.polarCtrl());
     reporter = new Reporter(loop, polarCtrl, cluster.clusterId(), () -> List.of(report()));
   }
 

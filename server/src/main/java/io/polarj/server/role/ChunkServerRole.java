@@ -178,9 +178,7 @@ public final class ChunkServerRole implements Role {
         "disk %s is missing, and is replaced only once the other copies of its chunks form a majority. Start them, or restore the file and restart. %s"
             .formatted(file, known.remedy(node)),
         null);
-    PolarCtrlClient polarCtrl =
-        new PolarCtrlClient(
-            loop, network, config.controllers().getFirst(), new SecureRandom().nextLong() >>> 1);
+    PolarCtrlClient polarCtrl = new PolarCtrlClient(loop, network, config.controllers().getFirst());
     OtherCopies others = new OtherCopies(polarCtrl, node, settings.get(Keys.RAFT_ELECTION));
     replacement =
         new DiskReplacement(

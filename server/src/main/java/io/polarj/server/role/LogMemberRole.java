@@ -86,11 +86,7 @@ public final class LogMemberRole implements Role {
             CtrlLogDirectory.settings(cluster, settings),
             this::fail);
     data = isLogNode ? new LogNodeData(context) : new PageServerData(context);
-    directory =
-        new CtrlLogDirectory(
-            new PolarCtrlClient(
-                loop, network, cluster.polarCtrl(), new SecureRandom().nextLong() >>> 1),
-            0);
+    directory = new CtrlLogDirectory(new PolarCtrlClient(loop, network, cluster.polarCtrl()), 0);
     worker =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name(spec.name() + "-grants").factory());

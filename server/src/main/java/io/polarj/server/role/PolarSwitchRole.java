@@ -12,7 +12,6 @@ import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.List;
 
 /** The PolarSwitch daemon, through which all processes of a host access volumes. */
@@ -37,9 +36,7 @@ public final class PolarSwitchRole implements Role {
     Path socket = settings.switchSocket(dataDirectory);
     ThreadLoop loop = ThreadLoop.start("polarswitch", settings.idleMode());
     Network network = networks.forNode(loop);
-    PolarCtrlClient client =
-        new PolarCtrlClient(
-            loop, network, cluster.polarCtrl(), new SecureRandom().nextLong() >>> 1);
+    PolarCtrlClient client = new PolarCtrlClient(loop, network, cluster.polarCtrl());
     SwitchDaemon daemon;
     try {
       daemon = SwitchDaemon.start(loop, network, client, socket, settings.switchDaemonSettings());

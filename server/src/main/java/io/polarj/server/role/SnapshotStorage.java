@@ -8,7 +8,6 @@ import io.polarj.platform.net.Network;
 import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
-import java.security.SecureRandom;
 
 /** A tool's access to the database of a snapshot, and to the running log if the cluster has one. */
 public final class SnapshotStorage implements AutoCloseable {
@@ -23,9 +22,7 @@ public final class SnapshotStorage implements AutoCloseable {
     }
     ThreadLoop loop = ThreadLoop.start("log-client");
     Network network = Networks.separate(cluster, settings).forNode(loop);
-    PolarCtrlClient client =
-        new PolarCtrlClient(
-            loop, network, cluster.polarCtrl(), new SecureRandom().nextLong() >>> 1);
+    PolarCtrlClient client = new PolarCtrlClient(loop, network, cluster.polarCtrl());
     LogStorage log =
         new LogStorage(
             snapshot,

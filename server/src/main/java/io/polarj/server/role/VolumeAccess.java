@@ -168,8 +168,7 @@ public final class VolumeAccess implements AutoCloseable {
       Runnable onLost) {
     ThreadLoop loop = shared == null ? networks.startLoop("polarswitch-" + name) : shared;
     Network network = networks.forNode(loop);
-    PolarCtrlClient client =
-        new PolarCtrlClient(loop, network, cluster.polarCtrl(), RANDOM.nextLong() >>> 1);
+    PolarCtrlClient client = new PolarCtrlClient(loop, network, cluster.polarCtrl());
     FencedDevice device = null;
     try {
       VolumeInfo volume = lookup.apply(client);

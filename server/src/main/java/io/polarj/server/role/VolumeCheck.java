@@ -42,7 +42,7 @@ public final class VolumeCheck implements AutoCloseable {
     this.networks = networks;
     this.loop = loop;
     this.network = networks.forNode(loop);
-    this.client = new PolarCtrlClient(loop, network, cluster.polarCtrl(), RANDOM.nextLong() >>> 1);
+    this.client = new PolarCtrlClient(loop, network, cluster.polarCtrl());
   }
 
   /**

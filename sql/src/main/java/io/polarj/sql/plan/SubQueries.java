@@ -61,7 +61,8 @@ public final class SubQueries implements SubQueryPlanner {
   @Override
   public Expr in(RexSubQuery subQuery, List<Expr> values, boolean nullAware) {
     return comparisons(subQuery).stream().allMatch(ComparisonType::hashable)
-        ? new MembershipPlanner(context, this, subQuery, operands(subQuery, values), nullAware).compile()
+        ? new MembershipPlanner(context, this, subQuery, operands(subQuery, values), nullAware)
+            .compile()
         : compared(subQuery, values, SqlKind.EQUALS);
   }
 
