@@ -92,7 +92,7 @@ public class StatementBenchmark {
                 SystemClock.INSTANCE.wallMillis()),
             false);
     session.security().logInAsSystem();
-    session.currentSchema("sbtest");
+    session.database().use("sbtest");
     run("CREATE TABLE sbtest1 (id INT NOT NULL PRIMARY KEY, k INT NOT NULL, c CHAR(120) NOT NULL)");
     for (int from = 1; from <= ROWS; from += RANGE) {
       StringBuilder insert = new StringBuilder("INSERT INTO sbtest1 VALUES ");

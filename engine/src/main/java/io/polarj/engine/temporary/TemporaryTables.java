@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
@@ -45,15 +44,6 @@ public final class TemporaryTables implements TableStore, Catalog {
   public TemporaryTables(Supplier<Catalog> databases, TemporaryMemory memory) {
     this.databases = databases;
     this.memory = memory;
-  }
-
-  /** An empty set that refuses new tables. */
-  public static TemporaryTables none() {
-    return new TemporaryTables(
-        () -> {
-          throw new EngineException.NotSupported("a temporary table outside a client session");
-        },
-        new TemporaryMemory(new AtomicLong(), () -> 0));
   }
 
   public TemporaryUndo undo() {

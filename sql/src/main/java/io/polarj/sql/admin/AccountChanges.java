@@ -108,7 +108,7 @@ final class AccountChanges {
     if (!tolerated) {
       throw SqlError.CANNOT_USER.with(operation, name.quoted());
     }
-    session.note(SqlError.CANNOT_USER, operation, name.quoted());
+    session.warnings().note(SqlError.CANNOT_USER, operation, name.quoted());
   }
 
   private void create(CreateUser create, UserSpec user) {
@@ -139,7 +139,7 @@ final class AccountChanges {
       if (!alter.ifExists()) {
         throw SqlError.CANNOT_USER.with("ALTER USER", name.quoted());
       }
-      session.note(SqlError.USER_DOES_NOT_EXIST, name.quoted());
+      session.warnings().note(SqlError.USER_DOES_NOT_EXIST, name.quoted());
     } else {
       accounts.put(account.withLogin(login(account.login(), user, alter.options())));
     }
@@ -203,7 +203,7 @@ final class AccountChanges {
     for (AccountReference user : users) {
       AccountName name = stored(user, "REVOKE");
       if (ignoreUnknown && accounts.find(name) == null) {
-        session.warn(SqlError.USER_DOES_NOT_EXIST, name.quoted());
+        session.warnings().warn(SqlError.USER_DOES_NOT_EXIST, name.quoted());
       } else {
         names.add(name);
       }
@@ -223,7 +223,7 @@ final class AccountChanges {
     Account account = accounts.require(name);
     for (AccountName role : command.roles()) {
       if (command.ifExists() && accounts.find(role) == null) {
-        session.warn(SqlError.UNKNOWN_AUTHID, role.toSql());
+        session.warnings().warn(SqlError.UNKNOWN_AUTHID, role.toSql());
         continue;
       }
       grantable(role);

@@ -55,7 +55,7 @@ public final class AccountStatements {
 
   private Account require(AccountReference user) {
     AccountName name = user.resolve(session.privileges().account());
-    return session.configuredAccounts().stream()
+    return session.security().configuredAccounts().stream()
         .filter(account -> account.name().user().equals(name.user()))
         .findFirst()
         .or(() -> Optional.ofNullable(session.security().accounts().find(name)))

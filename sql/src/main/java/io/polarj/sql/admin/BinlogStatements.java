@@ -34,9 +34,9 @@ public final class BinlogStatements {
   public void run(BinlogCommand command, ResultSink sink) {
     // A proxied snapshot on a replica has its position there.
     if (command instanceof BinlogCommand.ShowStatus) {
-      session.preferPrimary();
+      session.placement().preferPrimary();
     } else {
-      session.requirePrimary();
+      session.placement().requirePrimary();
     }
     switch (command) {
       case BinlogCommand.ShowStatus _ -> status().send(sink);
@@ -58,7 +58,7 @@ public final class BinlogStatements {
 
   /** As in MySQL, these statements do nothing while the log is off. */
   private void change(Runnable action, ResultSink sink) {
-    session.implicitCommit();
+    session.transactions().commit();
     if (binlog.enabled()) {
       if (engine.engine().readOnly()) {
         throw EngineErrors.readOnly(null, engine.server().primaryAddress());

@@ -63,9 +63,9 @@ final class ChecksumStatement {
 
   private long checksum(TableDef named) {
     if (!named.temporary()) {
-      session.requireTable(named.schema(), named.name(), false);
+      session.locks().requireTable(named.schema(), named.name(), false);
     }
-    Transaction transaction = session.statementTransaction();
+    Transaction transaction = session.transactions().beginStatement();
     Table table = NamedTables.open(named, session);
     RowChecksum checksum =
         new RowChecksum(table.def(), column -> engine.literalDefault(column, session));

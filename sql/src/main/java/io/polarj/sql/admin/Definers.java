@@ -57,7 +57,7 @@ public final class Definers {
 
   void noteIfMissing(AccountName definer) {
     if (!exists(definer)) {
-      session.note(SqlError.NO_SUCH_DEFINER, definer.quoted());
+      session.warnings().note(SqlError.NO_SUCH_DEFINER, definer.quoted());
     }
   }
 
@@ -73,7 +73,7 @@ public final class Definers {
             throw SqlError.CANNOT_USER_REFERENCED_AS_DEFINER.with(
                 operation, account.quoted(), kind);
           }
-          session.warn(SqlError.USER_REFERENCED_AS_DEFINER, account.quoted(), kind);
+          session.warnings().warn(SqlError.USER_REFERENCED_AS_DEFINER, account.quoted(), kind);
         });
   }
 

@@ -15,6 +15,7 @@ import io.polarj.sql.expr.Values;
 import io.polarj.sql.expr.convert.TemporalConversion;
 import io.polarj.sql.parse.Programs;
 import io.polarj.sql.program.CreationContext;
+import io.polarj.sql.session.ReportedVariables;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.temporal.Interval;
 import io.polarj.sql.temporal.TemporalParser.ParsedDate;
@@ -62,7 +63,7 @@ final class EventStatements {
             return objects;
           }
           if (isOver(event) && !event.options().preserve()) {
-            session.note(SqlError.EVENT_CANNOT_CREATE_IN_THE_PAST);
+            session.warnings().note(SqlError.EVENT_CANNOT_CREATE_IN_THE_PAST);
             return objects;
           }
           return disabledIfOver(event).storeIn(objects);
@@ -146,7 +147,7 @@ final class EventStatements {
     programs.changeObjects(objects -> {
       Event event = Event.find(objects, name.schema(), name.name());
       if (event == null && drop.ifExists()) {
-        session.note(SqlError.SP_DOES_NOT_EXIST, "Event", name.name());
+        session.warnings().note(SqlError.SP_DOES_NOT_EXIST, "Event", name.name());
         return objects;
       }
       return changeable(event, name).removeFrom(objects);
@@ -162,7 +163,7 @@ final class EventStatements {
   }
 
   private long serverId() {
-    return (Long) session.systemVariable("server_id");
+    return (Long) ReportedVariables.value(session, "server_id");
   }
 
   private boolean isOver(Event event) {
@@ -173,7 +174,7 @@ final class EventStatements {
     if (!isOver(event) || event.options().status() != Event.Status.ENABLED) {
       return event;
     }
-    session.note(SqlError.EVENT_EXEC_TIME_IN_THE_PAST);
+    session.warnings().note(SqlError.EVENT_EXEC_TIME_IN_THE_PAST);
     return event.with(event.options().withStatus(Event.Status.DISABLED));
   }
 

@@ -75,7 +75,7 @@ final class GrantChanges {
       if (!command.ifExists()) {
         throw noSuchGrant().with(name.user(), name.host(), on.name());
       }
-      session.warn(noSuchGrant(), name.user(), name.host(), on.name());
+      session.warnings().warn(noSuchGrant(), name.user(), name.host(), on.name());
     }
     store(
         account.editGrants(grants ->

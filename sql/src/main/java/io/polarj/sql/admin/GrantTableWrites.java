@@ -64,7 +64,7 @@ final class GrantTableWrites {
     Stream.of(Privilege.values())
         .filter(privilege -> !privilege.dynamic() || privilege == Privilege.SYSTEM_USER)
         .forEach(session.privileges()::requireGlobal);
-    session.requirePrimary();
+    session.placement().requirePrimary();
     if (session.transactions().inSubstatement()) {
       throw SqlError.COMMIT_NOT_ALLOWED_IN_SF_OR_TRG.with();
     }
@@ -75,11 +75,13 @@ final class GrantTableWrites {
   void beginReload(GrantTable table) {
     begin();
     store(table, RELOADED, List.of());
-    session.note(
-        SqlError.UNKNOWN,
-        "Accounts are kept until rows for them are inserted into mysql."
-            + table.def().name()
-            + ". Use DROP USER or REVOKE to remove them");
+    session
+        .warnings()
+        .note(
+            SqlError.UNKNOWN,
+            "Accounts are kept until rows for them are inserted into mysql."
+                + table.def().name()
+                + ". Use DROP USER or REVOKE to remove them");
   }
 
   /** CREATE TABLE is valid only after DROP TABLE. */
@@ -88,7 +90,7 @@ final class GrantTableWrites {
       if (!ifNotExists) {
         throw SqlError.TABLE_EXISTS.with(table.def().name());
       }
-      session.note(SqlError.TABLE_EXISTS, table.def().name());
+      session.warnings().note(SqlError.TABLE_EXISTS, table.def().name());
     }
   }
 
@@ -105,7 +107,7 @@ final class GrantTableWrites {
     try {
       store(table, "", before);
       statement.accept(result);
-      session.implicitCommit();
+      session.transactions().commit();
       after = stored(table, "");
     } finally {
       drop(table, "");
@@ -130,7 +132,8 @@ final class GrantTableWrites {
 
   private List<Object[]> currentRows(GrantTable table) {
     return Stream.concat(
-            session.configuredAccounts().stream(), session.security().accounts().all().stream())
+            session.security().configuredAccounts().stream(),
+            session.security().accounts().all().stream())
         .flatMap(account -> table.rows(account).stream())
         .toList();
   }
@@ -167,7 +170,9 @@ final class GrantTableWrites {
         if (!reloading) {
           throw SqlError.CANNOT_USER.with("ALTER USER", name.quoted() + ": " + obstacle);
         }
-        session.warn(SqlError.UNKNOWN, "The account " + name.quoted() + " is skipped: " + obstacle);
+        session
+            .warnings()
+            .warn(SqlError.UNKNOWN, "The account " + name.quoted() + " is skipped: " + obstacle);
       } else if (users != null && !users.containsKey(name)) {
         new Definers(session).requireUnreferenced("DROP USER", name);
         accounts.remove(name);
@@ -175,11 +180,13 @@ final class GrantTableWrites {
         Account.Login none = new Account.Login(Credentials.NONE, false, false);
         accounts.put(storable(rebuilt(account != null ? account : Account.of(name, none), rows)));
       } else if (reloading) {
-        session.note(
-            SqlError.UNKNOWN,
-            "The rows of "
-                + name.quoted()
-                + " apply when this session loads that account into mysql.user");
+        session
+            .warnings()
+            .note(
+                SqlError.UNKNOWN,
+                "The rows of "
+                    + name.quoted()
+                    + " apply when this session loads that account into mysql.user");
       } else {
         throw SqlError.USER_DOES_NOT_EXIST.with(name.quoted());
       }
@@ -216,7 +223,7 @@ final class GrantTableWrites {
 
   /** The client that loads a dump does not print warnings by default. */
   private void report(String message) {
-    session.warn(SqlError.UNKNOWN, message);
+    session.warnings().warn(SqlError.UNKNOWN, message);
     LOG.warn("connection {}: {}", session.connectionId(), message);
   }
 
@@ -243,8 +250,8 @@ final class GrantTableWrites {
     drop(table, prefix);
     TableDef def = table.def().withName(SystemSchemas.MYSQL, prefix + table.def().name());
     Table copy = copies.open(copies.createTable(def, 0));
-    rows.forEach(row -> copy.insert(session.transaction(), row));
-    session.implicitCommit();
+    rows.forEach(row -> copy.insert(session.transactions().require(), row));
+    session.transactions().commit();
   }
 
   private void drop(GrantTable table, String prefix) {

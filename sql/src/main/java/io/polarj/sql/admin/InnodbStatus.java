@@ -4,7 +4,6 @@ import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.LockReport;
 import io.polarj.engine.api.TransactionStatus;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.SessionContext;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -23,16 +22,16 @@ final class InnodbStatus {
     return table;
   }
 
-  private static String of(SessionContext session, EngineStatus engine) {
+  private static String of(Session session, EngineStatus engine) {
     InnodbStatus status = new InnodbStatus();
-    LockReport report = session.lockMonitor().waits();
+    LockReport report = session.services().engine().lockMonitor().waits();
     if (report.latestDeadlock() != null) {
       status.deadlock(report.latestDeadlock());
     }
     status.heading("TRANSACTIONS");
     status.line(
         "History list length " + engine.counters().getOrDefault("Innodb_history_list_length", 0L));
-    session.activeTransactions().values().forEach(status::transaction);
+    session.services().activeTransactions().values().forEach(status::transaction);
     status.heading("LOCK WAITS");
     report.waiters().forEach(waiter -> status.waiter("*** ", waiter));
     status.heading("LOG");

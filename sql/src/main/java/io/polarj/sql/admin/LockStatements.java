@@ -30,7 +30,7 @@ final class LockStatements {
         Privileges owner =
             view.security() == ViewDefinition.Security.INVOKER
                 ? session.privileges()
-                : session.privilegesOf(view.definer());
+                : session.security().privilegesOf(view.definer());
         for (TableDef table : views.query(view, session).tables()) {
           if (!session
               .privileges()
@@ -46,18 +46,18 @@ final class LockStatements {
         }
       }
     }
-    if (wanted.containsValue(true) && session.refusesWrites()) {
+    if (wanted.containsValue(true) && session.writes().readOnlyEndpoint()) {
       throw EngineErrors.readOnly(null, "");
     }
     if (wanted.containsValue(true)) {
-      session.requireWritesAllowed();
+      session.writes().requireAllowed();
     }
     session.locks().lockTables(wanted);
   }
 
   /** Tables and accounts are always current, so flushing them only commits and takes locks. */
   static void flush(SessionCommand.Flush flush, Session session, StoredViews views) {
-    session.implicitCommit();
+    session.transactions().commit();
     flush.options().forEach(option -> flush(option, session));
     if (flush.withReadLock() && flush.tables().isEmpty()) {
       session.locks().lockAllTables();
@@ -72,7 +72,7 @@ final class LockStatements {
   private static void flush(SessionCommand.FlushOption option, Session session) {
     SessionRegistry sessions = session.services().sessions();
     switch (option) {
-      case TABLES -> session.count(StatusCounter.FLUSH_COMMANDS);
+      case TABLES -> session.statistics().increment(StatusCounter.FLUSH_COMMANDS);
       case STATUS -> {
         session.statistics().reset();
         sessions.statistics().flush(session.services().clock().wallMillis());

@@ -40,6 +40,6 @@ final class NamedTables {
         : session
             .services()
             .engine()
-            .openTable(session.transaction(), table.schema(), table.name());
+            .openTable(session.transactions().require(), table.schema(), table.name());
   }
 }

@@ -85,7 +85,7 @@ public final class ProgramStatements {
     if (!tolerated) {
       throw error.with(arguments);
     }
-    session.note(error, arguments);
+    session.warnings().note(error, arguments);
   }
 
   CreationContext context(String schema, AccountReference written) {
@@ -122,7 +122,7 @@ public final class ProgramStatements {
     Programs.of(routine); // text that does not parse in its stored form must not reach the catalog
     if (kind == RoutineKind.FUNCTION
         && FunctionLibrary.find(name.name().toUpperCase(Locale.ROOT)) != null) {
-      session.note(SqlError.NATIVE_FCT_NAME_COLLISION, name.name());
+      session.warnings().note(SqlError.NATIVE_FCT_NAME_COLLISION, name.name());
     }
     Privileges creator = session.privileges();
     changeObjects(objects -> {
@@ -172,7 +172,7 @@ public final class ProgramStatements {
   }
 
   void changeObjects(UnaryOperator<CatalogObjects> change) {
-    if (session.tablesLocked()) {
+    if (session.locks().tablesLocked()) {
       throw SqlError.LOCK_OR_ACTIVE_TRANSACTION.with();
     }
     engine.ddl().changeObjects(session, List.of(), change);
@@ -241,27 +241,31 @@ public final class ProgramStatements {
       TableName trigger, String tableName, BiConsumer<TableDef, List<Trigger>> edit) {
     String schema = trigger.schema();
     ObjectName name = new ObjectName(schema, tableName);
-    session.requireTable(schema, tableName, true);
-    session.runDdl(
-        List.of(
-            name, new ObjectName(schema, "#trigger " + trigger.name().toLowerCase(Locale.ROOT))),
-        true,
-        () -> {
-          TableDef table = catalog.table(schema, tableName);
-          if (table == null) {
-            throw catalog.objects().hasView(schema, tableName)
-                ? SqlError.WRONG_OBJECT.with(schema, tableName, "BASE TABLE")
-                : SqlError.NO_SUCH_TABLE.with(schema, tableName);
-          }
-          List<Trigger> triggers = new ArrayList<>(TableTriggers.of(table).all());
-          edit.accept(table, triggers);
-          engine
-              .engine()
-              .alterTables(
-                  List.of(new TableChange(name, new TableTriggers(triggers).attachTo(table), null)),
-                  TableChange.Verifier.NONE,
-                  Math.toIntExact(session.variable(Variables.LOCK_WAIT_TIMEOUT)));
-          return 0;
-        });
+    session.locks().requireTable(schema, tableName, true);
+    session
+        .ddl()
+        .run(
+            List.of(
+                name,
+                new ObjectName(schema, "#trigger " + trigger.name().toLowerCase(Locale.ROOT))),
+            true,
+            () -> {
+              TableDef table = catalog.table(schema, tableName);
+              if (table == null) {
+                throw catalog.objects().hasView(schema, tableName)
+                    ? SqlError.WRONG_OBJECT.with(schema, tableName, "BASE TABLE")
+                    : SqlError.NO_SUCH_TABLE.with(schema, tableName);
+              }
+              List<Trigger> triggers = new ArrayList<>(TableTriggers.of(table).all());
+              edit.accept(table, triggers);
+              engine
+                  .engine()
+                  .alterTables(
+                      List.of(
+                          new TableChange(name, new TableTriggers(triggers).attachTo(table), null)),
+                      TableChange.Verifier.NONE,
+                      Math.toIntExact(session.variable(Variables.LOCK_WAIT_TIMEOUT)));
+              return 0;
+            });
   }
 }

@@ -9,6 +9,7 @@ import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.result.RowCollector;
 import io.polarj.sql.session.GlobalAssignments;
+import io.polarj.sql.session.ReportedVariables;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionTransaction;
 import io.polarj.sql.session.UserVariable;
@@ -57,7 +58,7 @@ public final class SessionStatements {
           new SetStatement(session, this::evaluate).run(set.assignments());
       case SessionCommand.ResetPersist reset ->
           GlobalAssignments.reset(session, reset.name(), reset.ifExists());
-      case SessionCommand.Use use -> session.currentSchema(use.schema());
+      case SessionCommand.Use use -> session.database().use(use.schema());
       case SessionCommand.Kill kill -> kill(kill);
       case SessionCommand.Do effects -> effects.expressions().forEach(this::evaluate);
       case SessionCommand.LockTables lock ->
@@ -76,7 +77,7 @@ public final class SessionStatements {
             command.commit(),
             Objects.requireNonNullElse(command.chain(), type == CompletionType.CHAIN));
     if (Objects.requireNonNullElse(command.release(), type == CompletionType.RELEASE)) {
-      session.disconnectAfterReply();
+      session.statement().disconnectAfterReply();
     }
   }
 
@@ -84,13 +85,15 @@ public final class SessionStatements {
     if (!(evaluate(kill.id()).value() instanceof Number id)) {
       throw SqlError.WRONG_ARGUMENTS.with("KILL");
     }
-    session.killSession(id.longValue(), kill.connection());
+    session.services().sessions().kill(id.longValue(), kill.connection(), session.privileges());
   }
 
   private ShowTable diagnostics(SessionCommand.Diagnostics show) {
     if (show.countOnly()) {
       String name = show.errorsOnly() ? "error_count" : "warning_count";
-      return new ShowTable().number("@@session." + name).row(session.systemVariable(name));
+      return new ShowTable()
+          .number("@@session." + name)
+          .row(ReportedVariables.value(session, name));
     }
     ShowTable table = new ShowTable().text("Level").number("Code").text("Message");
     session.warnings().entries().stream()
@@ -104,12 +107,12 @@ public final class SessionStatements {
   /** Evaluates an expression in this session, leaving FOUND_ROWS() unchanged. */
   public UserVariable evaluate(Expression expression) {
     RowCollector result = new RowCollector();
-    long foundRows = session.foundRows();
+    long foundRows = session.counters().foundRows();
     session
         .transactions()
         .withLockingReads(() ->
             engine.execute(session, expression.sql(), expression.query(), new Object[0], result));
-    session.foundRows(foundRows);
+    session.counters().foundRows(foundRows);
     ColumnType type = result.columns().getFirst().type();
     return UserVariable.of(StoreConversion.toVariable(result.rows().getFirst()[0], type), type);
   }

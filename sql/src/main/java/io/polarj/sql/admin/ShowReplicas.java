@@ -1,5 +1,6 @@
 package io.polarj.sql.admin;
 
+import io.polarj.sql.session.ReportedVariables;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionBinlog;
 import java.util.Comparator;
@@ -19,7 +20,7 @@ final class ShowReplicas {
             .text("Host")
             .number("Port", legacyNames ? "Master_id" : "Source_Id")
             .text(legacyNames ? "Slave_UUID" : "Replica_UUID");
-    Object sourceId = session.systemVariable("server_id");
+    Object sourceId = ReportedVariables.value(session, "server_id");
     session.services().sessions().replicas().stream()
         .sorted(Comparator.comparingLong(SessionBinlog.Replica::serverId))
         .forEach(replica ->

@@ -51,7 +51,7 @@ public final class ShowStatement {
     ShowTable table = table();
     table.rows().removeIf(ShowFilter.of(show, table, engine, session).negate());
     table.send(sink);
-    session.foundRows(table.rows().size());
+    session.counters().foundRows(table.rows().size());
   }
 
   private ShowTable table() {

@@ -18,7 +18,7 @@ public final class StatusVariables {
   }
 
   static ShowTable table(Session session, SqlEngine sql, boolean global) {
-    Map<String, Object> values = session.status(global);
+    Map<String, Object> values = ReportedStatus.show(session, global);
     values.putAll(sql.status());
     ShowTable table = new ShowTable().text("Variable_name", "Value");
     values.forEach((name, value) -> table.row(name, value.toString()));

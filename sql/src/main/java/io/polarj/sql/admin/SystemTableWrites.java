@@ -75,7 +75,7 @@ public final class SystemTableWrites {
 
   private void reset(TableDef table) {
     if (table.name().startsWith("events_statements_summary_")) {
-      session.sessions().statistics().digests().reset();
+      session.services().sessions().statistics().digests().reset();
     } else if (table.name().startsWith("table_io_waits_summary_")) {
       engine.tableActivity().reset();
     } else if (!table
@@ -122,9 +122,11 @@ public final class SystemTableWrites {
   }
 
   private void warnComputed(TableDef table) {
-    session.warn(
-        SqlError.UNKNOWN,
-        "%s.%s is unchanged, because PolarJ computes its rows"
-            .formatted(table.schema(), table.name()));
+    session
+        .warnings()
+        .warn(
+            SqlError.UNKNOWN,
+            "%s.%s is unchanged, because PolarJ computes its rows"
+                .formatted(table.schema(), table.name()));
   }
 }

@@ -136,18 +136,18 @@ final class TableMaintenance {
                 + "' has key version 1. Rebuild it with ALTER TABLE ... FORCE.");
       }
     } else if (operation.equals("ANALYZE") && !table.temporary()) {
-      if (session.refusesWrites() || engine.readOnly()) {
+      if (session.writes().readOnlyEndpoint()) {
         result.row(
             full, named, "note", "Statistics come from the primary; run ANALYZE TABLE there");
       } else {
         engine.statistics().analyze(NamedTables.open(table, session));
       }
     } else if (operation.equals("OPTIMIZE") && !table.temporary()) {
-      if (session.refusesWrites()) {
+      if (session.writes().readOnlyEndpoint()) {
         throw EngineErrors.readOnly(null, "");
       }
-      session.requireWritesAllowed();
-      session.implicitCommit();
+      session.writes().requireAllowed();
+      session.transactions().commit();
       rebuild(ObjectName.of(table), partitions);
     }
     if (problem != null) {
@@ -158,23 +158,25 @@ final class TableMaintenance {
 
   /** An online rebuild. The definition is read under the lock, so that it is current. */
   private void rebuild(ObjectName name, List<String> partitions) {
-    session.runDdl(
-        List.of(name),
-        false,
-        () -> {
-          TableDef current = engine.catalog().table(name.schema(), name.table());
-          if (current == null) {
-            throw SqlError.NO_SUCH_TABLE.with(name.schema(), name.table());
-          }
-          engine.alterTables(
-              List.of(
-                  partitions.isEmpty()
-                      ? new TableChange(name, current, row -> row)
-                      : rebuilding(current, partitions)),
-              TableChange.Verifier.NONE,
-              WAIT_SECONDS);
-          return 0;
-        });
+    session
+        .ddl()
+        .run(
+            List.of(name),
+            false,
+            () -> {
+              TableDef current = engine.catalog().table(name.schema(), name.table());
+              if (current == null) {
+                throw SqlError.NO_SUCH_TABLE.with(name.schema(), name.table());
+              }
+              engine.alterTables(
+                  List.of(
+                      partitions.isEmpty()
+                          ? new TableChange(name, current, row -> row)
+                          : rebuilding(current, partitions)),
+                  TableChange.Verifier.NONE,
+                  WAIT_SECONDS);
+              return 0;
+            });
   }
 
   private static TableChange rebuilding(TableDef table, List<String> partitions) {
@@ -189,7 +191,7 @@ final class TableMaintenance {
 
   /** Returns a description of the problem, or null. Pages are verified when they are read. */
   private String check(TableDef definition) {
-    Transaction transaction = session.transaction();
+    Transaction transaction = session.transactions().require();
     Table table = NamedTables.open(definition, session);
     long expected = -1;
     for (IndexDef index : table.def().indexes()) {

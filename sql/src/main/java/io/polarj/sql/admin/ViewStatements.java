@@ -45,7 +45,7 @@ public final class ViewStatements {
   }
 
   public void run(ViewCommand command, ResultSink sink) {
-    session.implicitCommit();
+    session.transactions().commit();
     switch (command) {
       case ViewCommand.Define define -> define(define);
       case ViewCommand.Drop drop -> change(drop.names(), objects -> drop(drop, objects));
@@ -54,7 +54,7 @@ public final class ViewStatements {
   }
 
   private void change(List<TableName> names, UnaryOperator<CatalogObjects> change) {
-    if (session.tablesLocked()) {
+    if (session.locks().tablesLocked()) {
       throw SqlError.LOCK_OR_ACTIVE_TRANSACTION.with();
     }
     engine
@@ -86,7 +86,9 @@ public final class ViewStatements {
   private void define(ViewCommand.Define define) {
     TableName name = qualified(define.name());
     if (Trees.tables(define.query()).stream().anyMatch(TableReference::hinted)) {
-      session.warn(SqlError.NOT_SUPPORTED_YET, "optimizer hints and STRAIGHT_JOIN in a view");
+      session
+          .warnings()
+          .warn(SqlError.NOT_SUPPORTED_YET, "optimizer hints and STRAIGHT_JOIN in a view");
     }
     ViewQuery query = engine.bindView(define.query(), session);
     for (TableDef table : query.tables()) {
@@ -138,7 +140,7 @@ public final class ViewStatements {
             define.algorithm(), old == null ? ViewDefinition.Algorithm.UNDEFINED : old.algorithm());
     if (algorithm == ViewDefinition.Algorithm.MERGE
         && !new Updatability(query.validator()).mergeable(query.node())) {
-      session.warn(SqlError.WARN_VIEW_MERGE);
+      session.warnings().warn(SqlError.WARN_VIEW_MERGE);
       algorithm = ViewDefinition.Algorithm.UNDEFINED;
     }
     return new ViewDefinition(
@@ -189,7 +191,7 @@ public final class ViewStatements {
     if (!unknown.isEmpty() && !drop.ifExists()) {
       throw SqlError.BAD_TABLE.with(String.join(",", unknown));
     }
-    unknown.forEach(name -> session.note(SqlError.BAD_TABLE, name));
+    unknown.forEach(name -> session.warnings().note(SqlError.BAD_TABLE, name));
     return remaining;
   }
 

@@ -1,7 +1,7 @@
 package io.polarj.sql.bind;
 
 import io.polarj.engine.schema.ColumnType;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.MySqlTypeFactory;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.type.ParameterType;
@@ -32,7 +32,7 @@ final class BindSession {
   final MySqlTypeFactory types = new MySqlTypeFactory();
   final MySqlRexBuilder rex = new MySqlRexBuilder(types);
   final RelOptCluster cluster;
-  final SessionContext session;
+  final Session session;
   final MySqlValidator validator;
 
   /** The working tables of the recursive queries that are being bound. */
@@ -52,7 +52,7 @@ final class BindSession {
   private int parameterCount;
   private boolean cacheable = true;
 
-  BindSession(TableLookup lookup, SessionContext session, List<ParameterType> parameterTypes) {
+  BindSession(TableLookup lookup, Session session, List<ParameterType> parameterTypes) {
     this.validator = new MySqlValidator(lookup, session, types, parameterTypes);
     this.session = session;
     this.parameterTypes = parameterTypes;

@@ -12,7 +12,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.program.VariableTarget;
 import io.polarj.sql.rel.BufferedResult;
 import io.polarj.sql.result.ResultColumn;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.type.ParameterContext;
 import io.polarj.sql.type.ParameterType;
@@ -48,7 +48,7 @@ public final class Binder {
    * parameter value, or is empty if the types are unknown.
    */
   public BoundStatement bind(
-      Statement statement, SessionContext session, List<ParameterType> parameterTypes) {
+      Statement statement, Session session, List<ParameterType> parameterTypes) {
     BindSession bind = new BindSession(tables, session, parameterTypes);
     BoundStatement bound = bind(statement, bind);
     Set<String> assigned = bind.assignedVariables;
@@ -67,7 +67,7 @@ public final class Binder {
       List<ResultColumn> columns, List<ParameterContext> contexts, boolean cacheable) {}
 
   /** Checks a statement whose parameters have no values yet. */
-  public Description describe(Statement statement, SessionContext session, int parameterCount) {
+  public Description describe(Statement statement, Session session, int parameterCount) {
     BindSession bind = new BindSession(tables, session, Collections.nCopies(parameterCount, null));
     BoundStatement bound = bind(statement, bind);
     WritePrivileges.check(bound, session.privileges());
@@ -100,7 +100,7 @@ public final class Binder {
   }
 
   /** Checks the query of a view and derives its columns. */
-  public ViewQuery bindView(SqlNode query, SessionContext session) {
+  public ViewQuery bindView(SqlNode query, Session session) {
     BindSession bind = new BindSession(tables, session, List.of());
     SqlNode validated = bind.validator.viewQuery(query);
     return new ViewQuery(
@@ -111,7 +111,7 @@ public final class Binder {
   }
 
   /** Binds an expression over no table, as in SET and in column defaults. */
-  public RexNode bindScalar(SqlNode expression, SessionContext session) {
+  public RexNode bindScalar(SqlNode expression, Session session) {
     BindSession bind = new BindSession(tables, session, List.of());
     RowScope scope = new RowScope(bind, null, null, null, null);
     QueryBinder queries = new QueryBinder(bind);
@@ -120,7 +120,7 @@ public final class Binder {
   }
 
   /** Binds a condition over a row of the table, which need not exist. */
-  public RexNode bindCondition(SqlNode condition, TableDef table, SessionContext session) {
+  public RexNode bindCondition(SqlNode condition, TableDef table, Session session) {
     return TableExpressions.bind(condition, table, session, ExpressionBinder::condition);
   }
 

@@ -245,7 +245,7 @@ final class ExpressionBinder {
   /** Binds a call to the named library function. */
   RexNode function(String name, SqlCall e) {
     if (UserLocks.FUNCTIONS.contains(name)) {
-      bind.session.requirePrimary();
+      bind.session.placement().requirePrimary();
     }
     return bind.rex.makeCall(
         bind.validator.typeOf(e), FunctionLibrary.find(name), bindAll(e.getOperandList()));

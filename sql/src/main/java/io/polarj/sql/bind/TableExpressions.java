@@ -4,7 +4,7 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.CastType;
 import io.polarj.sql.parse.MySqlParser;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.validate.TableLookup;
 import io.polarj.sql.validate.TableNames;
 import java.util.List;
@@ -33,15 +33,16 @@ public final class TableExpressions {
   }
 
   /** Binds with default variables, so that the types do not depend on the writer's session. */
-  public static RexNode bind(String sql, TableDef table, SessionContext session) {
-    return session.withDefaultVariables(
-        () -> bind(parse(sql), table, session, ExpressionBinder::bind));
+  public static RexNode bind(String sql, TableDef table, Session session) {
+    return session
+        .variables()
+        .withBuiltInDefaults(() -> bind(parse(sql), table, session, ExpressionBinder::bind));
   }
 
   static RexNode bind(
       SqlNode expression,
       TableDef table,
-      SessionContext session,
+      Session session,
       BiFunction<ExpressionBinder, SqlNode, RexNode> binding) {
     BindSession bind = new BindSession(TableLookup.of(table), session, List.of());
     QueryBinder queries = new QueryBinder(bind);
@@ -55,12 +56,14 @@ public final class TableExpressions {
   }
 
   /** The syntax tree with its names resolved. */
-  public static SqlNode validate(String sql, TableDef table, SessionContext session) {
-    return session.withDefaultVariables(() ->
-        new BindSession(TableLookup.of(table), session, List.of())
-            .validator
-            .expressions(List.of(parse(sql)), name(table))
-            .getFirst());
+  public static SqlNode validate(String sql, TableDef table, Session session) {
+    return session
+        .variables()
+        .withBuiltInDefaults(() ->
+            new BindSession(TableLookup.of(table), session, List.of())
+                .validator
+                .expressions(List.of(parse(sql)), name(table))
+                .getFirst());
   }
 
   private static SqlIdentifier name(TableDef table) {

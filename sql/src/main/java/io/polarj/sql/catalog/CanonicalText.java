@@ -3,7 +3,7 @@ package io.polarj.sql.catalog;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.TableExpressions;
 import io.polarj.sql.error.SqlException;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 
 /** Prints the expressions of a table's definition as MySQL does. */
 public final class CanonicalText {
@@ -13,7 +13,7 @@ public final class CanonicalText {
    * Takes and returns a valid expression in parentheses. It stays as written unless the printed
    * text binds to the same tree.
    */
-  public static String of(String sql, TableDef table, SessionContext session) {
+  public static String of(String sql, TableDef table, Session session) {
     try {
       String printed =
           "("

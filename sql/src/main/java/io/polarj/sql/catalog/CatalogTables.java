@@ -8,7 +8,7 @@ import io.polarj.sql.parse.Programs;
 import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.program.Routine;
 import io.polarj.sql.program.RoutineKind;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.validate.TableLookup;
 import io.polarj.sql.view.ViewDefinition;
 
@@ -50,12 +50,12 @@ public final class CatalogTables implements TableLookup {
   }
 
   @Override
-  public TableDef resolve(SessionContext session, String schema, String name) {
+  public TableDef resolve(Session session, String schema, String name) {
     if (newTable != null && name.equals(NEW_TABLE)) {
       return newTable;
     }
     if (virtual(schema)) {
-      session.preferPrimary(); // These tables describe the node.
+      session.placement().preferPrimary(); // These tables describe the node.
     }
     TableDef temporary = session.temporaryTables().table(schema, name);
     return temporary == null || temporary.equals(newTable) ? table(schema, name) : temporary;

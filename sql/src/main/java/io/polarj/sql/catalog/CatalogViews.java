@@ -11,7 +11,7 @@ import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.geometry.GeometryType;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.temporal.TimestampDefaults;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +65,7 @@ final class CatalogViews {
     return tables;
   }
 
-  private List<Object[]> columnRows(SessionContext session, CatalogSelection selection) {
+  private List<Object[]> columnRows(Session session, CatalogSelection selection) {
     List<Object[]> rows = new ArrayList<>();
     List<TableDef> tables = allTables(selection);
     views.asTables(session, selection).forEach(tables::add);

@@ -7,7 +7,7 @@ import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.account.Resource;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -112,7 +112,7 @@ record ConstraintViews(Catalog catalog) {
     }
   }
 
-  private static void checks(TableDef table, Rows rows, SessionContext session) {
+  private static void checks(TableDef table, Rows rows, Session session) {
     if (session.privileges().sees(Resource.table(table))) {
       for (CheckConstraint check : table.checks()) {
         String condition = CanonicalText.of(check.condition(), table, session);

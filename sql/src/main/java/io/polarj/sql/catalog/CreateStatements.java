@@ -14,7 +14,7 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.geometry.GeometryType;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.temporal.TimestampDefaults;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.variable.SqlMode;
@@ -32,12 +32,12 @@ public final class CreateStatements {
   private static final Pattern HEX_OF_ASCII = Pattern.compile("0x(?:[0-7][0-9A-F])++");
 
   private final Catalog catalog;
-  private final SessionContext session;
+  private final Session session;
   private final ZoneId zone;
   private final String quote;
   private final boolean alwaysQuote;
 
-  public CreateStatements(Catalog catalog, SessionContext session) {
+  public CreateStatements(Catalog catalog, Session session) {
     this.catalog = catalog;
     this.session = session;
     this.zone = session.timeZone();

@@ -5,7 +5,7 @@ import static io.polarj.sql.catalog.SystemSchemas.SYS;
 
 import io.polarj.sql.monitor.DigestTotals;
 import io.polarj.sql.monitor.StatementDigest;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -46,8 +46,8 @@ final class DigestViews {
   }
 
   /** The most expensive first. */
-  private static Stream<DigestTotals> digests(SessionContext session) {
-    return session.sessions().statistics().digests().all().stream()
+  private static Stream<DigestTotals> digests(Session session) {
+    return session.services().sessions().statistics().digests().all().stream()
         .sorted(Comparator.comparingLong(DigestTotals::totalNanos).reversed());
   }
 
@@ -94,7 +94,7 @@ final class DigestViews {
         .and("QUERY_SAMPLE_SEEN", totals.lastSeen());
   }
 
-  private static Stream<Row> eventRows(SessionContext session) {
+  private static Stream<Row> eventRows(Session session) {
     Map<String, DigestTotals> byEvent = new TreeMap<>();
     digests(session)
         .forEach(totals -> byEvent.merge(eventName(totals.digest()), totals, DigestTotals::plus));

@@ -7,7 +7,7 @@ import io.polarj.sql.account.Grant;
 import io.polarj.sql.account.Privilege;
 import io.polarj.sql.account.Resource;
 import io.polarj.sql.account.Resource.Level;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,13 +35,13 @@ record GrantViews(Catalog catalog) {
     return tables;
   }
 
-  private Stream<Account> accounts(SessionContext session) {
+  private Stream<Account> accounts(Session session) {
     return Stream.concat(
-        session.configuredAccounts().stream(),
+        session.security().configuredAccounts().stream(),
         new AccountCatalog(catalog.objects()).all().stream());
   }
 
-  private Stream<Account> visible(SessionContext session) {
+  private Stream<Account> visible(Session session) {
     boolean all =
         session.privileges().allows(Privilege.SELECT, Resource.database(SystemSchemas.MYSQL));
     return accounts(session)

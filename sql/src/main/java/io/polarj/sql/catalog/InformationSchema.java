@@ -6,7 +6,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.monitor.TableActivity;
 import io.polarj.sql.operator.NameCondition;
 import io.polarj.sql.operator.VirtualRows;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -66,14 +66,14 @@ public final class InformationSchema {
   }
 
   /** The rows of TABLES for the selected objects that the session may see. */
-  public List<Object[]> tableStatus(SessionContext session, CatalogSelection selection) {
+  public List<Object[]> tableStatus(Session session, CatalogSelection selection) {
     return tables
         .get(SystemTables.key(SystemSchemas.INFORMATION_SCHEMA, "TABLES"))
         .visibleRows(session, selection);
   }
 
   /** All rows of a table of information_schema that the session may see. */
-  public List<Object[]> rows(String name, SessionContext session) {
+  public List<Object[]> rows(String name, Session session) {
     return source(SystemTables.queried(SystemSchemas.INFORMATION_SCHEMA, name))
         .rows(session, List.of());
   }
@@ -97,7 +97,7 @@ public final class InformationSchema {
     }
 
     @Override
-    public List<Object[]> rows(SessionContext session, List<NameCondition> conditions) {
+    public List<Object[]> rows(Session session, List<NameCondition> conditions) {
       CatalogSelection selection = new CatalogSelection(catalog);
       conditions.forEach(each -> selection.where(table.names().get(each.column()), each));
       return table.visibleRows(session, selection);

@@ -11,7 +11,8 @@ import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.Partition;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.ReportedStatus;
+import io.polarj.sql.session.Session;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -250,8 +251,8 @@ record InnodbViews(Engine engine) {
     return Stream.concat(prefixes, Stream.of(size)).map(row -> row.and("index_name", name(index)));
   }
 
-  private static Stream<Row> metrics(SessionContext session) {
-    Map<String, Object> status = session.status(true);
+  private static Stream<Row> metrics(Session session) {
+    Map<String, Object> status = ReportedStatus.show(session, true);
     return METRICS.stream()
         .filter(metric -> status.containsKey(metric.variable()))
         .map(metric ->
@@ -264,8 +265,8 @@ record InnodbViews(Engine engine) {
                 .and("COMMENT", "The value of " + metric.variable()));
   }
 
-  private static Stream<Row> bufferPool(SessionContext session) {
-    Map<String, Object> status = session.status(true);
+  private static Stream<Row> bufferPool(Session session) {
+    Map<String, Object> status = ReportedStatus.show(session, true);
     Row row = Row.of("POOL_ID", 0);
     POOL_COLUMNS.forEach((column, variable) -> row.and(column, status.getOrDefault(variable, 0)));
     return Stream.of(row);

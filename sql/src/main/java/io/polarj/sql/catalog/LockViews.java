@@ -6,7 +6,7 @@ import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TransactionStatus;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.ProcessInfo;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -46,7 +46,7 @@ final class LockViews {
           Map<Long, LockReport.Waiter> waiters = new HashMap<>();
           rowWaiters(session)
               .forEach(waiter -> waiters.put(waiter.owner().transactionId(), waiter));
-          return session.activeTransactions().values().stream()
+          return session.services().activeTransactions().values().stream()
               .map(trx -> transactionRow(trx, waiters.get(trx.owner().transactionId())))
               .toList();
         });
@@ -86,10 +86,13 @@ final class LockViews {
     return VirtualTable.in("performance_schema", "data_locks").rows(LockViews::lockRows);
   }
 
-  private static List<Object[]> lockRows(SessionContext session) {
-    List<LockReport.OwnedLock> granted = session.lockMonitor().grantedRowLocks(MAX_LISTED_LOCKS);
+  private static List<Object[]> lockRows(Session session) {
+    List<LockReport.OwnedLock> granted =
+        session.services().engine().lockMonitor().grantedRowLocks(MAX_LISTED_LOCKS);
     if (granted.size() == MAX_LISTED_LOCKS) {
-      session.warn(SqlError.UNKNOWN, "Only " + MAX_LISTED_LOCKS + " granted row locks are listed");
+      session
+          .warnings()
+          .warn(SqlError.UNKNOWN, "Only " + MAX_LISTED_LOCKS + " granted row locks are listed");
     }
     return Stream.concat(
             granted.stream().map(held -> lockRow(held.owner(), held.lock(), "GRANTED")),
@@ -119,7 +122,10 @@ final class LockViews {
 
   private static VirtualTable metadataLocks() {
     return VirtualTable.in("performance_schema", "metadata_locks")
-        .rows(session -> session.metadataLocks().stream().map(LockViews::metadataRow).toList());
+        .rows(session ->
+            session.services().engine().metadataLocks().stream()
+                .map(LockViews::metadataRow)
+                .toList());
   }
 
   private static Object[] metadataRow(MetadataLockInfo lock) {
@@ -165,7 +171,7 @@ final class LockViews {
   private static VirtualTable innodbLockWaits(String prefix) {
     return VirtualTable.in("sys", prefix + "innodb_lock_waits")
         .rows(session -> {
-          Map<Long, TransactionStatus> active = session.activeTransactions();
+          Map<Long, TransactionStatus> active = session.services().activeTransactions();
           return edges(session, (waiter, blocker) -> summaryRow(waiter, blocker, active));
         });
   }
@@ -220,7 +226,7 @@ final class LockViews {
           Map<Long, ProcessInfo> sessions = new HashMap<>();
           SessionViews.visible(session).forEach(process -> sessions.put(process.id(), process));
           List<MetadataLockInfo> locks =
-              session.metadataLocks().stream()
+              session.services().engine().metadataLocks().stream()
                   .filter(
                       lock -> !lock.name().isSchema() && sessions.containsKey(lock.connectionId()))
                   .toList();
@@ -256,7 +262,7 @@ final class LockViews {
   }
 
   private static List<Object[]> edges(
-      SessionContext session, BiFunction<LockReport.Waiter, LockReport.OwnedLock, Object[]> row) {
+      Session session, BiFunction<LockReport.Waiter, LockReport.OwnedLock, Object[]> row) {
     return rowWaiters(session)
         .flatMap(waiter ->
             waiter.blockers().stream()
@@ -266,8 +272,8 @@ final class LockViews {
         .toList();
   }
 
-  private static Stream<LockReport.Waiter> rowWaiters(SessionContext session) {
-    return session.lockMonitor().waits().waiters().stream()
+  private static Stream<LockReport.Waiter> rowWaiters(Session session) {
+    return session.services().engine().lockMonitor().waits().waiters().stream()
         .filter(waiter -> waiter.lock().isRowLock());
   }
 

@@ -12,7 +12,7 @@ import io.polarj.sql.program.Routine;
 import io.polarj.sql.program.RoutineKind;
 import io.polarj.sql.program.TableTriggers;
 import io.polarj.sql.program.Trigger;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -139,7 +139,7 @@ final class ProgramViews {
         context(trigger.context()));
   }
 
-  private Stream<Row> eventRows(SessionContext session) {
+  private Stream<Row> eventRows(Session session) {
     return Event.all(catalog.objects()).stream()
         .filter(event -> event.visibleTo(session.privileges()))
         .map(ProgramViews::eventRow);

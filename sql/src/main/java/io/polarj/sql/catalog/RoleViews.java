@@ -8,7 +8,7 @@ import io.polarj.sql.account.Grant;
 import io.polarj.sql.account.Privilege;
 import io.polarj.sql.account.Resource;
 import io.polarj.sql.account.Resource.Level;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -39,7 +39,7 @@ record RoleViews(Catalog catalog) {
         .and("IS_MANDATORY", false);
   }
 
-  private Stream<Row> applicable(SessionContext session, Predicate<Account.RoleGrant> wanted) {
+  private Stream<Row> applicable(Session session, Predicate<Account.RoleGrant> wanted) {
     AccountName user = session.privileges().account();
     return accounts().closure(List.of(user)).values().stream()
         .flatMap(grantee ->
@@ -57,7 +57,7 @@ record RoleViews(Catalog catalog) {
                         .and("IS_GRANTABLE", grant.admin())));
   }
 
-  private Stream<Row> enabled(SessionContext session) {
+  private Stream<Row> enabled(Session session) {
     return Stream.ofNullable(accounts().find(session.privileges().account()))
         .flatMap(account ->
             session.privileges().activeRoles().stream()

@@ -7,7 +7,7 @@ import io.polarj.engine.api.TransactionStatus;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.monitor.StatementDigest;
 import io.polarj.sql.session.ProcessInfo;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,8 +46,8 @@ final class SessionViews {
     return tables;
   }
 
-  static Stream<ProcessInfo> visible(SessionContext session) {
-    return session.sessions().processes().stream()
+  static Stream<ProcessInfo> visible(Session session) {
+    return session.services().sessions().processes().stream()
         .filter(process -> session.privileges().seesSessionsOf(process.user()));
   }
 
@@ -97,9 +97,10 @@ final class SessionViews {
         .and("EXECUTION_ENGINE", ENGINE);
   }
 
-  private static Stream<Row> summaries(SessionContext session) {
+  private static Stream<Row> summaries(Session session) {
     Map<Long, TransactionStatus> transactions = new HashMap<>();
     session
+        .services()
         .activeTransactions()
         .values()
         .forEach(trx -> transactions.put(trx.owner().connectionId(), trx));
@@ -138,6 +139,7 @@ final class SessionViews {
                       key.apply(new AccountName(process.user(), process.host())), 1L, Long::sum));
           Map<List<String>, Long> total = new LinkedHashMap<>(current);
           session
+              .services()
               .sessions()
               .endedConnections()
               .forEach((client, count) -> {

@@ -1,7 +1,7 @@
 package io.polarj.sql.catalog;
 
 import io.polarj.engine.schema.IndexStructure;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.Variables;
 import java.util.Arrays;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.List;
 public final class StorageEngines {
   private StorageEngines() {}
 
-  public static List<Object[]> rows(SessionContext session) {
+  public static List<Object[]> rows(Session session) {
     IndexStructure byDefault =
         IndexStructure.ofEngine(session.variable(Variables.DEFAULT_STORAGE_ENGINE));
     return Arrays.stream(IndexStructure.values())

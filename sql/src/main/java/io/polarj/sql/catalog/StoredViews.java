@@ -14,7 +14,7 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.result.ResultColumn;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.validate.TableLookup;
 import io.polarj.sql.validate.ViewExpansion;
 import io.polarj.sql.view.ViewDefinition;
@@ -64,18 +64,18 @@ public final class StoredViews {
     }
 
     @Override
-    public Privileges privileges(SessionContext session) {
+    public Privileges privileges(Session session) {
       return Privileges.SYSTEM;
     }
 
     @Override
-    public Privileges privilegesOf(AccountName definer, SessionContext session) {
+    public Privileges privilegesOf(AccountName definer, Session session) {
       return Privileges.SYSTEM;
     }
   }
 
   /** The view with this name, or null if there is none or a temporary table hides it. */
-  public ViewDefinition find(TableName written, SessionContext session) {
+  public ViewDefinition find(TableName written, Session session) {
     TableName name = written.qualified(session.currentSchema());
     return session.temporaryTables().table(name.schema(), name.name()) != null
         ? null
@@ -83,12 +83,11 @@ public final class StoredViews {
   }
 
   /** The view's query, or empty if it no longer fits its tables. */
-  private Optional<ViewQuery> tryBind(ViewDefinition view, SessionContext session) {
+  private Optional<ViewQuery> tryBind(ViewDefinition view, Session session) {
     return tryBind(view, session, binder);
   }
 
-  private static Optional<ViewQuery> tryBind(
-      ViewDefinition view, SessionContext session, Binder binder) {
+  private static Optional<ViewQuery> tryBind(ViewDefinition view, Session session, Binder binder) {
     try {
       return Optional.of(binder.bindView(ViewExpansion.parse(view), session));
     } catch (SqlException invalid) {
@@ -97,17 +96,17 @@ public final class StoredViews {
   }
 
   /** Whether the view's query binds with the tables of another lookup. */
-  boolean isValid(ViewDefinition view, SessionContext session, TableLookup lookup) {
+  boolean isValid(ViewDefinition view, Session session, TableLookup lookup) {
     return tryBind(view, session, new Binder(new Unrestricted(lookup))).isPresent();
   }
 
-  public ViewQuery query(ViewDefinition view, SessionContext session) {
+  public ViewQuery query(ViewDefinition view, Session session) {
     return tryBind(view, session)
         .orElseThrow(() -> SqlError.VIEW_INVALID.with(view.schema(), view.name()));
   }
 
   /** Checks the privileges that a query needs on the view and on everything below it. */
-  public void requireReadable(ViewDefinition view, SessionContext session) {
+  public void requireReadable(ViewDefinition view, Session session) {
     Statement.Query read =
         (Statement.Query)
             MySqlParser.parse(
@@ -134,7 +133,7 @@ public final class StoredViews {
   }
 
   /** The valid views of a selection as tables. */
-  Stream<TableDef> asTables(SessionContext session, CatalogSelection selection) {
+  Stream<TableDef> asTables(Session session, CatalogSelection selection) {
     return selection.views().stream()
         .flatMap(view -> tryBind(view, session).map(query -> asTable(view, query)).stream());
   }
@@ -166,7 +165,7 @@ public final class StoredViews {
             selection.views().stream().map(view -> row(view, session)).toList());
   }
 
-  private Object[] row(ViewDefinition view, SessionContext session) {
+  private Object[] row(ViewDefinition view, Session session) {
     boolean updatable =
         tryBind(view, session).filter(query -> query.updatable(view.algorithm())).isPresent();
     return new Object[] {

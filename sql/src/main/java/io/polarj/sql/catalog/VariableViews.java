@@ -1,7 +1,9 @@
 package io.polarj.sql.catalog;
 
 import io.polarj.engine.api.Catalog;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.ReportedStatus;
+import io.polarj.sql.session.ReportedVariables;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.PersistedVariables;
 import io.polarj.sql.variable.VariableScope;
 import java.util.List;
@@ -17,11 +19,16 @@ final class VariableViews {
   /** {@code sqlStatus} supplies the status variables that no session knows. */
   static List<VirtualTable> tables(Catalog catalog, Supplier<Map<String, Long>> sqlStatus) {
     return List.of(
-        table("global_variables", session -> session.shownVariables(VariableScope.GLOBAL)),
-        table("session_variables", session -> session.shownVariables(VariableScope.SESSION)),
+        table("global_variables", session -> ReportedVariables.show(session, VariableScope.GLOBAL)),
+        table(
+            "session_variables", session -> ReportedVariables.show(session, VariableScope.SESSION)),
         table("persisted_variables", _ -> PersistedVariables.of(catalog.objects()).shown()),
-        table("global_status", session -> merged(session.status(true), sqlStatus.get())),
-        table("session_status", session -> merged(session.status(false), sqlStatus.get())));
+        table(
+            "global_status",
+            session -> merged(ReportedStatus.show(session, true), sqlStatus.get())),
+        table(
+            "session_status",
+            session -> merged(ReportedStatus.show(session, false), sqlStatus.get())));
   }
 
   private static Map<String, Object> merged(Map<String, Object> values, Map<String, Long> more) {
@@ -29,7 +36,7 @@ final class VariableViews {
     return values;
   }
 
-  private static VirtualTable table(String name, Function<SessionContext, Map<String, ?>> values) {
+  private static VirtualTable table(String name, Function<Session, Map<String, ?>> values) {
     return VirtualTable.in("performance_schema", name)
         .rows(session ->
             values.apply(session).entrySet().stream()

@@ -3,7 +3,7 @@ package io.polarj.sql.catalog;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.account.Resource;
 import io.polarj.sql.program.ProgramOperator;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.validate.TableLookup;
 import io.polarj.sql.view.ViewDefinition;
 import java.util.LinkedHashSet;
@@ -18,7 +18,7 @@ record ViewUsage(StoredViews views, TableLookup catalog) {
    * Notes the names that a query looks up. Other views look like tables, so it stays one level
    * deep.
    */
-  private record Recorder(ViewUsage usage, SessionContext session, Set<Resource> used)
+  private record Recorder(ViewUsage usage, Session session, Set<Resource> used)
       implements TableLookup {
     @Override
     public boolean schemaExists(String schema) {
@@ -73,8 +73,7 @@ record ViewUsage(StoredViews views, TableLookup catalog) {
                                 .and(ofUsed + "NAME", object.name()))));
   }
 
-  private Stream<Resource> used(
-      ViewDefinition view, SessionContext session, Predicate<Resource> wanted) {
+  private Stream<Resource> used(ViewDefinition view, Session session, Predicate<Resource> wanted) {
     Set<Resource> used = new LinkedHashSet<>();
     return views.isValid(view, session, new Recorder(this, session, used))
         ? used.stream().filter(wanted).filter(session.privileges()::sees)

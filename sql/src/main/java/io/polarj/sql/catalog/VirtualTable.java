@@ -2,7 +2,7 @@ package io.polarj.sql.catalog;
 
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.account.Resource;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 record VirtualTable(
     TableDef def,
     Map<Integer, NameKind> names,
-    BiFunction<SessionContext, CatalogSelection, List<Object[]>> rows) {
+    BiFunction<Session, CatalogSelection, List<Object[]>> rows) {
 
   /** A table of information_schema. */
   static Builder named(String name) {
@@ -32,7 +32,7 @@ record VirtualTable(
         Objects.requireNonNull(SystemTables.declared(schema, name), name + " is not declared"));
   }
 
-  List<Object[]> visibleRows(SessionContext session, CatalogSelection selection) {
+  List<Object[]> visibleRows(Session session, CatalogSelection selection) {
     return RowVisibility.filter(def, rows.apply(session, selection), session.privileges());
   }
 
@@ -58,16 +58,16 @@ record VirtualTable(
       return name(schemaColumn, NameKind.SCHEMA).name(objectColumn, NameKind.OBJECT);
     }
 
-    VirtualTable rows(Function<SessionContext, List<Object[]>> rows) {
+    VirtualTable rows(Function<Session, List<Object[]>> rows) {
       return new VirtualTable(def, Map.of(), (session, _) -> checked(rows.apply(session)));
     }
 
-    VirtualTable namedRows(Function<SessionContext, Stream<Row>> rows) {
+    VirtualTable namedRows(Function<Session, Stream<Row>> rows) {
       return rows(session -> arrays(rows.apply(session)));
     }
 
     /** Completes a table that describes the selected objects of the catalog. */
-    VirtualTable selectedRows(BiFunction<SessionContext, CatalogSelection, List<Object[]>> rows) {
+    VirtualTable selectedRows(BiFunction<Session, CatalogSelection, List<Object[]>> rows) {
       for (int i = 0; standardNames && i < def.columns().size(); i++) {
         names.computeIfAbsent(i, column -> NameKind.ofColumn(def.columns().get(column).name()));
       }
@@ -75,7 +75,7 @@ record VirtualTable(
           def, Map.copyOf(names), (session, selection) -> checked(rows.apply(session, selection)));
     }
 
-    VirtualTable selectedNamedRows(BiFunction<SessionContext, CatalogSelection, Stream<Row>> rows) {
+    VirtualTable selectedNamedRows(BiFunction<Session, CatalogSelection, Stream<Row>> rows) {
       return selectedRows((session, selection) -> arrays(rows.apply(session, selection)));
     }
 

@@ -47,12 +47,14 @@ public final class DeferredPlan {
 
   public PreparedPlan get(Session session, Function<String, PreparedPlan> prepare) {
     if (plan == null) {
-      session.inSchema(
-          schema,
-          () ->
-              session
-                  .variables()
-                  .withValues(settings, PARSER_SETTINGS, () -> plan = prepare.apply(sql)));
+      session
+          .database()
+          .runIn(
+              schema,
+              () ->
+                  session
+                      .variables()
+                      .withValues(settings, PARSER_SETTINGS, () -> plan = prepare.apply(sql)));
     }
     return plan;
   }

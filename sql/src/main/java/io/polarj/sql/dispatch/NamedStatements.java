@@ -49,15 +49,22 @@ final class NamedStatements implements SessionState.Part {
   }
 
   private void execute(PreparedPlan prepared, List<String> variables, ResultSink sink) {
-    Object[] values = variables.stream().map(session::userVariable).toArray();
-    session.executes(prepared.sql());
+    Object[] values =
+        variables.stream().map(variable -> session.variables().user(variable).value()).toArray();
+    session.statement().text(prepared.sql());
     if (prepared.statement() instanceof ProgramCommand.Call call
         && call.parameterCount() == values.length) {
-      session.inSchema(
-          prepared.schema(),
-          () ->
-              executor.run(
-                  prepared.sql(), call.returningTo(variables), prepared.outline(), values, sink));
+      session
+          .database()
+          .runIn(
+              prepared.schema(),
+              () ->
+                  executor.run(
+                      prepared.sql(),
+                      call.returningTo(variables),
+                      prepared.outline(),
+                      values,
+                      sink));
     } else {
       executor.run(prepared, values, sink);
     }
@@ -66,7 +73,9 @@ final class NamedStatements implements SessionState.Part {
   private void prepare(NamedCommand.Prepare command) {
     remove(command.name());
     Object text =
-        command.fromVariable() ? session.userVariable(command.source()) : command.source();
+        command.fromVariable()
+            ? session.variables().user(command.source()).value()
+            : command.source();
     String sql =
         text instanceof byte[] bytes
             ? TextCodec.of(session.variable(CharsetVariables.CHARACTER_SET_CLIENT)).decode(bytes)

@@ -202,22 +202,24 @@ public final class StatementExecutor {
     } else if (statement instanceof SessionCommand.Use) {
       run(prepared.sql(), statement, prepared.outline(), parameters, sink);
     } else {
-      session.inSchema(
-          prepared.schema(),
-          () -> run(prepared.sql(), statement, prepared.outline(), parameters, sink));
+      session
+          .database()
+          .runIn(
+              prepared.schema(),
+              () -> run(prepared.sql(), statement, prepared.outline(), parameters, sink));
     }
   }
 
   void run(String sql, Statement statement, Outline outline, Object[] parameters, ResultSink sink) {
     if (!runsOnReplicas(statement)) {
-      session.requirePrimary();
+      session.placement().requirePrimary();
     }
     new Authorizer(session).check(statement);
     // The plan of any other statement has its warnings.
     if (statement instanceof Statement.Ddl || statement instanceof Statement.Command) {
       outline
           .checkOptions()
-          .forEach(each -> session.warn(each.error(), each.arguments().toArray()));
+          .forEach(each -> session.warnings().warn(each.error(), each.arguments().toArray()));
     }
     new ChangeCapture(engine.engine(), session)
         .statement(statement, outline, () -> dispatch(sql, statement, outline, parameters, sink));
@@ -344,7 +346,7 @@ public final class StatementExecutor {
             yield SqlError.OUT_OF_RESOURCES.with();
           }
           // A node that stops abruptly ends its connections and then frees the engine's memory.
-          case IllegalStateException _ when session.killed() -> {
+          case IllegalStateException _ when session.statement().connectionKilled() -> {
             LOG.warn(
                 "connection {} was ended during {}", session.connectionId(), shortened(sql), e);
             yield SqlError.SERVER_SHUTDOWN.with();
@@ -357,7 +359,7 @@ public final class StatementExecutor {
         };
     told = session.placement().translate(told);
     session.warnings().add(Warnings.Entry.of(told));
-    session.rowCount(-1);
+    session.counters().rowCount(-1);
     lastError = stranded.redirect(told);
     return lastError;
   }

@@ -30,7 +30,7 @@ final class StrandedWriter {
   SqlException redirect(SqlException error) {
     boolean stranded =
         error.error() == SqlError.OPTION_PREVENTS_STATEMENT
-            && session.refusesWrites()
+            && session.writes().readOnlyEndpoint()
             && !session.variable(Variables.TRANSACTION_READ_ONLY)
             && server.primaryChangedSince(connectedMillis - WINDOW_MILLIS);
     return stranded ? new SqlException(error.error(), "08004", error.getMessage(), error) : error;

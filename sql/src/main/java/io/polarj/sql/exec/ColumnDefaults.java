@@ -17,7 +17,7 @@ import io.polarj.sql.expr.convert.ImplicitDefault;
 import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.parse.MySqlParser;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.temporal.TimestampDefaults;
 import java.util.HexFormat;
 import java.util.List;
@@ -42,7 +42,7 @@ final class ColumnDefaults implements Defaults {
   }
 
   @Override
-  public ColumnDef checked(ColumnDef column, SessionContext session) {
+  public ColumnDef checked(ColumnDef column, Session session) {
     String sql = column.defaultSql();
     if (sql == null || column.hasExpressionDefault()) {
       return column;
@@ -82,14 +82,14 @@ final class ColumnDefaults implements Defaults {
   }
 
   @Override
-  public Consumer<Object[]> checks(TableDef table, SessionContext session) {
+  public Consumer<Object[]> checks(TableDef table, Session session) {
     RowChecks checks = RowChecks.of(table, binder, session);
     Execution execution = new Execution(null, session, null, null);
     return row -> checks.verify(row, execution);
   }
 
   @Override
-  public Supplier<Object> values(ColumnDef column, SessionContext session) {
+  public Supplier<Object> values(ColumnDef column, Session session) {
     if (column.defaultSql() == null) {
       return () -> column.nullable() ? null : ImplicitDefault.of(column.type());
     }
@@ -101,7 +101,7 @@ final class ColumnDefaults implements Defaults {
         StoreConversion.toColumn(expr.eval(Execution.NO_ROW, execution), column, session, 1, false);
   }
 
-  Object literalValue(ColumnDef column, SessionContext session) {
+  Object literalValue(ColumnDef column, Session session) {
     String sql = column.defaultSql();
     return sql == null || column.hasExpressionDefault() || NOW.matcher(sql).matches()
         ? null
@@ -109,7 +109,7 @@ final class ColumnDefaults implements Defaults {
   }
 
   @Override
-  public List<Integer> columnsOf(CheckConstraint check, TableDef table, SessionContext session) {
+  public List<Integer> columnsOf(CheckConstraint check, TableDef table, Session session) {
     RexNode condition =
         binder.bindCondition(MySqlParser.parseExpression(check.condition()), table, session);
     return RelOptUtil.InputFinder.bits(condition).toList();

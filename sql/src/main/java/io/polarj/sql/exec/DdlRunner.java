@@ -16,7 +16,7 @@ import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.ddl.DdlExecutor;
 import io.polarj.sql.result.ResultSink;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.Variables;
 import java.util.List;
 import java.util.function.Supplier;
@@ -52,15 +52,15 @@ public final class DdlRunner {
   }
 
   /** Commits the open transaction and checks that the session may change the catalog. */
-  public void begin(SessionContext session) {
-    session.implicitCommit();
-    if (engine.readOnly() || session.refusesWrites()) {
+  public void begin(Session session) {
+    session.transactions().commit();
+    if (session.writes().readOnlyEndpoint()) {
       throw EngineErrors.readOnly(null, server.primaryAddress());
     }
     if (session.variable(Variables.TRANSACTION_READ_ONLY)) {
       throw SqlError.CANT_EXECUTE_IN_READ_ONLY_TRANSACTION.with();
     }
-    session.requireWritesAllowed();
+    session.writes().requireAllowed();
   }
 
   /**
@@ -68,40 +68,44 @@ public final class DdlRunner {
    * names}.
    */
   public void changeObjects(
-      SessionContext session, List<ObjectName> names, UnaryOperator<CatalogObjects> change) {
+      Session session, List<ObjectName> names, UnaryOperator<CatalogObjects> change) {
     begin(session);
     int waitSeconds = Math.toIntExact(session.variable(Variables.LOCK_WAIT_TIMEOUT));
-    session.runDdl(
-        names,
-        true,
-        () -> {
-          engine.changeObjects(
-              objects -> {
-                CatalogObjects changed = change.apply(objects);
-                changed
-                    .differences(objects)
-                    .forEach(key -> session.requireSchemaWritable(key.schema()));
-                return changed;
-              },
-              waitSeconds);
-          return 0;
-        });
+    session
+        .ddl()
+        .run(
+            names,
+            true,
+            () -> {
+              engine.changeObjects(
+                  objects -> {
+                    CatalogObjects changed = change.apply(objects);
+                    changed
+                        .differences(objects)
+                        .forEach(key -> session.schemas().requireWritable(key.schema()));
+                    return changed;
+                  },
+                  waitSeconds);
+              return 0;
+            });
   }
 
   /** The values that rows get which do not name the column. */
-  public Supplier<Object> defaultValues(ColumnDef column, SessionContext session) {
+  public Supplier<Object> defaultValues(ColumnDef column, Session session) {
     return new ColumnDefaults(binder).values(column, session);
   }
 
-  void run(SessionContext session, Statement.Ddl ddl, ResultSink sink) {
+  void run(Session session, Statement.Ddl ddl, ResultSink sink) {
     if (ddl instanceof Statement.AlterDatabase alter) {
-      session.requireSchemaWritable(
-          new TableName(alter.name(), "").qualified(session.currentSchema()).schema());
+      session
+          .schemas()
+          .requireWritable(
+              new TableName(alter.name(), "").qualified(session.currentSchema()).schema());
     }
     if (!DdlTarget.onlyTemporary(ddl, session)) {
       begin(session);
     } else if (!ddl.temporary()) {
-      session.implicitCommit();
+      session.transactions().commit();
     }
     if (ddl instanceof Statement.CreateTable create && create.rows() != null) {
       createFromQuery(session, create, sink);
@@ -114,13 +118,12 @@ public final class DdlRunner {
     }
   }
 
-  private DdlExecutor ddlExecutor(SessionContext session) {
+  private DdlExecutor ddlExecutor(Session session) {
     return new DdlExecutor(engine, session, new ColumnDefaults(binder));
   }
 
   /** Creates the table, then inserts its rows. If the insert fails, the table is dropped. */
-  private void createFromQuery(
-      SessionContext session, Statement.CreateTable create, ResultSink sink) {
+  private void createFromQuery(Session session, Statement.CreateTable create, ResultSink sink) {
     String named = create.name().schema();
     String schema = named != null ? named : session.currentSchema();
     Statement.Query query = new Statement.Query(create.rows().query(), List.of());
@@ -147,7 +150,7 @@ public final class DdlRunner {
     Statement rows = new Statement.Dml(table.insert(schema), create.rows().hints());
     Binder filling =
         new Binder(catalogTables.filling(store.catalog().table(schema, create.name().name())));
-    Runnable commit = create.temporary() ? () -> {} : session::implicitCommit;
+    Runnable commit = create.temporary() ? () -> {} : session.transactions()::commit;
     try {
       runner.run(
           session,

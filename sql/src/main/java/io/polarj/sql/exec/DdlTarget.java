@@ -6,7 +6,7 @@ import io.polarj.sql.ast.PartitionAction;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +18,7 @@ final class DdlTarget {
   private DdlTarget() {}
 
   /** Under LOCK TABLES, DDL may change only the tables that are locked WRITE. */
-  private static void requireLocks(Statement.Ddl ddl, SessionContext session) {
+  private static void requireLocks(Statement.Ddl ddl, Session session) {
     switch (ddl) {
       case Statement.CreateIndex create -> requireLock(create.table(), session);
       case Statement.DropIndex drop -> requireLock(drop.table(), session);
@@ -40,7 +40,7 @@ final class DdlTarget {
   }
 
   /** A name that an earlier step of the statement created needs no lock. */
-  private static void requireLocks(List<Statement.Rename> steps, SessionContext session) {
+  private static void requireLocks(List<Statement.Rename> steps, Session session) {
     Set<ObjectName> created = new HashSet<>();
     for (Statement.Rename step : steps) {
       if (!created.contains(qualified(step.from(), session))) {
@@ -50,11 +50,11 @@ final class DdlTarget {
     }
   }
 
-  private static void requireLock(TableName name, SessionContext session) {
-    session.requireTable(qualified(name, session).schema(), name.name(), true);
+  private static void requireLock(TableName name, Session session) {
+    session.locks().requireTable(qualified(name, session).schema(), name.name(), true);
   }
 
-  private static ObjectName qualified(TableName name, SessionContext session) {
+  private static ObjectName qualified(TableName name, Session session) {
     String schema = name.schema() != null ? name.schema() : session.currentSchema();
     if (schema == null) {
       throw SqlError.NO_DB.with();
@@ -63,11 +63,11 @@ final class DdlTarget {
   }
 
   /** Runs the statement under metadata locks, so that the definitions it reads stay current. */
-  static long runLocked(Statement.Ddl ddl, SessionContext session, LongSupplier work) {
+  static long runLocked(Statement.Ddl ddl, Session session, LongSupplier work) {
     if (onlyTemporary(ddl, session)) {
       return work.getAsLong();
     }
-    if (session.tablesLocked()) {
+    if (session.locks().tablesLocked()) {
       requireLocks(ddl, session);
     }
     boolean exclusive =
@@ -84,16 +84,16 @@ final class DdlTarget {
           case Statement.DropDatabase drop -> List.of(ObjectName.ofSchema(drop.name()));
           default -> permanentTables(ddl, session).map(table -> qualified(table, session)).toList();
         };
-    return session.runDdl(names, exclusive, work);
+    return session.ddl().run(names, exclusive, work);
   }
 
   /** Whether the statement needs neither locks nor a writable node. */
-  static boolean onlyTemporary(Statement.Ddl ddl, SessionContext session) {
+  static boolean onlyTemporary(Statement.Ddl ddl, Session session) {
     return tables(ddl).findAny().isPresent() && permanentTables(ddl, session).findAny().isEmpty();
   }
 
   /** As in MySQL, CREATE TABLE and RENAME TABLE do not see temporary tables. */
-  private static Stream<TableName> permanentTables(Statement.Ddl ddl, SessionContext session) {
+  private static Stream<TableName> permanentTables(Statement.Ddl ddl, Session session) {
     if (ddl.temporary()) {
       return Stream.empty();
     }
@@ -106,7 +106,7 @@ final class DdlTarget {
     };
   }
 
-  private static boolean isTemporary(TableName name, SessionContext session) {
+  private static boolean isTemporary(TableName name, Session session) {
     return session.temporaryTables().table(qualified(name, session).schema(), name.name()) != null;
   }
 

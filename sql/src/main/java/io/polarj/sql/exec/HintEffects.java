@@ -4,7 +4,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.StatementHints;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.validate.TableLookup;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.List;
 record HintEffects(List<StatementHints.Warning> warnings, long maxExecutionMillis) {
 
   /** Adds a warning for each index that a hint names and its table does not have. */
-  static HintEffects of(Statement statement, TableLookup tables, SessionContext session) {
+  static HintEffects of(Statement statement, TableLookup tables, Session session) {
     StatementHints hints = hints(statement);
     List<StatementHints.Warning> warnings = new ArrayList<>(hints.warnings());
     for (StatementHints.IndexNames hinted : hints.indexHints()) {
@@ -51,9 +51,9 @@ record HintEffects(List<StatementHints.Warning> warnings, long maxExecutionMilli
         SqlError.HINT_UNRESOLVED_NAME, List.of(hinted.tableText() + index, hinted.hint().name()));
   }
 
-  void warn(SessionContext session) {
+  void warn(Session session) {
     for (StatementHints.Warning warning : warnings) {
-      session.warn(warning.error(), warning.arguments().toArray());
+      session.warnings().warn(warning.error(), warning.arguments().toArray());
     }
   }
 }

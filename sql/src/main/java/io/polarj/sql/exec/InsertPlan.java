@@ -51,7 +51,7 @@ record InsertPlan(
 
   @Override
   public void run(Execution execution, ResultSink sink) {
-    int warnings = execution.session().warningCount();
+    int warnings = execution.session().warnings().count();
     InsertRun run = new InsertRun(target, execution, rows == null ? 0 : rows.size());
     try (run) {
       if (source == null) {
@@ -71,7 +71,7 @@ record InsertPlan(
                 + "  Duplicates: "
                 + run.duplicates()
                 + "  Warnings: "
-                + (execution.session().warningCount() - warnings)
+                + (execution.session().warnings().count() - warnings)
             : "";
     sink.ok(run.affected(), run.insertId(), info);
   }

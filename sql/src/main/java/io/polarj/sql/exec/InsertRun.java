@@ -9,7 +9,7 @@ import io.polarj.sql.exec.write.TableWriter.Resolution;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.program.Trigger;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.util.Arrays;
 import java.util.List;
 
@@ -24,7 +24,7 @@ final class InsertRun implements AutoCloseable {
   private final NewRow newRow;
   private final TableWriter.ConflictHandler onConflict;
   private final Execution execution;
-  private final SessionContext session;
+  private final Session session;
   private final int autoIncrement;
   private final boolean severalValueRows;
 
@@ -77,8 +77,8 @@ final class InsertRun implements AutoCloseable {
     if (writer.firstGeneratedId() != 0) {
       return writer.firstGeneratedId();
     }
-    if (session.lastInsertIdOverridden()) {
-      return session.lastInsertId();
+    if (session.counters().lastInsertIdOverridden()) {
+      return session.counters().lastInsertId();
     }
     return (storedAny && autoIncrement >= 0 && lastRow[autoIncrement] instanceof Number id)
         ? id.longValue()
@@ -95,7 +95,7 @@ final class InsertRun implements AutoCloseable {
   @Override
   public void close() {
     if (writer.firstGeneratedId() != 0) {
-      session.lastInsertId(writer.firstGeneratedId());
+      session.counters().lastInsertId(writer.firstGeneratedId());
     }
   }
 
@@ -202,7 +202,7 @@ final class InsertRun implements AutoCloseable {
     if (writes
         && target.onDuplicate().writeAdjusting(writer, existing, changed, session, adjusts)) {
       countStored(2);
-    } else if ((changedBySet || session.countsFoundRows())
+    } else if ((changedBySet || session.counters().countsFoundRows())
         && Arrays.deepEquals(existing.toArray(), changed)) {
       // MySQL also counts a row whose change a trigger has reverted.
       affected++;

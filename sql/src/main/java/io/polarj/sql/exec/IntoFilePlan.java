@@ -8,7 +8,7 @@ import io.polarj.sql.operator.Execution;
 import io.polarj.sql.program.OutputFile;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.TableVariables;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -45,13 +45,13 @@ record IntoFilePlan(QueryPlan query, OutputFile file) implements StatementPlan {
 
   @Override
   public void run(Execution execution, ResultSink sink) {
-    SessionContext session = execution.session();
+    Session session = execution.session();
     session.privileges().requireGlobal(Privilege.FILE);
-    session.preferPrimary(); // LOAD DATA looks for the file on the primary's host.
+    session.placement().preferPrimary(); // LOAD DATA looks for the file on the primary's host.
     FieldWriter writer =
         new FieldWriter(file, query.columns().stream().map(ResultColumn::type).toList());
     if (writer.isAmbiguous()) {
-      session.warn(SqlError.AMBIGUOUS_FIELD_TERM);
+      session.warnings().warn(SqlError.AMBIGUOUS_FIELD_TERM);
     }
     Path path =
         new ServerFiles(session.variable(TableVariables.SECURE_FILE_PRIV)).create(file.name());

@@ -60,7 +60,7 @@ record IntoVariablesPlan(QueryPlan query, List<VariableTarget> variables) implem
           public void ok(long affectedRows, long lastInsertId, String info) {}
         });
     if (found[0] == null) {
-      execution.session().warn(SqlError.NO_DATA);
+      execution.session().warnings().warn(SqlError.NO_DATA);
       sink.ok(0, 0, "");
       return;
     }

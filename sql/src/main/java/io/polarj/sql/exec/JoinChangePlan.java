@@ -65,7 +65,7 @@ record JoinChangePlan(
 
   @Override
   public void run(Execution execution, ResultSink sink) {
-    int warnings = execution.session().warningCount();
+    int warnings = execution.session().warnings().count();
     List<Changes> all = targets.stream().map(target -> new Changes(target, execution)).toList();
     int found = 0;
     try (RowSource rows = source.open(execution)) {
@@ -91,8 +91,8 @@ record JoinChangePlan(
             + "  Changed: "
             + changed
             + "  Warnings: "
-            + (execution.session().warningCount() - warnings);
-    sink.ok(execution.session().countsFoundRows() ? matched : changed, 0, info);
+            + (execution.session().warnings().count() - warnings);
+    sink.ok(execution.session().counters().countsFoundRows() ? matched : changed, 0, info);
   }
 
   /** The rows of one target, as first joined. */

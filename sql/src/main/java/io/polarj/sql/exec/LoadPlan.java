@@ -8,7 +8,7 @@ import io.polarj.sql.load.FileSource;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.session.UserVariable;
 import io.polarj.sql.variable.CharsetVariables;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import java.util.Objects;
 
 /** LOAD DATA: the plan of {@link LoadData#insert}, with its rows from a file. Never cached. */
 record LoadPlan(LoadData statement, InsertPlan insert, FileSource files) implements StatementPlan {
-  static CharacterSet charset(LoadData statement, SessionContext session) {
+  static CharacterSet charset(LoadData statement, Session session) {
     CharacterSet charset =
         Objects.requireNonNullElse(
             statement.charset(), session.variable(CharsetVariables.CHARACTER_SET_DATABASE));
@@ -29,12 +29,14 @@ record LoadPlan(LoadData statement, InsertPlan insert, FileSource files) impleme
   }
 
   /** Gives the variables the type of a field, which the SET list is then bound with. */
-  static void declareVariables(LoadData statement, SessionContext session) {
+  static void declareVariables(LoadData statement, Session session) {
     CharacterSet charset = charset(statement, session);
     for (LoadData.Field field : statement.fields()) {
       if (field.variable()) {
-        session.userVariable(
-            field.name(), variable(charset == CharacterSet.BINARY ? new byte[0] : "", charset));
+        session
+            .variables()
+            .user(
+                field.name(), variable(charset == CharacterSet.BINARY ? new byte[0] : "", charset));
       }
     }
   }

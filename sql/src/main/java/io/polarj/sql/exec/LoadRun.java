@@ -15,7 +15,7 @@ import io.polarj.sql.json.JsonText;
 import io.polarj.sql.load.FieldReader;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.result.ResultSink;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.variable.Variables;
 import java.io.IOException;
@@ -34,7 +34,7 @@ final class LoadRun {
 
   private final LoadData statement;
   private final InsertTarget target;
-  private final SessionContext session;
+  private final Session session;
   private final CharacterSet charset;
   private final TextCodec codec;
   private final FieldReader reader;
@@ -52,7 +52,7 @@ final class LoadRun {
     session = execution.session();
     charset = LoadPlan.charset(statement, session);
     codec = TextCodec.of(charset);
-    copies = session.replicating() && charset == CharacterSet.BINARY;
+    copies = session.writes().replicating() && charset == CharacterSet.BINARY;
     reader =
         new FieldReader(
             file,
@@ -89,7 +89,7 @@ final class LoadRun {
       for (Destination destination : destinations) {
         Object value = read(destination);
         if (destination.column() == null) {
-          session.userVariable(destination.name(), LoadPlan.variable(value, charset));
+          session.variables().user(destination.name(), LoadPlan.variable(value, charset));
         } else {
           values[destination.ordinal()] = copies ? copied(value, destination.column()) : value;
         }
@@ -117,7 +117,7 @@ final class LoadRun {
             + "  Skipped: "
             + (replaces ? 0 : rows.duplicates())
             + "  Warnings: "
-            + session.warningCount());
+            + session.warnings().count());
   }
 
   /** Unlike INSERT, LOAD DATA may omit a NOT NULL column that has no default. */
@@ -213,7 +213,7 @@ final class LoadRun {
           codec.describe(text.substring(codec.firstInvalid(text))));
     }
     if (rowNumber == 1 && text.startsWith("\ufeff") && type != null && MySqlTypes.isString(type)) {
-      session.warn(SqlError.BYTE_ORDER_MARK, destination.name());
+      session.warnings().warn(SqlError.BYTE_ORDER_MARK, destination.name());
     }
     return text;
   }
@@ -222,6 +222,6 @@ final class LoadRun {
     if (session.strictMode() && !target.ignore()) {
       throw error.with(arguments);
     }
-    session.warn(error, arguments);
+    session.warnings().warn(error, arguments);
   }
 }

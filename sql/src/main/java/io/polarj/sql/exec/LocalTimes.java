@@ -4,7 +4,7 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.expr.Temporals;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -23,7 +23,7 @@ final class LocalTimes implements ResultSink {
   }
 
   /** Returns the sink unchanged if no column needs conversion. */
-  static ResultSink of(List<ResultColumn> columns, SessionContext session, ResultSink sink) {
+  static ResultSink of(List<ResultColumn> columns, Session session, ResultSink sink) {
     int count = 0;
     for (ResultColumn column : columns) {
       count += column.type().kind() == TypeKind.TIMESTAMP ? 1 : 0;

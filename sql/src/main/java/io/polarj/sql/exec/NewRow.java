@@ -8,7 +8,7 @@ import io.polarj.sql.expr.convert.ImplicitDefault;
 import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.program.Trigger;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -49,7 +49,7 @@ final class NewRow {
   private final List<ColumnDef> columns;
   private final TableWriter writer;
   private final Execution execution;
-  private final SessionContext session;
+  private final Session session;
   private final int autoIncrement;
   private final boolean hasBeforeTrigger;
   private final boolean adjusts;
@@ -207,7 +207,7 @@ final class NewRow {
       throw SqlError.NO_DEFAULT_FOR_FIELD.with(definition.name());
     }
     if (warns) {
-      session.warn(SqlError.NO_DEFAULT_FOR_FIELD, definition.name());
+      session.warnings().warn(SqlError.NO_DEFAULT_FOR_FIELD, definition.name());
     }
     return definition.nullable() ? null : ImplicitDefault.of(definition.type());
   }

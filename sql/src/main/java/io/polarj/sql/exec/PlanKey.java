@@ -5,8 +5,8 @@ import java.util.Arrays;
 
 /**
  * What a cached plan depends on. {@code session} is {@link
- * io.polarj.sql.session.SessionContext#planKey()}. {@code sizeClasses} is empty for a statement's
- * first plan, and otherwise names the values that the first plan does not suit; see {@link
+ * io.polarj.sql.session.Session#planKey()}. {@code sizeClasses} is empty for a statement's first
+ * plan, and otherwise names the values that the first plan does not suit; see {@link
  * io.polarj.sql.plan.ValueEstimates}.
  */
 record PlanKey(String session, String text, ParameterType[] parameterTypes, String sizeClasses) {

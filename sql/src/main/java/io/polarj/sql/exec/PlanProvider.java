@@ -10,7 +10,7 @@ import io.polarj.sql.catalog.CatalogTables;
 import io.polarj.sql.catalog.InformationSchema;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.ParameterContext;
 import io.polarj.sql.type.ParameterType;
 import java.util.Arrays;
@@ -41,13 +41,13 @@ final class PlanProvider {
     this.planner = new StatementPlanner(engine, informationSchema, binder);
   }
 
-  BoundStatement bind(Statement statement, SessionContext session, List<ParameterType> types) {
+  BoundStatement bind(Statement statement, Session session, List<ParameterType> types) {
     return onCurrentCatalog(session, () -> binder.bind(statement, session, types));
   }
 
   /** Binds a statement whose parameters have no values yet. */
   PreparedStatementPlan prepare(
-      SessionContext session, Outline outline, Statement statement, int parameterCount) {
+      Session session, Outline outline, Statement statement, int parameterCount) {
     long version = engine.catalog().version();
     Binder.Description description =
         onCurrentCatalog(session, () -> binder.describe(statement, session, parameterCount));
@@ -62,7 +62,7 @@ final class PlanProvider {
   }
 
   /** The contexts of the statement's parameters, which are inferred again after DDL. */
-  List<ParameterContext> contexts(SessionContext session, PreparedStatementPlan prepared) {
+  List<ParameterContext> contexts(Session session, PreparedStatementPlan prepared) {
     long version = engine.catalog().version();
     if (!prepared.contexts().holdFor(session.planKey(), version)) {
       ParameterContexts shared = cache.contexts(session.planKey(), prepared);
@@ -76,13 +76,13 @@ final class PlanProvider {
     return prepared.contexts().list();
   }
 
-  private <T> T onCurrentCatalog(SessionContext session, Supplier<T> binding) {
+  private <T> T onCurrentCatalog(Session session, Supplier<T> binding) {
     long version = engine.catalog().version();
     try {
       return binding.get();
     } catch (SqlException e) {
       // A standby may not have applied the DDL that the statement depends on.
-      session.awaitReadable();
+      session.consistency().awaitReadable();
       if (engine.catalog().version() == version) {
         throw e;
       }
@@ -92,7 +92,7 @@ final class PlanProvider {
 
   /** Returns a cached plan, or plans the statement. */
   StatementPlan cached(
-      SessionContext session,
+      Session session,
       String text,
       Supplier<Statement> statement,
       Parameters parameters,
@@ -114,7 +114,7 @@ final class PlanProvider {
   }
 
   /** Plans a statement without using the cache. */
-  StatementPlan create(SessionContext session, Statement statement, Parameters parameters) {
+  StatementPlan create(Session session, Statement statement, Parameters parameters) {
     return create(
         session,
         statement,
@@ -123,10 +123,7 @@ final class PlanProvider {
   }
 
   StatementPlan create(
-      SessionContext session,
-      Statement statement,
-      Supplier<BoundStatement> binding,
-      Object[] parameters) {
+      Session session, Statement statement, Supplier<BoundStatement> binding, Object[] parameters) {
     long version = engine.catalog().version();
     for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
       BoundStatement bound = binding.get();

@@ -15,11 +15,12 @@ import io.polarj.sql.monitor.TableActivity;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.plan.ValueEstimates;
 import io.polarj.sql.result.ResultSink;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.session.StoredPrograms;
 import io.polarj.sql.spill.MemoryPool;
 import io.polarj.sql.spill.RowQueue;
 import io.polarj.sql.spill.StatementMemory;
+import io.polarj.sql.variable.Variables;
 import java.util.List;
 
 /**
@@ -54,7 +55,7 @@ final class PlanRunner {
     this.activity = activity;
   }
 
-  void run(SessionContext session, Object[] parameters, ResultSink sink, PlanSource source) {
+  void run(Session session, Object[] parameters, ResultSink sink, PlanSource source) {
     StatementPlan plan = null;
     Savepoint before = null;
     Transaction transaction = null;
@@ -72,7 +73,7 @@ final class PlanRunner {
           run(plan, new Execution(parameters, session, null, NO_TABLES), sink);
           return;
         }
-        transaction = session.statementTransaction();
+        transaction = session.transactions().beginStatement();
         Table[] tables =
             StatementTables.open(engine, session, transaction, defs, plan::locksToWrite);
         if (tables == null) {
@@ -92,11 +93,11 @@ final class PlanRunner {
           attempt++;
           continue;
         }
-        if (plan.modifiesWithoutKey() && session.safeUpdates()) {
+        if (plan.modifiesWithoutKey() && session.variable(Variables.SQL_SAFE_UPDATES)) {
           throw SqlError.UPDATE_WITHOUT_KEY_IN_WHERE.with();
         }
         if (plan.writes()) {
-          before = session.beforeWrites();
+          before = session.transactions().beforeWrites();
         }
         run(plan, execution, sink);
         return;
@@ -114,18 +115,23 @@ final class PlanRunner {
   }
 
   private void run(StatementPlan plan, Execution execution, ResultSink sink) {
-    execution.session().runs(plan);
-    plan.basis().hints().warn(execution.session());
+    Session session = execution.session();
+    if (!session.inStoredProgram()) {
+      session.statistics().runs(plan);
+    }
+    plan.basis().hints().warn(session);
     if (plan.reads() && !plan.writes()) {
-      execution.session().limitTime(plan.basis().hints().maxExecutionMillis());
+      long hinted = plan.basis().hints().maxExecutionMillis();
+      session
+          .statement()
+          .limitTime(hinted > 0 ? hinted : session.variable(Variables.MAX_EXECUTION_TIME));
       execution.allowParallelScans();
     }
-    StoredPrograms programs = execution.session().programs();
+    StoredPrograms programs = session.programs();
     if (programs != null) {
       programs.enterPlan(plan.basis().tables(), plan::changes, plan.basis().locksReads());
     }
-    try (StatementMemory kept =
-        StatementMemory.ofStatement(memory, spillSpace, execution.session())) {
+    try (StatementMemory kept = StatementMemory.ofStatement(memory, spillSpace, session)) {
       execution.memory(kept);
       execution.countRowsIn(activity);
       execution.strict(plan.stores());
@@ -142,22 +148,22 @@ final class PlanRunner {
   }
 
   /** Returns the storage for a cursor, which the caller must close. */
-  RowQueue newCursorRows(SessionContext session) {
+  RowQueue newCursorRows(Session session) {
     return new RowQueue(StatementMemory.ofCursor(memory, spillSpace, session));
   }
 
-  private void requireWritable(SessionContext session, StatementPlan plan) {
+  private void requireWritable(Session session, StatementPlan plan) {
     boolean changes = false;
     for (TableDef table : plan.basis().tables()) {
       changes |= !table.temporary() && plan.locksToWrite(table);
     }
     if (changes) {
-      session.requireWritesAllowed();
+      session.writes().requireAllowed();
     }
-    if (changes && (engine.readOnly() || session.refusesWrites())) {
+    if (changes && session.writes().readOnlyEndpoint()) {
       throw EngineErrors.readOnly(null, server.primaryAddress());
     }
-    if (changes && session.transaction().readOnly()) {
+    if (changes && session.transactions().require().readOnly()) {
       throw SqlError.CANT_EXECUTE_IN_READ_ONLY_TRANSACTION.with();
     }
   }

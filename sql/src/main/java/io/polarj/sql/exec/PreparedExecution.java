@@ -1,6 +1,6 @@
 package io.polarj.sql.exec;
 
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.ParameterContext;
 import java.util.List;
 
@@ -10,13 +10,13 @@ import java.util.List;
  */
 final class PreparedExecution implements PlanRunner.PlanSource {
   private final PlanProvider plans;
-  private final SessionContext session;
+  private final Session session;
   private final PreparedStatementPlan statement;
   private final Object[] given;
   private final Object[] values;
 
   PreparedExecution(
-      PlanProvider plans, SessionContext session, PreparedStatementPlan statement, Object[] given) {
+      PlanProvider plans, Session session, PreparedStatementPlan statement, Object[] given) {
     this.plans = plans;
     this.session = session;
     this.statement = statement;

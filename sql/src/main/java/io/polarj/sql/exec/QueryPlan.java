@@ -8,7 +8,7 @@ import io.polarj.sql.operator.ProjectNode;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.Variables;
 import java.util.List;
 
@@ -33,7 +33,7 @@ record QueryPlan(
 
   @Override
   public void run(Execution execution, ResultSink client) {
-    SessionContext session = execution.session();
+    Session session = execution.session();
     if (!session.variable(Variables.SQL_BIG_SELECTS)
         && largestEstimate(node) > session.variable(Variables.MAX_JOIN_SIZE)) {
       throw SqlError.TOO_BIG_SELECT.with();
@@ -44,10 +44,13 @@ record QueryPlan(
       // instead of a result set and not in the middle of one.
       Object[] row = rows.next();
       sink.columns(columns);
-      long most = limited ? Long.MAX_VALUE : execution.session().selectLimit();
+      long most =
+          limited || session.inStoredProgram()
+              ? Long.MAX_VALUE
+              : session.variable(Variables.SQL_SELECT_LIMIT);
       long found =
           counted == null ? all(row, rows, most, sink) : counted(row, rows, most, execution, sink);
-      execution.session().foundRows(found);
+      execution.session().counters().foundRows(found);
     }
     sink.end();
   }

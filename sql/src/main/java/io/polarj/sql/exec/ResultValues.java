@@ -6,7 +6,7 @@ import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.program.OutputFile;
 import io.polarj.sql.program.ProgramVariable;
 import io.polarj.sql.program.VariableTarget;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.session.UserVariable;
 import io.polarj.sql.type.MySqlTypes;
 
@@ -17,12 +17,12 @@ import io.polarj.sql.type.MySqlTypes;
 public final class ResultValues {
   private ResultValues() {}
 
-  public static void assign(
-      VariableTarget target, Object value, ColumnType type, SessionContext session) {
+  public static void assign(VariableTarget target, Object value, ColumnType type, Session session) {
     switch (target) {
       case VariableTarget.User user ->
-          session.userVariable(
-              user.name(), UserVariable.of(StoreConversion.toVariable(value, type), type));
+          session
+              .variables()
+              .user(user.name(), UserVariable.of(StoreConversion.toVariable(value, type), type));
       case ProgramVariable variable ->
           session
               .programs()

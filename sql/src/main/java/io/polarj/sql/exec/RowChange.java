@@ -10,7 +10,7 @@ import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.program.TableTriggers;
 import io.polarj.sql.program.Trigger;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -75,7 +75,7 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
 
   /** Unless {@code adjusts} is set, NULL for a NOT NULL column is an error in any sql_mode. */
   Object[] convertedValues(Object[] row, Execution execution, int rowNumber, boolean adjusts) {
-    SessionContext session = execution.session();
+    Session session = execution.session();
     Object[] values = new Object[assignments.size()];
     for (int i = 0; i < values.length; i++) {
       Assignment assignment = assignments.get(i);
@@ -127,14 +127,13 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
    * Writes the row if it has changed. Triggers also fire for an unchanged row, and NOT NULL is
    * checked after BEFORE UPDATE.
    */
-  boolean write(
-      TableWriter writer, Row current, Object[] row, SessionContext session, boolean ignore) {
+  boolean write(TableWriter writer, Row current, Object[] row, Session session, boolean ignore) {
     return writeAdjusting(writer, current, row, session, ignore || !session.strictMode());
   }
 
   /** Unless {@code adjusts} is set, NULL for a NOT NULL column is an error in any sql_mode. */
   boolean writeAdjusting(
-      TableWriter writer, Row current, Object[] row, SessionContext session, boolean adjusts) {
+      TableWriter writer, Row current, Object[] row, Session session, boolean adjusts) {
     boolean mayBeUnchanged = writer.triggers().any() || writer.hasGeneratedColumns();
     // A change that only a trigger makes does not set ON UPDATE CURRENT_TIMESTAMP.
     if (!mayBeUnchanged || differs(current, row)) {
@@ -160,7 +159,7 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
     return !Arrays.deepEquals(current.toArray(), row);
   }
 
-  private void stamp(Row current, Object[] stored, SessionContext session) {
+  private void stamp(Row current, Object[] stored, Session session) {
     for (int i = 0; i < stored.length; i++) {
       ColumnDef column = table.columns().get(i);
       if (column.onUpdateNow() && !assigned(i) && same(current.get(i), stored[i])) {
@@ -174,7 +173,7 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
   }
 
   @SuppressWarnings("JavaLocalDateTimeGetNano") // The seconds are handled separately.
-  static LocalDateTime now(ColumnDef column, SessionContext session) {
+  static LocalDateTime now(ColumnDef column, Session session) {
     ZoneId zone = column.type().kind() == TypeKind.TIMESTAMP ? ZoneOffset.UTC : session.timeZone();
     LocalDateTime now = LocalDateTime.ofInstant(session.statementTime(), zone);
     int unit = 1_000_000_000;

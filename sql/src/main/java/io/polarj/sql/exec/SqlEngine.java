@@ -25,7 +25,7 @@ import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.ProcessInfo;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.spill.MemoryPool;
 import io.polarj.sql.spill.RowQueue;
 import java.util.List;
@@ -76,7 +76,7 @@ public final class SqlEngine {
   }
 
   /** Prepares a statement with {@code ?} parameters. */
-  public PreparedPlan prepare(SessionContext session, String sql) {
+  public PreparedPlan prepare(Session session, String sql) {
     MySqlParser.Parsed parsed = MySqlParser.parse(sql, ParserOptions.of(session));
     if (parsed.parameterCount() > StatementLimits.MAX_PLACEHOLDERS) {
       throw SqlError.PS_MANY_PARAM.with();
@@ -96,17 +96,17 @@ public final class SqlEngine {
 
   /** Runs a prepared statement; {@code parameters} has a value (or null) for each {@code ?}. */
   public void execute(
-      SessionContext session, PreparedPlan prepared, Object[] parameters, ResultSink sink) {
+      Session session, PreparedPlan prepared, Object[] parameters, ResultSink sink) {
     PreparedStatementPlan statement = (PreparedStatementPlan) prepared;
     Object[] values = parameters == null ? NO_PARAMETERS : parameters;
     if (values.length != statement.parameterCount()) {
       throw SqlError.WRONG_ARGUMENTS.with("EXECUTE");
     }
-    session.inSchema(statement.schema(), () -> execute(session, statement, values, sink));
+    session.database().runIn(statement.schema(), () -> execute(session, statement, values, sink));
   }
 
   private void execute(
-      SessionContext session, PreparedStatementPlan statement, Object[] values, ResultSink sink) {
+      Session session, PreparedStatementPlan statement, Object[] values, ResultSink sink) {
     PreparedExecution execution = new PreparedExecution(plans, session, statement, values);
     switch (statement.statement()) {
       case Statement.Ddl ddl -> ddlRunner.run(session, ddl, sink);
@@ -117,11 +117,7 @@ public final class SqlEngine {
 
   /** Runs a parsed statement. Its plan is cached under {@code sql}. */
   public void execute(
-      SessionContext session,
-      String sql,
-      Statement statement,
-      Object[] parameters,
-      ResultSink sink) {
+      Session session, String sql, Statement statement, Object[] parameters, ResultSink sink) {
     execute(
         session,
         new PreparedStatementPlan(
@@ -135,7 +131,7 @@ public final class SqlEngine {
   }
 
   /** Runs one statement given as text. */
-  public void execute(SessionContext session, String sql, ResultSink sink) {
+  public void execute(Session session, String sql, ResultSink sink) {
     ParserOptions options = ParserOptions.of(session);
     DigestedStatement digest = Digest.of(sql, options.lexer());
     if (!digest.kind().planned()) {
@@ -149,7 +145,7 @@ public final class SqlEngine {
           sink);
       return;
     }
-    session.parameterized(sql, digest.text());
+    session.statistics().parameterized(sql, digest.text());
     Object[] parameters = digest.parameters();
     Supplier<Statement> statement =
         () -> {
@@ -168,7 +164,7 @@ public final class SqlEngine {
                 session, digest.text(), statement, Parameters.of(parameters), fresh, sizeClasses));
   }
 
-  public void load(SessionContext session, LoadData load, FileSource files, ResultSink sink) {
+  public void load(Session session, LoadData load, FileSource files, ResultSink sink) {
     LoadPlan.declareVariables(load, session);
     Statement insert = new Statement.Dml(load.insert());
     runner.run(
@@ -180,10 +176,7 @@ public final class SqlEngine {
   }
 
   private void explain(
-      SessionContext session,
-      Statement.Explain explain,
-      PreparedExecution execution,
-      ResultSink sink) {
+      Session session, Statement.Explain explain, PreparedExecution execution, ResultSink sink) {
     if (explain.analyze()) {
       if (!explain.format().equals("TREE")) {
         throw SqlError.NOT_SUPPORTED_YET.with(
@@ -223,14 +216,14 @@ public final class SqlEngine {
   }
 
   /** Returns the storage for a cursor, which the caller must close. */
-  public RowQueue newCursorRows(SessionContext session) {
+  public RowQueue newCursorRows(Session session) {
     return runner.newCursorRows(session);
   }
 
   /**
    * The stored value of a column's default. Null if it has none, or if it is computed for each row.
    */
-  public Object literalDefault(ColumnDef column, SessionContext session) {
+  public Object literalDefault(ColumnDef column, Session session) {
     return new ColumnDefaults(binder).literalValue(column, session);
   }
 
@@ -260,7 +253,7 @@ public final class SqlEngine {
   }
 
   /** Checks the query of a new view with the privileges of the session. */
-  public ViewQuery bindView(SqlNode query, SessionContext session) {
+  public ViewQuery bindView(SqlNode query, Session session) {
     return binder.bindView(query, session);
   }
 

@@ -42,10 +42,11 @@ import io.polarj.sql.program.OutputFile;
 import io.polarj.sql.program.VariableTarget;
 import io.polarj.sql.rel.BufferedResult;
 import io.polarj.sql.rel.StoredCalls;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.PolarTable;
 import io.polarj.sql.validate.ViewAccess;
+import io.polarj.sql.variable.Variables;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -86,17 +87,16 @@ final class StatementPlanner {
   }
 
   /** {@code parameters} is null if their values are not known yet. */
-  StatementPlan plan(
-      BoundStatement bound, SessionContext session, Object[] parameters, Origin origin) {
+  StatementPlan plan(BoundStatement bound, Session session, Object[] parameters, Origin origin) {
     boolean stored = bound.tables().stream().anyMatch(t -> !t.virtual());
-    Transaction transaction = stored ? session.transaction() : null;
+    Transaction transaction = stored ? session.transactions().require() : null;
     Execution peek = new Execution(parameters, session, transaction, null);
     PlanContext context =
         new PlanContext(
             peek,
             parameters != null,
             SubQueries::new,
-            new ScanLocking(bound, session.readLocking()),
+            new ScanLocking(bound, session.transactions().readLocking()),
             engine,
             def ->
                 def.temporary()
@@ -399,7 +399,7 @@ final class StatementPlanner {
     SetList list = SetList.of(update);
     RowChange change =
         change(def, 0, list.assignments(), expressions(update.defaults(), context), context);
-    context.prefersIndexes(context.peek().session().safeUpdates());
+    context.prefersIndexes(context.peek().session().variable(Variables.SQL_SAFE_UPDATES));
     PlanNode source = QueryPlanner.changes(context, update.source());
     List<RexNode> values = update.assignments().stream().map(BoundAssignment::value).toList();
     boolean readsItself = TableScans.of(update.table(), update.source(), values) > 1;
@@ -437,7 +437,7 @@ final class StatementPlanner {
   private StatementPlan delete(BoundDelete delete, PlanContext context, Origin origin) {
     requireStored(delete.table());
     WriteTarget target = target(delete.table(), RowChecks.NONE, delete.ignore(), context);
-    context.prefersIndexes(context.peek().session().safeUpdates());
+    context.prefersIndexes(context.peek().session().variable(Variables.SQL_SAFE_UPDATES));
     PlanNode source = QueryPlanner.changes(context, delete.source());
     return new DeletePlan(
         basis(delete, context, origin),
@@ -471,7 +471,7 @@ final class StatementPlanner {
               viewChecks(target.table(), context),
               JoinChangePlan.Timing.AFTER_JOIN));
     }
-    context.prefersIndexes(context.peek().session().safeUpdates());
+    context.prefersIndexes(context.peek().session().variable(Variables.SQL_SAFE_UPDATES));
     PlanNode source = QueryPlanner.query(context, change.source(), false);
     JoinChangeTiming.apply(change, source, targets);
     int[] changed = targets.stream().mapToInt(target -> target.rows().ordinal()).toArray();

@@ -12,7 +12,7 @@ import io.polarj.sql.bind.BoundJoinChange;
 import io.polarj.sql.bind.BoundQuery;
 import io.polarj.sql.bind.BoundStatement;
 import io.polarj.sql.bind.BoundUpdate;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.validate.PolarTable;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -27,16 +27,16 @@ final class StatementTables {
   private StatementTables() {}
 
   /** Locks the tables for planning. Returns false if DDL has changed one since it was bound. */
-  static boolean lock(Engine engine, SessionContext session, BoundStatement bound) {
+  static boolean lock(Engine engine, Session session, BoundStatement bound) {
     List<TableDef> defs =
         bound.tables().stream().filter(table -> !table.virtual()).map(PolarTable::def).toList();
     return defs.isEmpty()
         || open(
                 engine,
                 session,
-                session.statementTransaction(),
+                session.transactions().beginStatement(),
                 defs,
-                def -> !session.refusesWrites() && writes(bound, def))
+                def -> !session.writes().readOnlyEndpoint() && writes(bound, def))
             != null;
   }
 
@@ -57,7 +57,7 @@ final class StatementTables {
   /** Returns the tables in the order of {@code defs}, or null if DDL has changed one of them. */
   static Table[] open(
       Engine engine,
-      SessionContext session,
+      Session session,
       Transaction transaction,
       List<TableDef> defs,
       Predicate<TableDef> written) {
@@ -96,16 +96,12 @@ final class StatementTables {
   }
 
   private static Table openPermanent(
-      Engine engine,
-      SessionContext session,
-      Transaction transaction,
-      TableDef def,
-      boolean writes) {
-    session.requireTable(def.schema(), def.name(), writes);
+      Engine engine, Session session, Transaction transaction, TableDef def, boolean writes) {
+    session.locks().requireTable(def.schema(), def.name(), writes);
     if (!writes) {
       return engine.openTable(transaction, def.schema(), def.name());
     }
-    session.requireWritesAllowed();
+    session.writes().requireAllowed();
     return engine.openTableToWrite(transaction, def.schema(), def.name());
   }
 }

@@ -56,7 +56,7 @@ record UpdatePlan(
     TableWriter writer = target.open(execution).batched();
     int matched = 0;
     long changed = 0;
-    int warnings = execution.session().warningCount();
+    int warnings = execution.session().warnings().count();
     try (RowSource rows = source.open(execution);
         SpillList<Object[]> pending = SpillList.ofRows(execution.memory())) {
       Object[] row = rows.next();
@@ -77,14 +77,16 @@ record UpdatePlan(
     }
     writer.finish();
     sink.ok(
-        execution.session().countsFoundRows() ? matched : changed,
-        execution.session().lastInsertIdOverridden() ? execution.session().lastInsertId() : 0,
+        execution.session().counters().countsFoundRows() ? matched : changed,
+        execution.session().counters().lastInsertIdOverridden()
+            ? execution.session().counters().lastInsertId()
+            : 0,
         "Rows matched: "
             + matched
             + "  Changed: "
             + changed
             + "  Warnings: "
-            + (execution.session().warningCount() - warnings));
+            + (execution.session().warnings().count() - warnings));
   }
 
   private Object[] withHoisted(Object[] row, Execution execution) {

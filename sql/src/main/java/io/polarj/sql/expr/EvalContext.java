@@ -2,7 +2,7 @@ package io.polarj.sql.expr;
 
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.EvalSettings;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.spill.StatementMemory;
 import io.polarj.sql.variable.SqlMode;
 import java.util.Arrays;
@@ -17,14 +17,14 @@ public class EvalContext {
   private static final Object[] NONE = new Object[0];
   private final Object[] parameters;
   private final EvalSettings settings;
-  private final SessionContext session;
+  private final Session session;
   private Object[][] outerRows = new Object[0][];
   private IdentityHashMap<Object, Object> states;
   private boolean strict;
   private boolean ignore;
   private StatementMemory memory;
 
-  public EvalContext(Object[] parameters, SessionContext session) {
+  public EvalContext(Object[] parameters, Session session) {
     this.parameters = parameters == null ? NONE : parameters;
     this.settings = session;
     this.session = session;
@@ -62,7 +62,7 @@ public class EvalContext {
   }
 
   /** Fails on a worker of a parallel scan, so use {@link #settings} where that suffices. */
-  public SessionContext session() {
+  public Session session() {
     requireSessionThread();
     return session;
   }
@@ -85,7 +85,7 @@ public class EvalContext {
     if (!ignore) {
       throw error.with();
     }
-    session().warn(error);
+    session().warnings().warn(error);
   }
 
   /** Reports a lossy conversion, either as a warning or as the statement's error. */
@@ -93,7 +93,7 @@ public class EvalContext {
     if (strict || settings == null) {
       throw error.with(arguments);
     }
-    session().warn(error, arguments);
+    session().warnings().warn(error, arguments);
   }
 
   public void memory(StatementMemory statementMemory) {

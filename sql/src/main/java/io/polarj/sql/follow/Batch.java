@@ -53,7 +53,7 @@ final class Batch {
   private Transaction begin() {
     if (transaction == null) {
       session.transactions().start(false, false);
-      transaction = session.transaction();
+      transaction = session.transactions().require();
     }
     return transaction;
   }

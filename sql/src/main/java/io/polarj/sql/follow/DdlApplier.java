@@ -109,9 +109,9 @@ final class DdlApplier {
 
   private void apply(QueryEvent event, LoggedStatement statement) {
     SourceModes modes = new SourceModes(event.sqlMode(), source.mariadb());
-    session.clearSchema();
+    session.database().clear();
     if (engine.engine().catalog().schemaExists(statement.schema())) {
-      session.currentSchema(statement.schema());
+      session.database().use(statement.schema());
     }
     execute(settings(event, statement));
     session.variables().set(CharsetVariables.CHARACTER_SET_CLIENT, event.characterSet());

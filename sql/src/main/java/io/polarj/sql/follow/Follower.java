@@ -99,13 +99,13 @@ public final class Follower implements ReplicaControl {
       FollowerStatus.sendMigration(channel, progress, sink);
       return;
     }
-    session.implicitCommit();
-    if (session.refusesWrites()) {
+    session.transactions().commit();
+    if (session.writes().readOnlyEndpoint()) {
       throw EngineErrors.readOnly(null, engine.server().primaryAddress());
     }
     // mysqladmin refresh resets under its own read lock. Without a channel, that writes nothing.
     if (!(command instanceof ReplicaCommand.Reset && channel.equals(Channel.NONE))) {
-      session.requireNoReadLock();
+      session.locks().requireNoReadLock();
     }
     if (command instanceof ReplicaCommand.ShowChanges show) {
       FollowerStatus.sendChanges(scanChanges(show.end(), session), sink);
@@ -120,7 +120,7 @@ public final class Follower implements ReplicaControl {
         case ReplicaCommand.Stop _ -> stop(session);
         case ReplicaCommand.Reset reset -> reset(reset.all());
         case ReplicaCommand.SetApplied set -> setApplied(set.gtids().strip());
-        case ReplicaCommand.AttachToMigration _ -> session.replicating(true);
+        case ReplicaCommand.AttachToMigration _ -> session.writes().replicating(true);
         case ReplicaCommand.CheckSource _ -> checkSource(session);
         case ReplicaCommand.SetMigration set -> setMigration(set);
         case ReplicaCommand.ShowMigration _, ReplicaCommand.ShowChanges _ ->
@@ -163,7 +163,7 @@ public final class Follower implements ReplicaControl {
           "the initial copy is incomplete; run `polarj migrate` again");
     }
     if (running()) {
-      session.note(ReplicationError.REPLICA_WAS_RUNNING);
+      session.warnings().note(ReplicationError.REPLICA_WAS_RUNNING);
       return;
     }
     Predicate<SourcePosition> done = condition(start);
@@ -207,7 +207,7 @@ public final class Follower implements ReplicaControl {
   /** The applier stops before the write, so that a full volume cannot keep it running. */
   private void stop(Session session) {
     if (!running()) {
-      session.note(ReplicationError.REPLICA_WAS_NOT_RUNNING);
+      session.warnings().note(ReplicationError.REPLICA_WAS_NOT_RUNNING);
     }
     while (thread != null && !thread.stop(STOP_POLL)) {
       session.checkInterrupted();

@@ -169,8 +169,8 @@ final class FollowerThread {
   private Session newSession() {
     Session session = new Session(services.sessions().newConnectionId(), services, false);
     session.security().logInAsSystem();
-    session.user("system user@");
-    session.replicating(true);
+    session.security().user("system user@");
+    session.writes().replicating(true);
     session.variables().set(Variables.SQL_MODE, SqlModes.of());
     session.variables().set(Variables.TRANSACTION_READ_ONLY, false);
     session.variables().set(Variables.TRANSACTION_ISOLATION, Isolation.READ_COMMITTED);

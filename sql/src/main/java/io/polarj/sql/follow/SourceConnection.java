@@ -15,6 +15,7 @@ import io.polarj.sql.ast.ReplicaCommand.Option;
 import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.follow.event.Event;
 import io.polarj.sql.follow.event.EventVerifier;
+import io.polarj.sql.session.ReportedVariables;
 import io.polarj.sql.session.Session;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
@@ -52,7 +53,7 @@ final class SourceConnection implements AutoCloseable {
       String zone,
       int lowerCaseTableNames) {
     void requireOtherThan(Session session) {
-      if (uuid.equals(session.systemVariable("server_uuid"))) {
+      if (uuid.equals(ReportedVariables.value(session, "server_uuid"))) {
         throw ReplicationError.REPLICA_FATAL_ERROR.with("the source is this database itself");
       }
     }
@@ -151,8 +152,8 @@ final class SourceConnection implements AutoCloseable {
 
   /** Asks for the transactions after the position. A {@code finite} dump ends with the log. */
   void requestDump(SourcePosition from, Session replica, boolean finite) throws IOException {
-    long replicaId = (Long) replica.systemVariable("server_id");
-    Object replicaUuid = replica.systemVariable("server_uuid");
+    long replicaId = (Long) ReportedVariables.value(replica, "server_id");
+    Object replicaUuid = ReportedVariables.value(replica, "server_uuid");
     short flags = finite ? NON_BLOCKING : 0;
     // The applier can be busy with one ALTER TABLE for hours, and there is no relay log.
     execute(

@@ -5,7 +5,7 @@ import io.polarj.sql.exec.ResultValues;
 import io.polarj.sql.program.ProgramVariable;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.spill.RowQueue;
 import java.util.List;
 
@@ -18,7 +18,7 @@ final class Cursor implements ResultSink, AutoCloseable {
     this.rows = rows;
   }
 
-  void fetch(List<ProgramVariable> targets, SessionContext session) {
+  void fetch(List<ProgramVariable> targets, Session session) {
     if (targets.size() != columns.size()) {
       throw SqlError.SP_WRONG_NO_OF_FETCH_ARGS.with();
     }

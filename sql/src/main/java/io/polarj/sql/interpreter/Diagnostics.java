@@ -104,7 +104,7 @@ final class Diagnostics {
     if (session.strictMode()) {
       throw SqlError.COND_ITEM_TOO_LONG.with(item);
     }
-    session.warn(SqlError.COND_ITEM_TRUNCATED, item);
+    session.warnings().warn(SqlError.COND_ITEM_TRUNCATED, item);
     return text.substring(0, text.offsetByCodePoints(0, limit));
   }
 
@@ -127,7 +127,7 @@ final class Diagnostics {
     }
     List<Warnings.Entry> area = get.stacked() ? caught.area() : session.warnings().entries();
     if (get.condition() == null) {
-      long rowCount = get.stacked() ? caught.rowCount() : session.rowCount();
+      long rowCount = get.stacked() ? caught.rowCount() : session.counters().rowCount();
       get.items()
           .forEach(
               each -> assign(each.target(), each.item().equals("NUMBER") ? area.size() : rowCount));

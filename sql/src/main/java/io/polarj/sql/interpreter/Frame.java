@@ -4,7 +4,7 @@ import io.polarj.sql.ast.Program;
 import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.program.ProgramVariable;
 import io.polarj.sql.program.Routine;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Warnings;
 import java.util.ArrayDeque;
 import java.util.BitSet;
@@ -33,7 +33,7 @@ final class Frame {
     this.values = new Object[program.slots()];
   }
 
-  void assign(ProgramVariable variable, Object value, SessionContext session) {
+  void assign(ProgramVariable variable, Object value, Session session) {
     values[variable.slot()] = null; // remains if the conversion fails, as in MySQL
     assigned.set(variable.slot());
     values[variable.slot()] = StoreConversion.toColumn(value, variable.column(), session, 1, false);

@@ -222,7 +222,7 @@ final class Interpreter {
     } catch (SqlException e) {
       return handleError(e, scope);
     }
-    if (!readsDiagnostics && session.warningCount() > 0) {
+    if (!readsDiagnostics && session.warnings().count() > 0) {
       for (Warnings.Entry warning : session.warnings().entries().reversed()) {
         Jump jump = warning.isError() ? null : handle(warning, scope);
         if (jump != null) {
@@ -283,7 +283,7 @@ final class Interpreter {
   private Jump activate(Instruction.Handler handler, Warnings.Entry condition, Scope declaredIn) {
     results.end();
     List<Warnings.Entry> area = session.warnings().entries();
-    frame.caught.push(new Frame.Caught(condition, area, session.rowCount()));
+    frame.caught.push(new Frame.Caught(condition, area, session.counters().rowCount()));
     Jump jump;
     try {
       jump = execute(handler.body(), declaredIn.outer());

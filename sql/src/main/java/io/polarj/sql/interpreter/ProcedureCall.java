@@ -32,7 +32,7 @@ final class ProcedureCall {
     this.session = session;
     this.arguments = call.arguments();
     if (!runtime.running()) {
-      session.awaitReadable(); // a standby may not have applied the latest definition
+      session.consistency().awaitReadable(); // a standby may not have applied the latest definition
     }
     TableName name = call.name().qualified(session.currentSchema());
     Routine routine =
@@ -53,7 +53,7 @@ final class ProcedureCall {
     }
     runtime.host().asStatement("CALL " + name, () -> passArguments(bound));
     runtime.runProcedure(frame, sink);
-    long affected = Math.max(0, session.rowCount());
+    long affected = Math.max(0, session.counters().rowCount());
     deliverResults(sink);
     sink.ok(affected, 0, "");
   }

@@ -36,12 +36,12 @@ final class ProgramResults implements ResultSink {
     if (open != null) {
       open.end();
       open = null;
-      session.rowCount(-1);
+      session.counters().rowCount(-1);
     }
   }
 
   @Override
   public void ok(long affectedRows, long lastInsertId, String info) {
-    session.rowCount(affectedRows);
+    session.counters().rowCount(affectedRows);
   }
 }

@@ -242,7 +242,7 @@ public final class ProgramRuntime implements StoredPrograms {
             CharsetVariables.COLLATION_CONNECTION,
             Collations.byName(context.connectionCollation()));
     try {
-      session.inSchema(schema, body);
+      session.database().runIn(schema, body);
     } finally {
       swap(Variables.SQL_MODE, modes);
       swap(CharsetVariables.CHARACTER_SET_CLIENT, charset);

@@ -23,7 +23,7 @@ final class TriggerCall implements StoredPrograms.TriggerAction {
     this.trigger = trigger;
     this.program = Programs.of(trigger, table);
     this.table = Resource.table(table);
-    this.definer = session.privilegesOf(trigger.context().definer());
+    this.definer = session.security().privilegesOf(trigger.context().definer());
     definer.require(Privilege.TRIGGER, this.table);
     program.rowFields().stream()
         .filter(Program.RowField::read)

@@ -10,7 +10,7 @@ import io.polarj.sql.fulltext.SearchContext;
 import io.polarj.sql.fulltext.SearchRequest;
 import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.monitor.TableActivity;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -44,8 +44,7 @@ public final class Execution extends EvalContext implements SearchContext {
   private long subQueryRuns;
   private Map<SearchRequest, FullTextSearch> searches;
 
-  public Execution(
-      Object[] parameters, SessionContext session, Transaction transaction, Table[] tables) {
+  public Execution(Object[] parameters, Session session, Transaction transaction, Table[] tables) {
     super(parameters, session);
     this.transaction = transaction;
     this.tables = tables;
@@ -83,7 +82,7 @@ public final class Execution extends EvalContext implements SearchContext {
 
   void count(StatusCounter counter) {
     if (workerCounts == null) {
-      session().count(counter);
+      session().statistics().increment(counter);
     } else {
       workerCounts[counter.ordinal()]++;
     }
@@ -100,7 +99,7 @@ public final class Execution extends EvalContext implements SearchContext {
 
   void addCounts(Execution worker) {
     for (int i = 0; i < COUNTERS.length; i++) {
-      session().count(COUNTERS[i], worker.workerCounts[i]);
+      session().statistics().add(COUNTERS[i], worker.workerCounts[i]);
     }
   }
 

@@ -1,6 +1,6 @@
 package io.polarj.sql.operator;
 
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.util.List;
 
 /** The source of a table that the SQL layer computes, such as those of information_schema. */
@@ -18,5 +18,5 @@ public interface VirtualRows {
   double estimatedRows();
 
   /** All rows that satisfy the conditions, and possibly others. */
-  List<Object[]> rows(SessionContext session, List<NameCondition> conditions);
+  List<Object[]> rows(Session session, List<NameCondition> conditions);
 }

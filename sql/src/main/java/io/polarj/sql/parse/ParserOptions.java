@@ -3,7 +3,7 @@ package io.polarj.sql.parse;
 import io.polarj.sql.ast.VariableResolver;
 import io.polarj.sql.charset.ConnectionCharsets;
 import io.polarj.sql.lex.LexerOptions;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.SqlModes;
@@ -24,7 +24,7 @@ public record ParserOptions(
     return variables instanceof ProgramScope ? ProgramScope.uniquePlanKey() : text;
   }
 
-  public static ParserOptions of(SessionContext session) {
+  public static ParserOptions of(Session session) {
     return new ParserOptions(
         session.variable(Variables.SQL_MODE),
         new ConnectionCharsets(

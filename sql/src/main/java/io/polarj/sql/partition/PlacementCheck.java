@@ -8,7 +8,7 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.sql.expr.EvalContext;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,7 +17,7 @@ public final class PlacementCheck {
   private PlacementCheck() {}
 
   /** Returns one finding for each leaf with such rows; none if the table is not partitioned. */
-  public static List<String> run(Table table, Transaction transaction, SessionContext session) {
+  public static List<String> run(Table table, Transaction transaction, Session session) {
     Partitioner partitioner = Partitioner.of(table.def(), session);
     List<String> findings = new ArrayList<>();
     Partitioning partitioning = Partitioning.of(table.def());

@@ -51,7 +51,7 @@ final class BinlogDump {
     this.channel = channel;
     this.reply = reply;
     this.session = session;
-    session.requirePrimary();
+    session.placement().requirePrimary();
     session.privileges().requireGlobal(Privilege.REPLICATION_SLAVE);
     long offset = byGtid ? 0 : Integer.toUnsignedLong(in.readInt());
     int flags = in.readShort();
@@ -68,7 +68,7 @@ final class BinlogDump {
 
   /** COM_REGISTER_SLAVE: lists the client in SHOW REPLICAS. */
   static void register(Session session, PacketReader in) {
-    session.requirePrimary();
+    session.placement().requirePrimary();
     session.privileges().requireGlobal(Privilege.REPLICATION_SLAVE);
     long serverId = Integer.toUnsignedLong(in.readInt());
     String host = text(in.readBytes(in.readByte()));
@@ -90,7 +90,7 @@ final class BinlogDump {
   /** Consumers announce their settings in user variables, under a current or a former name. */
   private static Optional<String> setting(Session session, String... names) {
     return Stream.of(names)
-        .map(session::userVariable)
+        .map(variable -> session.variables().user(variable).value())
         .filter(Objects::nonNull)
         .map(Values::toText)
         .findFirst();
@@ -154,7 +154,7 @@ final class BinlogDump {
             .map(period -> (long) Values.toDouble(period))
             .orElse(0L);
     long sentNanos = System.nanoTime();
-    while (!leaving.getAsBoolean() && !session.killed()) {
+    while (!leaving.getAsBoolean() && !session.statement().connectionKilled()) {
       byte[] event = stream.next();
       long idleNanos = System.nanoTime() - sentNanos;
       if (event == null && !endless) {

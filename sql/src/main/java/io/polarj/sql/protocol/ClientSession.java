@@ -82,7 +82,7 @@ public final class ClientSession {
 
   private void cleanUp() {
     if (abort != null) {
-      session.count(abort);
+      session.statistics().increment(abort);
     }
     if (session.transactions().open() && session.process().seconds() >= idleTimeoutSeconds(true)) {
       LOG.info(

@@ -100,14 +100,14 @@ public final class CommandPhase implements AutoCloseable {
 
   /** Selects the database that the client requested, and sends the OK that ends the handshake. */
   void completeHandshake(String schema) {
-    session.countsFoundRows(foundRows);
+    session.counters().countsFoundRows(foundRows);
     if (interactive) {
       session
           .variables()
           .set(Variables.WAIT_TIMEOUT, session.variable(Variables.INTERACTIVE_TIMEOUT));
     }
     if (!schema.isEmpty()) {
-      session.currentSchema(schema);
+      session.database().use(schema);
     }
     reply.ok(session, 0, 0, 0, "");
     channel.flush();
@@ -115,7 +115,7 @@ public final class CommandPhase implements AutoCloseable {
 
   /** Whether the connection must end after the last reply. */
   public boolean ended() {
-    return ended || session.killed();
+    return ended || session.statement().connectionKilled();
   }
 
   @Override
@@ -157,7 +157,7 @@ public final class CommandPhase implements AutoCloseable {
     @Override
     public void restore(String name, byte[] value) {
       StateReader in = new StateReader(value);
-      session.countsFoundRows((in.integer() & Capabilities.FOUND_ROWS) != 0);
+      session.counters().countsFoundRows((in.integer() & Capabilities.FOUND_ROWS) != 0);
       multiStatements = in.flag();
       prepared.lastId(in.integer());
       handshake.restore(in);
@@ -216,15 +216,16 @@ public final class CommandPhase implements AutoCloseable {
 
   private void count(int command) {
     switch (command) {
-      case STMT_PREPARE -> session.count(StatusCounter.COM_STMT_PREPARE);
-      case STMT_EXECUTE -> session.count(StatusCounter.COM_STMT_EXECUTE);
-      case STMT_FETCH -> session.count(StatusCounter.COM_STMT_FETCH);
-      case STMT_RESET -> session.count(StatusCounter.COM_STMT_RESET);
-      case STMT_CLOSE -> session.count(StatusCounter.COM_STMT_CLOSE);
-      case STMT_SEND_LONG_DATA -> session.count(StatusCounter.COM_STMT_SEND_LONG_DATA);
-      case INIT_DB -> session.count(StatusCounter.COM_CHANGE_DB);
+      case STMT_PREPARE -> session.statistics().increment(StatusCounter.COM_STMT_PREPARE);
+      case STMT_EXECUTE -> session.statistics().increment(StatusCounter.COM_STMT_EXECUTE);
+      case STMT_FETCH -> session.statistics().increment(StatusCounter.COM_STMT_FETCH);
+      case STMT_RESET -> session.statistics().increment(StatusCounter.COM_STMT_RESET);
+      case STMT_CLOSE -> session.statistics().increment(StatusCounter.COM_STMT_CLOSE);
+      case STMT_SEND_LONG_DATA ->
+          session.statistics().increment(StatusCounter.COM_STMT_SEND_LONG_DATA);
+      case INIT_DB -> session.statistics().increment(StatusCounter.COM_CHANGE_DB);
       case PING, DEBUG, CHANGE_USER, RESET_CONNECTION ->
-          session.count(StatusCounter.COM_ADMIN_COMMANDS);
+          session.statistics().increment(StatusCounter.COM_ADMIN_COMMANDS);
       default -> {}
     }
   }
@@ -237,7 +238,7 @@ public final class CommandPhase implements AutoCloseable {
 
   private void dispatch(int command, PacketReader in) throws PacketChannel.Closed {
     if (command == PROCESS_KILL || command == RESET_CONNECTION || command == CHANGE_USER) {
-      session.requirePrimary();
+      session.placement().requirePrimary();
     }
     switch (command) {
       case QUERY -> query(decodeStatement(in.readRest()));
@@ -249,14 +250,14 @@ public final class CommandPhase implements AutoCloseable {
       case STMT_FETCH -> prepared.fetch(in);
       case PING -> reply.ok(session, 0, 0, 0, "");
       case INIT_DB -> {
-        session.currentSchema(clientCodec().decode(in.readRest()));
+        session.database().use(clientCodec().decode(in.readRest()));
         reply.ok(session, 0, 0, 0, "");
       }
       case FIELD_LIST -> fieldList(in);
       case STATISTICS -> statistics();
       case REFRESH -> refresh(in.readByte());
       case PROCESS_KILL -> {
-        session.killSession(in.readInt() & 0xffffffffL, true);
+        session.services().sessions().kill(in.readInt() & 0xffffffffL, true, session.privileges());
         reply.ok(session, 0, 0, 0, "");
       }
       case SET_OPTION -> {

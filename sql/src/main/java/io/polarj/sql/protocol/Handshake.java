@@ -114,7 +114,7 @@ public final class Handshake {
         throw SqlError.ACCESS_DENIED.with(user, host, answer.length > 0 ? "YES" : "NO");
       }
       if (account.login().locked()) {
-        session.count(StatusCounter.LOCKED_CONNECTS);
+        session.statistics().increment(StatusCounter.LOCKED_CONNECTS);
         throw SqlError.ACCOUNT_LOCKED.with(new AccountName(user, host).quoted());
       }
       boolean configured = server.accounts().configuredUsers().contains(user);
@@ -131,7 +131,7 @@ public final class Handshake {
     } catch (EngineException e) {
       throw EngineErrors.translated(e, "", "");
     }
-    session.user(user + "@" + host);
+    session.security().user(user + "@" + host);
   }
 
   /** An imported hash can verify only its own method. */
@@ -307,7 +307,7 @@ public final class Handshake {
     logIn(user, named, null);
     session.reset();
     applyClientCollation();
-    session.clearSchema();
+    session.database().clear();
 
     return schema;
   }

@@ -113,11 +113,11 @@ final class EventRun implements ServedConnection, Runnable {
   private void execute(Event event) {
     Session own = new Session(services.sessions().newConnectionId(), services, false);
     AccountName definer = event.context().definer();
-    own.user(definer.toString());
+    own.security().user(definer.toString());
     session = own;
     services.sessions().add(own, () -> {});
     try {
-      own.count(StatusCounter.POLARJ_EVENTS_EXECUTED);
+      own.statistics().increment(StatusCounter.POLARJ_EVENTS_EXECUTED);
       if (closed) {
         throw SqlError.SERVER_SHUTDOWN.with();
       }
@@ -127,7 +127,7 @@ final class EventRun implements ServedConnection, Runnable {
       own.variables().set(Variables.TRANSACTION_READ_ONLY, false);
       new StatementExecutor(server.engine(), own).execute(event);
     } catch (SqlException e) {
-      own.count(StatusCounter.POLARJ_EVENTS_FAILED);
+      own.statistics().increment(StatusCounter.POLARJ_EVENTS_FAILED);
       LOG.warn("event {} of {} failed with error {}: {}", id, definer, e.code(), e.getMessage());
     } finally {
       end(own);

@@ -33,7 +33,7 @@ public record ClientInfo(
 
   /** Empty for a standby's connection, and for the instance of a proxied session on a replica. */
   static Optional<ClientInfo> of(Session session) {
-    Optional<StatementDigest> digest = session.statementDigest();
+    Optional<StatementDigest> digest = session.statement().digest();
     TransactionStatus transaction = session.transactions().status();
     boolean internal =
         session.statistics().internal()

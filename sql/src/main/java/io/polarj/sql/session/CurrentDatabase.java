@@ -1,5 +1,6 @@
 package io.polarj.sql.session;
 
+import io.polarj.sql.account.Resource;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.variable.CharsetVariables;
 import java.util.Objects;
@@ -8,14 +9,16 @@ import java.util.Objects;
  * A session's current database, and the variable collation_database that follows it. Only {@link
  * #name} is thread-safe.
  */
-final class CurrentDatabase {
+public final class CurrentDatabase {
   private final SessionServices services;
   private final SessionVariables variables;
+  private final SessionSecurity security;
   private volatile String name;
 
-  CurrentDatabase(SessionServices services, SessionVariables variables) {
+  CurrentDatabase(SessionServices services, SessionVariables variables, SessionSecurity security) {
     this.services = services;
     this.variables = variables;
+    this.security = security;
   }
 
   /** The database's name, or null if none is selected. */
@@ -23,7 +26,9 @@ final class CurrentDatabase {
     return name;
   }
 
-  void use(String schema) {
+  /** Runs USE. */
+  public void use(String schema) {
+    security.privileges().requireVisible(Resource.database(schema));
     if (!services.schemaExists(schema)) {
       throw SqlError.BAD_DB.with(schema);
     }
@@ -36,19 +41,26 @@ final class CurrentDatabase {
     name = schema;
   }
 
-  void clear() {
+  public void clear() {
     name = null;
     refreshCollation();
   }
 
-  void refreshCollation() {
+  /** Unsets the current database if it is the dropped one. */
+  public void dropped(String schema) {
+    if (schema.equals(name)) {
+      clear();
+    }
+  }
+
+  public void refreshCollation() {
     variables.set(
         CharsetVariables.COLLATION_DATABASE,
         name == null ? variables.get(CharsetVariables.COLLATION_SERVER) : services.collation(name));
   }
 
   /** Runs {@code work} with another current database. */
-  void runIn(String schema, Runnable work) {
+  public void runIn(String schema, Runnable work) {
     String own = name;
     if (Objects.equals(own, schema)) {
       work.run();

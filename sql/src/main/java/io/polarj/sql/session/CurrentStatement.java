@@ -3,17 +3,19 @@ package io.polarj.sql.session;
 import io.polarj.platform.clock.Clock;
 import io.polarj.sql.account.Passwords;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.monitor.StatementDigest;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The statement that a session is running: its text, start time, deadline and KILL flags. Other
- * threads may call {@link #kill}, {@link #runner}, {@link #text} and {@link #process}.
+ * threads may call {@link #kill}, {@link #runner}, {@link #digest} and {@link #process}.
  */
-final class CurrentStatement {
+public final class CurrentStatement {
   private final Clock clock;
   private final Deque<String> enclosing = new ArrayDeque<>();
   private volatile String text;
@@ -61,7 +63,7 @@ final class CurrentStatement {
   }
 
   /** Between statements, shows one that a replica runs for this session. Null ends that. */
-  void runsElsewhere(String node, String sql, long elapsedMillis) {
+  public void runsElsewhere(String node, String sql, long elapsedMillis) {
     text = sql;
     waitState = sql == null ? null : "executing on " + node;
     sinceMillis = clock.wallMillis() - elapsedMillis;
@@ -71,13 +73,14 @@ final class CurrentStatement {
     waitState = state;
   }
 
-  void text(String sql) {
+  /** Shows the prepared statement in place of the running EXECUTE, as MySQL does. */
+  public void text(String sql) {
     text = sql;
   }
 
-  /** Null between statements. */
-  String text() {
-    return text;
+  /** Empty between statements. */
+  Optional<StatementDigest> digest() {
+    return Optional.ofNullable(text).map(StatementDigest::inUnknownMode);
   }
 
   Instant time() {
@@ -90,7 +93,7 @@ final class CurrentStatement {
   }
 
   /** Zero means no limit. Only the outermost statement sets one. */
-  void limitTime(long millis) {
+  public void limitTime(long millis) {
     if (!enclosing.isEmpty()) {
       return;
     }
@@ -114,7 +117,12 @@ final class CurrentStatement {
     statementKilled = true;
   }
 
-  boolean connectionKilled() {
+  /** COMMIT RELEASE and ROLLBACK RELEASE: closes the connection after the current reply. */
+  public void disconnectAfterReply() {
+    kill(true);
+  }
+
+  public boolean connectionKilled() {
     return connectionKilled;
   }
 

@@ -43,10 +43,10 @@ public final class GlobalAssignments {
 
   <T> void set(SystemVariable<T> variable, T value) {
     if (variable == Variables.READ_ONLY || variable == Variables.SUPER_READ_ONLY) {
-      if (session.transactions().open() || session.tablesLocked()) {
+      if (session.transactions().open() || session.locks().tablesLocked()) {
         throw SqlError.LOCK_OR_ACTIVE_TRANSACTION.with();
       }
-      if (!(Boolean) value && session.refusesWrites()) {
+      if (!(Boolean) value && session.writes().readOnlyEndpoint()) {
         throw EngineErrors.readOnly(null, "");
       }
       stopsWriters |= (Boolean) value;
@@ -82,7 +82,7 @@ public final class GlobalAssignments {
     BooleanSupplier writing = session.services().sessions().writersBesides(session);
     long limitNanos = TimeUnit.SECONDS.toNanos(session.variable(Variables.LOCK_WAIT_TIMEOUT));
     long start = System.nanoTime();
-    session.waitState("Waiting for global read lock");
+    session.statement().waitState("Waiting for global read lock");
     try {
       while (writing.getAsBoolean()) {
         session.checkInterrupted();
@@ -92,7 +92,7 @@ public final class GlobalAssignments {
         LockSupport.parkNanos(POLL_NANOS);
       }
     } finally {
-      session.waitState(null);
+      session.statement().waitState(null);
     }
   }
 
@@ -108,7 +108,7 @@ public final class GlobalAssignments {
       if (!ifExists) {
         throw SqlError.VAR_DOES_NOT_EXIST.with(name);
       }
-      session.warn(SqlError.VAR_DOES_NOT_EXIST, name);
+      session.warnings().warn(SqlError.VAR_DOES_NOT_EXIST, name);
     } else if (!names.isEmpty()) {
       store(session, List.of(persisted -> persisted.without(names)));
     }
@@ -117,19 +117,21 @@ public final class GlobalAssignments {
   /** Unlike DDL, it leaves the open transaction alone, and super_read_only does not prevent it. */
   private static void store(Session session, List<UnaryOperator<PersistedVariables>> edits) {
     Engine engine = session.services().engine();
-    if (session.refusesWrites()) {
+    if (session.writes().readOnlyEndpoint()) {
       throw new EngineException.ReadOnly("SET PERSIST needs the primary");
     }
-    session.requireNoReadLock();
+    session.locks().requireNoReadLock();
     engine.requireFormat(FormatLevel.V0_3, "SET PERSIST");
     int waitSeconds = Math.toIntExact(session.variable(Variables.LOCK_WAIT_TIMEOUT));
-    session.runDdl(
-        List.of(),
-        true,
-        () -> {
-          engine.changeObjects(objects -> edited(objects, edits), waitSeconds);
-          return 0;
-        });
+    session
+        .ddl()
+        .run(
+            List.of(),
+            true,
+            () -> {
+              engine.changeObjects(objects -> edited(objects, edits), waitSeconds);
+              return 0;
+            });
     session.services().globals().follow(engine.catalog());
   }
 

@@ -67,7 +67,8 @@ public final class ReportedStatus {
     return values;
   }
 
-  static Map<String, Object> show(Session session, boolean global) {
+  /** The rows of SHOW STATUS, in a new map that is sorted by name. */
+  public static Map<String, Object> show(Session session, boolean global) {
     Map<String, Long> counters = counters(session.services());
     addDerived(counters, session.services());
     Map<String, Object> values = new TreeMap<>(counters);

@@ -17,8 +17,10 @@ import java.util.TreeMap;
 public final class ReportedVariables {
   private ReportedVariables() {}
 
-  /** The value of {@code @@name}. */
-  static Object value(Session session, VariableReference reference) {
+  /** The value of {@code @@name}. The name may have a scope prefix. */
+  public static Object value(Session session, String name) {
+    VariableReference reference = VariableReference.parse(name);
+    session.placement().readsVariable(reference);
     SystemVariable<?> variable = reference.variable();
     reference.requireScope();
     return source(session, variable, reference.scope(), true).toSql(variable);
@@ -42,13 +44,18 @@ public final class ReportedVariables {
     VariableValues stored =
         global ? session.services().globals().values() : session.variables().values();
     return switch (variable.name()) {
-      case "read_only" -> session.refusesWrites() ? stored.with(Variables.READ_ONLY, true) : stored;
+      case "read_only" ->
+          session.writes().readOnlyEndpoint() ? stored.with(Variables.READ_ONLY, true) : stored;
       case "super_read_only" ->
-          session.refusesWrites() ? stored.with(Variables.SUPER_READ_ONLY, true) : stored;
-      case "innodb_read_only" -> stored.with(Variables.INNODB_READ_ONLY, session.refusesWrites());
+          session.writes().readOnlyEndpoint()
+              ? stored.with(Variables.SUPER_READ_ONLY, true)
+              : stored;
+      case "innodb_read_only" ->
+          stored.with(Variables.INNODB_READ_ONLY, session.writes().readOnlyEndpoint());
       case "log_bin", "gtid_mode", "gtid_executed", "gtid_purged" ->
           session.binlog().report(stored, variable, mayWait);
-      case "last_insert_id" -> stored.with(Variables.LAST_INSERT_ID, session.lastInsertId());
+      case "last_insert_id" ->
+          stored.with(Variables.LAST_INSERT_ID, session.counters().lastInsertId());
       case "polarj_commit_position" ->
           stored.with(ReplicationVariables.COMMIT_POSITION, session.consistency().position());
       case "polarj_read_consistency" ->

@@ -10,23 +10,19 @@ import io.polarj.sql.error.SqlException;
  * still fills. Unlike read_only, it affects only those databases and exempts no account. Used by
  * the connection's thread only.
  */
-final class SchemaGuard {
+public final class SchemaGuard {
   private final SessionRegistry sessions;
   private final SessionSecurity security;
-  private boolean replicating;
+  private final WriteAdmission admission;
 
-  SchemaGuard(SessionRegistry sessions, SessionSecurity security) {
+  SchemaGuard(SessionRegistry sessions, SessionSecurity security, WriteAdmission admission) {
     this.sessions = sessions;
     this.security = security;
+    this.admission = admission;
   }
 
-  /** Whether the session repeats a source's changes, which include those of its triggers. */
-  boolean replicating() {
-    return replicating;
-  }
-
-  void replicating(boolean value) {
-    replicating = value;
+  public void requireWritable(String schema) {
+    require(schema, true);
   }
 
   void require(String schema, boolean writes) {
@@ -34,7 +30,7 @@ final class SchemaGuard {
       AccountName account = security.privileges().account();
       throw SqlError.DBACCESS_DENIED.with(account.user(), account.host(), schema);
     }
-    if (writes && !replicating && sessions.migratingSchemas().contains(schema)) {
+    if (writes && !admission.replicating() && sessions.migratingSchemas().contains(schema)) {
       throw new SqlException(
           SqlError.OPTION_PREVENTS_STATEMENT,
           "Database '"

@@ -44,14 +44,17 @@ public final class SessionBinlog {
   public BinlogFile position() {
     Transaction snapshot = session.transactions().consistentSnapshot();
     if (snapshot == null) {
-      session.awaitReadable();
+      session.consistency().awaitReadable();
     }
     Duration timeout = Duration.ofSeconds(session.variable(Variables.INNODB_LOCK_WAIT_TIMEOUT));
     return log().awaitPosition(snapshot, timeout, session::checkInterrupted);
   }
 
-  /** See {@link SessionContext#executedGtids}. */
-  Optional<GtidSet> executed() {
+  /**
+   * The transactions of the binary log and those applied from a source. Empty if the database has
+   * neither a log nor a source.
+   */
+  public Optional<GtidSet> executed() {
     Stream<GtidSet> own =
         log().knownFiles().reversed().stream()
             .limit(1)

@@ -12,7 +12,7 @@ import java.time.Duration;
  * that a client that moves to another replica never goes back in time. Used by the connection's
  * thread only.
  */
-final class SessionConsistency {
+public final class SessionConsistency {
   private final Engine engine;
   private final Session session;
   private LogPosition position = LogPosition.NONE;
@@ -46,7 +46,7 @@ final class SessionConsistency {
   }
 
   /** Waits, once per statement, until a new snapshot satisfies the session's level. */
-  void awaitReadable() {
+  public void awaitReadable() {
     Consistency level = level();
     if (level == Consistency.EVENTUAL || waited) {
       return;

@@ -1,15 +1,11 @@
 package io.polarj.sql.session;
 
-import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.Engine;
-import io.polarj.engine.api.ObjectName;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.variable.ReplicationVariables;
 import io.polarj.sql.variable.Variables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongSupplier;
 
 /**
  * LOCK TABLES, FLUSH TABLES WITH READ LOCK and UNLOCK TABLES of one session, with their implicit
@@ -19,23 +15,21 @@ public final class SessionLocks {
   /** A qualified table name. */
   public record TableId(String schema, String name) {}
 
-  private final Engine engine;
   private final Session session;
   private final TableLocks tableLocks;
   private final GlobalReadLock globalLock;
 
   SessionLocks(Engine engine, Session session, TableLocks tableLocks) {
-    this.engine = engine;
     this.session = session;
     this.tableLocks = tableLocks;
-    this.globalLock = new GlobalReadLock(engine, session);
+    this.globalLock = new GlobalReadLock(engine, session.client());
   }
 
   /**
    * LOCK TABLES: commits, releases the previous locks and waits for the new ones. True means WRITE.
    */
   public void lockTables(Map<TableId, Boolean> tables) {
-    session.implicitCommit();
+    session.transactions().commit();
     tableLocks.release();
     List<TableLocks.Wanted> wanted = new ArrayList<>();
     tables.forEach(
@@ -48,7 +42,7 @@ public final class SessionLocks {
     if (tableLocks.any()) {
       throw SqlError.LOCK_OR_ACTIVE_TRANSACTION.with();
     }
-    session.implicitCommit();
+    session.transactions().commit();
     globalLock.lock(lockWaitSeconds(), session::checkInterrupted);
   }
 
@@ -56,12 +50,12 @@ public final class SessionLocks {
   public void unlockTables() {
     globalLock.release();
     if (tableLocks.any()) {
-      session.implicitCommit();
+      session.transactions().commit();
       tableLocks.release();
     }
   }
 
-  void requireNoReadLock() {
+  public void requireNoReadLock() {
     if (globalLock.held()) {
       throw SqlError.CANT_UPDATE_WITH_READLOCK.with();
     }
@@ -71,35 +65,25 @@ public final class SessionLocks {
     return tableLocks.any() || globalLock.held();
   }
 
-  boolean tablesLocked() {
+  public boolean tablesLocked() {
     return tableLocks.any();
   }
 
-  /** A function or trigger locks the tables that it uses by itself. */
-  void requireTable(String schema, String table, boolean writes) {
+  /**
+   * Throws if the {@link SchemaGuard} or LOCK TABLES forbids this use of the table. A function or
+   * trigger locks the tables that it uses by itself.
+   */
+  public void requireTable(String schema, String table, boolean writes) {
+    session.schemas().require(schema, writes);
     if (tableLocks.any() && !session.transactions().inSubstatement()) {
       tableLocks.require(schema, table, writes);
     }
   }
 
-  /** The session keeps its table locks throughout. They follow renamed tables. */
-  long runDdl(List<ObjectName> names, boolean exclusive, LongSupplier ddl) {
-    DdlRequest request =
-        new DdlRequest(
-            names,
-            exclusive,
-            session,
-            tableLocks.holder(),
-            lockWaitSeconds(),
-            ReplicationVariables.ddlReplicaWait(session.variables().values()));
-    boolean succeeded = false;
-    try {
-      long affected = engine.runDdl(request, ddl::getAsLong);
-      succeeded = true;
-      return affected;
-    } finally {
-      tableLocks.afterDdl(succeeded ? names : List.of());
-    }
+  /** The locks of GET_LOCK, which all sessions share, for a call that may change this session's. */
+  public UserLocks userLocks() {
+    session.changed(StateKey.Kind.USER_LOCKS.key());
+    return session.services().sessions().userLocks();
   }
 
   void interrupt() {

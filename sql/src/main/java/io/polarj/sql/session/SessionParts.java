@@ -77,7 +77,8 @@ final class SessionParts {
 
     @Override
     public byte[] encode(String name) {
-      StateWriter out = new StateWriter().text(session.user()).text(session.currentSchema());
+      StateWriter out =
+          new StateWriter().text(session.security().user()).text(session.currentSchema());
       VariableValues next = session.transactions().nextCharacteristics();
       out.flag(next != null);
       if (next != null) {
@@ -92,8 +93,8 @@ final class SessionParts {
     @Override
     public void restore(String name, byte[] value) {
       StateReader in = new StateReader(value);
-      session.user(in.text());
-      session.restoreSchema(in.text());
+      session.security().user(in.text());
+      session.database().restore(in.text());
       session.transactions().nextCharacteristics(in.flag() ? in.variables() : null);
       AccountName account = new AccountName(in.text(), in.text());
       List<AccountName> roles = new ArrayList<>();
@@ -116,7 +117,9 @@ final class SessionParts {
     @Override
     public byte[] encode(String name) {
       StateWriter out = new StateWriter();
-      out.number(session.lastInsertId()).number(session.rowCount()).number(session.foundRows());
+      out.number(session.counters().lastInsertId())
+          .number(session.counters().rowCount())
+          .number(session.counters().foundRows());
       out.position(session.consistency().position()).position(session.placement().observed());
       session.warnings().write(out);
       return out.toBytes();
@@ -125,9 +128,9 @@ final class SessionParts {
     @Override
     public void restore(String name, byte[] value) {
       StateReader in = new StateReader(value);
-      session.lastInsertId(in.number());
-      session.rowCount(in.number());
-      session.foundRows(in.number());
+      session.counters().lastInsertId(in.number());
+      session.counters().rowCount(in.number());
+      session.counters().foundRows(in.number());
       session.consistency().position(in.position());
       session.placement().observed(in.position());
       session.warnings().restore(in);
@@ -146,10 +149,10 @@ final class SessionParts {
     @Override
     public void restore(String name, byte[] value) {
       if (value == null) {
-        variables.user(name, UserVariable.UNSET);
+        variables.restoreUser(name, UserVariable.UNSET);
       } else {
         StateReader in = new StateReader(value);
-        variables.user(name, new UserVariable(in.value(), in.constant(Collation.class)));
+        variables.restoreUser(name, new UserVariable(in.value(), in.constant(Collation.class)));
       }
     }
   }

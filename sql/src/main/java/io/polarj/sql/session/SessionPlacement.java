@@ -86,14 +86,15 @@ public final class SessionPlacement {
     return startedInTransaction ? 1 : 2;
   }
 
-  void requirePrimary() {
+  /** Sends the statement to the primary if the proxy has offloaded it to a replica. */
+  public void requirePrimary() {
     if (offloaded()) {
       throw new Redirect(Redirect.Reason.NEEDS_PRIMARY);
     }
   }
 
   /** Inside a read-only transaction, the snapshot matters more than the node. */
-  void preferPrimary() {
+  public void preferPrimary() {
     if (!startedInTransaction) {
       requirePrimary();
     }

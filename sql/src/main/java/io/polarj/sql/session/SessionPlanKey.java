@@ -18,7 +18,7 @@ final class SessionPlanKey {
   private VariableValues values;
 
   String current(Session session) {
-    ReadLocking newLocking = session.readLocking();
+    ReadLocking newLocking = session.transactions().readLocking();
     Privileges newPrivileges = session.privileges();
     if (key == null
         || !newPrivileges.equals(privileges)

@@ -150,7 +150,7 @@ public final class SessionRegistry {
   }
 
   /** KILL [QUERY] id. */
-  void kill(long id, boolean connection, Privileges killer) {
+  public void kill(long id, boolean connection, Privileges killer) {
     Entry entry = id < 0 ? null : sessions.getOrDefault(id, sessions.get(-id));
     if (entry == null) {
       throw SqlError.NO_SUCH_THREAD.with(id);

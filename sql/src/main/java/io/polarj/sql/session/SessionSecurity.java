@@ -30,6 +30,7 @@ public final class SessionSecurity {
   /** The privileges of the account that logged in, also while a definer's are in effect. */
   private volatile Privileges own = privileges;
 
+  private volatile String user = "";
   private boolean asDefiner;
   private long loadedVersion;
   private ClientTls tls = ClientTls.NONE;
@@ -72,6 +73,15 @@ public final class SessionSecurity {
   /** Whether the account that has just logged in may exceed max_connections. */
   public boolean isConnectionAdministrator() {
     return own.allowsGlobal(Privilege.CONNECTION_ADMIN, Privilege.SUPER);
+  }
+
+  /** {@code name@host} as USER() returns it. Thread-safe. */
+  public String user() {
+    return user;
+  }
+
+  public void user(String value) {
+    user = value;
   }
 
   public ClientTls tls() {
@@ -145,7 +155,7 @@ public final class SessionSecurity {
   }
 
   /** The privileges that an account has after login and as a definer. */
-  Privileges privilegesOf(AccountName name) {
+  public Privileges privilegesOf(AccountName name) {
     if (isConfigured(name)) {
       return Privileges.all(name);
     }

@@ -2,6 +2,7 @@ package io.polarj.sql.session;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.TransactionStatus;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;
@@ -9,6 +10,7 @@ import io.polarj.platform.clock.Clock;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.variable.GlobalVariables;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -35,6 +37,11 @@ public record SessionServices(
     return VIRTUAL_SCHEMAS.contains(schema.toLowerCase(Locale.ROOT))
         ? Collation.DEFAULT
         : readCatalog(catalog -> catalog.collation(schema));
+  }
+
+  /** The transactions of this node that have used a table, by their reported id. */
+  public Map<Long, TransactionStatus> activeTransactions() {
+    return sessions.activeTransactions(engine.lockMonitor());
   }
 
   /** The table, or null. */

@@ -6,7 +6,7 @@ import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.TransactionStatus;
-import io.polarj.engine.temporary.TemporaryUndo;
+import io.polarj.engine.temporary.TemporaryTables;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.variable.SystemVariable;
@@ -27,7 +27,7 @@ public final class SessionTransaction {
   private final TableLocks tableLocks;
   private final SessionConsistency consistency;
   private final SessionVariables variables;
-  private final TemporaryUndo temporaryUndo;
+  private final TemporaryTables temporaryTables;
   private final SessionPlacement placement;
   private final WriteAdmission writes;
   private final List<Named> savepoints = new ArrayList<>();
@@ -57,12 +57,12 @@ public final class SessionTransaction {
       TableLocks tableLocks,
       SessionConsistency consistency,
       SessionVariables variables,
-      TemporaryUndo temporaryUndo,
+      TemporaryTables temporaryTables,
       SessionPlacement placement,
       WriteAdmission writes) {
     this.writes = writes;
     this.placement = placement;
-    this.temporaryUndo = temporaryUndo;
+    this.temporaryTables = temporaryTables;
     this.engine = engine;
     this.client = client;
     this.tableLocks = tableLocks;
@@ -71,7 +71,7 @@ public final class SessionTransaction {
   }
 
   /** Returns the open transaction, beginning one if necessary. */
-  Transaction require() {
+  public Transaction require() {
     xaState.requireEither(XaState.NONE, XaState.ACTIVE);
     if (current == null && !autocommit()) {
       placement.beginsTransaction();
@@ -87,7 +87,7 @@ public final class SessionTransaction {
   }
 
   /** Like {@link #require}, for a statement that is about to open tables. */
-  Transaction beginStatement() {
+  public Transaction beginStatement() {
     if (current != null && !(inSubstatement() && statementOpenedTables)) {
       current.beginStatement();
     }
@@ -199,8 +199,9 @@ public final class SessionTransaction {
   }
 
   /** A replica has no row locks: its SERIALIZABLE transactions read from one snapshot. */
-  ReadLocking readLocking(boolean refusesWrites) {
-    if (engine.readOnly()) {
+  public ReadLocking readLocking() {
+    boolean refusesWrites = writes.readOnlyEndpoint();
+    if (engine.readOnly() || (refusesWrites && !temporaryTables.isEmpty())) {
       return ReadLocking.NEVER;
     }
     IsolationLevel level = characteristics().get(Variables.TRANSACTION_ISOLATION).level();
@@ -255,7 +256,8 @@ public final class SessionTransaction {
     }
   }
 
-  Savepoint beforeWrites() {
+  /** The point to which a plan that is about to write rolls back if it fails. */
+  public Savepoint beforeWrites() {
     Savepoint point = current.savepoint();
     if (statementStart == null) {
       statementStart = point;
@@ -290,7 +292,8 @@ public final class SessionTransaction {
     return variables.get(Variables.AUTOCOMMIT);
   }
 
-  void commit() {
+  /** Commits the open transaction, if any. Also serves as the implicit commit before DDL. */
+  public void commit() {
     requireNoSubstatement();
     xaState.require(XaState.NONE);
     admitCommit();
@@ -318,7 +321,7 @@ public final class SessionTransaction {
   void rollback() {
     requireNoSubstatement();
     xaState.require(XaState.NONE);
-    temporaryUndo.rollbackTo(0);
+    temporaryTables.undo().rollbackTo(0);
     Transaction transaction = forget();
     if (transaction != null && transaction.active()) {
       transaction.rollback();
@@ -338,7 +341,7 @@ public final class SessionTransaction {
       return;
     }
     if (transaction.rolledBack() || !transaction.active()) {
-      temporaryUndo.rollbackTo(0);
+      temporaryTables.undo().rollbackTo(0);
       forget();
       xaState = xaState == XaState.NONE ? XaState.NONE : XaState.ROLLBACK_ONLY;
     } else if (!explicit && autocommit()) {
@@ -357,14 +360,14 @@ public final class SessionTransaction {
       return; // autocommit: MySQL accepts it without effect
     }
     savepoints.removeIf(entry -> entry.name().equalsIgnoreCase(name));
-    savepoints.add(new Named(name, require().savepoint(), temporaryUndo.savepoint()));
+    savepoints.add(new Named(name, require().savepoint(), temporaryTables.undo().savepoint()));
   }
 
   public void rollbackTo(String name) {
     xaState.requireEither(XaState.NONE, XaState.ACTIVE);
     int at = indexOf(name);
     current.rollbackTo(savepoints.get(at).savepoint());
-    temporaryUndo.rollbackTo(savepoints.get(at).temporarySavepoint());
+    temporaryTables.undo().rollbackTo(savepoints.get(at).temporarySavepoint());
     savepoints.subList(at + 1, savepoints.size()).clear();
   }
 
@@ -410,7 +413,7 @@ public final class SessionTransaction {
     withSnapshot = false;
     characteristics = null;
     savepoints.clear();
-    temporaryUndo.commit();
+    temporaryTables.undo().commit();
     return transaction;
   }
 }

@@ -9,23 +9,26 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A session's system variables and user variables. Used by the connection's thread only. */
 public final class SessionVariables {
   private final GlobalVariables globals;
   private final long connectionId;
+  private final Consumer<StateKey> changes;
   private final Map<String, UserVariable> userVariables = new HashMap<>();
   private VariableValues values;
 
-  SessionVariables(GlobalVariables globals, long connectionId) {
+  SessionVariables(GlobalVariables globals, long connectionId, Consumer<StateKey> changes) {
     this.globals = globals;
     this.connectionId = connectionId;
+    this.changes = changes;
     reset();
   }
 
   void reset() {
+    userVariables.keySet().forEach(name -> changes.accept(StateKey.Kind.USER_VARIABLE.key(name)));
     userVariables.clear();
     values = defaults();
   }
@@ -68,19 +71,31 @@ public final class SessionVariables {
     values = values.with(variable, source.get(variable));
   }
 
-  Set<String> userNames() {
-    return userVariables.keySet();
+  /** Returns the value of SET insert_id and clears it. Zero if there is none. */
+  public long takeInsertId() {
+    long id = get(Variables.INSERT_ID);
+    if (id != 0) {
+      set(Variables.INSERT_ID, 0L);
+    }
+    return id;
   }
 
-  UserVariable user(String name) {
+  public UserVariable user(String name) {
     return userVariables.getOrDefault(name.toLowerCase(Locale.ROOT), UserVariable.UNSET);
   }
 
-  void user(String name, UserVariable value) {
+  public void user(String name, UserVariable value) {
+    restoreUser(name, value);
+    changes.accept(StateKey.Kind.USER_VARIABLE.key(name.toLowerCase(Locale.ROOT)));
+  }
+
+  /** Sets a value from transferred session state, which the proxy already has. */
+  void restoreUser(String name, UserVariable value) {
     userVariables.put(name.toLowerCase(Locale.ROOT), value);
   }
 
-  <T> T withBuiltInDefaults(Supplier<T> work) {
+  /** Runs the work as if every session variable had its built-in default. */
+  public <T> T withBuiltInDefaults(Supplier<T> work) {
     VariableValues own = values;
     values = VariableValues.DEFAULTS;
     try {

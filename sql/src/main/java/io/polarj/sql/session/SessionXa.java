@@ -23,7 +23,7 @@ public final class SessionXa {
 
   /** A replica refuses, because "no such branch" would mislead a transaction manager. */
   private XaBranches branches() {
-    if (session.refusesWrites()) {
+    if (session.writes().readOnlyEndpoint()) {
       throw EngineErrors.readOnly(null, "");
     }
     return session.services().engine().xaBranches();
@@ -31,7 +31,7 @@ public final class SessionXa {
 
   public void start(Xid xid) {
     transaction.xaState().require(XaState.NONE);
-    if (transaction.open() || session.tablesLocked()) {
+    if (transaction.open() || session.locks().tablesLocked()) {
       throw SqlError.XAER_OUTSIDE.with();
     }
     XaBranches branches = branches();
@@ -73,7 +73,7 @@ public final class SessionXa {
 
   public void commit(Xid xid, boolean onePhase) {
     if (!xid.equals(attached)) {
-      completePrepared(branches -> branches.commit(xid, session));
+      completePrepared(branches -> branches.commit(xid, session.client()));
       session.consistency().committed();
     } else if (transaction.xaState() == XaState.ROLLBACK_ONLY) {
       release();
@@ -92,7 +92,7 @@ public final class SessionXa {
       release();
       transaction.rollback();
     } else {
-      completePrepared(branches -> branches.rollback(xid, session));
+      completePrepared(branches -> branches.rollback(xid, session.client()));
     }
   }
 

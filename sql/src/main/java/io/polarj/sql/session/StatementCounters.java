@@ -1,14 +1,60 @@
 package io.polarj.sql.session;
 
 /** The results of LAST_INSERT_ID(), ROW_COUNT() and FOUND_ROWS() in one session. */
-final class StatementCounters {
-  long lastInsertId;
+public final class StatementCounters {
+  private long lastInsertId;
+  private boolean lastInsertIdOverridden;
+  private long rowCount = -1;
+  private long foundRows;
+  private boolean countsFoundRows;
+
+  public long lastInsertId() {
+    return lastInsertId;
+  }
+
+  public void lastInsertId(long value) {
+    lastInsertId = value;
+  }
+
+  /** LAST_INSERT_ID(value): the statement's OK packet reports this value. */
+  public void overrideLastInsertId(long value) {
+    lastInsertId = value;
+    lastInsertIdOverridden = true;
+  }
 
   /** Whether the running statement called LAST_INSERT_ID with an argument. */
-  boolean lastInsertIdOverridden;
+  public boolean lastInsertIdOverridden() {
+    return lastInsertIdOverridden;
+  }
 
-  long rowCount = -1;
-  long foundRows;
+  public long rowCount() {
+    return rowCount;
+  }
+
+  public void rowCount(long value) {
+    rowCount = value;
+  }
+
+  public long foundRows() {
+    return foundRows;
+  }
+
+  public void foundRows(long value) {
+    foundRows = value;
+  }
+
+  /** CLIENT_FOUND_ROWS: whether an UPDATE's affected rows are those matched, not those changed. */
+  public boolean countsFoundRows() {
+    return countsFoundRows;
+  }
+
+  public void countsFoundRows(boolean value) {
+    countsFoundRows = value;
+  }
+
+  void statementStarted() {
+    lastInsertIdOverridden = false;
+  }
 
   void reset() {
     lastInsertId = 0;

@@ -27,7 +27,7 @@ public final class StatementQuota {
     }
     load();
     if (limits.containsKey(ResourceLimit.MAX_QUERIES_PER_HOUR)) {
-      session.preferPrimary(); // One node must count them all.
+      session.placement().preferPrimary(); // One node must count them all.
       use(ResourceLimit.MAX_QUERIES_PER_HOUR);
     }
     if (limits.containsKey(ResourceLimit.MAX_UPDATES_PER_HOUR)

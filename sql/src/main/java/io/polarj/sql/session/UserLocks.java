@@ -50,7 +50,7 @@ public final class UserLocks {
   }
 
   /** Returns whether the lock was acquired. A negative timeout waits indefinitely. */
-  public boolean lock(String name, double seconds, SessionContext session) {
+  public boolean lock(String name, double seconds, Session session) {
     awaitGraceEnd(session);
     long id = session.connectionId();
     boolean forever = seconds < 0;
@@ -68,7 +68,7 @@ public final class UserLocks {
           return true;
         }
         if (holder.session == MOVED) {
-          session.waitsForMovedLock();
+          session.placement().waitsForMovedLock();
         }
         long left = deadline - System.nanoTime();
         if (!forever && left <= 0) {
@@ -126,13 +126,13 @@ public final class UserLocks {
   }
 
   /** The id of the connection that holds the lock, or null. */
-  public Long holder(String name, SessionContext session) {
+  public Long holder(String name, Session session) {
     awaitGraceEnd(session);
     monitor.lock();
     try {
       Held holder = held.get(key(name));
       if (holder != null && holder.session == MOVED) {
-        session.waitsForMovedLock();
+        session.placement().waitsForMovedLock();
       }
       return holder == null ? null : holder.session;
     } finally {
@@ -149,7 +149,7 @@ public final class UserLocks {
     return graceEndNanos - System.nanoTime();
   }
 
-  private void awaitGraceEnd(SessionContext session) {
+  private void awaitGraceEnd(Session session) {
     while (graceLeftNanos() > 0) {
       session.checkInterrupted();
       LockSupport.parkNanos(Math.min(graceLeftNanos(), SLICE_NANOS));

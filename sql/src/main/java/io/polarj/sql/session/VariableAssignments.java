@@ -31,7 +31,7 @@ public final class VariableAssignments {
   }
 
   public void user(String name, UserVariable value) {
-    changes.add(() -> session.userVariable(name, value));
+    changes.add(() -> session.variables().user(name, value));
   }
 
   /** Adds an assignment. {@link VariableScope#BOTH} stands for {@code @@name} without a scope. */
@@ -65,7 +65,7 @@ public final class VariableAssignments {
 
   public void apply() {
     if (commits) {
-      session.implicitCommit();
+      session.transactions().commit();
     }
     globals.apply(); // The session's changes come last, because they cannot fail.
     changes.forEach(Runnable::run);
@@ -79,7 +79,7 @@ public final class VariableAssignments {
     if (variable.scope() == VariableScope.SESSION) {
       throw SqlError.LOCAL_VARIABLE.with(variable);
     }
-    session.requirePrimary();
+    session.placement().requirePrimary();
     T value = DEFAULT.equals(given) ? variable.initial() : parse(variable, given);
     if (variable == BinlogVariables.FORMAT && !value.equals("ROW")) {
       throw SqlError.NOT_SUPPORTED_YET.with("a global binlog_format other than ROW");
@@ -113,7 +113,7 @@ public final class VariableAssignments {
     } else if (variable == BinlogVariables.SQL_LOG_BIN) {
       session.binlog().requireSwitchable();
     } else if (variable == Variables.LAST_INSERT_ID) {
-      changes.add(() -> session.lastInsertId((Long) value));
+      changes.add(() -> session.counters().lastInsertId((Long) value));
     } else if (variable == ReplicationVariables.COMMIT_POSITION) {
       changes.add(() -> session.consistency().position((LogPosition) value));
       return;
@@ -137,7 +137,7 @@ public final class VariableAssignments {
           if (session.sqlMode(SqlMode.STRICT_ALL_TABLES)) {
             throw SqlError.WRONG_VALUE_FOR_VAR.with(variable, given);
           }
-          session.warn(SqlError.TRUNCATED_WRONG_VALUE, variable, given);
+          session.warnings().warn(SqlError.TRUNCATED_WRONG_VALUE, variable, given);
         });
   }
 }

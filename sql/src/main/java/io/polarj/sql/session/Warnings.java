@@ -50,13 +50,13 @@ public final class Warnings {
     errors = 0;
   }
 
-  void note(ErrorCode error, Object... arguments) {
+  public void note(ErrorCode error, Object... arguments) {
     if (variables.get(Variables.SQL_NOTES)) {
       add("Note", error, arguments);
     }
   }
 
-  void warn(ErrorCode error, Object... arguments) {
+  public void warn(ErrorCode error, Object... arguments) {
     add("Warning", error, arguments);
   }
 

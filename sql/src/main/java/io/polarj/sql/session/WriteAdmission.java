@@ -2,21 +2,22 @@ package io.polarj.sql.session;
 
 import io.polarj.sql.account.Privilege;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.variable.GlobalVariables;
 import io.polarj.sql.variable.VariableValues;
 import io.polarj.sql.variable.Variables;
 import java.util.function.BooleanSupplier;
 
 /**
- * Enforces read_only and super_read_only for one session.
+ * Decides whether a session may write, and enforces read_only and super_read_only.
  *
  * <p>A statement announces that it writes before it reads the variables, and SET changes them
  * before it looks for writers. Either the statement is refused or SET waits for it, so nothing that
  * the variables forbid commits after SET has returned. Only {@link #writing} is thread-safe.
  */
 public final class WriteAdmission {
-  private final GlobalVariables globals;
+  private final SessionServices services;
+  private final boolean readOnlyListener;
   private final SessionSecurity security;
+  private final SessionLocks locks;
 
   /** Identifies the running statement if it has been admitted, and is null otherwise. */
   private volatile Object writing;
@@ -24,26 +25,48 @@ public final class WriteAdmission {
   /** Whether the statement was admitted while all could write. It may then finish in any case. */
   private boolean unrestricted;
 
-  private boolean exempt;
+  private boolean replicating;
 
-  WriteAdmission(GlobalVariables globals, SessionSecurity security) {
-    this.globals = globals;
+  WriteAdmission(
+      SessionServices services,
+      boolean readOnlyListener,
+      SessionSecurity security,
+      SessionLocks locks) {
+    this.services = services;
+    this.readOnlyListener = readOnlyListener;
     this.security = security;
+    this.locks = locks;
   }
 
-  /** Lets this session write whatever the variables say, as a replication applier must. */
-  void exempt(boolean value) {
-    exempt = value;
+  /** Whether the node is a replica, or the session arrived on a read-only port. */
+  public boolean readOnlyEndpoint() {
+    return readOnlyListener || services.engine().readOnly();
+  }
+
+  /** Whether the session repeats a source's changes, which include those of its triggers. */
+  public boolean replicating() {
+    return replicating;
+  }
+
+  /** A session that replicates may write despite read_only and to the databases of a migration. */
+  public void replicating(boolean value) {
+    replicating = value;
+  }
+
+  /** Throws if the session's own global read lock or the variable read_only forbids a write. */
+  public void requireAllowed() {
+    locks.requireNoReadLock();
+    admit();
   }
 
   /** Admits a write or a commit of the running statement, or throws error 1290. */
   void admit() {
-    if (unrestricted || exempt) {
+    if (unrestricted || replicating) {
       return;
     }
     Object before = writing;
     writing = before == null ? new Object() : before;
-    VariableValues values = globals.values();
+    VariableValues values = services.globals().values();
     unrestricted = !values.get(Variables.READ_ONLY);
     if (unrestricted) {
       return;

@@ -2,10 +2,10 @@ package io.polarj.sql.spill;
 
 import io.polarj.platform.spill.SpillSpace;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.monitor.SessionStatistics;
 import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.session.EvalSettings;
-import io.polarj.sql.session.SessionContext;
-import io.polarj.sql.session.StatementEffects;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.QueryVariables;
 import java.util.HashSet;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class StatementMemory implements AutoCloseable {
   /** Both null if the collections cannot spill. */
   private final SpillSpace space;
 
-  private final StatementEffects effects;
+  private final SessionStatistics statistics;
   private final long bufferLimitBytes;
   private Set<Resource> resources;
   private long takenBytes;
@@ -49,28 +49,26 @@ public final class StatementMemory implements AutoCloseable {
       MemoryPool pool,
       EvalSettings settings,
       SpillSpace space,
-      StatementEffects effects,
+      SessionStatistics statistics,
       long bufferLimitBytes) {
     this.pool = pool;
     this.space = space;
     this.settings = settings;
-    this.effects = effects;
+    this.statistics = statistics;
     this.bufferLimitBytes = bufferLimitBytes;
   }
 
-  public static StatementMemory ofStatement(
-      MemoryPool pool, SpillSpace space, SessionContext session) {
+  public static StatementMemory ofStatement(MemoryPool pool, SpillSpace space, Session session) {
     return new StatementMemory(
-        pool, session, space, session, session.variable(QueryVariables.WORK_MEMORY));
+        pool, session, space, session.statistics(), session.variable(QueryVariables.WORK_MEMORY));
   }
 
-  public static StatementMemory ofCursor(
-      MemoryPool pool, SpillSpace space, SessionContext session) {
+  public static StatementMemory ofCursor(MemoryPool pool, SpillSpace space, Session session) {
     return new StatementMemory(
         pool,
         session,
         space,
-        session,
+        session.statistics(),
         Math.min(CURSOR_BYTES, session.variable(QueryVariables.WORK_MEMORY)));
   }
 
@@ -154,7 +152,7 @@ public final class StatementMemory implements AutoCloseable {
     if (space == null) {
       throw SqlError.OUT_OF_SORTMEMORY.with();
     }
-    effects.count(StatusCounter.POLARJ_SPILLS);
+    statistics.increment(StatusCounter.POLARJ_SPILLS);
     register(collection);
     spills++;
     return space;
@@ -162,13 +160,13 @@ public final class StatementMemory implements AutoCloseable {
 
   /** Does nothing in a parallel worker. */
   void count(StatusCounter counter) {
-    if (effects != null) {
-      effects.count(counter);
+    if (statistics != null) {
+      statistics.increment(counter);
     }
   }
 
   void countMerge() {
-    effects.count(StatusCounter.SORT_MERGE_PASSES);
+    statistics.increment(StatusCounter.SORT_MERGE_PASSES);
   }
 
   void checkInterrupted() {

@@ -4,7 +4,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.account.Resource;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +31,13 @@ import org.apache.calcite.sql.validate.SqlValidatorCatalogReader;
 /** Exposes databases and tables to Calcite's validator. Serves one statement. */
 final class CatalogReader implements SqlValidatorCatalogReader {
   private final TableLookup lookup;
-  private final SessionContext session;
+  private final Session session;
   private final RelDataTypeFactory types;
   private final Map<List<String>, PolarTable> tables = new LinkedHashMap<>();
   private final CalciteSchema root;
   final ViewExpansion views;
 
-  CatalogReader(TableLookup lookup, SessionContext session, RelDataTypeFactory types) {
+  CatalogReader(TableLookup lookup, Session session, RelDataTypeFactory types) {
     this.lookup = lookup;
     this.views = new ViewExpansion(lookup, session);
     this.session = session;
@@ -217,7 +217,7 @@ final class CatalogReader implements SqlValidatorCatalogReader {
   }
 
   SqlCall storedFunction(SqlCall call) {
-    session.preferPrimary(); // The function may write.
+    session.placement().preferPrimary(); // The function may write.
     return StoredFunctions.resolve(call, lookup, session.currentSchema(), views);
   }
 }

@@ -11,7 +11,8 @@ import io.polarj.sql.expr.builtin.FunctionLibrary;
 import io.polarj.sql.expr.function.FunctionDef;
 import io.polarj.sql.expr.function.TemporalTypes;
 import io.polarj.sql.program.ProgramOperator;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.ReportedVariables;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.Collations;
 import io.polarj.sql.type.Derivation;
 import io.polarj.sql.type.MySqlType;
@@ -42,10 +43,10 @@ final class ExpressionTypes {
   private static final Collation DEFAULT = Collation.UTF8MB4_0900_AI_CI;
   private static final int GROUP_CONCAT_LENGTH = 1 << 20;
   private final MySqlValidator validator;
-  private final SessionContext session;
+  private final Session session;
   private final StringTypes strings;
 
-  ExpressionTypes(MySqlValidator validator, SessionContext session) {
+  ExpressionTypes(MySqlValidator validator, Session session) {
     this.validator = validator;
     this.session = session;
     this.strings = new StringTypes(session);
@@ -128,7 +129,8 @@ final class ExpressionTypes {
       case "@" -> computed(userVariable(Expressions.text(call.operand(0))));
       case "@:=" -> computed(local(column(call.operand(1))));
       case "@@" ->
-          computed(strings.systemConstant(valueType(session.systemVariable(variable(call)))));
+          computed(
+              strings.systemConstant(valueType(ReportedVariables.value(session, variable(call)))));
       case "INTERVAL" -> throw SqlError.WRONG_USAGE.with("INTERVAL", "expression");
       default -> {
         if (call.getOperator() == MySqlOperators.INSERTED_VALUE
@@ -163,7 +165,8 @@ final class ExpressionTypes {
 
   private ColumnType userVariable(String name) {
     return strings.userVariable(
-        valueType(session.userVariable(name)), session.userVariableCollation(name));
+        valueType(session.variables().user(name).value()),
+        session.variables().user(name).collation());
   }
 
   private static ColumnType valueType(Object value) {

@@ -8,7 +8,7 @@ import io.polarj.sql.account.Privileges;
 import io.polarj.sql.ast.LateralAlias;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.Collations;
 import io.polarj.sql.type.Derivation;
 import io.polarj.sql.type.MySqlTypeFactory;
@@ -72,7 +72,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
           .withConformance(SqlConformanceEnum.LENIENT);
   private final IdentityHashMap<SqlCall, DefaultSource> defaultSources = new IdentityHashMap<>();
   private final CatalogReader catalog;
-  private final SessionContext session;
+  private final Session session;
   private final List<ParameterType> parameterTypes;
   private final ParameterInference parameters;
   private final QueryExtensions extensions = new QueryExtensions();
@@ -92,7 +92,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
   /** {@code parameterTypes}: as many as are known. */
   public MySqlValidator(
       TableLookup tables,
-      SessionContext session,
+      Session session,
       MySqlTypeFactory types,
       List<ParameterType> parameterTypes) {
     this(new CatalogReader(tables, session, types), session, types, parameterTypes);
@@ -100,7 +100,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
 
   private MySqlValidator(
       CatalogReader catalog,
-      SessionContext session,
+      Session session,
       MySqlTypeFactory types,
       List<ParameterType> parameterTypes) {
     super(FunctionTable.INSTANCE, catalog, types, CONFIG);

@@ -4,7 +4,7 @@ import io.polarj.engine.schema.Coercibility;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.expr.function.FunctionDef;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.Collations;
 import io.polarj.sql.type.Derivation;
 import io.polarj.sql.type.MySqlTypes;
@@ -28,7 +28,7 @@ final class StringTypes {
 
   private final Collation connection;
 
-  StringTypes(SessionContext session) {
+  StringTypes(Session session) {
     Collation given = session.variable(CharsetVariables.COLLATION_CONNECTION);
     // On a binary connection, literals and parameters arrive as bytes already.
     connection = given == Collation.BINARY ? Collation.DEFAULT : given;

@@ -5,7 +5,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Privileges;
 import io.polarj.sql.program.ProgramOperator;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.view.ViewDefinition;
 
 /** Resolves tables for the binder. Virtual tables take precedence over the engine's catalog. */
@@ -16,7 +16,7 @@ public interface TableLookup {
   TableDef table(String schema, String name);
 
   /** Like {@link #table}, but includes the session's temporary tables. */
-  default TableDef resolve(SessionContext session, String schema, String name) {
+  default TableDef resolve(Session session, String schema, String name) {
     return table(schema, name);
   }
 
@@ -29,13 +29,13 @@ public interface TableLookup {
   }
 
   /** The privileges under which a statement uses these tables. */
-  default Privileges privileges(SessionContext session) {
+  default Privileges privileges(Session session) {
     return session.privileges();
   }
 
   /** The privileges under which a view with SQL SECURITY DEFINER uses its tables. */
-  default Privileges privilegesOf(AccountName definer, SessionContext session) {
-    return session.privilegesOf(definer);
+  default Privileges privilegesOf(AccountName definer, Session session) {
+    return session.security().privilegesOf(definer);
   }
 
   /** The view's definition, or null. */
@@ -48,7 +48,7 @@ public interface TableLookup {
     return new TableLookup() {
       // The expressions in a table's definition may read all of its columns.
       @Override
-      public Privileges privileges(SessionContext session) {
+      public Privileges privileges(Session session) {
         return Privileges.SYSTEM;
       }
 

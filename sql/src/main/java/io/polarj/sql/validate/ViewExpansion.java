@@ -17,7 +17,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.parse.MySqlParser;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.view.ViewDefinition;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -57,12 +57,12 @@ public final class ViewExpansion {
           .collect(Collectors.toUnmodifiableSet());
 
   private final TableLookup lookup;
-  private final SessionContext session;
+  private final Session session;
   private final List<ViewAlias> open = new ArrayList<>(0);
   private final List<ViewDefinition> used = new ArrayList<>(0);
   private final IdentityHashMap<TableReference, List<Privilege>> changed = new IdentityHashMap<>(2);
 
-  ViewExpansion(TableLookup lookup, SessionContext session) {
+  ViewExpansion(TableLookup lookup, Session session) {
     this.lookup = lookup;
     this.session = session;
   }

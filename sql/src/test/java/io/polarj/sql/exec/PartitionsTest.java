@@ -9,7 +9,6 @@ import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.FormatLevel;
 import io.polarj.sql.admin.PartitionCheck;
-import io.polarj.sql.variable.VariableValues;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +31,6 @@ class PartitionsTest {
   static void start() throws IOException {
     engine = PrimaryEngine.create(new LocalFileSystem(directory, false), EngineConfig.small());
     sql = new SqlFixture(engine);
-    sql.session.systemVariables = VariableValues.DEFAULTS;
     sql.runAll(
         """
         CREATE TABLE years (id INT, d DATE) PARTITION BY RANGE (YEAR(d))

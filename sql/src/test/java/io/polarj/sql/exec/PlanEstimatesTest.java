@@ -80,7 +80,7 @@ class PlanEstimatesTest {
   @Test
   void testingTheSampleRaisesNoWarning() {
     assertThat(db.query("SELECT id FROM item WHERE id < 1 AND name = 0")).isEqualTo("0");
-    assertThat(db.session.warnings).hasSize(1);
+    assertThat(db.session.warnings().entries()).hasSize(1);
   }
 
   @Test

@@ -2,7 +2,11 @@ package io.polarj.sql.exec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.polarj.sql.exec.memory.MemoryEngine;
+import io.polarj.engine.api.Engine;
+import io.polarj.engine.instance.EngineConfig;
+import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.pfs.local.LocalFileSystem;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -12,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Random queries over integers return the same rows as in H2. */
 class RandomQueriesTest {
@@ -144,10 +149,12 @@ class RandomQueriesTest {
   }
 
   @Test
-  void sameRowsAsH2() throws Exception {
-    SqlFixture db = new SqlFixture(new MemoryEngine());
-    try (Connection h2 = DriverManager.getConnection("jdbc:h2:mem:random;MODE=MySQL");
+  void sameRowsAsH2(@TempDir Path directory) throws Exception {
+    try (Engine engine =
+            PrimaryEngine.create(new LocalFileSystem(directory, false), EngineConfig.small());
+        Connection h2 = DriverManager.getConnection("jdbc:h2:mem:random;MODE=MySQL");
         Statement statement = h2.createStatement()) {
+      SqlFixture db = new SqlFixture(engine);
       load(db, statement);
       for (int i = 0; i < QUERIES; i++) {
         String query = query();

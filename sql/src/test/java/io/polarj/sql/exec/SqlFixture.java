@@ -1,11 +1,11 @@
 package io.polarj.sql.exec;
 
 import io.polarj.engine.api.Engine;
-import io.polarj.platform.spill.SpillSpace;
-import io.polarj.sql.exec.memory.TestSession;
+import io.polarj.sql.dispatch.StatementExecutor;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
-import io.polarj.sql.spill.MemoryPool;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.session.TestSessions;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -67,31 +67,26 @@ final class SqlFixture {
 
   final Engine engine;
   final SqlEngine sql;
-  final TestSession session;
+  final Session session;
+  private final StatementExecutor executor;
 
   SqlFixture(Engine engine) {
-    this(engine, MemoryPool.HEAP);
+    this(engine, false);
   }
 
-  SqlFixture(Engine engine, MemoryPool memory) {
+  SqlFixture(Engine engine, boolean readOnlyPort) {
     this.engine = engine;
-    this.sql = new SqlEngine(engine, ServerInfo.NONE, memory, SpillSpace.inSystemDirectory());
+    this.sql = new SqlEngine(engine, ServerInfo.NONE);
     if (!engine.catalog().schemaExists("test")) {
       engine.createSchema("test");
     }
-    this.session = new TestSession(engine, "test");
+    this.session = TestSessions.open(engine, readOnlyPort);
+    this.executor = new StatementExecutor(sql, session);
   }
 
   Outcome run(String statement) {
     Outcome outcome = new Outcome();
-    boolean failed = true;
-    session.warnings.clear();
-    try {
-      sql.execute(session, statement, outcome);
-      failed = false;
-    } finally {
-      session.statementEnds(failed);
-    }
+    executor.execute(statement, outcome);
     if (!outcome.ended()) {
       throw new IllegalStateException("no end of " + statement);
     }
@@ -109,17 +104,11 @@ final class SqlFixture {
 
   Outcome execute(PreparedPlan plan, Object... parameters) {
     Outcome outcome = new Outcome();
-    boolean failed = true;
-    try {
-      sql.execute(session, plan, parameters, outcome);
-      failed = false;
-    } finally {
-      session.statementEnds(failed);
-    }
+    executor.execute(plan, parameters, outcome);
     return outcome;
   }
 
   PreparedPlan prepare(String statement) {
-    return sql.prepare(session, statement);
+    return executor.prepare(statement);
   }
 }

@@ -7,10 +7,10 @@ import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.instance.ReplicaEngine;
 import io.polarj.pfs.local.LocalFileSystem;
+import io.polarj.sql.session.TestSessions;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -94,8 +94,6 @@ class StandbyPlanningTest {
             throw e.getCause();
           }
         };
-    return (Engine)
-        Proxy.newProxyInstance(
-            Engine.class.getClassLoader(), new Class<?>[] {Engine.class}, handler);
+    return TestSessions.intercepted(handler);
   }
 }

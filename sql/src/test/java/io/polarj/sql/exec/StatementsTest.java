@@ -3,19 +3,41 @@ package io.polarj.sql.exec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.engine.api.Engine;
+import io.polarj.engine.instance.EngineConfig;
+import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.sql.error.SqlException;
-import io.polarj.sql.exec.memory.MemoryEngine;
-import org.junit.jupiter.api.BeforeEach;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class StatementsTest {
-  private MemoryEngine engine;
-  private SqlFixture db;
+  @TempDir static Path directory;
+  private static Engine engine;
+  private SqlFixture db = new SqlFixture(engine);
 
-  @BeforeEach
-  void open() {
-    engine = new MemoryEngine();
-    db = new SqlFixture(engine);
+  @BeforeAll
+  static void start() throws IOException {
+    engine = PrimaryEngine.create(new LocalFileSystem(directory, false), EngineConfig.small());
+  }
+
+  @AfterEach
+  void dropTables() {
+    new SqlFixture(engine).run("DROP DATABASE test");
+  }
+
+  @AfterAll
+  static void stop() {
+    engine.close();
+  }
+
+  private long rowsExamined() {
+    return db.session.statistics().status().get("Polarj_rows_examined");
   }
 
   private void fails(String sql, int code, String message) {
@@ -48,10 +70,10 @@ class StatementsTest {
     for (int i = 0; i < 100; i++) {
       db.run("INSERT INTO t VALUES (" + i + ", " + (1000 - i) + ", " + i % 10 + ")");
     }
-    long before = engine.rowsRead("test", "t");
+    long before = rowsExamined();
     assertThat(db.query("SELECT v FROM t WHERE id = 42")).isEqualTo("2");
     assertThat(db.query("SELECT id FROM t WHERE u = 990")).isEqualTo("10");
-    assertThat(engine.rowsRead("test", "t") - before).isLessThanOrEqualTo(2);
+    assertThat(rowsExamined() - before).isLessThanOrEqualTo(2);
   }
 
   @Test
@@ -60,12 +82,12 @@ class StatementsTest {
     for (int i = 0; i < 200; i++) {
       db.run("INSERT INTO t VALUES (" + i + ", " + i * 7 % 200 + ")");
     }
-    long before = engine.rowsRead("test", "t");
+    long before = rowsExamined();
     assertThat(db.query("SELECT id FROM t ORDER BY id DESC LIMIT 3")).isEqualTo("199 198 197");
     assertThat(db.query("SELECT v FROM t ORDER BY v LIMIT 2, 2")).isEqualTo("2 3");
     assertThat(db.query("SELECT MAX(v) FROM t")).isEqualTo("199");
     assertThat(db.query("SELECT MIN(id) FROM t WHERE id > 50")).isEqualTo("51");
-    assertThat(engine.rowsRead("test", "t") - before).isLessThan(20);
+    assertThat(rowsExamined() - before).isLessThan(20);
   }
 
   @Test
@@ -74,7 +96,7 @@ class StatementsTest {
     for (int i = 0; i < 200; i++) {
       db.run("INSERT INTO t VALUES (" + i + ", " + i % 50 + ", " + i + ")");
     }
-    long before = engine.rowsRead("test", "t");
+    long before = rowsExamined();
     assertThat(db.query("SELECT n FROM (SELECT g, COUNT(*) n FROM t GROUP BY g) d WHERE g = 7"))
         .isEqualTo("4");
     assertThat(
@@ -92,7 +114,7 @@ class StatementsTest {
                 "SELECT a.v, d.v FROM t a LEFT JOIN (SELECT * FROM t WHERE v < 100) d ON d.id = a.g"
                     + " WHERE a.id = 120"))
         .isEqualTo("120|20");
-    assertThat(engine.rowsRead("test", "t") - before).isLessThan(40);
+    assertThat(rowsExamined() - before).isLessThan(40);
   }
 
   @Test
@@ -197,7 +219,7 @@ class StatementsTest {
     assertThat(db.run("INSERT INTO t VALUES (10, 3)").insertId).isEqualTo(10);
     assertThat(db.run("INSERT INTO t VALUES (NULL, 4)").insertId).isEqualTo(11);
     assertThat(db.run("INSERT INTO t VALUES (0, 5)").insertId).isEqualTo(12);
-    assertThat(db.session.lastInsertId()).isEqualTo(12);
+    assertThat(db.session.counters().lastInsertId()).isEqualTo(12);
     assertThat(db.query("SELECT id FROM t ORDER BY id")).isEqualTo("1 2 10 11 12");
   }
 
@@ -272,11 +294,11 @@ class StatementsTest {
     fails("CREATE TABLE t (a VARCHAR(16383), b VARCHAR(10))", 1118, "Row size too large");
     fails("CREATE TABLE t (a INT DEFAULT 'abc')", 1067, "Invalid default value for 'a'");
     db.run("CREATE TABLE t (a INT, b INT, KEY (a), KEY (a, b), UNIQUE (b))");
-    assertThat(engine.table("test", "t").indexes().stream().map(i -> i.name()).toList())
+    assertThat(engine.catalog().table("test", "t").indexes().stream().map(i -> i.name()).toList())
         .containsExactly("GEN_CLUST_INDEX", "b", "a", "a_2");
     fails("CREATE TABLE t (a INT)", 1050, "Table 't' already exists");
     db.run("CREATE TABLE IF NOT EXISTS t (a INT)");
-    assertThat(db.session.warnings).containsExactly("Note 1050 Table 't' already exists");
+    assertThat(db.query("SHOW WARNINGS")).isEqualTo("Note|1050|Table 't' already exists");
     fails("CREATE INDEX a ON t (b)", 1061, "Duplicate key name 'a'");
     fails("DROP TABLE t, missing", 1051, "Unknown table 'test.missing'");
     fails("ALTER TABLE t DROP INDEX zz", 1091, "Can't DROP 'zz'");
@@ -293,9 +315,9 @@ class StatementsTest {
   }
 
   @Test
-  void aNodeThatIsNotThePrimaryRefusesWrites() {
+  void aReadOnlyPortRefusesWrites() {
     db.run("CREATE TABLE t (id INT PRIMARY KEY)");
-    engine.becomeReadOnly();
+    db = new SqlFixture(engine, /* readOnlyPort= */ true);
     fails("INSERT INTO t VALUES (1)", 1290, "--read-only");
     fails("DROP TABLE t", 1290, "--read-only");
     assertThat(db.query("SELECT COUNT(*) FROM t")).isEqualTo("0");

@@ -6,22 +6,17 @@ import io.polarj.engine.api.Engine;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.pfs.local.LocalFileSystem;
-import io.polarj.sql.exec.memory.MemoryEngine;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The statements of sysbench's oltp_* workloads, both prepared and as text. */
 class SysbenchStatementsTest {
   private static final int ROWS = 300;
   @TempDir Path directory;
 
-  private Engine engine(String kind) throws Exception {
-    return kind.equals("memory")
-        ? new MemoryEngine()
-        : PrimaryEngine.create(new LocalFileSystem(directory, false), EngineConfig.small());
+  private Engine engine() throws Exception {
+    return PrimaryEngine.create(new LocalFileSystem(directory, false), EngineConfig.small());
   }
 
   private static void load(SqlFixture db) {
@@ -38,10 +33,9 @@ class SysbenchStatementsTest {
     db.run("CREATE INDEX k_1 ON sbtest1(k)");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"memory", "primary"})
-  void preparedStatementsOfReadWrite(String kind) throws Exception {
-    try (Engine engine = engine(kind)) {
+  @Test
+  void preparedStatementsOfReadWrite() throws Exception {
+    try (Engine engine = engine()) {
       SqlFixture db = new SqlFixture(engine);
       load(db);
       PreparedPlan point = db.prepare("SELECT c FROM sbtest1 WHERE id=?");
@@ -59,7 +53,7 @@ class SysbenchStatementsTest {
       PreparedPlan distinct =
           db.prepare("SELECT DISTINCT c FROM sbtest1 WHERE id BETWEEN ? AND ? ORDER BY c");
       assertThat(db.execute(distinct, 5L, 13L).text()).isEqualTo("c-0 c-1 c-2 c-3 c-4 c-5 c-6");
-      db.session.begin();
+      db.run("BEGIN");
       PreparedPlan indexUpdate = db.prepare("UPDATE sbtest1 SET k=k+1 WHERE id=?");
       assertThat(db.execute(indexUpdate, 3L).affected).isEqualTo(1);
       PreparedPlan update = db.prepare("UPDATE sbtest1 SET c=? WHERE id=?");
@@ -68,7 +62,7 @@ class SysbenchStatementsTest {
       assertThat(db.execute(delete, 4L).affected).isEqualTo(1);
       PreparedPlan insert = db.prepare("INSERT INTO sbtest1 (id, k, c, pad) VALUES (?, ?, ?, ?)");
       assertThat(db.execute(insert, 4L, 77L, "c", "p").affected).isEqualTo(1);
-      db.session.end(true);
+      db.run("COMMIT");
       assertThat(db.query("SELECT id, k, c FROM sbtest1 WHERE id IN (3, 4) ORDER BY id"))
           .isEqualTo("3|4|changed 4|77|c");
       assertThat(db.query("SELECT COUNT(k) FROM sbtest1 WHERE k BETWEEN 1 AND 2 OR k = 77"))
@@ -76,18 +70,17 @@ class SysbenchStatementsTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"memory", "primary"})
-  void transactionsRollBack(String kind) throws Exception {
-    try (Engine engine = engine(kind)) {
+  @Test
+  void transactionsRollBack() throws Exception {
+    try (Engine engine = engine()) {
       SqlFixture db = new SqlFixture(engine);
       load(db);
-      db.session.begin();
+      db.run("BEGIN");
       db.run("UPDATE sbtest1 SET k = 1000 WHERE id BETWEEN 10 AND 20");
       db.run("DELETE FROM sbtest1 WHERE id > 200");
       assertThat(db.query("SELECT COUNT(*) FROM sbtest1 WHERE k = 1000")).isEqualTo("11");
       assertThat(db.query("SELECT COUNT(*) FROM sbtest1")).isEqualTo("200");
-      db.session.end(false);
+      db.run("ROLLBACK");
       assertThat(db.query("SELECT COUNT(*) FROM sbtest1 WHERE k = 1000")).isEqualTo("0");
       assertThat(db.query("SELECT COUNT(*) FROM sbtest1")).isEqualTo(String.valueOf(ROWS));
     }
@@ -95,15 +88,15 @@ class SysbenchStatementsTest {
 
   @Test
   void aFailedStatementInsideATransactionChangesNothing() throws Exception {
-    try (Engine engine = engine("primary")) {
+    try (Engine engine = engine()) {
       SqlFixture db = new SqlFixture(engine);
       load(db);
-      db.session.begin();
+      db.run("BEGIN");
       db.run("INSERT INTO sbtest1 (id, k) VALUES (1001, 5)");
       org.assertj.core.api.Assertions.assertThatThrownBy(
               () -> db.run("INSERT INTO sbtest1 (id, k) VALUES (1002, 5), (1, 5)"))
           .hasMessage("Duplicate entry '1' for key 'sbtest1.PRIMARY'");
-      db.session.end(true);
+      db.run("COMMIT");
       assertThat(db.query("SELECT id FROM sbtest1 WHERE id > 1000")).isEqualTo("1001");
     }
   }

@@ -19,6 +19,7 @@ import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.session.TestSessions;
 import io.polarj.sql.type.ParameterType;
 import io.polarj.sql.validate.TableLookup;
 import java.util.List;
@@ -80,7 +81,7 @@ class BindTest {
     return new Binder(TABLES)
         .bind(
             parsed.statement(),
-            new FrontSession(),
+            TestSessions.open(),
             Stream.of(digest.parameters()).map(ParameterType::of).toList());
   }
 

@@ -8,7 +8,12 @@ import io.polarj.sql.bind.Binder;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.compile.RexCompiler;
 import io.polarj.sql.parse.MySqlParser;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.session.TestSessions;
 import io.polarj.sql.validate.TableLookup;
+import io.polarj.sql.variable.NamedZone;
+import io.polarj.sql.variable.Variables;
+import java.math.BigDecimal;
 import org.apache.calcite.rex.RexNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +40,10 @@ class ExpressionTest {
       };
 
   static Object eval(String sql) {
-    FrontSession session = new FrontSession();
+    Session session = TestSessions.open();
+    session.variables().set(Variables.TIME_ZONE, NamedZone.of("+00:00"));
+    session.variables().set(Variables.TIMESTAMP, new BigDecimal("1709210096.789"));
+    session.beginStatement(sql, false);
     RexNode node = new Binder(NO_TABLES).bindScalar(MySqlParser.parseExpression(sql), session);
     return new RexCompiler(null)
         .compile(node)

@@ -10,6 +10,7 @@ import io.polarj.sql.bind.BoundUpdate;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.session.TestSessions;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
 import org.junit.jupiter.api.Test;
@@ -112,9 +113,9 @@ class ValidateTest {
             "SELECT k x, COUNT(*) FROM (VALUES ROW(1)) v, sbtest1 GROUP BY x ORDER BY x LIMIT 3");
     String before = statement.toString();
     Binder binder = new Binder(BindTest.TABLES);
-    binder.bind(statement, new FrontSession(), List.of());
+    binder.bind(statement, TestSessions.open(), List.of());
     assertThat(statement).hasToString(before);
-    assertThat(binder.bind(statement, new FrontSession(), List.of())).isNotNull();
+    assertThat(binder.bind(statement, TestSessions.open(), List.of())).isNotNull();
   }
 
   @Test

@@ -3,10 +3,10 @@ package io.polarj.sql.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.engine.api.Engine;
 import io.polarj.engine.error.EngineException;
 import io.polarj.platform.clock.Clock;
 import io.polarj.sql.error.EngineErrors;
-import io.polarj.sql.exec.memory.MemoryEngine;
 import io.polarj.sql.variable.GlobalVariables;
 import io.polarj.sql.variable.ReplicationVariables;
 import io.polarj.sql.variable.ReplicationVariables.Consistency;
@@ -30,7 +30,19 @@ final class OffloadedReadTest {
     }
   }
 
-  private final MemoryEngine engine = new MemoryEngine();
+  private boolean lagging;
+  private int strictReads;
+  private final Engine engine =
+      TestSessions.intercepted((_, method, arguments) ->
+          switch (method.getName()) {
+            case "lagging" -> lagging;
+            case "awaitLatestCommit" -> {
+              strictReads++;
+              ((Runnable) arguments[1]).run();
+              yield null;
+            }
+            default -> method.invoke(TestSessions.emptyEngine(), arguments);
+          });
   private final Session session =
       new Session(
           1,
@@ -46,8 +58,8 @@ final class OffloadedReadTest {
 
   @Test
   void readLeavesALaggingReplica() {
-    engine.becomeLagging();
-    assertThatThrownBy(session::awaitReadable)
+    lagging = true;
+    assertThatThrownBy(session.consistency()::awaitReadable)
         .isInstanceOfSatisfying(
             EngineException.ReplicaBehind.class,
             behind ->
@@ -58,7 +70,7 @@ final class OffloadedReadTest {
 
   @Test
   void transactionDoesNotBeginOnALaggingReplica() {
-    engine.becomeLagging();
+    lagging = true;
     assertThatThrownBy(() -> session.transactions().start(true, false))
         .isInstanceOf(EngineException.ReplicaBehind.class);
     assertThat(session.transactions().open()).isFalse();
@@ -66,14 +78,14 @@ final class OffloadedReadTest {
 
   @Test
   void readStaysWhileOnlyThePrimaryIsSlow() {
-    session.awaitReadable();
-    assertThat(engine.strictReads()).isOne();
+    session.consistency().awaitReadable();
+    assertThat(strictReads).isOne();
   }
 
   @Test
   void weakerLevelAsksThePrimaryNothing() {
     session.variables().set(ReplicationVariables.READ_CONSISTENCY, Consistency.EVENTUAL);
-    session.awaitReadable();
-    assertThat(engine.strictReads()).isZero();
+    session.consistency().awaitReadable();
+    assertThat(strictReads).isZero();
   }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.platform.clock.SystemClock;
-import io.polarj.sql.exec.memory.MemoryEngine;
 import io.polarj.sql.variable.GlobalVariables;
 import java.time.Duration;
 import java.util.Map;
@@ -13,7 +12,7 @@ import org.junit.jupiter.api.Test;
 final class UserLocksTest {
   private final SessionServices services =
       new SessionServices(
-          new MemoryEngine(),
+          TestSessions.emptyEngine(),
           new GlobalVariables(),
           new SessionRegistry(),
           SystemClock.INSTANCE,

@@ -18,7 +18,7 @@ import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.lex.ExpressionCalls;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.BinlogVariables;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.SqlModes;
@@ -48,9 +48,9 @@ public final class ChangeCapture {
   private static final ScopedValue<PendingStatement> PENDING = ScopedValue.newInstance();
 
   private final Engine engine;
-  private final SessionContext session;
+  private final Session session;
 
-  public ChangeCapture(Engine engine, SessionContext session) {
+  public ChangeCapture(Engine engine, Session session) {
     this.engine = engine;
     this.session = session;
   }
@@ -96,9 +96,13 @@ public final class ChangeCapture {
         if (unsafe.replaced() == null) {
           throw ReplicationError.BINLOG_UNSAFE_SYSTEM_FUNCTION.with();
         }
-        session.warn(
-            ReplicationError.BINLOG_UNSAFE_STATEMENT,
-            "MySQL needs a separate statement for the default of '" + unsafe.column().name() + "'");
+        session
+            .warnings()
+            .warn(
+                ReplicationError.BINLOG_UNSAFE_STATEMENT,
+                "MySQL needs a separate statement for the default of '"
+                    + unsafe.column().name()
+                    + "'");
       }
     }
     PendingStatement pending = new PendingStatement(statement, outline, session);

@@ -12,7 +12,7 @@ import io.polarj.sql.binlog.encode.QueryEvent;
 import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.program.Routine;
 import io.polarj.sql.program.RoutineKind;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.temporal.TimestampDefaults;
 import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.SqlMode;
@@ -33,14 +33,14 @@ import java.util.stream.Stream;
 final class PendingStatement {
   private final Statement statement;
   private final Outline outline;
-  private final SessionContext session;
+  private final Session session;
   private final AccountName account;
   private final Set<String> reported = new HashSet<>();
   private Supplier<TableEffect> table;
   private String schedule;
   private List<String> extensions = List.of();
 
-  PendingStatement(Statement statement, Outline outline, SessionContext session) {
+  PendingStatement(Statement statement, Outline outline, Session session) {
     this.statement = statement;
     this.outline = outline;
     this.session = session;
@@ -185,7 +185,7 @@ final class PendingStatement {
 
   private void warn(String obstacle) {
     if (reported.add(obstacle)) {
-      session.warn(ReplicationError.BINLOG_UNSAFE_STATEMENT, obstacle);
+      session.warnings().warn(ReplicationError.BINLOG_UNSAFE_STATEMENT, obstacle);
     }
   }
 }

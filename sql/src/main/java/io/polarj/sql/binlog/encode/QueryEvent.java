@@ -7,7 +7,7 @@ import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.Collation;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.charset.TextCodec;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.temporal.TimeNames;
 import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.SqlMode;
@@ -53,7 +53,7 @@ public record QueryEvent(
   private static final int EXPLICIT_DEFAULTS_FOR_TIMESTAMP = 16;
   private static final int UTF8MB4_COLLATION = 18;
 
-  public BinlogEvent encode(SessionContext session) {
+  public BinlogEvent encode(Session session) {
     byte[] status = status(session);
     byte[] database = Objects.requireNonNullElse(schema, "").getBytes(UTF_8);
     EventBody out = new EventBody().littleEndian(session.connectionId(), 4);
@@ -66,7 +66,7 @@ public record QueryEvent(
         out.toBytes());
   }
 
-  private byte[] status(SessionContext session) {
+  private byte[] status(Session session) {
     EventBody out = new EventBody();
     out.u8(FLAGS).littleEndian(foreignKeyChecks ? 0 : NO_FOREIGN_KEY_CHECKS, 4);
     // MySQL 8 has dropped this mode, which PolarJ accepts for old dumps.

@@ -20,7 +20,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.ddl.AlterPlan.Work;
 import io.polarj.sql.exec.write.KeyColumns;
 import io.polarj.sql.program.TableTriggers;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -35,7 +35,7 @@ import java.util.function.Function;
  */
 final class AlterTableRun {
   private final TableStore store;
-  private final SessionContext session;
+  private final Session session;
   private final Defaults defaults;
   private final TableDef old;
   private final ObjectName oldName;
@@ -45,11 +45,7 @@ final class AlterTableRun {
   private long affectedRows;
 
   AlterTableRun(
-      TableStore store,
-      SessionContext session,
-      Defaults defaults,
-      TableDef old,
-      ObjectName newName) {
+      TableStore store, Session session, Defaults defaults, TableDef old, ObjectName newName) {
     this.store = store;
     this.session = session;
     this.defaults = defaults;

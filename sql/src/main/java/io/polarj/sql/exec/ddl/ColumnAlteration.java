@@ -9,7 +9,7 @@ import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,12 +42,11 @@ final class ColumnAlteration {
   private final TableDef old;
   private final Clauses clauses;
   private final Collation collation;
-  private final SessionContext session;
+  private final Session session;
   private final List<Column> columns = new ArrayList<>();
 
   /** {@code collation} is the table's default after the statement. */
-  ColumnAlteration(
-      TableDef old, List<AlterAction> actions, Collation collation, SessionContext session) {
+  ColumnAlteration(TableDef old, List<AlterAction> actions, Collation collation, Session session) {
     this.old = old;
     this.clauses = new Clauses(actions);
     this.collation = collation;
@@ -122,7 +121,7 @@ final class ColumnAlteration {
     }
     if (column.autoIncrement()) {
       // CREATE TABLE refuses such a default, so the table's dump would not load.
-      session.warn(SqlError.INVALID_DEFAULT, column.name());
+      session.warnings().warn(SqlError.INVALID_DEFAULT, column.name());
       return column.withDefault(null);
     }
     return column.withDefault(sql);

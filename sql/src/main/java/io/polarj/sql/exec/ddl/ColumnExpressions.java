@@ -13,7 +13,7 @@ import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.util.List;
 import java.util.Locale;
 import org.apache.calcite.plan.RelOptUtil;
@@ -21,7 +21,7 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 
 /** MySQL's rules for generated columns, expression defaults and functional key parts. */
-record ColumnExpressions(TableDef table, SessionContext session) {
+record ColumnExpressions(TableDef table, Session session) {
   /**
    * The place of an expression, with its errors. Each error takes the name of the column or index.
    */

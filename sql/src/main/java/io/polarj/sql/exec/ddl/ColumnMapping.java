@@ -6,7 +6,7 @@ import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.SqlMode;
 import java.util.Collections;
 import java.util.HashSet;
@@ -23,8 +23,7 @@ import java.util.stream.IntStream;
  */
 record ColumnMapping(
     TableDef before, TableDef after, List<Integer> sources, Set<Integer> recomputed) {
-  static ColumnMapping of(
-      TableDef before, TableDef after, List<Integer> sources, SessionContext session) {
+  static ColumnMapping of(TableDef before, TableDef after, List<Integer> sources, Session session) {
     ColumnExpressions expressions = new ColumnExpressions(after, session);
     ColumnMapping mapping = new ColumnMapping(before, after, sources, new HashSet<>());
     for (int i = 0; i < sources.size(); i++) {
@@ -166,13 +165,13 @@ record ColumnMapping(
   }
 
   /** Whether the existing rows would get a zero date that sql_mode forbids. */
-  boolean addsForbiddenZeroDate(SessionContext session) {
+  boolean addsForbiddenZeroDate(Session session) {
     return ordinals()
         .anyMatch(
             i -> sources.get(i) < 0 && getsForbiddenZeroDate(after.columns().get(i), session));
   }
 
-  static boolean getsForbiddenZeroDate(ColumnDef added, SessionContext session) {
+  static boolean getsForbiddenZeroDate(ColumnDef added, Session session) {
     TypeKind kind = added.type().kind();
     return (kind == TypeKind.DATE || kind == TypeKind.DATETIME)
         && !added.nullable()

@@ -16,7 +16,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.Variables;
 import java.util.List;
 import java.util.Set;
@@ -28,8 +28,7 @@ import java.util.stream.Collectors;
  * guarantee what the write path relies on: if both tables of a foreign key exist, both have its
  * columns with compatible types and an index on them.
  */
-record ConstraintRules(
-    Catalog catalog, boolean temporary, SessionContext session, Defaults expressions) {
+record ConstraintRules(Catalog catalog, boolean temporary, Session session, Defaults expressions) {
   private static final int MAX_NAME_LENGTH = 64;
   private static final TableIndex BY_FOREIGN_KEY =
       table -> table.foreignKeys().stream().map(key -> indexKey(table, key));

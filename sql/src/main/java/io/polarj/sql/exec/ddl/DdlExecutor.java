@@ -33,7 +33,7 @@ import io.polarj.sql.catalog.SystemTables;
 import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.program.TableTriggers;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.Collations;
 import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.Variables;
@@ -45,11 +45,11 @@ import java.util.stream.Stream;
 /** Runs one DDL statement. Single-use. */
 public final class DdlExecutor {
   private final Engine engine;
-  private final SessionContext session;
+  private final Session session;
   private final Defaults defaults;
   private final int waitSeconds;
 
-  public DdlExecutor(Engine engine, SessionContext session, Defaults defaults) {
+  public DdlExecutor(Engine engine, Session session, Defaults defaults) {
     this.engine = engine;
     this.session = session;
     this.defaults = defaults;
@@ -105,7 +105,7 @@ public final class DdlExecutor {
   }
 
   private RuntimeException denied(String schema) {
-    String[] user = session.user().split("@", 2);
+    String[] user = session.security().user().split("@", 2);
     return SqlError.DBACCESS_DENIED.with(user[0], user.length > 1 ? user[1] : "", schema);
   }
 
@@ -129,7 +129,7 @@ public final class DdlExecutor {
       if (!create.ifNotExists()) {
         throw SqlError.DB_CREATE_EXISTS.with(create.name());
       }
-      session.note(SqlError.DB_CREATE_EXISTS, create.name());
+      session.warnings().note(SqlError.DB_CREATE_EXISTS, create.name());
       return;
     }
     engine.createSchema(
@@ -145,7 +145,7 @@ public final class DdlExecutor {
     }
     engine.alterSchema(
         schema, Collations.of(alter.options(), engine.catalog().collation(schema)), waitSeconds);
-    session.refreshDatabaseCollation();
+    session.database().refreshCollation();
   }
 
   private long dropDatabase(DropDatabase drop) {
@@ -156,14 +156,14 @@ public final class DdlExecutor {
       if (!drop.ifExists()) {
         throw SqlError.DB_DROP_EXISTS.with(drop.name());
       }
-      session.note(SqlError.DB_DROP_EXISTS, drop.name());
+      session.warnings().note(SqlError.DB_DROP_EXISTS, drop.name());
       return 0;
     }
     engine.blockWriters(List.of(ObjectName.ofSchema(drop.name())), waitSeconds);
     List<TableDef> tables = engine.catalog().tables(drop.name());
     prepareToDrop(tables);
     engine.dropSchema(drop.name(), waitSeconds);
-    session.schemaDropped(drop.name());
+    session.database().dropped(drop.name());
     return tables.size();
   }
 
@@ -179,7 +179,7 @@ public final class DdlExecutor {
     if (!ifNotExists) {
       throw SqlError.TABLE_EXISTS.with(table);
     }
-    session.note(SqlError.TABLE_EXISTS, table);
+    session.warnings().note(SqlError.TABLE_EXISTS, table);
     return false;
   }
 
@@ -294,7 +294,7 @@ public final class DdlExecutor {
     if (!permanent.isEmpty()) {
       prepareToDrop(permanent);
     }
-    unknown.forEach(name -> session.note(SqlError.BAD_TABLE, name));
+    unknown.forEach(name -> session.warnings().note(SqlError.BAD_TABLE, name));
     for (TableDef t : tables) {
       capture()
           .dropTable(

@@ -4,7 +4,7 @@ import io.polarj.engine.schema.IndexStructure;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.SqlMode;
 import java.util.Locale;
 import java.util.Map;
@@ -34,7 +34,7 @@ final class EngineOption {
 
   private EngineOption() {}
 
-  static void check(Statement.Ddl ddl, SessionContext session) {
+  static void check(Statement.Ddl ddl, Session session) {
     if (ddl instanceof Statement.CreateTable create) {
       check(create.name(), create.options(), session);
     } else if (ddl instanceof Statement.AlterTable alter) {
@@ -46,7 +46,7 @@ final class EngineOption {
     }
   }
 
-  static void check(TableName table, Map<String, String> options, SessionContext session) {
+  static void check(TableName table, Map<String, String> options, Session session) {
     String engine = options.getOrDefault("ENGINE", "InnoDB");
     if (IndexStructure.ofEngine(engine).engineName().equalsIgnoreCase(engine)) {
       return;
@@ -55,6 +55,6 @@ final class EngineOption {
         && !SUBSTITUTED.contains(engine.toUpperCase(Locale.ROOT))) {
       throw SqlError.UNKNOWN_STORAGE_ENGINE.with(engine);
     }
-    session.warn(SqlError.USING_OTHER_ENGINE, table.name());
+    session.warnings().warn(SqlError.USING_OTHER_ENGINE, table.name());
   }
 }

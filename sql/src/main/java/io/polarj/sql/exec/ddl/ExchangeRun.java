@@ -18,7 +18,7 @@ import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.partition.Partitioner;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.PartitionNames;
 import java.util.Arrays;
@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Validates and runs EXCHANGE PARTITION. */
-record ExchangeRun(Engine engine, SessionContext session, TableDef table, TableDef other) {
+record ExchangeRun(Engine engine, Session session, TableDef table, TableDef other) {
 
   void run(PartitionAction.Exchange exchange, int waitSeconds) {
     Partitioning partitioning = PartitionCommands.partitioningOf(table);

@@ -11,7 +11,7 @@ import io.polarj.sql.ast.Statement.IndexPart;
 import io.polarj.sql.ast.Statement.IndexSpec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.ddl.ColumnAlteration.Column;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,8 +31,7 @@ final class IndexAlteration {
   private final Map<String, IndexDef> predecessors = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
   private final List<IndexSpec> added = new ArrayList<>();
 
-  IndexAlteration(
-      TableDef old, List<AlterAction> actions, List<Column> columns, SessionContext session) {
+  IndexAlteration(TableDef old, List<AlterAction> actions, List<Column> columns, Session session) {
     this.old = old;
     this.columns = columns;
     Clauses clauses = new Clauses(actions);

@@ -19,7 +19,7 @@ import io.polarj.sql.lex.ExpressionCalls;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.TokenKind;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -65,16 +65,16 @@ final class MysqlLimits {
 
   private final TableDef table;
   private final Catalog catalog;
-  private final SessionContext session;
+  private final Session session;
   private final List<String> violations = new ArrayList<>();
 
-  private MysqlLimits(TableDef table, Catalog catalog, SessionContext session) {
+  private MysqlLimits(TableDef table, Catalog catalog, Session session) {
     this.table = table;
     this.catalog = catalog;
     this.session = session;
   }
 
-  static List<String> violations(TableDef table, Catalog catalog, SessionContext session) {
+  static List<String> violations(TableDef table, Catalog catalog, Session session) {
     MysqlLimits limits = new MysqlLimits(table, catalog, session);
     limits.checkTable();
     table.declaredColumns().forEach(limits::checkColumn);

@@ -10,7 +10,7 @@ import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.partition.PartitionFunction;
 import io.polarj.sql.partition.PartitionKeys;
 import io.polarj.sql.partition.Partitioner;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,7 +26,7 @@ record PartitionAlteration(TableDef definition, boolean movesRows) {
 
   /** It precedes the checks of the new columns, which would name a less helpful cause. */
   static void requireColumnsKept(
-      TableDef old, List<Statement.AlterAction> actions, SessionContext session) {
+      TableDef old, List<Statement.AlterAction> actions, Session session) {
     Partitioning partitioning = Partitioning.of(old);
     if (partitioning == null || clause(actions) != null) {
       return;
@@ -60,10 +60,7 @@ record PartitionAlteration(TableDef definition, boolean movesRows) {
 
   /** {@code table} is the new definition with its constraints. */
   static PartitionAlteration of(
-      TableDef table,
-      ColumnMapping columns,
-      List<Statement.AlterAction> actions,
-      SessionContext session) {
+      TableDef table, ColumnMapping columns, List<Statement.AlterAction> actions, Session session) {
     Partitioning old = Partitioning.of(columns.before());
     PartitionAction.Repartition action = clause(actions);
     PartitionDefinition definition = new PartitionDefinition(table, session);
@@ -85,8 +82,7 @@ record PartitionAlteration(TableDef definition, boolean movesRows) {
     return new PartitionAlteration(table.withExtension(Partitioning.class, changed), moves);
   }
 
-  private static boolean keepsPlacement(
-      ColumnMapping columns, TableDef table, SessionContext session) {
+  private static boolean keepsPlacement(ColumnMapping columns, TableDef table, Session session) {
     TableDef old = columns.before();
     List<Integer> read = inputs(new Partitioner(table, session));
     return read.stream()
@@ -102,12 +98,12 @@ record PartitionAlteration(TableDef definition, boolean movesRows) {
         .toList();
   }
 
-  PartitionChange change(SessionContext session) {
+  PartitionChange change(Session session) {
     return movesRows ? moving(definition, session) : PartitionChange.NONE;
   }
 
   /** Places the moved rows in a table with that definition. */
-  static PartitionChange moving(TableDef table, SessionContext session) {
+  static PartitionChange moving(TableDef table, Session session) {
     if (Partitioning.of(table) == null) {
       return PartitionChange.moving(_ -> 0);
     }

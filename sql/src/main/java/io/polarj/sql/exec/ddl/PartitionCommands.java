@@ -19,7 +19,7 @@ import io.polarj.sql.binlog.capture.ChangeCapture;
 import io.polarj.sql.binlog.capture.TableEffect;
 import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.validate.PartitionNames;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 /** Runs ADD, DROP, TRUNCATE, REBUILD, COALESCE and REORGANIZE PARTITION. Single-use. */
 final class PartitionCommands {
   private final TableStore store;
-  private final SessionContext session;
+  private final Session session;
   private final TableDef table;
   private final Partitioning old;
   private final PartitionDefinition definition;
@@ -40,11 +40,7 @@ final class PartitionCommands {
   private final int waitSeconds;
 
   PartitionCommands(
-      TableStore store,
-      SessionContext session,
-      TableDef table,
-      AlterMethod method,
-      int waitSeconds) {
+      TableStore store, Session session, TableDef table, AlterMethod method, int waitSeconds) {
     this.store = store;
     this.session = session;
     this.table = table;

@@ -17,7 +17,7 @@ import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.partition.PartitionKeys;
 import io.polarj.sql.partition.Partitioner;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Builds and validates the partitioning of a table, whose other parts are already valid. */
-record PartitionDefinition(TableDef table, SessionContext session) {
+record PartitionDefinition(TableDef table, Session session) {
   static final int MAX_LEAVES = 8192;
 
   private static final int MAX_NAME_LENGTH = 64;

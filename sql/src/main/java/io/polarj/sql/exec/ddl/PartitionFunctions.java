@@ -14,7 +14,7 @@ import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.partition.PartitionKeys;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,7 +25,7 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 
 /** MySQL's rules for the expression or the columns of a partitioning method. */
-record PartitionFunctions(TableDef table, SessionContext session) {
+record PartitionFunctions(TableDef table, Session session) {
   private static final int MAX_COLUMNS = 16;
 
   private static final Set<TypeKind> DATES = Set.of(TypeKind.DATE, TypeKind.DATETIME);

@@ -27,7 +27,7 @@ import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.partition.PartitionKeys;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.MySqlTypes;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -53,10 +53,10 @@ final class PartitionValues {
 
   private final TableDef table;
   private final Method method;
-  private final SessionContext session;
+  private final Session session;
   private final PartitionKeys keys;
 
-  PartitionValues(TableDef table, Method method, SessionContext session) {
+  PartitionValues(TableDef table, Method method, Session session) {
     this.table = table;
     this.method = method;
     this.session = session;
@@ -174,8 +174,9 @@ final class PartitionValues {
             ? Values.unsigned(bits)
             : constant.value;
     try {
-      return session.withDefaultVariables(
-          () -> StoreConversion.toColumn(value, column, session, 1, false));
+      return session
+          .variables()
+          .withBuiltInDefaults(() -> StoreConversion.toColumn(value, column, session, 1, false));
     } catch (SqlException e) {
       throw new SqlException(
           PartitionError.WRONG_TYPE_COLUMN_VALUE,

@@ -12,7 +12,7 @@ import io.polarj.sql.binlog.capture.TableEffect;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.Token;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.variable.SystemVariable;
 import io.polarj.sql.variable.Variables;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  *
  * @param catalog as it is before the change
  */
-record ReplicaEffects(Catalog catalog, SessionContext session) {
+record ReplicaEffects(Catalog catalog, Session session) {
 
   TableEffect ofCreation(TableDef table) {
     return new TableEffect(table, MysqlLimits.violations(table, catalog, session));

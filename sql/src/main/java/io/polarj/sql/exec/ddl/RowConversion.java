@@ -15,7 +15,7 @@ import io.polarj.sql.expr.compile.RexCompiler;
 import io.polarj.sql.expr.convert.ImplicitDefault;
 import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.expr.convert.TypeChange;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ final class RowConversion implements TableChange.OrderedConversion {
   private final ColumnMapping columns;
   private final TableDef target;
   private final boolean validatesAll;
-  private final SessionContext session;
+  private final Session session;
   private final Defaults defaults;
 
   /** For each new column, its value given the old row. */
@@ -54,7 +54,7 @@ final class RowConversion implements TableChange.OrderedConversion {
       TableDef target,
       boolean validatesAll,
       long counter,
-      SessionContext session,
+      Session session,
       Defaults defaults) {
     this.columns = columns;
     this.target = target;
@@ -162,7 +162,7 @@ final class RowConversion implements TableChange.OrderedConversion {
     if (session.strictMode()) {
       throw SqlError.WARN_DATA_TRUNCATED.with(column.name(), rowNumber);
     }
-    session.warn(SqlError.WARN_DATA_TRUNCATED, column.name(), rowNumber);
+    session.warnings().warn(SqlError.WARN_DATA_TRUNCATED, column.name(), rowNumber);
     return ImplicitDefault.ofNull(column.type());
   }
 }

@@ -3,7 +3,7 @@ package io.polarj.sql.exec.ddl;
 import io.polarj.engine.schema.AutoIncrementSequence;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.exec.write.GeneratedIds;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.Variables;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -15,7 +15,7 @@ final class RowNumbering {
    * {@code start} is the counter that the statement sets or inherits, or 0. {@code copies} is set
    * where MySQL copies the table, and so numbers the rows as INSERT does.
    */
-  static GeneratedIds of(TableDef table, long start, boolean copies, SessionContext session) {
+  static GeneratedIds of(TableDef table, long start, boolean copies, Session session) {
     long step = session.variable(Variables.AUTO_INCREMENT_INCREMENT);
     long offset = session.variable(Variables.AUTO_INCREMENT_OFFSET);
     AutoIncrementSequence sequence = AutoIncrementSequence.of(table);

@@ -9,7 +9,7 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.engine.schema.WordRules;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.variable.TableVariables;
 import java.util.List;
@@ -19,7 +19,7 @@ final class SearchIndexes {
   private SearchIndexes() {}
 
   /** A newly written index, with the stopword setting of the session. */
-  static Statement.IndexSpec inSession(Statement.IndexSpec spec, SessionContext session) {
+  static Statement.IndexSpec inSession(Statement.IndexSpec spec, Session session) {
     IndexOptions options = spec.options();
     if (options.kind() != IndexKind.FULLTEXT) {
       return spec;

@@ -10,14 +10,14 @@ import io.polarj.engine.schema.TableStorage;
 import io.polarj.platform.FormatLevel;
 import io.polarj.sql.ast.Statement.AlterAction;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.Variables;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Turns the table options of a statement into {@link TableStorage} and {@link Archiving}. */
-record StorageOptions(TableStore store, SessionContext session) {
+record StorageOptions(TableStore store, Session session) {
   private static final String ENGINE = "ENGINE";
   private static final String COLD_STORAGE = "COLD_STORAGE";
   private static final String HOT_PARTITIONS = "HOT_PARTITIONS";
@@ -58,7 +58,7 @@ record StorageOptions(TableStore store, SessionContext session) {
       TableDef table, TableStorage before, Archiving archiving, Map<String, String> written) {
     Map<String, String> effective = new HashMap<>(written);
     if (!storesLsm() && IndexStructure.ofEngine(written.get(ENGINE)) == IndexStructure.LSM) {
-      session.warn(SqlError.USING_OTHER_ENGINE, table.name());
+      session.warnings().warn(SqlError.USING_OTHER_ENGINE, table.name());
       effective.remove(ENGINE);
     }
     Map<String, String> kept = new HashMap<>(table.options());

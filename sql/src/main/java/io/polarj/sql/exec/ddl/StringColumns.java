@@ -10,7 +10,7 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.catalog.TypeText;
 import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.Collections;
 import java.util.List;
@@ -29,7 +29,7 @@ final class StringColumns {
    * set; a _bin collation in its type then stands for the BINARY attribute.
    */
   static ColumnDef resolve(
-      ColumnDef column, boolean charsetGiven, Collation table, SessionContext session) {
+      ColumnDef column, boolean charsetGiven, Collation table, Session session) {
     ColumnType type = column.type();
     Collation collation = type.collation().current();
     if (!charsetGiven && MySqlTypes.isText(type.kind())) {
@@ -69,7 +69,7 @@ final class StringColumns {
     return MySqlTypes.collated(ColumnType.of(kind), collation);
   }
 
-  private static void checkMembers(String column, ColumnType type, SessionContext session) {
+  private static void checkMembers(String column, ColumnType type, Session session) {
     Map<String, String> seen =
         new TreeMap<>((a, b) -> CollationOrder.compare(type.collation(), a, b));
     for (String member : type.members()) {
@@ -82,7 +82,7 @@ final class StringColumns {
         if (session.strictMode()) {
           throw SqlError.DUPLICATED_VALUE_IN_TYPE.with(column, earlier, type.kind());
         }
-        session.note(SqlError.DUPLICATED_VALUE_IN_TYPE, column, earlier, type.kind());
+        session.warnings().note(SqlError.DUPLICATED_VALUE_IN_TYPE, column, earlier, type.kind());
       }
     }
   }

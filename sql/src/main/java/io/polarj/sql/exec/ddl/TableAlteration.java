@@ -11,7 +11,7 @@ import io.polarj.sql.ast.TableName;
 import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.ddl.ColumnAlteration.Column;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.Collations;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +28,7 @@ import java.util.Set;
 final class TableAlteration {
   private final TableDef old;
   private final List<AlterAction> actions;
-  private final SessionContext session;
+  private final Session session;
   private final Defaults defaults;
   private final Map<String, String> writtenOptions = new HashMap<>();
   private final Collation collation;
@@ -39,7 +39,7 @@ final class TableAlteration {
       TableDef old,
       Collation oldCollation,
       List<AlterAction> actions,
-      SessionContext session,
+      Session session,
       Defaults defaults) {
     this.old = old;
     this.actions = actions;

@@ -11,7 +11,7 @@ import io.polarj.sql.ast.Statement.IndexPart;
 import io.polarj.sql.ast.Statement.IndexSpec;
 import io.polarj.sql.catalog.IndexOrder;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,7 +35,7 @@ public final class TableDefinition {
    * Returns the validated definition, with all ids 0. The primary index comes first, and is hidden
    * if the statement declares none.
    */
-  public static TableDef of(CreateTable create, String schema, SessionContext session) {
+  public static TableDef of(CreateTable create, String schema, Session session) {
     if (create.columns().isEmpty()) {
       throw SqlError.TABLE_MUST_HAVE_COLUMNS.with();
     }

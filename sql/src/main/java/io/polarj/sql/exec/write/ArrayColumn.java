@@ -9,7 +9,7 @@ import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.compile.RexCompiler;
 import io.polarj.sql.expr.convert.ArrayElements;
 import io.polarj.sql.expr.convert.JsonArguments;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.List;
 import org.apache.calcite.rex.RexNode;
@@ -20,7 +20,7 @@ public final class ArrayColumn {
   private final List<ColumnType> documentType;
   private final ArrayElements elements;
 
-  public ArrayColumn(TableDef table, int ordinal, SessionContext session) {
+  public ArrayColumn(TableDef table, int ordinal, Session session) {
     String sql = table.columns().get(ordinal).generation().sql();
     RexNode expression = TableExpressions.bind(sql, table, session);
     IndexDef index =

@@ -2,7 +2,7 @@ package io.polarj.sql.exec.write;
 
 import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlException;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 
 /** A rejected row. The violation becomes an error or, with IGNORE, a warning. */
 final class ConstraintViolation extends RuntimeException {
@@ -21,7 +21,7 @@ final class ConstraintViolation extends RuntimeException {
     return error.with(arguments);
   }
 
-  void warn(SessionContext session) {
-    session.warn(error, arguments);
+  void warn(Session session) {
+    session.warnings().warn(error, arguments);
   }
 }

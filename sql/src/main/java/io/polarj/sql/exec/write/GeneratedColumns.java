@@ -8,7 +8,7 @@ import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.compile.RexCompiler;
 import io.polarj.sql.expr.convert.StoreConversion;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class GeneratedColumns {
 
   private final List<Column> columns = new ArrayList<>();
 
-  public GeneratedColumns(TableDef table, SessionContext session) {
+  public GeneratedColumns(TableDef table, Session session) {
     for (int i = 0; i < table.columns().size(); i++) {
       ColumnDef column = table.columns().get(i);
       if (column.generated()) {

@@ -5,7 +5,7 @@ import io.polarj.engine.schema.AutoIncrementSequence;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.convert.StoreConversion;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.Variables;
 import java.math.BigDecimal;
@@ -27,7 +27,7 @@ public final class GeneratedIds {
   private final TableDef table;
   private final int column;
   private final Counter counter;
-  private final SessionContext session;
+  private final Session session;
   private final AutoIncrementSequence sequence;
   private final boolean knowsRowCount;
   private int batchSize;
@@ -41,7 +41,7 @@ public final class GeneratedIds {
 
   private long firstGenerated;
 
-  public GeneratedIds(TableDef table, Counter counter, SessionContext session, int expectedRows) {
+  public GeneratedIds(TableDef table, Counter counter, Session session, int expectedRows) {
     this(
         table,
         counter,
@@ -57,7 +57,7 @@ public final class GeneratedIds {
       TableDef table,
       Counter counter,
       AutoIncrementSequence sequence,
-      SessionContext session,
+      Session session,
       int expectedRows) {
     this.table = table;
     this.counter = counter;
@@ -136,7 +136,7 @@ public final class GeneratedIds {
   }
 
   private void reserve() {
-    long forcedId = session.takeInsertId();
+    long forcedId = session.variables().takeInsertId();
     if (forcedId != 0) {
       forced = true;
       next = forcedId;

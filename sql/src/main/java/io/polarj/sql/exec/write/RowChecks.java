@@ -8,7 +8,7 @@ import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.compile.RexCompiler;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.parse.MySqlParser;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -19,7 +19,7 @@ public record RowChecks(List<Check> checks) {
   private record Check(SqlError error, String name, Expr condition) {}
 
   /** The table need not exist yet. */
-  public static RowChecks of(TableDef table, Binder binder, SessionContext session) {
+  public static RowChecks of(TableDef table, Binder binder, Session session) {
     List<CheckConstraint> written =
         table.checks().stream().filter(CheckConstraint::enforced).toList();
     if (written.isEmpty()) {

@@ -6,7 +6,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.parse.Programs;
 import io.polarj.sql.program.TableTriggers;
 import io.polarj.sql.program.Trigger;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.session.StoredPrograms;
 import java.util.EnumMap;
 import java.util.List;
@@ -15,14 +15,14 @@ import java.util.Map;
 /** Fires the triggers of one table for one statement. Used by one thread. */
 public final class RowTriggers {
   private final TableDef table;
-  private final SessionContext session;
+  private final Session session;
   private final TableTriggers triggers;
   private Map<Trigger.Point, List<StoredPrograms.TriggerAction>> prepared;
 
-  RowTriggers(TableDef table, SessionContext session) {
+  RowTriggers(TableDef table, Session session) {
     this.table = table;
     this.session = session;
-    this.triggers = session.replicating() ? TableTriggers.NONE : TableTriggers.of(table);
+    this.triggers = session.writes().replicating() ? TableTriggers.NONE : TableTriggers.of(table);
   }
 
   /** Whether the table has any trigger. */

@@ -108,7 +108,7 @@ public final class TableWriter {
           if (onConflict != null) {
             return insertOrResolve(row, onConflict);
           }
-          execution.session().count(StatusCounter.HANDLER_WRITE);
+          execution.session().statistics().increment(StatusCounter.HANDLER_WRITE);
           insertRow(row, LockMode.SHARED);
           return true;
         });
@@ -138,7 +138,7 @@ public final class TableWriter {
   public boolean update(Row current, Object[] row) {
     return write(() -> {
       target.checks().require(row, execution);
-      execution.session().count(StatusCounter.HANDLER_UPDATE);
+      execution.session().statistics().increment(StatusCounter.HANDLER_UPDATE);
       store.update(current, row);
       ids.updated(current, row);
       triggers.fire(Trigger.Point.AFTER_UPDATE, current, row);
@@ -148,7 +148,7 @@ public final class TableWriter {
 
   /** For REPLACE: overwrites a row with a checked new one, and fires no trigger. */
   public void overwrite(Row existing, Object[] row) {
-    execution.session().count(StatusCounter.HANDLER_UPDATE);
+    execution.session().statistics().increment(StatusCounter.HANDLER_UPDATE);
     store.update(existing, row);
   }
 
@@ -161,7 +161,7 @@ public final class TableWriter {
     // If IGNORE skips the row, the trigger's changes remain.
     fireBefore(Trigger.Point.BEFORE_DELETE, current, null);
     return write(() -> {
-      execution.session().count(StatusCounter.HANDLER_DELETE);
+      execution.session().statistics().increment(StatusCounter.HANDLER_DELETE);
       store.delete(current);
       triggers.fire(Trigger.Point.AFTER_DELETE, current, null);
       return true;
@@ -239,7 +239,7 @@ public final class TableWriter {
 
   /** Declines only if the conflicting row has disappeared. */
   private Attempt insertOrLock(Object[] row) {
-    execution.session().count(StatusCounter.HANDLER_WRITE);
+    execution.session().statistics().increment(StatusCounter.HANDLER_WRITE);
     try {
       Attempt attempt = store.insertOrLock(row);
       if (attempt instanceof Attempt.Exists) {

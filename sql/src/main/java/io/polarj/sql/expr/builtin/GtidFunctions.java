@@ -12,7 +12,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Truth;
 import io.polarj.sql.expr.Values;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.concurrent.locks.LockSupport;
 
@@ -46,7 +46,7 @@ final class GtidFunctions {
 
   /** Returns 0 once this node has the transactions, or 1 at the timeout. A timeout of 0 is none. */
   private static Object await(Object[] arguments, EvalContext context) {
-    SessionContext session = context.session();
+    Session session = context.session();
     GtidSet wanted = gtids(arguments[0] == null ? "NULL" : arguments[0]);
     Object timeout = arguments.length < 2 ? 0L : arguments[1];
     double seconds = timeout == null ? -1 : Values.toDouble(timeout);
@@ -65,9 +65,10 @@ final class GtidFunctions {
     return 0L;
   }
 
-  private static GtidSet executed(SessionContext session) {
+  private static GtidSet executed(Session session) {
     return session
-        .executedGtids()
+        .binlog()
+        .executed()
         .orElseThrow(() -> ReplicationError.GTID_MODE_OFF.with("use WAIT_FOR_EXECUTED_GTID_SET"));
   }
 

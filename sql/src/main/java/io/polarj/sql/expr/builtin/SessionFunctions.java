@@ -18,7 +18,8 @@ import io.polarj.sql.expr.Truth;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.expr.function.CallCompiler;
 import io.polarj.sql.expr.function.MySqlFunction;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.ReportedVariables;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.session.UserVariable;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.variable.Variables;
@@ -34,14 +35,20 @@ public final class SessionFunctions {
   private SessionFunctions() {}
 
   public static void register() {
-    dynamic("@", VOLATILE, 1, 1, text(255), (a, c) -> c.session().userVariable((String) a[0]));
+    dynamic(
+        "@",
+        VOLATILE,
+        1,
+        1,
+        text(255),
+        (a, c) -> c.session().variables().user((String) a[0]).value());
     dynamic(
         MySqlFunction.UNCHANGED_VARIABLE,
         STABLE_IN_CONDITIONS,
         1,
         1,
         text(255),
-        (a, c) -> c.session().userVariable((String) a[0]));
+        (a, c) -> c.session().variables().user((String) a[0]).value());
     dynamic("@:=", VOLATILE, 2, 2, a -> a.get(1), (CallCompiler) SessionFunctions::assignment);
     dynamic(
         "@@",
@@ -49,10 +56,10 @@ public final class SessionFunctions {
         1,
         1,
         text(255),
-        (a, c) -> c.session().systemVariable((String) a[0]));
+        (a, c) -> ReportedVariables.value(c.session(), (String) a[0]));
     dynamic("DATABASE", STABLE, 0, 0, text(64), (a, c) -> c.session().currentSchema());
     alias("SCHEMA", "DATABASE");
-    dynamic("USER", STABLE, 0, 0, text(288), (a, c) -> c.session().user());
+    dynamic("USER", STABLE, 0, 0, text(288), (a, c) -> c.session().security().user());
     dynamic(
         "CURRENT_USER",
         STABLE,
@@ -79,15 +86,26 @@ public final class SessionFunctions {
         always(MySqlTypes.UNSIGNED_BIGINT),
         (a, c) -> {
           if (a.length == 1) {
-            c.session().overrideLastInsertId(a[0] == null ? 0 : Values.toBits(a[0]));
+            c.session().counters().overrideLastInsertId(a[0] == null ? 0 : Values.toBits(a[0]));
             return a[0] == null ? null : Values.unsigned(Values.toBits(a[0]));
           }
-          return Values.unsigned(c.session().lastInsertId());
+          return Values.unsigned(c.session().counters().lastInsertId());
         });
     locks();
-    dynamic("ROW_COUNT", STABLE, 0, 0, always(MySqlTypes.BIGINT), (a, c) -> c.session().rowCount());
     dynamic(
-        "FOUND_ROWS", STABLE, 0, 0, always(MySqlTypes.BIGINT), (a, c) -> c.session().foundRows());
+        "ROW_COUNT",
+        STABLE,
+        0,
+        0,
+        always(MySqlTypes.BIGINT),
+        (a, c) -> c.session().counters().rowCount());
+    dynamic(
+        "FOUND_ROWS",
+        STABLE,
+        0,
+        0,
+        always(MySqlTypes.BIGINT),
+        (a, c) -> c.session().counters().foundRows());
     dynamic("UUID", VOLATILE, 0, 0, text(36), (a, c) -> UUID.randomUUID().toString());
     dynamic(
         "SLEEP",
@@ -104,7 +122,8 @@ public final class SessionFunctions {
       Object value = operands.get(1).eval(row, context);
       context
           .session()
-          .userVariable((String) operands.get(0).eval(row, context), UserVariable.of(value, type));
+          .variables()
+          .user((String) operands.get(0).eval(row, context), UserVariable.of(value, type));
       return value;
     };
   }
@@ -121,6 +140,7 @@ public final class SessionFunctions {
                 ? null
                 : Truth.of(
                     c.session()
+                        .locks()
                         .userLocks()
                         .lock(Values.toText(a[0]), Values.toDouble(a[1]), c.session())));
     dynamic(
@@ -134,6 +154,7 @@ public final class SessionFunctions {
               a[0] == null
                   ? null
                   : c.session()
+                      .locks()
                       .userLocks()
                       .release(Values.toText(a[0]), c.session().connectionId());
           return own == null ? null : Truth.of(own);
@@ -144,7 +165,7 @@ public final class SessionFunctions {
         0,
         0,
         always(MySqlTypes.BIGINT),
-        (a, c) -> (long) c.session().userLocks().releaseAll(c.session().connectionId()));
+        (a, c) -> (long) c.session().locks().userLocks().releaseAll(c.session().connectionId()));
     dynamic(
         "IS_USED_LOCK",
         STABLE_IN_CONDITIONS,
@@ -152,7 +173,9 @@ public final class SessionFunctions {
         1,
         always(MySqlTypes.BIGINT),
         (a, c) ->
-            a[0] == null ? null : c.session().userLocks().holder(Values.toText(a[0]), c.session()));
+            a[0] == null
+                ? null
+                : c.session().locks().userLocks().holder(Values.toText(a[0]), c.session()));
     dynamic(
         "IS_FREE_LOCK",
         STABLE_IN_CONDITIONS,
@@ -163,19 +186,19 @@ public final class SessionFunctions {
             a[0] == null
                 ? null
                 : Truth.of(
-                    c.session().userLocks().holder(Values.toText(a[0]), c.session()) == null));
+                    c.session().locks().userLocks().holder(Values.toText(a[0]), c.session())
+                        == null));
   }
 
   /** As in MySQL, an interrupted statement without tables does not fail, and SLEEP returns 1. */
   private static Object sleep(double seconds, EvalContext context) {
-    SessionContext session = context.session();
+    Session session = context.session();
     long end = System.nanoTime() + (long) (Math.min(seconds, 1e6) * 1e9);
     for (long left = end - System.nanoTime(); left > 0; left = end - System.nanoTime()) {
       try {
         session.checkInterrupted();
       } catch (SqlException interrupted) {
-        if (!context.withoutTables()
-            || (session.programs() != null && session.programs().running())) {
+        if (!context.withoutTables() || session.inStoredProgram()) {
           throw interrupted;
         }
         return 1L;
@@ -185,7 +208,7 @@ public final class SessionFunctions {
     return 0L;
   }
 
-  private static String currentRole(SessionContext session) {
+  private static String currentRole(Session session) {
     List<AccountName> roles = session.privileges().activeRoles();
     return roles.isEmpty() ? "NONE" : AccountText.names(roles);
   }

@@ -19,8 +19,7 @@ import io.polarj.sql.expr.Values;
 import io.polarj.sql.geometry.Geometries;
 import io.polarj.sql.json.JsonText;
 import io.polarj.sql.session.EvalSettings;
-import io.polarj.sql.session.SessionContext;
-import io.polarj.sql.session.StatementEffects;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.temporal.DateFields;
 import io.polarj.sql.temporal.TemporalParser;
 import io.polarj.sql.type.MySqlTypes;
@@ -42,7 +41,7 @@ public final class StoreConversion {
   private final ColumnDef column;
   private final ColumnType type;
   private final EvalSettings session;
-  private final Supplier<StatementEffects> effects;
+  private final Supplier<Session> effects;
   private final int rowNumber;
   private final boolean strict;
 
@@ -52,7 +51,7 @@ public final class StoreConversion {
   private StoreConversion(
       ColumnDef column,
       EvalSettings session,
-      Supplier<StatementEffects> effects,
+      Supplier<Session> effects,
       int rowNumber,
       boolean strict) {
     this.column = column;
@@ -74,7 +73,7 @@ public final class StoreConversion {
       Object value,
       ColumnType sourceType,
       ColumnDef column,
-      SessionContext session,
+      Session session,
       int rowNumber,
       boolean ignore) {
     if (value instanceof LocalDateTime && column.type().equals(sourceType)) {
@@ -110,7 +109,7 @@ public final class StoreConversion {
    * BigDecimal, and a timestamp must be an Instant or in the session's time zone.
    */
   public static Object toColumn(
-      Object value, ColumnDef column, SessionContext session, int rowNumber, boolean ignore) {
+      Object value, ColumnDef column, Session session, int rowNumber, boolean ignore) {
     return toColumn(value, MySqlTypes.BIGINT, column, session, rowNumber, ignore);
   }
 
@@ -144,7 +143,7 @@ public final class StoreConversion {
       if (!ignore) {
         throw SqlError.BAD_NULL.with(column.name());
       }
-      effects.get().warn(SqlError.BAD_NULL, column.name());
+      effects.get().warnings().warn(SqlError.BAD_NULL, column.name());
       return zero();
     }
     return switch (type.kind()) {
@@ -179,7 +178,7 @@ public final class StoreConversion {
     if (strict) {
       throw error.with(arguments);
     }
-    effects.get().warn(error, arguments);
+    effects.get().warnings().warn(error, arguments);
     return nearest;
   }
 
@@ -276,7 +275,7 @@ public final class StoreConversion {
     BigDecimal given = Values.toDecimal(value);
     BigDecimal number = given.setScale(type.scale(), RoundingMode.HALF_UP);
     if (given.scale() > type.scale() && given.compareTo(number) != 0) {
-      effects.get().note(SqlError.WARN_DATA_TRUNCATED, column.name(), rowNumber);
+      effects.get().warnings().note(SqlError.WARN_DATA_TRUNCATED, column.name(), rowNumber);
     }
     if (type.unsigned() && given.signum() < 0) {
       return outOfRange(BigDecimal.ZERO.setScale(type.scale()));
@@ -360,7 +359,7 @@ public final class StoreConversion {
     int end = text.offsetByCodePoints(0, limit);
     String cut = text.substring(0, end);
     if (text.substring(end).chars().allMatch(c -> c == ' ' || (c >= '\t' && c <= '\r'))) {
-      effects.get().note(SqlError.WARN_DATA_TRUNCATED, column.name(), rowNumber);
+      effects.get().warnings().note(SqlError.WARN_DATA_TRUNCATED, column.name(), rowNumber);
       return cut;
     }
     return tooLong(cut);
@@ -428,7 +427,7 @@ public final class StoreConversion {
     if (strict) {
       throw new io.polarj.sql.error.SqlException(SqlError.WRONG_VALUE, message);
     }
-    effects.get().warn(SqlError.WARN_DATA_TRUNCATED, column.name(), rowNumber);
+    effects.get().warnings().warn(SqlError.WARN_DATA_TRUNCATED, column.name(), rowNumber);
     return nearest;
   }
 
@@ -459,7 +458,11 @@ public final class StoreConversion {
       return invalidTemporal(what, value, zero());
     }
     if (PartialDates.isPartial(time.toLocalDate())) {
-      effects.get().requireFormat(FormatLevel.V0_3, "storing a date with a zero month or day");
+      effects
+          .get()
+          .services()
+          .engine()
+          .requireFormat(FormatLevel.V0_3, "storing a date with a zero month or day");
     }
     return type.kind() == TypeKind.DATE ? time.toLocalDate() : time;
   }

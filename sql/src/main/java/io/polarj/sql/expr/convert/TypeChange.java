@@ -7,7 +7,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.expr.Values;
-import io.polarj.sql.session.SessionContext;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.type.MySqlTypes;
 
 /**
@@ -15,7 +15,7 @@ import io.polarj.sql.type.MySqlTypes;
  * assignment, except that MySQL reads a number as its text for ENUM, SET and JSON, and a text, a
  * date or a time as its number for BIT.
  */
-public record TypeChange(ColumnType from, ColumnDef column, SessionContext session) {
+public record TypeChange(ColumnType from, ColumnDef column, Session session) {
   /** {@code value} is not null. */
   public Object apply(Object value, int rowNumber) {
     ColumnType to = column.type();

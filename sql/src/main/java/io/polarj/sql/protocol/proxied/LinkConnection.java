@@ -134,7 +134,7 @@ final class LinkConnection implements ServedConnection {
         }
       }
       case LinkFrame.Activity(String node, String sql, long elapsedMillis) ->
-          session.runsElsewhere(node, sql, elapsedMillis);
+          session.statement().runsElsewhere(node, sql, elapsedMillis);
       case Signal.CLOSE -> {
         client.endsInOrder();
         return false;
@@ -239,7 +239,7 @@ final class LinkConnection implements ServedConnection {
     mark = packets.writer().mark();
     if (command.aside()) {
       session.transactions().start(true, false);
-      aside = session.transaction();
+      aside = session.transactions().require();
     } else if (placement.offloaded() && !placement.holdsNode()) {
       placement.awaitObserved();
     }

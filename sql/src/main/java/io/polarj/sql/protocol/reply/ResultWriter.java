@@ -47,7 +47,7 @@ public final class ResultWriter implements ResultSink {
 
   @Override
   public void row(Object[] values) {
-    session.count(StatusCounter.POLARJ_ROWS_SENT);
+    session.statistics().increment(StatusCounter.POLARJ_ROWS_SENT);
     rows.write(reply.out(), columns, encoding.row(columns, values));
   }
 
@@ -84,10 +84,10 @@ public final class ResultWriter implements ResultSink {
       throw new IllegalStateException("the statement produced no result");
     }
     if (columns != null) {
-      session.rowCount(-1);
+      session.counters().rowCount(-1);
       reply.endOfRows(session, extraStatus);
     } else {
-      session.rowCount(affected);
+      session.counters().rowCount(affected);
       reply.ok(session, affected, lastInsertId, extraStatus, info);
     }
   }

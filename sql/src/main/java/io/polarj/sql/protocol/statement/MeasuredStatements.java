@@ -91,7 +91,7 @@ public final class MeasuredStatements {
         new StatementOutcome(
             failed,
             affectedRows,
-            failed ? 0 : session.warningCount(),
+            failed ? 0 : session.warnings().count(),
             session.services().clock().wallMillis());
     SessionStatistics.Cost cost = session.statistics().end(node.digests(), digest, outcome);
     if (cost.nanos() >= slowNanos
@@ -104,7 +104,7 @@ public final class MeasuredStatements {
 
   private void recordSlow(
       String sql, StatementDigest digest, SessionStatistics.Cost cost, boolean failed) {
-    session.count(StatusCounter.SLOW_QUERIES);
+    session.statistics().increment(StatusCounter.SLOW_QUERIES);
     ProcessInfo client = session.process();
     long millis = session.services().clock().wallMillis();
     node.recent()

@@ -66,7 +66,7 @@ public final class PreparedStatements {
     int parameters = statement.parameterCount();
     reply.out().begin().writeByte(0).writeInt(handle.id()).writeShort(columns.size());
     reply.out().writeShort(parameters).writeByte(0);
-    reply.out().writeShort(Math.min(session.warningCount(), 0xffff)).end();
+    reply.out().writeShort(Math.min(session.warnings().count(), 0xffff)).end();
     if (parameters > 0) {
       ResultColumn parameter = ResultColumn.of("?", ColumnType.of(TypeKind.VARBINARY));
       for (int i = 0; i < parameters; i++) {
@@ -125,7 +125,7 @@ public final class PreparedStatements {
       }
     }
     if (rows.columns() == null) {
-      session.rowCount(rows.affected());
+      session.counters().rowCount(rows.affected());
       reply.ok(session, rows.affected(), rows.lastInsertId(), 0, rows.info());
       return;
     }
@@ -150,7 +150,7 @@ public final class PreparedStatements {
     }
     dataChanges(handle);
     for (long i = 0; i < wanted && !cursor.isEmpty(); i++) {
-      session.count(StatusCounter.POLARJ_ROWS_SENT);
+      session.statistics().increment(StatusCounter.POLARJ_ROWS_SENT);
       cursor.writeNext(reply.out(), session);
     }
     int status =
