@@ -1,5 +1,6 @@
 package io.polarj.server.sql;
 
+import io.polarj.sql.lex.Lexer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -8,7 +9,7 @@ import java.util.regex.Pattern;
 
 /**
  * Cuts lines of input into statements, by the conventions of MySQL's scripts: a statement ends at
- * the delimiter, {@code \g} or {@code \G}, and a DELIMITER line changes the delimiter.
+ * the delimiter, {@code \g} or {@code \G}, and a DELIMITER line changes the delimiter. Quotes and line comments follow the rules of {@link Lexer}. Its tokens do not fit, because a delimiter can end a word, as in {@code END$$}, and a literal can continue on a line that has not been typed yet.
  */
 final class ScriptSplitter {
   private static final Pattern DELIMITER = Pattern.compile("(?i)\\s*delimiter\\s+(\\S+)\\s*");
@@ -91,10 +92,8 @@ final class ScriptSplitter {
 
   private int skipCode(String line, int at) {
     char c = line.charAt(at);
-    boolean dashes =
-        line.startsWith("--", at) && (at + 2 == line.length() || line.charAt(at + 2) <= ' ');
-    if (c == '#' || dashes) {
-      return line.length();
+    if (Lexer.startsLineComment(line, at)) {
+return line.length();
     }
     if (line.startsWith("/*", at) && !line.startsWith("/*!", at)) {
       closer = COMMENT_END;
@@ -110,15 +109,10 @@ final class ScriptSplitter {
   }
 
   private int skipEnclosed(String line, int at) {
-    if (line.startsWith(closer, at)) {
-      int end = at + closer.length();
-      closer = "";
-      return end;
-    }
-    boolean escape =
-        line.charAt(at) == '\\'
-            && (closer.equals("'") || closer.equals("\""))
-            && backslashEscapes.getAsBoolean();
-    return Math.min(line.length(), at + (escape ? 2 : 1));
-  }
-}
+    boolean escapes = !closer.equals("`") && backslashEscapes.getAsBoolean();
+int close = closer.equals(COMMENT_END) ? line.indexOf(COMMENT_END, at) : Lexer.closingQuote(line, at, closer.charAt(0), escapes);
+if (close < 0) { return line.length(); }
+int end = close + closer.length();
+closer = "";
+return end;
+}}

@@ -21,8 +21,10 @@ public sealed interface ErrorCode permits SqlError, PartitionError, ReplicationE
     return definition().pattern();
   }
 
-  /** Creates the exception, formatting the message with the arguments. */
+  default String message(Object... arguments) { return String.format(Locale.ROOT, pattern(), arguments); }
+
+/** Creates the exception, formatting the message with the arguments. */
   default SqlException with(Object... arguments) {
-    return new SqlException(this, String.format(Locale.ROOT, pattern(), arguments));
+    return new SqlException(this, message(arguments));
   }
 }

@@ -108,18 +108,15 @@ public enum PartitionError implements ErrorCode {
       "HY000",
       "Column '%s' has a partitioning function dependency and cannot be dropped or renamed.");
 
-  private final int code;
-  private final String sqlState;
-  private final String pattern;
+  @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
+private final Definition definition;
 
   PartitionError(int code, String sqlState, String pattern) {
-    this.code = code;
-    this.sqlState = sqlState;
-    this.pattern = pattern;
+    definition = new Definition(code, sqlState, pattern);
   }
 
   @Override
   public Definition definition() {
-    return new Definition(code, sqlState, pattern);
+    return definition;
   }
 }

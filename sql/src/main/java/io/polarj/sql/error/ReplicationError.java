@@ -52,18 +52,15 @@ public enum ReplicationError implements ErrorCode {
   MALFORMED_GTID_SET(1772, "HY000", "Malformed GTID set specification '%s'."),
   MALFORMED_GTID_SET_ENCODING(1773, "HY000", "Malformed GTID set encoding.");
 
-  private final int code;
-  private final String sqlState;
-  private final String pattern;
+  @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
+private final Definition definition;
 
   ReplicationError(int code, String sqlState, String pattern) {
-    this.code = code;
-    this.sqlState = sqlState;
-    this.pattern = pattern;
+    definition = new Definition(code, sqlState, pattern);
   }
 
   @Override
   public Definition definition() {
-    return new Definition(code, sqlState, pattern);
+    return definition;
   }
 }

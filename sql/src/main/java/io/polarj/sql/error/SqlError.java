@@ -762,19 +762,16 @@ public enum SqlError implements ErrorCode {
   UNKNOWN(1105, "HY000", "%s");
 
   private static final int NEAR_LENGTH = 80;
-  private final int code;
-  private final String sqlState;
-  private final String pattern;
+  @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
+private final Definition definition;
 
   SqlError(int code, String sqlState, String pattern) {
-    this.code = code;
-    this.sqlState = sqlState;
-    this.pattern = pattern;
+    definition = new Definition(code, sqlState, pattern);
   }
 
   @Override
   public Definition definition() {
-    return new Definition(code, sqlState, pattern);
+    return definition;
   }
 
   /** Creates a syntax error at the given offset of the statement. */

@@ -196,9 +196,7 @@ public final class Lexer {
       char c = source.charAt(position);
       if (c <= ' ') {
         position++;
-      } else if (c == '#') {
-        skipLine();
-      } else if (c == '-' && startsLineComment()) {
+      } else if (startsLineComment(source, position)) {
         skipLine();
       } else if (c == '/' && peek(1) == '*') {
         openComment();
@@ -211,11 +209,13 @@ public final class Lexer {
     }
   }
 
-  private boolean startsLineComment() {
-    return peek(1) == '-' && (position + 2 >= length || source.charAt(position + 2) <= ' ');
-  }
+  /** Whether a comment that lasts to the end of its line starts at the offset. */
+public static boolean startsLineComment(String text, int at) {
+  char c = text.charAt(at);
+  return c == '#' || (c == '-' && text.startsWith("--", at) && (at + 2 == text.length() || text.charAt(at + 2) <= ' '));
+}
 
-  private char peek(int ahead) {
+private char peek(int ahead) {
     return position + ahead < length ? source.charAt(position + ahead) : 0;
   }
 
@@ -421,30 +421,25 @@ public final class Lexer {
       quote = delimiter;
       bodyStart = position + 1;
     }
-    position++;
-    // Most literals have no escape, and indexOf is vectorized.
-    int close = source.indexOf(delimiter, position);
-    if (close >= 0 && source.indexOf('\\', position, close) < 0) {
-      position = close;
-    }
-    while (position < length) {
-      char c = source.charAt(position);
-      if (c == '\\' && escapes) {
-        position += 2;
-      } else if (c == delimiter) {
-        position++;
-        if (peek(0) != delimiter) {
-          return;
-        }
-        position++;
-      } else {
-        position++;
-      }
-    }
-    throw new UnterminatedException(start);
-  }
+    int close = closingQuote(source, position + 1, delimiter, escapes);
+if (close < 0) { position = length; throw new UnterminatedException(start); }
+position = close + 1;
+}
 
-  private void scanVariable() {
+/** The offset of the quote that ends a string or name which is open at {@code from}, or -1. */
+public static int closingQuote(String text, int from, char quote, boolean backslashEscapes) {
+  // Most literals have no escape, and indexOf is vectorized.
+  int first = text.indexOf(quote, from);
+  int at = first >= 0 && text.indexOf('\\', from, first) < 0 ? first : from;
+  while (at < text.length()) {
+    char c = text.charAt(at);
+    if (c == quote && (at + 1 == text.length() || text.charAt(at + 1) != quote)) { return at; }
+    at += c == quote || (c == '\\' && backslashEscapes) ? 2 : 1;
+  }
+  return -1;
+}
+
+private void scanVariable() {
     position++;
     kind = TokenKind.USER_VARIABLE;
     if (peek(0) == '@') {
@@ -500,7 +495,7 @@ public final class Lexer {
     String first = null;
     while (at < end) {
       quote = source.charAt(at);
-      int close = closing(at + 1);
+      int close = closingQuote(source, at + 1, quote, !options.noBackslashEscapes());
       String part = unquote(at + 1, close, quote, true);
       if (first == null) {
         first = part;
@@ -514,25 +509,6 @@ public final class Lexer {
       }
     }
     return all == null ? first : all.toString();
-  }
-
-  private int closing(int from) {
-    boolean escapes = !options.noBackslashEscapes();
-    int i = from;
-    while (true) {
-      char c = source.charAt(i);
-      if (c == '\\' && escapes) {
-        i += 2;
-      } else if (c == quote) {
-        if (i + 1 < end && source.charAt(i + 1) == quote) {
-          i += 2;
-        } else {
-          return i;
-        }
-      } else {
-        i++;
-      }
-    }
   }
 
   private String unquote(int from, int to, char delimiter, boolean literal) {

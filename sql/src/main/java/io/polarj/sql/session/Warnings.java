@@ -106,7 +106,7 @@ public final class Warnings {
           new Entry(
               level,
               error.code(),
-              String.format(Locale.ROOT, error.pattern(), arguments),
+              error.message(arguments),
               error.sqlState(),
               Map.of()));
     }
