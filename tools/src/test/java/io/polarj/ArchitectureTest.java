@@ -313,6 +313,18 @@ class ArchitectureTest {
   }
 
   @Test
+  void noGuardHasAnEmptyDefault() {
+    assertThat(
+            CLASSES.stream()
+                .filter(type -> type.isInterface() && (in(type, "sql") || in(type, "proxy")))
+                .flatMap(type -> type.getMethods().stream())
+                .filter(method -> method.getName().matches("(require|check|admit|verify).*"))
+                .filter(method -> !method.getModifiers().contains(JavaModifier.ABSTRACT))
+                .filter(method -> method.getCallsFromSelf().isEmpty()))
+        .isEmpty();
+  }
+
+  @Test
   void nettyIsUsedOnlyInNetworkPackages() {
     noClasses()
         .that()

@@ -79,7 +79,8 @@ final class LockStatements {
       }
       case LOGS, BINARY_LOGS -> session.binlog().rotate();
       case PRIVILEGES, USER_RESOURCES -> sessions.accountUsage().reset();
-      default -> {} // There is no such cache, and no log file stays open.
+      // There is no such cache, and no log file stays open.
+case HOSTS, OPTIMIZER_COSTS, ENGINE_LOGS, ERROR_LOGS, GENERAL_LOGS, RELAY_LOGS, SLOW_LOGS -> {}
     }
   }
 }

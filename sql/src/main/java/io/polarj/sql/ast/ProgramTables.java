@@ -41,7 +41,7 @@ public final class ProgramTables {
           case MySqlUpdate update -> storedTables(update.getTargetTable());
           case MySqlDelete delete ->
               storedTables(delete.getTargetTable()).filter(item -> deletesFrom(delete, item));
-          default -> Stream.empty();
+          default -> throw new IllegalArgumentException("not DML: " + dml.node().getKind());
         };
     targets.forEach(written::add);
   }

@@ -177,7 +177,8 @@ final class Authorizer {
       case PartitionAction.Exchange exchange ->
           List.of(alter.table(), exchange.other())
               .forEach(name -> require(name, ALTER, INSERT, CREATE, DROP));
-      case null, default -> {}
+      case PartitionAction.Repartition _, PartitionAction.Add _, PartitionAction.RebuildLeaves _, PartitionAction.Coalesce _, PartitionAction.Reorganize _ -> {}
+case null -> {}
     }
     List<TableName> names = new ArrayList<>(List.of(alter.table()));
     for (Statement.AlterAction action : alter.actions()) {
@@ -252,7 +253,7 @@ final class Authorizer {
           SessionCommand.Do _,
           SessionCommand.UnlockTables _,
           SessionCommand.Diagnostics _ -> {}
-      // Session checks these two, because they are also protocol commands.
+      // The session's parts check these two, because they are also protocol commands.
       case SessionCommand.Use _, SessionCommand.Kill _ -> {}
       case SessionCommand.XaRecover _ -> privileges.requireGlobal(XA_RECOVER_ADMIN);
       case SessionCommand.SetVariables set -> set.assignments().forEach(this::assignment);
@@ -288,7 +289,7 @@ final class Authorizer {
       case STATUS -> privileges.requireGlobal(RELOAD, Privilege.FLUSH_STATUS, FLUSH_TABLES);
       case OPTIMIZER_COSTS ->
           privileges.requireGlobal(RELOAD, Privilege.FLUSH_OPTIMIZER_COSTS, FLUSH_TABLES);
-      default -> privileges.requireGlobal(RELOAD, FLUSH_TABLES);
+      case TABLES, HOSTS, ENGINE_LOGS, ERROR_LOGS, GENERAL_LOGS, RELAY_LOGS, SLOW_LOGS -> privileges.requireGlobal(RELOAD, FLUSH_TABLES);
     }
   }
 
@@ -309,14 +310,15 @@ final class Authorizer {
   }
 
   private void assignment(Assignment assignment) {
-    if (assignment instanceof Assignment.Persist
-        || (assignment instanceof Assignment.ToSystemVariable system
-            && system.scope() == VariableScope.GLOBAL)) {
-      privileges.requireGlobal(SUPER, SYSTEM_VARIABLES_ADMIN);
-    }
-  }
+    boolean global = switch (assignment) {
+case Assignment.Persist _ -> true;
+case Assignment.ToSystemVariable system -> system.scope() == VariableScope.GLOBAL;
+case Assignment.ToUserVariable _, Assignment.Names _, Assignment.ClientCharset _ -> false;
+};
+if (global) { privileges.requireGlobal(SUPER, SYSTEM_VARIABLES_ADMIN); }
+}
 
-  private void lock(TableName table) {
+private void lock(TableName table) {
     if (isPermanent(table)) {
       privileges.require(LOCK_TABLES, database(table.schema()));
       require(table, SELECT);

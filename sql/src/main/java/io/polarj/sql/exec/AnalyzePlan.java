@@ -37,7 +37,13 @@ record AnalyzePlan(StatementPlan plan) implements StatementPlan {
   }
 
   @Override
-  public void run(Execution execution, ResultSink sink) {
+public boolean modifiesWithoutKey() { return false; }
+
+@Override
+public boolean stores() { return false; }
+
+@Override
+public void run(Execution execution, ResultSink sink) {
     PlanNode source = Explanation.source(plan);
     if (source == null) {
       throw SqlError.NOT_SUPPORTED_YET.with(

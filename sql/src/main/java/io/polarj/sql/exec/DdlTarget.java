@@ -76,7 +76,7 @@ final class DdlTarget {
           case Statement.AlterTable alter -> alter.method().lock() == Lock.EXCLUSIVE;
           case Statement.CreateIndex create -> create.method().lock() == Lock.EXCLUSIVE;
           case Statement.DropIndex drop -> drop.method().lock() == Lock.EXCLUSIVE;
-          default -> false;
+          case Statement.CreateTable _, Statement.CreateTableLike _, Statement.CreateDatabase _, Statement.AlterDatabase _, Statement.DropDatabase _ -> false;
         };
     List<ObjectName> names =
         switch (ddl) {
@@ -98,11 +98,11 @@ final class DdlTarget {
       return Stream.empty();
     }
     return switch (ddl) {
-      case Statement.CreateTable _, Statement.CreateTableLike _, Statement.RenameTable _ ->
+      case Statement.CreateTable _, Statement.CreateTableLike _, Statement.RenameTable _, Statement.CreateDatabase _, Statement.AlterDatabase _, Statement.DropDatabase _ ->
           tables(ddl);
       case Statement.AlterTable alter ->
           isTemporary(alter.table(), session) ? Stream.empty() : tables(ddl);
-      default -> tables(ddl).filter(name -> !isTemporary(name, session));
+      case Statement.CreateIndex _, Statement.DropIndex _, Statement.Truncate _, Statement.DropTable _ -> tables(ddl).filter(name -> !isTemporary(name, session));
     };
   }
 
@@ -123,7 +123,7 @@ final class DdlTarget {
       case Statement.AlterTable alter ->
           Stream.concat(
               Stream.of(alter.table()), alter.actions().stream().flatMap(DdlTarget::otherName));
-      default -> Stream.empty();
+      case Statement.CreateDatabase _, Statement.AlterDatabase _, Statement.DropDatabase _ -> Stream.empty();
     };
   }
 

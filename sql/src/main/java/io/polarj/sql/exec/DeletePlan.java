@@ -15,11 +15,7 @@ import java.util.List;
 /** DELETE from one table; {@code source} and {@code collect} as in {@link UpdatePlan}. */
 record DeletePlan(
     Basis basis, WriteTarget target, PlanNode source, boolean collect, boolean modifiesWithoutKey)
-    implements StatementPlan {
-  @Override
-  public boolean writes() {
-    return true;
-  }
+    implements StatementPlan.Change {
 
   @Override
   public boolean changes(TableDef def) {
@@ -31,10 +27,6 @@ record DeletePlan(
     return !target.ignore();
   }
 
-  @Override
-  public List<ResultColumn> columns() {
-    return List.of();
-  }
 
   @Override
   public void run(Execution execution, ResultSink sink) {

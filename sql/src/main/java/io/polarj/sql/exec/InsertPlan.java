@@ -28,11 +28,7 @@ record InsertPlan(
     List<ColumnType> sourceTypes,
     boolean collect,
     boolean readsNewRow)
-    implements StatementPlan {
-  @Override
-  public boolean writes() {
-    return true;
-  }
+    implements StatementPlan.Change {
 
   @Override
   public boolean changes(TableDef def) {
@@ -44,13 +40,12 @@ record InsertPlan(
     return !target.ignore();
   }
 
-  @Override
-  public List<ResultColumn> columns() {
-    return List.of();
-  }
 
   @Override
-  public void run(Execution execution, ResultSink sink) {
+public boolean modifiesWithoutKey() { return false; }
+
+@Override
+public void run(Execution execution, ResultSink sink) {
     int warnings = execution.session().warnings().count();
     InsertRun run = new InsertRun(target, execution, rows == null ? 0 : rows.size());
     try (run) {

@@ -21,7 +21,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /** SELECT ... INTO OUTFILE or DUMPFILE. A statement that fails leaves no file. */
-record IntoFilePlan(QueryPlan query, OutputFile file) implements StatementPlan {
+record IntoFilePlan(QueryPlan query, OutputFile file) implements StatementPlan.Read {
   @Override
   public Basis basis() {
     return query.basis();
@@ -38,10 +38,6 @@ record IntoFilePlan(QueryPlan query, OutputFile file) implements StatementPlan {
     return List.of();
   }
 
-  @Override
-  public boolean reads() {
-    return true;
-  }
 
   @Override
   public void run(Execution execution, ResultSink sink) {

@@ -8,7 +8,7 @@ import io.polarj.sql.result.ResultSink;
 import java.util.List;
 
 /** SELECT ... INTO @a, @b, which stores the single row of a query in variables. */
-record IntoVariablesPlan(QueryPlan query, List<VariableTarget> variables) implements StatementPlan {
+record IntoVariablesPlan(QueryPlan query, List<VariableTarget> variables) implements StatementPlan.Read {
   IntoVariablesPlan {
     if (variables.size() != query.columns().size()) {
       throw SqlError.WRONG_NUMBER_OF_COLUMNS_IN_SELECT.with();
@@ -31,10 +31,6 @@ record IntoVariablesPlan(QueryPlan query, List<VariableTarget> variables) implem
     return List.of();
   }
 
-  @Override
-  public boolean reads() {
-    return true;
-  }
 
   @Override
   public void run(Execution execution, ResultSink sink) {

@@ -25,7 +25,7 @@ import java.util.List;
  */
 record JoinChangePlan(
     Basis basis, PlanNode source, List<Target> targets, boolean ignore, boolean modifiesWithoutKey)
-    implements StatementPlan {
+    implements StatementPlan.Change {
   /** When the rows of a target are computed and written. */
   enum Timing {
     /** Computed while the join is read, and written afterwards. */
@@ -43,10 +43,6 @@ record JoinChangePlan(
   record Target(
       WriteTarget rows, int[] key, RowChange change, RowChecks viewChecks, Timing timing) {}
 
-  @Override
-  public boolean writes() {
-    return true;
-  }
 
   @Override
   public boolean changes(TableDef def) {
@@ -58,10 +54,6 @@ record JoinChangePlan(
     return !ignore;
   }
 
-  @Override
-  public List<ResultColumn> columns() {
-    return List.of();
-  }
 
   @Override
   public void run(Execution execution, ResultSink sink) {

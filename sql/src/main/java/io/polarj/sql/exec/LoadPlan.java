@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** LOAD DATA: the plan of {@link LoadData#insert}, with its rows from a file. Never cached. */
-record LoadPlan(LoadData statement, InsertPlan insert, FileSource files) implements StatementPlan {
+record LoadPlan(LoadData statement, InsertPlan insert, FileSource files) implements StatementPlan.Change {
   static CharacterSet charset(LoadData statement, Session session) {
     CharacterSet charset =
         Objects.requireNonNullElse(
@@ -50,10 +50,6 @@ record LoadPlan(LoadData statement, InsertPlan insert, FileSource files) impleme
     return insert.basis();
   }
 
-  @Override
-  public boolean writes() {
-    return true;
-  }
 
   @Override
   public boolean changes(TableDef def) {
@@ -65,13 +61,12 @@ record LoadPlan(LoadData statement, InsertPlan insert, FileSource files) impleme
     return insert.stores();
   }
 
-  @Override
-  public List<ResultColumn> columns() {
-    return List.of();
-  }
 
   @Override
-  public void run(Execution execution, ResultSink sink) {
+public boolean modifiesWithoutKey() { return false; }
+
+@Override
+public void run(Execution execution, ResultSink sink) {
     try (InputStream file = files.open(statement.file())) {
       new LoadRun(statement, insert, file, execution).run(sink);
     } catch (IOException e) {

@@ -24,7 +24,7 @@ record QueryPlan(
     boolean writes,
     boolean limited,
     CountedLimits counted)
-    implements StatementPlan {
+    implements StatementPlan.Read {
   /**
    * Limits that are applied while all rows are counted. The projections, innermost first, are
    * evaluated only for the rows that are sent.

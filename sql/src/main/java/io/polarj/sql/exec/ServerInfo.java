@@ -15,7 +15,13 @@ public interface ServerInfo {
         }
 
         @Override
-        public String primaryAddress() {
+public void requireCurrent() {} // No other node can replace this one.
+
+@Override
+public boolean standbysNeedCertificate() { return false; }
+
+@Override
+public String primaryAddress() {
           return "";
         }
       };
@@ -27,16 +33,14 @@ public interface ServerInfo {
   String primaryAddress();
 
   /** Waits until this node is known not to have been replaced. Throws {@code NotServing}. */
-  default void requireCurrent() {}
+  void requireCurrent();
 
   default StandbyEndpoint standbyEndpoint() {
     return StandbyEndpoint.NONE;
   }
 
   /** Whether only a client with a certificate of the cluster may send standby requests. */
-  default boolean standbysNeedCertificate() {
-    return false;
-  }
+  boolean standbysNeedCertificate();
 
   /** The node that this node replicates from; empty on a primary. */
   default Optional<ReplicationSource> source() {

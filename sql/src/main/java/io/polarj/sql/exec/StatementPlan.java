@@ -38,14 +38,10 @@ interface StatementPlan extends Explainable {
   boolean writes();
 
   /** Whether it only reads, though it may lock what it reads. */
-  default boolean reads() {
-    return !columns().isEmpty();
-  }
+  boolean reads();
 
   /** Whether it changes rows of that table. */
-  default boolean changes(TableDef def) {
-    return false;
-  }
+  boolean changes(TableDef def);
 
   /** Whether it needs the table's metadata lock in write mode. */
   default boolean locksToWrite(TableDef def) {
@@ -53,14 +49,10 @@ interface StatementPlan extends Explainable {
   }
 
   /** Whether it modifies rows through a full table scan, which sql_safe_updates rejects. */
-  default boolean modifiesWithoutKey() {
-    return false;
-  }
+  boolean modifiesWithoutKey();
 
   /** Whether strict mode turns a lossy conversion during its execution into an error. */
-  default boolean stores() {
-    return false;
-  }
+  boolean stores();
 
   /** The result columns; empty for a statement without a result set. */
   List<ResultColumn> columns();
@@ -71,4 +63,33 @@ interface StatementPlan extends Explainable {
   }
 
   void run(Execution execution, ResultSink sink);
+
+/** A plan that changes no rows itself. */
+interface Read extends StatementPlan {
+@Override
+default boolean reads() { return true; }
+
+@Override
+default boolean changes(TableDef def) { return false; }
+
+@Override
+default boolean modifiesWithoutKey() { return false; }
+
+@Override
+default boolean stores() { return false; }
+
+}
+
+/** The plan of a DML statement. */
+interface Change extends StatementPlan {
+@Override
+default boolean writes() { return true; }
+
+@Override
+default boolean reads() { return false; }
+
+@Override
+default List<ResultColumn> columns() { return List.of(); }
+
+}
 }

@@ -30,11 +30,7 @@ record UpdatePlan(
     List<Expr> hoisted,
     boolean computesAhead,
     boolean modifiesWithoutKey)
-    implements StatementPlan {
-  @Override
-  public boolean writes() {
-    return true;
-  }
+    implements StatementPlan.Change {
 
   @Override
   public boolean changes(TableDef def) {
@@ -46,10 +42,6 @@ record UpdatePlan(
     return !target.ignore();
   }
 
-  @Override
-  public List<ResultColumn> columns() {
-    return List.of();
-  }
 
   @Override
   public void run(Execution execution, ResultSink sink) {

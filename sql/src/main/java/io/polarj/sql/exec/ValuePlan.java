@@ -10,11 +10,7 @@ import java.util.List;
  * One expression of a stored program. Its only row has the value unrounded, as {@code
  * StoreConversion} takes it.
  */
-record ValuePlan(Basis basis, Expr value, boolean writes, boolean stores) implements StatementPlan {
-  @Override
-  public boolean reads() {
-    return true;
-  }
+record ValuePlan(Basis basis, Expr value, boolean writes, boolean stores) implements StatementPlan.Read {
 
   @Override
   public List<ResultColumn> columns() {

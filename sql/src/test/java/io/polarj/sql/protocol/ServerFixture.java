@@ -164,7 +164,13 @@ public final class ServerFixture implements AutoCloseable {
     }
 
     @Override
-    public String primaryAddress() {
+public void requireCurrent() {} // No other node can replace this one.
+
+@Override
+public boolean standbysNeedCertificate() { return false; }
+
+@Override
+public String primaryAddress() {
       return "127.0.0.1:3306";
     }
   }

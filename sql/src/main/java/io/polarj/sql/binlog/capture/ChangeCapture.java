@@ -1,5 +1,12 @@
 package io.polarj.sql.binlog.capture;
 
+import io.polarj.sql.ast.Show;
+import io.polarj.sql.ast.NamedCommand;
+import io.polarj.sql.ast.ReplicaCommand;
+import io.polarj.sql.ast.BinlogCommand;
+import io.polarj.sql.ast.LoadData;
+import io.polarj.sql.ast.ProgramCommand;
+import io.polarj.sql.ast.SessionCommand;
 import io.polarj.engine.api.BinlogEvent;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.Transaction;
@@ -137,7 +144,7 @@ public final class ChangeCapture {
       case Statement.CreateTableLike create -> !isTemporary(create.like());
       case Statement.DropTable _ -> false;
       case Statement.Ddl _, AccountCommand.Change _, ViewCommand _, ProgramDdl _ -> true;
-      default -> false;
+      case Statement.Query _, Statement.Dml _, Statement.Explain _, AccountCommand.SetRole _, AccountCommand.ShowGrants _, AccountCommand.ShowCreateUser _, SessionCommand _, ProgramCommand _, LoadData _, BinlogCommand _, ReplicaCommand _, NamedCommand _, Show _ -> false;
     };
   }
 
