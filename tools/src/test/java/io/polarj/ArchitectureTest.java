@@ -12,7 +12,10 @@ import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.temporary.TemporaryTables;
 import io.polarj.sim.fault.EnabledBugs;
+import io.polarj.sql.session.Store;
 import io.polarj.storage.raft.BugInjector;
 import io.polarj.storage.raft.InjectedBug;
 import java.util.ArrayList;
@@ -322,6 +325,32 @@ class ArchitectureTest {
                 .filter(method -> !method.getModifiers().contains(JavaModifier.ABSTRACT))
                 .filter(method -> method.getCallsFromSelf().isEmpty()))
         .isEmpty();
+  }
+
+  @Test
+  void onlyStoreTellsTemporaryTablesFromPermanentOnes() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("io.polarj.engine..")
+        .and()
+        .doNotBelongToAnyOf(Store.class)
+        .should()
+        .accessTargetWhere(
+            DescribedPredicate.describe(
+                "TableDef.temporary",
+                access ->
+                    access.getTargetOwner().isEquivalentTo(TableDef.class)
+                        && access.getName().equals("temporary")))
+        .check(CLASSES);
+    // These two work with a table that their own statement has created.
+    noClasses()
+        .that()
+        .haveNameNotMatching(".*\\.(CatalogTables|GrantTableWrites)")
+        .and()
+        .doNotBelongToAnyOf(Store.class, TemporaryTables.class)
+        .should()
+        .callMethod(TemporaryTables.class, "table", String.class, String.class)
+        .check(CLASSES);
   }
 
   @Test

@@ -95,12 +95,6 @@ public final class TemporaryTables implements TableStore, Catalog {
     return require(ObjectName.of(table));
   }
 
-  /** The table that a name refers to, or null. A temporary table hides a permanent one. */
-  public TableDef resolve(Catalog permanent, String schema, String name) {
-    TableDef own = table(schema, name);
-    return own != null ? own : permanent.table(schema, name);
-  }
-
   private TemporaryTable require(ObjectName name) {
     TemporaryTable table = tables.get(name);
     if (table == null) {

@@ -9,7 +9,10 @@ import java.util.regex.Pattern;
 
 /**
  * Cuts lines of input into statements, by the conventions of MySQL's scripts: a statement ends at
- * the delimiter, {@code \g} or {@code \G}, and a DELIMITER line changes the delimiter. Quotes and line comments follow the rules of {@link Lexer}. Its tokens do not fit, because a delimiter can end a word, as in {@code END$$}, and a literal can continue on a line that has not been typed yet.
+ * the delimiter, {@code \g} or {@code \G}, and a DELIMITER line changes the delimiter. Quotes and
+ * line comments follow the rules of {@link Lexer}. Its tokens do not fit, because a delimiter can
+ * end a word, as in {@code END$$}, and a literal can continue on a line that has not been typed
+ * yet.
  */
 final class ScriptSplitter {
   private static final Pattern DELIMITER = Pattern.compile("(?i)\\s*delimiter\\s+(\\S+)\\s*");
@@ -93,7 +96,7 @@ final class ScriptSplitter {
   private int skipCode(String line, int at) {
     char c = line.charAt(at);
     if (Lexer.startsLineComment(line, at)) {
-return line.length();
+      return line.length();
     }
     if (line.startsWith("/*", at) && !line.startsWith("/*!", at)) {
       closer = COMMENT_END;
@@ -110,9 +113,15 @@ return line.length();
 
   private int skipEnclosed(String line, int at) {
     boolean escapes = !closer.equals("`") && backslashEscapes.getAsBoolean();
-int close = closer.equals(COMMENT_END) ? line.indexOf(COMMENT_END, at) : Lexer.closingQuote(line, at, closer.charAt(0), escapes);
-if (close < 0) { return line.length(); }
-int end = close + closer.length();
-closer = "";
-return end;
-}}
+    int close =
+        closer.equals(COMMENT_END)
+            ? line.indexOf(COMMENT_END, at)
+            : Lexer.closingQuote(line, at, closer.charAt(0), escapes);
+    if (close < 0) {
+      return line.length();
+    }
+    int end = close + closer.length();
+    closer = "";
+    return end;
+  }
+}

@@ -14,12 +14,31 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 class ScriptSplitterTest {
   private static final List<String> PIECES =
-      List.of("a", "\n", "1--1", "''", "';'", "'a'';'", "'\\';'", "'\\\\'", "'\\\n;\n'", "\"';\"", "`;\\`", "`a``;`", "/* ';\n */", "-- ';\n", "--\n", "#;\"\n");
+      List.of(
+          "a",
+          "\n",
+          "1--1",
+          "''",
+          "';'",
+          "'a'';'",
+          "'\\';'",
+          "'\\\\'",
+          "'\\\n;\n'",
+          "\"';\"",
+          "`;\\`",
+          "`a``;`",
+          "/* ';\n */",
+          "-- ';\n",
+          "--\n",
+          "#;\"\n");
 
   private final Random random = new Random(1);
 
   private String statement() {
-    return random.ints(5, 0, PIECES.size()).mapToObj(PIECES::get).collect(Collectors.joining(" ", "DO ", " z"));
+    return random
+        .ints(5, 0, PIECES.size())
+        .mapToObj(PIECES::get)
+        .collect(Collectors.joining(" ", "DO ", " z"));
   }
 
   @Test

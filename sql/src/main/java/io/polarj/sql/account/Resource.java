@@ -1,7 +1,5 @@
 package io.polarj.sql.account;
 
-import io.polarj.engine.schema.TableDef;
-
 /**
  * Something that privileges apply to. Unused parts are empty. Column and routine names are
  * case-insensitive and kept in lower case. In a grant at the database level, the schema is a LIKE
@@ -44,10 +42,6 @@ public record Resource(Level level, String schema, String name, String column) {
   /** A table or view. */
   public static Resource table(String schema, String name) {
     return new Resource(Level.TABLE, schema, name, "");
-  }
-
-  public static Resource table(TableDef table) {
-    return table.temporary() ? TEMPORARY_TABLE : table(table.schema(), table.name());
   }
 
   public static Resource routine(boolean function, String schema, String name) {

@@ -17,6 +17,8 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.session.Warnings;
 
 /** CHECKSUM TABLE: the sum of the rows' checksums in the session's snapshot, modulo 2^32. */
@@ -45,7 +47,7 @@ final class ChecksumStatement {
   /** Returns null, and adds the reason to the diagnostics, if the name is not that of a table. */
   private TableDef find(TableName name) {
     Catalog catalog = engine.engine().catalog();
-    TableDef table = session.temporaryTables().resolve(catalog, name.schema(), name.name());
+    TableDef table = Store.find(session, name.schema(), name.name());
     if (table == null) {
       SqlException reason;
       if (!session.services().schemaExists(name.schema())) {
@@ -62,11 +64,11 @@ final class ChecksumStatement {
   }
 
   private long checksum(TableDef named) {
-    if (!named.temporary()) {
+    if (Store.of(named).has(Capability.LOCKS)) {
       session.locks().requireTable(named.schema(), named.name(), false);
     }
     Transaction transaction = session.transactions().beginStatement();
-    Table table = NamedTables.open(named, session);
+    Table table = Store.of(named).open(session, named);
     RowChecksum checksum =
         new RowChecksum(table.def(), column -> engine.literalDefault(column, session));
     long sum = 0;

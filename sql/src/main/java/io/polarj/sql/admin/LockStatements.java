@@ -12,6 +12,8 @@ import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionLocks.TableId;
 import io.polarj.sql.session.SessionRegistry;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.view.ViewDefinition;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,7 +43,7 @@ final class LockStatements {
         }
       } else if (!SystemSchemas.is(lock.table().qualified(session.currentSchema()).schema())) {
         TableDef table = NamedTables.require(lock.table(), session);
-        if (!table.temporary()) {
+        if (Store.of(table).has(Capability.LOCKS)) {
           wanted.merge(new TableId(table.schema(), table.name()), lock.write(), Boolean::logicalOr);
         }
       }
@@ -80,7 +82,13 @@ final class LockStatements {
       case LOGS, BINARY_LOGS -> session.binlog().rotate();
       case PRIVILEGES, USER_RESOURCES -> sessions.accountUsage().reset();
       // There is no such cache, and no log file stays open.
-case HOSTS, OPTIMIZER_COSTS, ENGINE_LOGS, ERROR_LOGS, GENERAL_LOGS, RELAY_LOGS, SLOW_LOGS -> {}
+      case HOSTS,
+          OPTIMIZER_COSTS,
+          ENGINE_LOGS,
+          ERROR_LOGS,
+          GENERAL_LOGS,
+          RELAY_LOGS,
+          SLOW_LOGS -> {}
     }
   }
 }

@@ -1,11 +1,11 @@
 package io.polarj.sql.admin;
 
-import io.polarj.engine.api.Table;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.catalog.SystemTables;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
 
 /** Looks up the tables that administrative statements name. */
 final class NamedTables {
@@ -13,10 +13,7 @@ final class NamedTables {
 
   static TableDef require(TableName written, Session session) {
     TableName name = written.qualified(session.currentSchema());
-    TableDef table =
-        session
-            .temporaryTables()
-            .resolve(session.services().engine().catalog(), name.schema(), name.name());
+    TableDef table = Store.find(session, name.schema(), name.name());
     if (table == null) {
       throw SqlError.NO_SUCH_TABLE.with(name.schema(), name.name());
     }
@@ -28,18 +25,9 @@ final class NamedTables {
     TableName name = written.qualified(session.currentSchema());
     TableDef system = SystemTables.declared(name.schema(), name.name());
     if (!session.services().schemaExists(name.schema())
-        && session.temporaryTables().table(name.schema(), name.name()) == null) {
+        && Store.find(session, name.schema(), name.name()) == null) {
       throw SqlError.BAD_DB.with(name.schema());
     }
     return system == null ? require(written, session) : system;
-  }
-
-  static Table open(TableDef table, Session session) {
-    return table.temporary()
-        ? session.temporaryTables().open(table)
-        : session
-            .services()
-            .engine()
-            .openTable(session.transactions().require(), table.schema(), table.name());
   }
 }

@@ -28,6 +28,8 @@ import io.polarj.sql.program.TableTriggers;
 import io.polarj.sql.program.Trigger;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.Variables;
 import java.util.ArrayList;
@@ -184,7 +186,8 @@ public final class ProgramStatements {
     if (!name.schema().equals(tableName.schema())) {
       throw SqlError.TRG_IN_WRONG_SCHEMA.with();
     }
-    if (session.temporaryTables().table(tableName.schema(), tableName.name()) != null) {
+    if (!Store.resolve(session, tableName.schema(), tableName.name())
+        .has(Capability.SHARED_CATALOG)) {
       throw SqlError.TRG_ON_TEMP_TABLE.with(tableName.name());
     }
     Trigger trigger =
@@ -222,7 +225,7 @@ public final class ProgramStatements {
       report(drop.ifExists(), SqlError.TRG_DOES_NOT_EXIST);
       return;
     }
-    session.privileges().require(Privilege.TRIGGER, Resource.table(owner));
+    session.privileges().require(Privilege.TRIGGER, Store.resourceOf(owner));
     changeTriggers(
         name,
         owner.name(),

@@ -5,7 +5,6 @@ import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.account.Privilege;
-import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.catalog.TypeText;
 import io.polarj.sql.error.SqlError;
@@ -18,6 +17,7 @@ import io.polarj.sql.program.RoutineKind;
 import io.polarj.sql.program.TableTriggers;
 import io.polarj.sql.program.Trigger;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
 import io.polarj.sql.type.MySqlTypes;
 import java.time.LocalDateTime;
 import java.util.List;
@@ -147,7 +147,7 @@ final class ShowPrograms {
             .text("sql_mode", "Definer")
             .text(CONTEXT);
     for (TableDef table : tables) {
-      if (!session.privileges().allows(Privilege.TRIGGER, Resource.table(table))) {
+      if (!session.privileges().allows(Privilege.TRIGGER, Store.resourceOf(table))) {
         continue;
       }
       for (Trigger trigger : TableTriggers.of(table).all()) {
@@ -175,7 +175,7 @@ final class ShowPrograms {
     if (table == null) {
       throw SqlError.TRG_DOES_NOT_EXIST.with();
     }
-    if (!session.privileges().allows(Privilege.TRIGGER, Resource.table(table))) {
+    if (!session.privileges().allows(Privilege.TRIGGER, Store.resourceOf(table))) {
       throw SqlError.SPECIFIC_ACCESS_DENIED.with("TRIGGER");
     }
     Trigger trigger = TableTriggers.of(table).find(name.name());

@@ -4,7 +4,6 @@ import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.account.Privilege;
-import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.Show;
 import io.polarj.sql.catalog.CatalogSelection;
 import io.polarj.sql.catalog.CharsetListing;
@@ -22,6 +21,7 @@ import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.ReportedVariables;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
 import io.polarj.sql.temporal.TimestampDefaults;
 import io.polarj.sql.variable.VariableScope;
 import io.polarj.sql.view.ViewDefinition;
@@ -180,7 +180,7 @@ public final class ShowStatement {
 
   private List<TableDef> visibleTables() {
     return selection().tables().stream()
-        .filter(table -> session.privileges().sees(Resource.table(table)))
+        .filter(table -> session.privileges().sees(Store.resourceOf(table)))
         .toList();
   }
 
@@ -208,7 +208,7 @@ public final class ShowStatement {
     if (definition.columns().stream().noneMatch(ColumnDef::autoIncrement)) {
       return 1;
     }
-    return NamedTables.open(definition, session).peekAutoIncrement();
+    return Store.of(definition).open(session, definition).peekAutoIncrement();
   }
 
   private ShowTable tableStatus() {
@@ -260,7 +260,7 @@ public final class ShowStatement {
     for (Object[] row :
         TableDescription.columns(
             TimestampDefaults.inZone(definition, session.timeZone()), full, session.privileges())) {
-      if (session.privileges().sees(Resource.table(definition).withColumn((String) row[0]))) {
+      if (session.privileges().sees(Store.resourceOf(definition).withColumn((String) row[0]))) {
         table.row(row);
       }
     }

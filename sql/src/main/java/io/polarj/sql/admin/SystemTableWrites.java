@@ -3,7 +3,6 @@ package io.polarj.sql.admin;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.account.Privilege;
-import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.catalog.GrantTable;
@@ -14,6 +13,7 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -81,7 +81,7 @@ public final class SystemTableWrites {
     } else if (!table
         .name()
         .matches("host_cache|.*_(summary|history|histogram).*")) { // Those are empty.
-      throw session.privileges().denied(Privilege.DROP, Resource.table(table));
+      throw session.privileges().denied(Privilege.DROP, Store.resourceOf(table));
     }
   }
 

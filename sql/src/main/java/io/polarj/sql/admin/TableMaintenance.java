@@ -27,6 +27,8 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.partition.PlacementCheck;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.validate.PartitionNames;
 import io.polarj.sql.view.ViewDefinition;
 import java.util.List;
@@ -61,8 +63,7 @@ final class TableMaintenance {
     for (TableName written : command.tables()) {
       TableName name = written.qualified(session.currentSchema());
       String full = name.schema() + "." + name.name();
-      TableDef table =
-          session.temporaryTables().resolve(engine.catalog(), name.schema(), name.name());
+      TableDef table = Store.find(session, name.schema(), name.name());
       ViewDefinition view = views.find(name, session);
       if (view != null) {
         String problem =
@@ -135,14 +136,14 @@ final class TableMaintenance {
                 + index.name()
                 + "' has key version 1. Rebuild it with ALTER TABLE ... FORCE.");
       }
-    } else if (operation.equals("ANALYZE") && !table.temporary()) {
+    } else if (operation.equals("ANALYZE") && Store.of(table).has(Capability.STATISTICS)) {
       if (session.writes().readOnlyEndpoint()) {
         result.row(
             full, named, "note", "Statistics come from the primary; run ANALYZE TABLE there");
       } else {
-        engine.statistics().analyze(NamedTables.open(table, session));
+        engine.statistics().analyze(Store.of(table).open(session, table));
       }
-    } else if (operation.equals("OPTIMIZE") && !table.temporary()) {
+    } else if (operation.equals("OPTIMIZE") && Store.of(table).has(Capability.IN_PLACE_DDL)) {
       if (session.writes().readOnlyEndpoint()) {
         throw EngineErrors.readOnly(null, "");
       }
@@ -192,7 +193,7 @@ final class TableMaintenance {
   /** Returns a description of the problem, or null. Pages are verified when they are read. */
   private String check(TableDef definition) {
     Transaction transaction = session.transactions().require();
-    Table table = NamedTables.open(definition, session);
+    Table table = Store.of(definition).open(session, definition);
     long expected = -1;
     for (IndexDef index : table.def().indexes()) {
       long rows = 0;

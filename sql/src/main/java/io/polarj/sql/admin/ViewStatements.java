@@ -20,6 +20,8 @@ import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.validate.Updatability;
 import io.polarj.sql.validate.ViewExpansion;
 import io.polarj.sql.variable.CharsetVariables;
@@ -92,7 +94,7 @@ public final class ViewStatements {
     }
     ViewQuery query = engine.bindView(define.query(), session);
     for (TableDef table : query.tables()) {
-      if (table.temporary()) {
+      if (!Store.of(table).has(Capability.SHARED_CATALOG)) {
         throw SqlError.VIEW_SELECT_TMPTABLE.with(table.name());
       }
     }

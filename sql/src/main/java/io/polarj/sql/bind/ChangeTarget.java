@@ -8,6 +8,7 @@ import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.MySqlInsert;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.session.Store;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.ColumnName;
 import io.polarj.sql.validate.PolarTable;
@@ -106,7 +107,7 @@ record ChangeTarget(List<Source> views, Source base) {
   /** Like {@link #column}, for VALUES(column) and DEFAULT(column), which count as reading it. */
   int readColumn(String column, Privileges session) {
     if (views.isEmpty()) {
-      session.require(Privilege.SELECT, Resource.table(base.table().def()).withColumn(column));
+      session.require(Privilege.SELECT, Store.resourceOf(base.table().def()).withColumn(column));
     }
     return column(column, Privilege.SELECT);
   }

@@ -6,6 +6,7 @@ import io.polarj.sql.account.Resource;
 import io.polarj.sql.ast.MySqlInsert;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.session.Store;
 import io.polarj.sql.validate.PolarTable;
 import io.polarj.sql.validate.ViewAccess;
 import io.polarj.sql.validate.ViewExpansion;
@@ -63,7 +64,7 @@ final class WritePrivileges {
   private static void change(
       PolarTable target, List<BoundAssignment> assignments, Privileges session) {
     if (assignments == null) {
-      require(Privilege.DELETE, target, Resource.table(target.def()), session);
+      require(Privilege.DELETE, target, Store.resourceOf(target.def()), session);
     } else {
       assignments.forEach(assignment ->
           require(Privilege.UPDATE, target, column(target, assignment.column()), session));
@@ -71,7 +72,7 @@ final class WritePrivileges {
   }
 
   private static Resource column(PolarTable table, int column) {
-    return Resource.table(table.def()).withColumn(table.def().columns().get(column).name());
+    return Store.resourceOf(table.def()).withColumn(table.def().columns().get(column).name());
   }
 
   /** Through a view, the view's privileges apply, and a refusal does not name the table. */

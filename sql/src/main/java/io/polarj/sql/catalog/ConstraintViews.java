@@ -6,8 +6,8 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.account.Resource;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -113,7 +113,7 @@ record ConstraintViews(Catalog catalog) {
   }
 
   private static void checks(TableDef table, Rows rows, Session session) {
-    if (session.privileges().sees(Resource.table(table))) {
+    if (session.privileges().sees(Store.resourceOf(table))) {
       for (CheckConstraint check : table.checks()) {
         String condition = CanonicalText.of(check.condition(), table, session);
         rows.add(check.name(), condition.substring(1, condition.length() - 1));

@@ -15,6 +15,7 @@ import io.polarj.sql.geometry.GeometryType;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
 import io.polarj.sql.temporal.TimestampDefaults;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.variable.SqlMode;
@@ -85,8 +86,7 @@ public final class CreateStatements {
               + enforcement);
     }
     StringBuilder text =
-        new StringBuilder(table.temporary() ? "CREATE TEMPORARY TABLE " : "CREATE TABLE ")
-            .append(name(table.name()));
+        new StringBuilder("CREATE " + Store.of(table).keywords() + " ").append(name(table.name()));
     text.append(" (\n")
         .append(String.join(",\n", lines))
         .append("\n) ENGINE=")

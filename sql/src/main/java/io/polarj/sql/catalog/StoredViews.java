@@ -15,6 +15,8 @@ import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.validate.TableLookup;
 import io.polarj.sql.validate.ViewExpansion;
 import io.polarj.sql.view.ViewDefinition;
@@ -77,7 +79,7 @@ public final class StoredViews {
   /** The view with this name, or null if there is none or a temporary table hides it. */
   public ViewDefinition find(TableName written, Session session) {
     TableName name = written.qualified(session.currentSchema());
-    return session.temporaryTables().table(name.schema(), name.name()) != null
+    return !Store.resolve(session, name.schema(), name.name()).has(Capability.SHARED_CATALOG)
         ? null
         : ViewDefinition.TYPE.find(catalog.objects(), name.schema(), name.name());
   }

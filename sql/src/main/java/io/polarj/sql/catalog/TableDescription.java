@@ -14,6 +14,7 @@ import io.polarj.sql.account.Resource;
 import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
+import io.polarj.sql.session.Store;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +60,7 @@ public final class TableDescription {
     if (held.unrestricted()) {
       return "select,insert,update,references";
     }
-    Resource resource = Resource.table(table).withColumn(column.name());
+    Resource resource = Store.resourceOf(table).withColumn(column.name());
     return Privilege.all(Resource.Level.COLUMN).stream()
         .filter(privilege -> held.allows(privilege, resource))
         .map(privilege -> privilege.sqlName().toLowerCase(Locale.ROOT))

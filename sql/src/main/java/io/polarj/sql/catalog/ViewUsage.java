@@ -4,6 +4,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.account.Resource;
 import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
 import io.polarj.sql.validate.TableLookup;
 import io.polarj.sql.view.ViewDefinition;
 import java.util.LinkedHashSet;
@@ -33,7 +34,7 @@ record ViewUsage(StoredViews views, TableLookup catalog) {
               ? usage.catalog.table(schema, name)
               : usage.views.asTable(view, usage.views.query(view, session));
       if (table != null) {
-        used.add(Resource.table(table));
+        used.add(Store.resourceOf(table));
       }
       return table;
     }

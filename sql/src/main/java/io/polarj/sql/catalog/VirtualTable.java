@@ -1,8 +1,8 @@
 package io.polarj.sql.catalog;
 
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.account.Resource;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +83,7 @@ record VirtualTable(
     VirtualTable perTable(Function<TableDef, Stream<Row>> rows) {
       return selectedNamedRows((session, selection) ->
           selection.tables().stream()
-              .filter(table -> session.privileges().sees(Resource.table(table)))
+              .filter(table -> session.privileges().sees(Store.resourceOf(table)))
               .flatMap(rows));
     }
 

@@ -49,6 +49,8 @@ import io.polarj.sql.ast.ViewCommand;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.program.RoutineKind;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.variable.VariableScope;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,13 +104,12 @@ final class Authorizer {
   /** For the statements in which a temporary table hides the permanent one. */
   private Resource tableOrTemporary(TableName written) {
     Resource table = table(written);
-    return session.temporaryTables().table(table.schema(), table.name()) == null
-        ? table
-        : Resource.TEMPORARY_TABLE;
+    return store(written).resource(table.schema(), table.name());
   }
 
-  private boolean isPermanent(TableName name) {
-    return !tableOrTemporary(name).equals(Resource.TEMPORARY_TABLE);
+  private Store store(TableName written) {
+    TableName name = written.qualified(session.currentSchema());
+    return Store.resolve(session, name.schema(), name.name());
   }
 
   /** Null means the current database. */
@@ -146,7 +147,7 @@ final class Authorizer {
       case Statement.DropIndex drop -> privileges.require(INDEX, tableOrTemporary(drop.table()));
       case Statement.RenameTable rename ->
           rename.renames().forEach(step -> rename(step.from(), step.to()));
-      case Statement.AlterTable alter when !isPermanent(alter.table()) ->
+      case Statement.AlterTable alter when !store(alter.table()).has(Capability.SHARED_CATALOG) ->
           alter.actions().forEach(this::alterTemporary);
       case Statement.AlterTable alter -> alterTable(alter);
     }
@@ -177,8 +178,12 @@ final class Authorizer {
       case PartitionAction.Exchange exchange ->
           List.of(alter.table(), exchange.other())
               .forEach(name -> require(name, ALTER, INSERT, CREATE, DROP));
-      case PartitionAction.Repartition _, PartitionAction.Add _, PartitionAction.RebuildLeaves _, PartitionAction.Coalesce _, PartitionAction.Reorganize _ -> {}
-case null -> {}
+      case PartitionAction.Repartition _,
+          PartitionAction.Add _,
+          PartitionAction.RebuildLeaves _,
+          PartitionAction.Coalesce _,
+          PartitionAction.Reorganize _ -> {}
+      case null -> {}
     }
     List<TableName> names = new ArrayList<>(List.of(alter.table()));
     for (Statement.AlterAction action : alter.actions()) {
@@ -289,7 +294,8 @@ case null -> {}
       case STATUS -> privileges.requireGlobal(RELOAD, Privilege.FLUSH_STATUS, FLUSH_TABLES);
       case OPTIMIZER_COSTS ->
           privileges.requireGlobal(RELOAD, Privilege.FLUSH_OPTIMIZER_COSTS, FLUSH_TABLES);
-      case TABLES, HOSTS, ENGINE_LOGS, ERROR_LOGS, GENERAL_LOGS, RELAY_LOGS, SLOW_LOGS -> privileges.requireGlobal(RELOAD, FLUSH_TABLES);
+      case TABLES, HOSTS, ENGINE_LOGS, ERROR_LOGS, GENERAL_LOGS, RELAY_LOGS, SLOW_LOGS ->
+          privileges.requireGlobal(RELOAD, FLUSH_TABLES);
     }
   }
 
@@ -310,16 +316,19 @@ case null -> {}
   }
 
   private void assignment(Assignment assignment) {
-    boolean global = switch (assignment) {
-case Assignment.Persist _ -> true;
-case Assignment.ToSystemVariable system -> system.scope() == VariableScope.GLOBAL;
-case Assignment.ToUserVariable _, Assignment.Names _, Assignment.ClientCharset _ -> false;
-};
-if (global) { privileges.requireGlobal(SUPER, SYSTEM_VARIABLES_ADMIN); }
-}
+    boolean global =
+        switch (assignment) {
+          case Assignment.Persist _ -> true;
+          case Assignment.ToSystemVariable system -> system.scope() == VariableScope.GLOBAL;
+          case Assignment.ToUserVariable _, Assignment.Names _, Assignment.ClientCharset _ -> false;
+        };
+    if (global) {
+      privileges.requireGlobal(SUPER, SYSTEM_VARIABLES_ADMIN);
+    }
+  }
 
-private void lock(TableName table) {
-    if (isPermanent(table)) {
+  private void lock(TableName table) {
+    if (store(table).has(Capability.LOCKS)) {
       privileges.require(LOCK_TABLES, database(table.schema()));
       require(table, SELECT);
     }

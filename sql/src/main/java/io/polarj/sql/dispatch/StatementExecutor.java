@@ -284,7 +284,31 @@ public final class StatementExecutor {
           Show _,
           Statement.Ddl _ ->
           false;
-      case Statement.Query _, Statement.Dml _, Statement.Explain _, SessionCommand.Begin _, SessionCommand.Complete _, SessionCommand.SetSavepoint _, SessionCommand.RollbackToSavepoint _, SessionCommand.ReleaseSavepoint _, SessionCommand.SetVariables _, SessionCommand.Use _, SessionCommand.Do _, SessionCommand.UnlockTables _, SessionCommand.Checksum _, SessionCommand.Diagnostics _, ProgramCommand.Call _, ProgramCommand.Signal _, ProgramCommand.GetDiagnostics _, BinlogCommand.Listing _, BinlogCommand.PurgeTo _, BinlogCommand.PurgeBefore _, BinlogCommand.Reset _, NamedCommand.Prepare _, NamedCommand.Execute _, NamedCommand.Deallocate _ -> true;
+      case Statement.Query _,
+          Statement.Dml _,
+          Statement.Explain _,
+          SessionCommand.Begin _,
+          SessionCommand.Complete _,
+          SessionCommand.SetSavepoint _,
+          SessionCommand.RollbackToSavepoint _,
+          SessionCommand.ReleaseSavepoint _,
+          SessionCommand.SetVariables _,
+          SessionCommand.Use _,
+          SessionCommand.Do _,
+          SessionCommand.UnlockTables _,
+          SessionCommand.Checksum _,
+          SessionCommand.Diagnostics _,
+          ProgramCommand.Call _,
+          ProgramCommand.Signal _,
+          ProgramCommand.GetDiagnostics _,
+          BinlogCommand.Listing _,
+          BinlogCommand.PurgeTo _,
+          BinlogCommand.PurgeBefore _,
+          BinlogCommand.Reset _,
+          NamedCommand.Prepare _,
+          NamedCommand.Execute _,
+          NamedCommand.Deallocate _ ->
+          true;
     };
   }
 

@@ -21,9 +21,11 @@ public sealed interface ErrorCode permits SqlError, PartitionError, ReplicationE
     return definition().pattern();
   }
 
-  default String message(Object... arguments) { return String.format(Locale.ROOT, pattern(), arguments); }
+  default String message(Object... arguments) {
+    return String.format(Locale.ROOT, pattern(), arguments);
+  }
 
-/** Creates the exception, formatting the message with the arguments. */
+  /** Creates the exception, formatting the message with the arguments. */
   default SqlException with(Object... arguments) {
     return new SqlException(this, message(arguments));
   }

@@ -109,7 +109,7 @@ public enum PartitionError implements ErrorCode {
       "Column '%s' has a partitioning function dependency and cannot be dropped or renamed.");
 
   @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
-private final Definition definition;
+  private final Definition definition;
 
   PartitionError(int code, String sqlState, String pattern) {
     definition = new Definition(code, sqlState, pattern);

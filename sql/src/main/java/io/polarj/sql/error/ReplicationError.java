@@ -53,7 +53,7 @@ public enum ReplicationError implements ErrorCode {
   MALFORMED_GTID_SET_ENCODING(1773, "HY000", "Malformed GTID set encoding.");
 
   @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
-private final Definition definition;
+  private final Definition definition;
 
   ReplicationError(int code, String sqlState, String pattern) {
     definition = new Definition(code, sqlState, pattern);

@@ -762,8 +762,9 @@ public enum SqlError implements ErrorCode {
   UNKNOWN(1105, "HY000", "%s");
 
   private static final int NEAR_LENGTH = 80;
+
   @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
-private final Definition definition;
+  private final Definition definition;
 
   SqlError(int code, String sqlState, String pattern) {
     definition = new Definition(code, sqlState, pattern);

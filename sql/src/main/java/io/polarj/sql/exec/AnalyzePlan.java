@@ -37,13 +37,17 @@ record AnalyzePlan(StatementPlan plan) implements StatementPlan {
   }
 
   @Override
-public boolean modifiesWithoutKey() { return false; }
+  public boolean modifiesWithoutKey() {
+    return false;
+  }
 
-@Override
-public boolean stores() { return false; }
+  @Override
+  public boolean stores() {
+    return false;
+  }
 
-@Override
-public void run(Execution execution, ResultSink sink) {
+  @Override
+  public void run(Execution execution, ResultSink sink) {
     PlanNode source = Explanation.source(plan);
     if (source == null) {
       throw SqlError.NOT_SUPPORTED_YET.with(

@@ -5,6 +5,8 @@ import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.ObjectKey;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.BoundStatement;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.validate.PolarTable;
 import java.util.List;
 import java.util.Set;
@@ -37,7 +39,8 @@ final class CatalogUsed {
     this.verifiedVersion = version;
     this.tables =
         bound.tables().stream()
-            .filter(table -> !table.virtual() && !table.def().temporary())
+            .filter(
+                table -> !table.virtual() && Store.of(table.def()).has(Capability.SHARED_CATALOG))
             .map(PolarTable::def)
             .toList();
     CatalogObjects seen = tables.isEmpty() ? null : catalog.objects();

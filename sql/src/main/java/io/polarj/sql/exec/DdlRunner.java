@@ -17,6 +17,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.ddl.DdlExecutor;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
 import io.polarj.sql.variable.Variables;
 import java.util.List;
 import java.util.function.Supplier;
@@ -133,7 +134,7 @@ public final class DdlRunner {
             create,
             bound.columns(),
             (database, name) -> catalogTables.resolve(session, database, name));
-    TableStore store = create.temporary() ? session.temporaryTables() : engine;
+    TableStore store = Store.declared(create.temporary()).tables(session);
     boolean exists =
         schema != null
             && (store.catalog().table(schema, create.name().name()) != null

@@ -7,6 +7,8 @@ import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.session.Store.Capability;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -76,7 +78,12 @@ final class DdlTarget {
           case Statement.AlterTable alter -> alter.method().lock() == Lock.EXCLUSIVE;
           case Statement.CreateIndex create -> create.method().lock() == Lock.EXCLUSIVE;
           case Statement.DropIndex drop -> drop.method().lock() == Lock.EXCLUSIVE;
-          case Statement.CreateTable _, Statement.CreateTableLike _, Statement.CreateDatabase _, Statement.AlterDatabase _, Statement.DropDatabase _ -> false;
+          case Statement.CreateTable _,
+              Statement.CreateTableLike _,
+              Statement.CreateDatabase _,
+              Statement.AlterDatabase _,
+              Statement.DropDatabase _ ->
+              false;
         };
     List<ObjectName> names =
         switch (ddl) {
@@ -98,16 +105,26 @@ final class DdlTarget {
       return Stream.empty();
     }
     return switch (ddl) {
-      case Statement.CreateTable _, Statement.CreateTableLike _, Statement.RenameTable _, Statement.CreateDatabase _, Statement.AlterDatabase _, Statement.DropDatabase _ ->
+      case Statement.CreateTable _,
+          Statement.CreateTableLike _,
+          Statement.RenameTable _,
+          Statement.CreateDatabase _,
+          Statement.AlterDatabase _,
+          Statement.DropDatabase _ ->
           tables(ddl);
       case Statement.AlterTable alter ->
-          isTemporary(alter.table(), session) ? Stream.empty() : tables(ddl);
-      case Statement.CreateIndex _, Statement.DropIndex _, Statement.Truncate _, Statement.DropTable _ -> tables(ddl).filter(name -> !isTemporary(name, session));
+          needsLock(alter.table(), session) ? tables(ddl) : Stream.empty();
+      case Statement.CreateIndex _,
+          Statement.DropIndex _,
+          Statement.Truncate _,
+          Statement.DropTable _ ->
+          tables(ddl).filter(name -> needsLock(name, session));
     };
   }
 
-  private static boolean isTemporary(TableName name, Session session) {
-    return session.temporaryTables().table(qualified(name, session).schema(), name.name()) != null;
+  private static boolean needsLock(TableName name, Session session) {
+    return Store.resolve(session, qualified(name, session).schema(), name.name())
+        .has(Capability.LOCKS);
   }
 
   private static Stream<TableName> tables(Statement.Ddl ddl) {
@@ -123,7 +140,8 @@ final class DdlTarget {
       case Statement.AlterTable alter ->
           Stream.concat(
               Stream.of(alter.table()), alter.actions().stream().flatMap(DdlTarget::otherName));
-      case Statement.CreateDatabase _, Statement.AlterDatabase _, Statement.DropDatabase _ -> Stream.empty();
+      case Statement.CreateDatabase _, Statement.AlterDatabase _, Statement.DropDatabase _ ->
+          Stream.empty();
     };
   }
 

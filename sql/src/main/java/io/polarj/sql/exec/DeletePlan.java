@@ -7,10 +7,8 @@ import io.polarj.sql.exec.write.WriteTarget;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
-import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.spill.SpillList;
-import java.util.List;
 
 /** DELETE from one table; {@code source} and {@code collect} as in {@link UpdatePlan}. */
 record DeletePlan(
@@ -26,7 +24,6 @@ record DeletePlan(
   public boolean stores() {
     return !target.ignore();
   }
-
 
   @Override
   public void run(Execution execution, ResultSink sink) {

@@ -7,7 +7,6 @@ import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
-import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.spill.SpillList;
 import java.util.List;
@@ -40,12 +39,13 @@ record InsertPlan(
     return !target.ignore();
   }
 
+  @Override
+  public boolean modifiesWithoutKey() {
+    return false;
+  }
 
   @Override
-public boolean modifiesWithoutKey() { return false; }
-
-@Override
-public void run(Execution execution, ResultSink sink) {
+  public void run(Execution execution, ResultSink sink) {
     int warnings = execution.session().warnings().count();
     InsertRun run = new InsertRun(target, execution, rows == null ? 0 : rows.size());
     try (run) {

@@ -38,7 +38,6 @@ record IntoFilePlan(QueryPlan query, OutputFile file) implements StatementPlan.R
     return List.of();
   }
 
-
   @Override
   public void run(Execution execution, ResultSink sink) {
     Session session = execution.session();

@@ -8,7 +8,8 @@ import io.polarj.sql.result.ResultSink;
 import java.util.List;
 
 /** SELECT ... INTO @a, @b, which stores the single row of a query in variables. */
-record IntoVariablesPlan(QueryPlan query, List<VariableTarget> variables) implements StatementPlan.Read {
+record IntoVariablesPlan(QueryPlan query, List<VariableTarget> variables)
+    implements StatementPlan.Read {
   IntoVariablesPlan {
     if (variables.size() != query.columns().size()) {
       throw SqlError.WRONG_NUMBER_OF_COLUMNS_IN_SELECT.with();
@@ -30,7 +31,6 @@ record IntoVariablesPlan(QueryPlan query, List<VariableTarget> variables) implem
   public List<ResultColumn> columns() {
     return List.of();
   }
-
 
   @Override
   public void run(Execution execution, ResultSink sink) {

@@ -8,7 +8,6 @@ import io.polarj.sql.exec.write.WriteTarget;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
-import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.spill.HashKey;
 import io.polarj.sql.spill.KeyTable;
@@ -43,7 +42,6 @@ record JoinChangePlan(
   record Target(
       WriteTarget rows, int[] key, RowChange change, RowChecks viewChecks, Timing timing) {}
 
-
   @Override
   public boolean changes(TableDef def) {
     return targets.stream().anyMatch(t -> t.rows().table().id() == def.id());
@@ -53,7 +51,6 @@ record JoinChangePlan(
   public boolean stores() {
     return !ignore;
   }
-
 
   @Override
   public void run(Execution execution, ResultSink sink) {

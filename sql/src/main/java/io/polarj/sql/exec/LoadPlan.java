@@ -6,18 +6,17 @@ import io.polarj.sql.ast.LoadData;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.load.FileSource;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.UserVariable;
 import io.polarj.sql.variable.CharsetVariables;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.List;
 import java.util.Objects;
 
 /** LOAD DATA: the plan of {@link LoadData#insert}, with its rows from a file. Never cached. */
-record LoadPlan(LoadData statement, InsertPlan insert, FileSource files) implements StatementPlan.Change {
+record LoadPlan(LoadData statement, InsertPlan insert, FileSource files)
+    implements StatementPlan.Change {
   static CharacterSet charset(LoadData statement, Session session) {
     CharacterSet charset =
         Objects.requireNonNullElse(
@@ -50,7 +49,6 @@ record LoadPlan(LoadData statement, InsertPlan insert, FileSource files) impleme
     return insert.basis();
   }
 
-
   @Override
   public boolean changes(TableDef def) {
     return insert.changes(def);
@@ -61,12 +59,13 @@ record LoadPlan(LoadData statement, InsertPlan insert, FileSource files) impleme
     return insert.stores();
   }
 
+  @Override
+  public boolean modifiesWithoutKey() {
+    return false;
+  }
 
   @Override
-public boolean modifiesWithoutKey() { return false; }
-
-@Override
-public void run(Execution execution, ResultSink sink) {
+  public void run(Execution execution, ResultSink sink) {
     try (InputStream file = files.open(statement.file())) {
       new LoadRun(statement, insert, file, execution).run(sink);
     } catch (IOException e) {

@@ -128,7 +128,7 @@ final class PlanProvider {
     for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
       BoundStatement bound = binding.get();
       try {
-        if (StatementTables.lock(engine, session, bound)) {
+        if (StatementTables.lock(session, bound)) {
           HintEffects hints = HintEffects.of(statement, catalogTables, session);
           return planner.plan(
               bound, session, parameters, new StatementPlanner.Origin(version, hints));

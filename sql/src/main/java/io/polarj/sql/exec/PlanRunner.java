@@ -1,6 +1,5 @@
 package io.polarj.sql.exec;
 
-import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
@@ -16,6 +15,8 @@ import io.polarj.sql.operator.Execution;
 import io.polarj.sql.plan.ValueEstimates;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.session.StoredPrograms;
 import io.polarj.sql.spill.MemoryPool;
 import io.polarj.sql.spill.RowQueue;
@@ -36,19 +37,12 @@ final class PlanRunner {
     StatementPlan plan(boolean fresh, String sizeClasses);
   }
 
-  private final Engine engine;
   private final ServerInfo server;
   private final MemoryPool memory;
   private final SpillSpace spillSpace;
   private final TableActivity activity;
 
-  PlanRunner(
-      Engine engine,
-      ServerInfo server,
-      MemoryPool memory,
-      SpillSpace spillSpace,
-      TableActivity activity) {
-    this.engine = engine;
+  PlanRunner(ServerInfo server, MemoryPool memory, SpillSpace spillSpace, TableActivity activity) {
     this.server = server;
     this.memory = memory;
     this.spillSpace = spillSpace;
@@ -74,8 +68,7 @@ final class PlanRunner {
           return;
         }
         transaction = session.transactions().beginStatement();
-        Table[] tables =
-            StatementTables.open(engine, session, transaction, defs, plan::locksToWrite);
+        Table[] tables = StatementTables.open(session, transaction, defs, plan::locksToWrite);
         if (tables == null) {
           attempt++;
           continue;
@@ -155,7 +148,7 @@ final class PlanRunner {
   private void requireWritable(Session session, StatementPlan plan) {
     boolean changes = false;
     for (TableDef table : plan.basis().tables()) {
-      changes |= !table.temporary() && plan.locksToWrite(table);
+      changes |= Store.of(table).has(Capability.DURABILITY) && plan.locksToWrite(table);
     }
     if (changes) {
       session.writes().requireAllowed();

@@ -15,13 +15,15 @@ public interface ServerInfo {
         }
 
         @Override
-public void requireCurrent() {} // No other node can replace this one.
+        public void requireCurrent() {} // No other node can replace this one.
 
-@Override
-public boolean standbysNeedCertificate() { return false; }
+        @Override
+        public boolean standbysNeedCertificate() {
+          return false;
+        }
 
-@Override
-public String primaryAddress() {
+        @Override
+        public String primaryAddress() {
           return "";
         }
       };

@@ -71,7 +71,7 @@ public final class SqlEngine {
     CatalogTables catalogTables = new CatalogTables(engine.catalog());
     this.binder = new Binder(catalogTables);
     this.plans = new PlanProvider(engine, informationSchema, catalogTables, binder);
-    this.runner = new PlanRunner(engine, server, memory, spillSpace, tableActivity);
+    this.runner = new PlanRunner(server, memory, spillSpace, tableActivity);
     this.ddlRunner = new DdlRunner(engine, server, catalogTables, binder, plans, runner);
   }
 

@@ -64,32 +64,44 @@ interface StatementPlan extends Explainable {
 
   void run(Execution execution, ResultSink sink);
 
-/** A plan that changes no rows itself. */
-interface Read extends StatementPlan {
-@Override
-default boolean reads() { return true; }
+  /** A plan that changes no rows itself. */
+  interface Read extends StatementPlan {
+    @Override
+    default boolean reads() {
+      return true;
+    }
 
-@Override
-default boolean changes(TableDef def) { return false; }
+    @Override
+    default boolean changes(TableDef def) {
+      return false;
+    }
 
-@Override
-default boolean modifiesWithoutKey() { return false; }
+    @Override
+    default boolean modifiesWithoutKey() {
+      return false;
+    }
 
-@Override
-default boolean stores() { return false; }
+    @Override
+    default boolean stores() {
+      return false;
+    }
+  }
 
-}
+  /** The plan of a DML statement. */
+  interface Change extends StatementPlan {
+    @Override
+    default boolean writes() {
+      return true;
+    }
 
-/** The plan of a DML statement. */
-interface Change extends StatementPlan {
-@Override
-default boolean writes() { return true; }
+    @Override
+    default boolean reads() {
+      return false;
+    }
 
-@Override
-default boolean reads() { return false; }
-
-@Override
-default List<ResultColumn> columns() { return List.of(); }
-
-}
+    @Override
+    default List<ResultColumn> columns() {
+      return List.of();
+    }
+  }
 }

@@ -43,6 +43,8 @@ import io.polarj.sql.program.VariableTarget;
 import io.polarj.sql.rel.BufferedResult;
 import io.polarj.sql.rel.StoredCalls;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.PolarTable;
 import io.polarj.sql.validate.ViewAccess;
@@ -98,10 +100,7 @@ final class StatementPlanner {
             SubQueries::new,
             new ScanLocking(bound, session.transactions().readLocking()),
             engine,
-            def ->
-                def.temporary()
-                    ? session.temporaryTables().open(def)
-                    : StatementTables.reopen(engine, transaction, def),
+            def -> StatementTables.reopen(session, def),
             informationSchema::source);
     return switch (bound) {
       case BoundQuery query
@@ -404,7 +403,7 @@ final class StatementPlanner {
     List<RexNode> values = update.assignments().stream().map(BoundAssignment::value).toList();
     boolean readsItself = TableScans.of(update.table(), update.source(), values) > 1;
     int movedAhead =
-        def.temporary() || StoredCalls.in(update.source())
+        !Store.of(def).has(Capability.MOVES_DURING_SCAN) || StoredCalls.in(update.source())
             ? Integer.MAX_VALUE
             : MOVED_ROWS_READ_AHEAD;
     return new UpdatePlan(

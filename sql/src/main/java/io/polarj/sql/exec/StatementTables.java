@@ -1,6 +1,5 @@
 package io.polarj.sql.exec;
 
-import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
@@ -13,6 +12,7 @@ import io.polarj.sql.bind.BoundQuery;
 import io.polarj.sql.bind.BoundStatement;
 import io.polarj.sql.bind.BoundUpdate;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
 import io.polarj.sql.validate.PolarTable;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -27,12 +27,11 @@ final class StatementTables {
   private StatementTables() {}
 
   /** Locks the tables for planning. Returns false if DDL has changed one since it was bound. */
-  static boolean lock(Engine engine, Session session, BoundStatement bound) {
+  static boolean lock(Session session, BoundStatement bound) {
     List<TableDef> defs =
         bound.tables().stream().filter(table -> !table.virtual()).map(PolarTable::def).toList();
     return defs.isEmpty()
         || open(
-                engine,
                 session,
                 session.transactions().beginStatement(),
                 defs,
@@ -56,11 +55,7 @@ final class StatementTables {
 
   /** Returns the tables in the order of {@code defs}, or null if DDL has changed one of them. */
   static Table[] open(
-      Engine engine,
-      Session session,
-      Transaction transaction,
-      List<TableDef> defs,
-      Predicate<TableDef> written) {
+      Session session, Transaction transaction, List<TableDef> defs, Predicate<TableDef> written) {
     Integer[] order = new Integer[defs.size()];
     Arrays.setAll(order, i -> i);
     if (order.length > 1) {
@@ -70,10 +65,7 @@ final class StatementTables {
     boolean unchanged = true;
     for (int i : order) {
       TableDef def = defs.get(i);
-      tables[i] =
-          def.temporary()
-              ? session.temporaryTables().open(def)
-              : openPermanent(engine, session, transaction, def, written.test(def));
+      tables[i] = Store.of(def).openChecked(session, transaction, def, written.test(def));
       unchanged &= matches(tables[i], def);
     }
     return unchanged ? tables : null;
@@ -83,8 +75,8 @@ final class StatementTables {
    * Opens a locked table for the planner. Throws {@code TableChanged} if it no longer has that
    * definition, which happens only on a standby: its locks do not delay the source's DDL.
    */
-  static Table reopen(Engine engine, Transaction transaction, TableDef def) {
-    Table table = engine.openTable(transaction, def.schema(), def.name());
+  static Table reopen(Session session, TableDef def) {
+    Table table = Store.of(def).open(session, def);
     if (!matches(table, def)) {
       throw new EngineException.TableChanged(ObjectName.of(def).toString());
     }
@@ -93,15 +85,5 @@ final class StatementTables {
 
   private static boolean matches(Table table, TableDef def) {
     return table.def().id() == def.id() && table.def().version() == def.version();
-  }
-
-  private static Table openPermanent(
-      Engine engine, Session session, Transaction transaction, TableDef def, boolean writes) {
-    session.locks().requireTable(def.schema(), def.name(), writes);
-    if (!writes) {
-      return engine.openTable(transaction, def.schema(), def.name());
-    }
-    session.writes().requireAllowed();
-    return engine.openTableToWrite(transaction, def.schema(), def.name());
   }
 }

@@ -8,7 +8,6 @@ import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
-import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.spill.SpillList;
 import java.util.Arrays;
@@ -41,7 +40,6 @@ record UpdatePlan(
   public boolean stores() {
     return !target.ignore();
   }
-
 
   @Override
   public void run(Execution execution, ResultSink sink) {

@@ -10,7 +10,8 @@ import java.util.List;
  * One expression of a stored program. Its only row has the value unrounded, as {@code
  * StoreConversion} takes it.
  */
-record ValuePlan(Basis basis, Expr value, boolean writes, boolean stores) implements StatementPlan.Read {
+record ValuePlan(Basis basis, Expr value, boolean writes, boolean stores)
+    implements StatementPlan.Read {
 
   @Override
   public List<ResultColumn> columns() {

@@ -8,6 +8,7 @@ import io.polarj.sql.ast.Program;
 import io.polarj.sql.parse.Programs;
 import io.polarj.sql.program.Trigger;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
 import io.polarj.sql.session.StoredPrograms;
 
 /** Passes rows to a trigger and takes back its changes, with the privileges of its definer. */
@@ -22,7 +23,7 @@ final class TriggerCall implements StoredPrograms.TriggerAction {
     this.runtime = runtime;
     this.trigger = trigger;
     this.program = Programs.of(trigger, table);
-    this.table = Resource.table(table);
+    this.table = Store.resourceOf(table);
     this.definer = session.security().privilegesOf(trigger.context().definer());
     definer.require(Privilege.TRIGGER, this.table);
     program.rowFields().stream()

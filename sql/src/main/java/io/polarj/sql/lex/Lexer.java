@@ -210,12 +210,15 @@ public final class Lexer {
   }
 
   /** Whether a comment that lasts to the end of its line starts at the offset. */
-public static boolean startsLineComment(String text, int at) {
-  char c = text.charAt(at);
-  return c == '#' || (c == '-' && text.startsWith("--", at) && (at + 2 == text.length() || text.charAt(at + 2) <= ' '));
-}
+  public static boolean startsLineComment(String text, int at) {
+    char c = text.charAt(at);
+    return c == '#'
+        || (c == '-'
+            && text.startsWith("--", at)
+            && (at + 2 == text.length() || text.charAt(at + 2) <= ' '));
+  }
 
-private char peek(int ahead) {
+  private char peek(int ahead) {
     return position + ahead < length ? source.charAt(position + ahead) : 0;
   }
 
@@ -422,24 +425,29 @@ private char peek(int ahead) {
       bodyStart = position + 1;
     }
     int close = closingQuote(source, position + 1, delimiter, escapes);
-if (close < 0) { position = length; throw new UnterminatedException(start); }
-position = close + 1;
-}
-
-/** The offset of the quote that ends a string or name which is open at {@code from}, or -1. */
-public static int closingQuote(String text, int from, char quote, boolean backslashEscapes) {
-  // Most literals have no escape, and indexOf is vectorized.
-  int first = text.indexOf(quote, from);
-  int at = first >= 0 && text.indexOf('\\', from, first) < 0 ? first : from;
-  while (at < text.length()) {
-    char c = text.charAt(at);
-    if (c == quote && (at + 1 == text.length() || text.charAt(at + 1) != quote)) { return at; }
-    at += c == quote || (c == '\\' && backslashEscapes) ? 2 : 1;
+    if (close < 0) {
+      position = length;
+      throw new UnterminatedException(start);
+    }
+    position = close + 1;
   }
-  return -1;
-}
 
-private void scanVariable() {
+  /** The offset of the quote that ends a string or name which is open at {@code from}, or -1. */
+  public static int closingQuote(String text, int from, char quote, boolean backslashEscapes) {
+    // Most literals have no escape, and indexOf is vectorized.
+    int first = text.indexOf(quote, from);
+    int at = first >= 0 && text.indexOf('\\', from, first) < 0 ? first : from;
+    while (at < text.length()) {
+      char c = text.charAt(at);
+      if (c == quote && (at + 1 == text.length() || text.charAt(at + 1) != quote)) {
+        return at;
+      }
+      at += c == quote || (c == '\\' && backslashEscapes) ? 2 : 1;
+    }
+    return -1;
+  }
+
+  private void scanVariable() {
     position++;
     kind = TokenKind.USER_VARIABLE;
     if (peek(0) == '@') {

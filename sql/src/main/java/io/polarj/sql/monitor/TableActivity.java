@@ -49,8 +49,12 @@ public final class TableActivity {
     this.catalog = catalog;
   }
 
+  public Counts unreported() {
+    return unreported;
+  }
+
   public Counts of(TableDef table) {
-    Counts counts = table.temporary() ? unreported : byTable.get(table.id());
+    Counts counts = byTable.get(table.id());
     if (counts == null) {
       return add(table);
     }

@@ -11,6 +11,8 @@ import io.polarj.sql.fulltext.SearchRequest;
 import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.monitor.TableActivity;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.session.Store.Capability;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -94,7 +96,10 @@ public final class Execution extends EvalContext implements SearchContext {
 
   /** The counts of a table. Those of the planner's own reads are not reported. */
   public TableActivity.Counts activity(TableDef table) {
-    return activity == null ? new TableActivity.Counts() : activity.of(table);
+    if (activity == null) {
+      return new TableActivity.Counts();
+    }
+    return Store.of(table).has(Capability.STATISTICS) ? activity.of(table) : activity.unreported();
   }
 
   void addCounts(Execution worker) {

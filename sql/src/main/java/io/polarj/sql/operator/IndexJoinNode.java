@@ -1,6 +1,8 @@
 package io.polarj.sql.operator;
 
 import io.polarj.engine.api.LockMode;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.session.Store.Capability;
 import java.util.List;
 
 /** An index nested-loop join. Both sides have the join's full width. */
@@ -14,7 +16,8 @@ public record IndexJoinNode(PlanNode input, TableAccess access, JoinKind kind, d
   /** Only the session's thread may lock rows or read a temporary table. */
   @Override
   public boolean shareable() {
-    return access.mode().lock() == LockMode.NONE && !access.def().temporary();
+    return access.mode().lock() == LockMode.NONE
+        && Store.of(access.def()).has(Capability.PARALLEL_READS);
   }
 
   @Override

@@ -46,9 +46,7 @@ public final class ProgramRules {
       case SessionCommand.Flush _ -> throw SqlError.STMT_NOT_ALLOWED_IN_SF_OR_TRG.with("FLUSH");
       case SessionCommand.SetVariables set ->
           set.assignments().forEach(ProgramRules::requireAllowedAssignment);
-      case Statement.CreateTable create when create.temporary() -> {}
-      case Statement.DropTable drop when drop.temporary() -> {}
-      case Statement.CreateTableLike create when create.temporary() -> {}
+      case Statement.Ddl ddl when ddl.temporary() -> {}
       case Statement.Dml _,
           ProgramCommand _,
           SessionCommand.Do _,

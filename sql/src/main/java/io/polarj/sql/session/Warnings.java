@@ -7,7 +7,6 @@ import io.polarj.sql.variable.Variables;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** A session's diagnostics area: the conditions that SHOW WARNINGS lists, up to max_error_count. */
@@ -103,12 +102,7 @@ public final class Warnings {
     count++;
     if (entries.size() < variables.get(Variables.MAX_ERROR_COUNT)) {
       entries.add(
-          new Entry(
-              level,
-              error.code(),
-              error.message(arguments),
-              error.sqlState(),
-              Map.of()));
+          new Entry(level, error.code(), error.message(arguments), error.sqlState(), Map.of()));
     }
   }
 

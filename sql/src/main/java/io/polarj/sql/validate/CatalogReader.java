@@ -5,6 +5,8 @@ import io.polarj.sql.account.Privileges;
 import io.polarj.sql.account.Resource;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.session.Store.Capability;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -133,7 +135,10 @@ final class CatalogReader implements SqlValidatorCatalogReader {
     }
     PolarTable table =
         new PolarTable(
-            def, lookup.virtual(schema) && !def.temporary(), types, List.of(schema, name));
+            def,
+            lookup.virtual(schema) && Store.of(def).has(Capability.SHARED_CATALOG),
+            types,
+            List.of(schema, name));
     tables.put(key, table);
     return table;
   }
@@ -148,7 +153,8 @@ final class CatalogReader implements SqlValidatorCatalogReader {
     PolarTable table = find(schema, name);
     // First, so that the error does not reveal whether the table exists.
     privileges()
-        .requireVisible(table == null ? Resource.table(schema, name) : Resource.table(table.def()));
+        .requireVisible(
+            table == null ? Resource.table(schema, name) : Store.resourceOf(table.def()));
     if (table == null) {
       throw lookup.schemaExists(schema)
           ? SqlError.NO_SUCH_TABLE.with(schema, name)

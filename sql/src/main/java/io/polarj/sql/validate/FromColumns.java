@@ -2,6 +2,7 @@ package io.polarj.sql.validate;
 
 import io.polarj.sql.account.Resource;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.session.Store;
 import io.polarj.sql.view.ViewDefinition;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -53,7 +54,7 @@ record FromColumns(
       ViewDefinition view) {
     /** The object on which privileges are needed; null for a derived table. */
     Resource resource() {
-      return table != null ? Resource.table(table.def()) : view != null ? view.resource() : null;
+      return table != null ? Store.resourceOf(table.def()) : view != null ? view.resource() : null;
     }
 
     boolean shows(int ordinal) {

@@ -18,6 +18,7 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
 import io.polarj.sql.view.ViewDefinition;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -134,7 +135,7 @@ public final class ViewExpansion {
   private Resource resource(SqlIdentifier written) {
     TableName name = TableNames.of(written).qualified(session.currentSchema());
     TableDef table = table(name.schema(), name.name());
-    return table == null ? Resource.table(name.schema(), name.name()) : Resource.table(table);
+    return table == null ? Resource.table(name.schema(), name.name()) : Store.resourceOf(table);
   }
 
   /** The derived table for a view, or a copy of the name of a table. */
@@ -264,7 +265,7 @@ public final class ViewExpansion {
     if (!used.stream().allMatch(view -> caller.allows(Privilege.SHOW_VIEW, view.resource()))
         || !tables.stream()
             .allMatch(
-                table -> caller.allowsOnPart(Privilege.SELECT, Resource.table(table.def())))) {
+                table -> caller.allowsOnPart(Privilege.SELECT, Store.resourceOf(table.def())))) {
       throw SqlError.VIEW_NO_EXPLAIN.with();
     }
   }

@@ -164,13 +164,15 @@ public final class ServerFixture implements AutoCloseable {
     }
 
     @Override
-public void requireCurrent() {} // No other node can replace this one.
+    public void requireCurrent() {} // No other node can replace this one.
 
-@Override
-public boolean standbysNeedCertificate() { return false; }
+    @Override
+    public boolean standbysNeedCertificate() {
+      return false;
+    }
 
-@Override
-public String primaryAddress() {
+    @Override
+    public String primaryAddress() {
       return "127.0.0.1:3306";
     }
   }

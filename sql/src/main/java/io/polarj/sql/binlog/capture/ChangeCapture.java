@@ -1,20 +1,20 @@
 package io.polarj.sql.binlog.capture;
 
-import io.polarj.sql.ast.Show;
-import io.polarj.sql.ast.NamedCommand;
-import io.polarj.sql.ast.ReplicaCommand;
-import io.polarj.sql.ast.BinlogCommand;
-import io.polarj.sql.ast.LoadData;
-import io.polarj.sql.ast.ProgramCommand;
-import io.polarj.sql.ast.SessionCommand;
 import io.polarj.engine.api.BinlogEvent;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.AccountCommand;
+import io.polarj.sql.ast.BinlogCommand;
+import io.polarj.sql.ast.LoadData;
+import io.polarj.sql.ast.NamedCommand;
 import io.polarj.sql.ast.Outline;
+import io.polarj.sql.ast.ProgramCommand;
 import io.polarj.sql.ast.ProgramDdl;
+import io.polarj.sql.ast.ReplicaCommand;
+import io.polarj.sql.ast.SessionCommand;
+import io.polarj.sql.ast.Show;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.ast.ViewCommand;
@@ -26,6 +26,8 @@ import io.polarj.sql.lex.ExpressionCalls;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.variable.BinlogVariables;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.SqlModes;
@@ -81,7 +83,7 @@ public final class ChangeCapture {
    * would store the source's results of pt-table-checksum, and so always appear to be equal.
    */
   public RowEvents rows(TableDef table, Transaction transaction) {
-    if (!logs() || table.temporary()) {
+    if (!logs() || !Store.of(table).has(Capability.DURABILITY)) {
       return null;
     }
     if (session.variable(BinlogVariables.FORMAT).equals("STATEMENT")) {
@@ -98,7 +100,7 @@ public final class ChangeCapture {
       run.run();
       return;
     }
-    if (statement instanceof Statement.AlterTable alter && !isTemporary(alter.table())) {
+    if (statement instanceof Statement.AlterTable alter && !isUnlogged(alter.table())) {
       for (Statement.AlterAction.PutColumn unsafe : unsafeColumns(alter)) {
         if (unsafe.replaced() == null) {
           throw ReplicationError.BINLOG_UNSAFE_SYSTEM_FUNCTION.with();
@@ -141,16 +143,30 @@ public final class ChangeCapture {
   private boolean loggedAsWritten(Statement statement) {
     return switch (statement) {
       case Statement.CreateTable create -> create.rows() == null;
-      case Statement.CreateTableLike create -> !isTemporary(create.like());
+      case Statement.CreateTableLike create -> !isUnlogged(create.like());
       case Statement.DropTable _ -> false;
       case Statement.Ddl _, AccountCommand.Change _, ViewCommand _, ProgramDdl _ -> true;
-      case Statement.Query _, Statement.Dml _, Statement.Explain _, AccountCommand.SetRole _, AccountCommand.ShowGrants _, AccountCommand.ShowCreateUser _, SessionCommand _, ProgramCommand _, LoadData _, BinlogCommand _, ReplicaCommand _, NamedCommand _, Show _ -> false;
+      case Statement.Query _,
+          Statement.Dml _,
+          Statement.Explain _,
+          AccountCommand.SetRole _,
+          AccountCommand.ShowGrants _,
+          AccountCommand.ShowCreateUser _,
+          SessionCommand _,
+          ProgramCommand _,
+          LoadData _,
+          BinlogCommand _,
+          ReplicaCommand _,
+          NamedCommand _,
+          Show _ ->
+          false;
     };
   }
 
-  private boolean isTemporary(TableName table) {
+  private boolean isUnlogged(TableName table) {
     String schema = table.schema() != null ? table.schema() : session.currentSchema();
-    return schema != null && session.temporaryTables().table(schema, table.name()) != null;
+    return schema != null
+        && !Store.resolve(session, schema, table.name()).has(Capability.DURABILITY);
   }
 
   /** MySQL refuses such a default in a statement that adds any column. */

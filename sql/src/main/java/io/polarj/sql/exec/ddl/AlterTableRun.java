@@ -1,7 +1,6 @@
 package io.polarj.sql.exec.ddl;
 
 import io.polarj.engine.api.CatalogEdit;
-import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Reference;
 import io.polarj.engine.api.TableChange;
@@ -21,6 +20,8 @@ import io.polarj.sql.exec.ddl.AlterPlan.Work;
 import io.polarj.sql.exec.write.KeyColumns;
 import io.polarj.sql.program.TableTriggers;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.session.Store.Capability;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -34,7 +35,8 @@ import java.util.function.Function;
  * chooses. Used once, by one thread.
  */
 final class AlterTableRun {
-  private final TableStore store;
+  private final Store store;
+  private final TableStore definitions;
   private final Session session;
   private final Defaults defaults;
   private final TableDef old;
@@ -44,16 +46,16 @@ final class AlterTableRun {
   private final ConstraintRules rules;
   private long affectedRows;
 
-  AlterTableRun(
-      TableStore store, Session session, Defaults defaults, TableDef old, ObjectName newName) {
-    this.store = store;
+  AlterTableRun(Session session, Defaults defaults, TableDef old, ObjectName newName) {
+    this.store = Store.of(old);
+    this.definitions = store.tables(session);
     this.session = session;
     this.defaults = defaults;
     this.old = old;
     this.newName = newName;
     oldName = ObjectName.of(old);
-    edit = new CatalogEdit(store.catalog());
-    rules = new ConstraintRules(edit, old.temporary(), session, defaults);
+    edit = new CatalogEdit(definitions.catalog());
+    rules = new ConstraintRules(edit, store, session, defaults);
   }
 
   /** Returns the affected rows: all rows where MySQL needs ALGORITHM=COPY, and otherwise 0. */
@@ -66,7 +68,7 @@ final class AlterTableRun {
         new TableAlteration(old, TableOptions.collation(old, edit), clauses, session, defaults);
     ColumnMapping columns = alteration.result(new StorageOptions(store, session));
     List<ObjectName> affected = affectedTables(constraints, columns);
-    store.blockDdl(affected, waitSeconds);
+    definitions.blockDdl(affected, waitSeconds);
     List<Constraint> verified = constraints.apply(columns).stream().filter(this::applies).toList();
     PartitionAlteration partitions =
         PartitionAlteration.of(edit.table(old.schema(), old.name()), columns, actions, session);
@@ -79,16 +81,16 @@ final class AlterTableRun {
             old.schema() + "/" + old.name());
     redefine(columns, partitions, plan, counter(alteration, columns));
     ChangeCapture.describeTable(() ->
-        new ReplicaEffects(store.catalog(), session)
+        new ReplicaEffects(definitions.catalog(), session)
             .ofAlteration(columns, partitions.definition(), actions, plan));
     if (plan.blocksWriters()) {
-      store.blockWriters(affected, waitSeconds);
+      definitions.blockWriters(affected, waitSeconds);
     }
-    store.alterTables(
+    definitions.alterTables(
         edit.changes(),
         tables -> {
           // Writers of the related tables must not straddle a change of their foreign keys.
-          store.blockWriters(affected, waitSeconds);
+          definitions.blockWriters(affected, waitSeconds);
           if (!verified.isEmpty()) {
             verify(verified, tables);
           } else if (plan.reportsRows()) {
@@ -123,7 +125,7 @@ final class AlterTableRun {
     for (Work kind : Work.values()) {
       boolean needed =
           switch (kind) {
-            case TEMPORARY_TABLE -> old.temporary();
+            case TEMPORARY_TABLE -> !store.has(Capability.IN_PLACE_DDL);
             case CHANGE_TYPE -> columns.changesTypes();
             case REPARTITION -> partitions.movesRows();
             case DROP_PRIMARY_KEY -> old.hasPrimaryKey() && !columns.after().hasPrimaryKey();
@@ -136,13 +138,13 @@ final class AlterTableRun {
                     || columns.numbersRowsByCopy()
                     || (columns.forbidsNull() && !session.strictMode());
             case REBUILD ->
-                old.temporary()
+                !store.has(Capability.IN_PLACE_DDL)
                     || alteration.rebuildRequested()
                     || !columns.keepsRows()
                     || columns.addsForbiddenZeroDate(session);
             case CHANGE_INDEXES -> columns.addsOrDropsIndexes();
             case RESET_ROW_VERSIONS ->
-                columns.addsOrDropsColumns() && !store.hasFreeRowVersion(old);
+                columns.addsOrDropsColumns() && !definitions.hasFreeRowVersion(old);
           };
       if (needed) {
         work.add(kind);
@@ -156,8 +158,8 @@ final class AlterTableRun {
     if (alteration.setsCounter()) {
       return TableDefinition.firstAutoIncrement(columns.after().options());
     }
-    return columns.inheritsCounter() && store instanceof Engine engine
-        ? engine.nextAutoIncrement(old).orElse(0L)
+    return columns.inheritsCounter() && store.has(Capability.DURABILITY)
+        ? session.services().engine().nextAutoIncrement(old).orElse(0L)
         : 0;
   }
 

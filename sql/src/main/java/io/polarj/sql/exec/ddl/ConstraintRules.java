@@ -17,6 +17,8 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.variable.Variables;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +30,7 @@ import java.util.stream.Collectors;
  * guarantee what the write path relies on: if both tables of a foreign key exist, both have its
  * columns with compatible types and an index on them.
  */
-record ConstraintRules(Catalog catalog, boolean temporary, Session session, Defaults expressions) {
+record ConstraintRules(Catalog catalog, Store store, Session session, Defaults expressions) {
   private static final int MAX_NAME_LENGTH = 64;
   private static final TableIndex BY_FOREIGN_KEY =
       table -> table.foreignKeys().stream().map(key -> indexKey(table, key));
@@ -39,10 +41,10 @@ record ConstraintRules(Catalog catalog, boolean temporary, Session session, Defa
 
   /** Validates a new or changed table, whose constraints include the {@code added} ones. */
   void validate(TableDef table, List<Constraint> added) {
-    if (temporary && !table.foreignKeys().isEmpty()) {
+    if (!store.has(Capability.FOREIGN_KEYS) && !table.foreignKeys().isEmpty()) {
       throw SqlError.CANNOT_ADD_FOREIGN.with();
     }
-    if (temporary
+    if (!store.has(Capability.FULLTEXT_INDEXES)
         && table.indexes().stream().anyMatch(index -> index.kind() == IndexKind.FULLTEXT)) {
       throw SqlError.FULLTEXT_ON_TEMPORARY_TABLE.with();
     }
@@ -64,7 +66,7 @@ record ConstraintRules(Catalog catalog, boolean temporary, Session session, Defa
     if (Partitioning.of(table) == null) {
       return;
     }
-    if (temporary) {
+    if (!store.has(Capability.PARTITIONS)) {
       throw PartitionError.PARTITION_NO_TEMPORARY.with();
     }
     if (!table.foreignKeys().isEmpty() || !catalog.referencesTo(ObjectName.of(table)).isEmpty()) {

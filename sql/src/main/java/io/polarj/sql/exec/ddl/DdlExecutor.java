@@ -1,16 +1,15 @@
 package io.polarj.sql.exec.ddl;
 
+import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.CatalogEdit;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Reference;
 import io.polarj.engine.api.TableChange;
-import io.polarj.engine.api.TableStore;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.engine.temporary.TemporaryTables;
 import io.polarj.sql.ast.AlterMethod;
 import io.polarj.sql.ast.PartitionAction;
 import io.polarj.sql.ast.Statement;
@@ -34,6 +33,8 @@ import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.program.TableTriggers;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.type.Collations;
 import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.Variables;
@@ -77,9 +78,9 @@ public final class DdlExecutor {
       case DropTable drop -> dropTables(drop);
       case Truncate truncate -> {
         TableDef table = existing(truncate.table());
-        TableStore store = store(table.temporary());
+        Store store = Store.of(table);
         rules(store).requireTruncatable(table);
-        store.truncateTable(table.schema(), table.name(), waitSeconds);
+        store.tables(session).truncateTable(table.schema(), table.name(), waitSeconds);
       }
       case CreateIndex create ->
           alter(create.table(), List.of(new AlterAction.AddIndex(create.index())), create.method());
@@ -109,13 +110,9 @@ public final class DdlExecutor {
     return SqlError.DBACCESS_DENIED.with(user[0], user.length > 1 ? user[1] : "", schema);
   }
 
-  private TableStore store(boolean temporary) {
-    return temporary ? session.temporaryTables() : engine;
-  }
-
   private TableDef existing(TableName name) {
     String schema = schema(name);
-    TableDef table = session.temporaryTables().resolve(engine.catalog(), schema, name.name());
+    TableDef table = Store.find(session, schema, name.name());
     if (table == null) {
       throw engine.catalog().objects().hasView(schema, name.name())
           ? SqlError.WRONG_OBJECT.with(schema, name.name(), "BASE TABLE")
@@ -168,12 +165,12 @@ public final class DdlExecutor {
   }
 
   /** Whether the table must be created. If it already exists, adds a note and returns false. */
-  private boolean absent(TableStore store, String schema, String table, boolean ifNotExists) {
+  private boolean absent(Store store, String schema, String table, boolean ifNotExists) {
     if (!engine.catalog().schemaExists(schema)) {
       throw SqlError.BAD_DB.with(schema);
     }
-    if (store.catalog().table(schema, table) == null
-        && !store.catalog().objects().hasView(schema, table)) {
+    Catalog catalog = store.tables(session).catalog();
+    if (catalog.table(schema, table) == null && !catalog.objects().hasView(schema, table)) {
       return true;
     }
     if (!ifNotExists) {
@@ -186,7 +183,8 @@ public final class DdlExecutor {
   private void createTable(CreateTable create) {
 
     String schema = schema(create.name());
-    if (!absent(store(create.temporary()), schema, create.name().name(), create.ifNotExists())) {
+    Store store = Store.declared(create.temporary());
+    if (!absent(store, schema, create.name().name(), create.ifNotExists())) {
       return;
     }
     Collation collation = Collations.of(create.options(), engine.catalog().collation(schema));
@@ -213,17 +211,17 @@ public final class DdlExecutor {
                 null),
             schema,
             session);
-    TableDef stored = new StorageOptions(store(create.temporary()), session).created(definition);
+    TableDef stored = new StorageOptions(store, session).created(definition);
     create(
-        store(create.temporary()),
+        store,
         new PartitionDefinition(stored, session).with(create.partitioning()),
         create.constraints());
   }
 
-  private void create(TableStore store, TableDef table, List<Constraint> written) {
+  private void create(Store store, TableDef table, List<Constraint> written) {
     List<ObjectName> related = new ArrayList<>(NewConstraints.parents(written, table.schema()));
-    related.addAll(store.catalog().relatedTables(ObjectName.of(table)));
-    store.blockWriters(related, waitSeconds);
+    related.addAll(store.tables(session).catalog().relatedTables(ObjectName.of(table)));
+    store.tables(session).blockWriters(related, waitSeconds);
     List<Constraint> constraints =
         NewConstraints.complete(written, List.of(), table, engine.catalog());
     TableDef definition = table.withConstraints(constraints);
@@ -233,17 +231,17 @@ public final class DdlExecutor {
     TableDef stamped = TableOptions.createdAt(definition, session.statementTime());
     capture()
         .createTable(
-            () -> new ReplicaEffects(store.catalog(), session).ofCreation(definition),
-            () -> store.createTable(stamped, waitSeconds));
+            () ->
+                new ReplicaEffects(store.tables(session).catalog(), session).ofCreation(definition),
+            () -> store.tables(session).createTable(stamped, waitSeconds));
   }
 
   private ChangeCapture capture() {
     return new ChangeCapture(engine, session);
   }
 
-  private ConstraintRules rules(TableStore store) {
-    return new ConstraintRules(
-        store.catalog(), store instanceof TemporaryTables, session, defaults);
+  private ConstraintRules rules(Store store) {
+    return new ConstraintRules(store.tables(session).catalog(), store, session, defaults);
   }
 
   /**
@@ -260,14 +258,15 @@ public final class DdlExecutor {
                     Map.of(), TableOptions.collation(system, engine.catalog())))
             : TableTriggers.NONE.attachTo(existing(create.like()));
     String schema = schema(create.name());
-    if (!absent(store(create.temporary()), schema, create.name().name(), create.ifNotExists())) {
+    Store store = Store.declared(create.temporary());
+    if (!absent(store, schema, create.name().name(), create.ifNotExists())) {
       return;
     }
     Map<String, String> options =
         TableOptions.withCollation(like.options(), TableOptions.collation(like, engine.catalog()));
     create(
-        store(create.temporary()),
-        new StorageOptions(store(create.temporary()), session)
+        store,
+        new StorageOptions(store, session)
             .copied(like.withName(schema, create.name().name()).withOptions(options)),
         like.checks().stream().<Constraint>map(check -> check.withName(null)).toList());
   }
@@ -277,8 +276,8 @@ public final class DdlExecutor {
     List<String> unknown = new ArrayList<>();
     for (TableName name : drop.names()) {
       String schema = schema(name);
-      TableDef table =
-          session.temporaryTables().resolve(store(drop.temporary()).catalog(), schema, name.name());
+      Store store = drop.temporary() ? Store.SESSION : Store.resolve(session, schema, name.name());
+      TableDef table = store.tables(session).catalog().table(schema, name.name());
       if (table == null) {
         unknown.add(schema + "." + name.name());
       } else if (tables.contains(table)) {
@@ -290,9 +289,10 @@ public final class DdlExecutor {
     if (!unknown.isEmpty() && !drop.ifExists()) {
       throw SqlError.BAD_TABLE.with(String.join(",", unknown));
     }
-    List<TableDef> permanent = tables.stream().filter(table -> !table.temporary()).toList();
-    if (!permanent.isEmpty()) {
-      prepareToDrop(permanent);
+    List<TableDef> referable =
+        tables.stream().filter(table -> Store.of(table).has(Capability.FOREIGN_KEYS)).toList();
+    if (!referable.isEmpty()) {
+      prepareToDrop(referable);
     }
     unknown.forEach(name -> session.warnings().note(SqlError.BAD_TABLE, name));
     for (TableDef t : tables) {
@@ -300,13 +300,13 @@ public final class DdlExecutor {
           .dropTable(
               t.schema(),
               t.name(),
-              () -> store(t.temporary()).dropTable(t.schema(), t.name(), waitSeconds));
+              () -> Store.of(t).tables(session).dropTable(t.schema(), t.name(), waitSeconds));
     }
   }
 
   /** Refuses to drop referenced tables, and locks the parents that lose a child. */
   private void prepareToDrop(List<TableDef> tables) {
-    rules(engine).requireDroppable(tables);
+    rules(Store.ENGINE).requireDroppable(tables);
     engine.blockWriters(
         Reference.declaredBy(tables.stream()).stream().map(Reference::parent).toList(),
         waitSeconds);
@@ -326,7 +326,7 @@ public final class DdlExecutor {
             change -> TableTriggers.requireMovable(change.definition(), change.table().schema()));
     edit.changes()
         .forEach(change ->
-            new ConstraintRules(edit, false, session, defaults)
+            new ConstraintRules(edit, Store.ENGINE, session, defaults)
                 .validate(change.definition(), List.of()));
     engine.alterTables(edit.changes(), TableChange.Verifier.NONE, waitSeconds);
   }
@@ -358,7 +358,6 @@ public final class DdlExecutor {
     }
     return actions.isEmpty() && method.equals(AlterMethod.DEFAULT)
         ? 0
-        : new AlterTableRun(store(table.temporary()), session, defaults, table, newName)
-            .run(actions, method, waitSeconds);
+        : new AlterTableRun(session, defaults, table, newName).run(actions, method, waitSeconds);
   }
 }

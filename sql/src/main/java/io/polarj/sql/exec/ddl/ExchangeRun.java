@@ -19,6 +19,8 @@ import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.partition.Partitioner;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.PartitionNames;
 import java.util.Arrays;
@@ -64,7 +66,7 @@ record ExchangeRun(Engine engine, Session session, TableDef table, TableDef othe
     if (Partitioning.of(other) != null) {
       throw PartitionError.PARTITION_EXCHANGE_PART_TABLE.with(other.name());
     }
-    if (other.temporary()) {
+    if (!Store.of(other).has(Capability.PARTITIONS)) {
       throw PartitionError.PARTITION_EXCHANGE_TEMP_TABLE.with(other.name());
     }
     if (!engine.catalog().relatedTables(ObjectName.of(other)).isEmpty()) {

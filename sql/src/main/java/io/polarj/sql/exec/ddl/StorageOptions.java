@@ -1,7 +1,5 @@
 package io.polarj.sql.exec.ddl;
 
-import io.polarj.engine.api.Engine;
-import io.polarj.engine.api.TableStore;
 import io.polarj.engine.schema.Archiving;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.Partitioning;
@@ -11,13 +9,15 @@ import io.polarj.platform.FormatLevel;
 import io.polarj.sql.ast.Statement.AlterAction;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.variable.Variables;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Turns the table options of a statement into {@link TableStorage} and {@link Archiving}. */
-record StorageOptions(TableStore store, Session session) {
+record StorageOptions(Store store, Session session) {
   private static final String ENGINE = "ENGINE";
   private static final String COLD_STORAGE = "COLD_STORAGE";
   private static final String HOT_PARTITIONS = "HOT_PARTITIONS";
@@ -71,7 +71,8 @@ record StorageOptions(TableStore store, Session session) {
 
   /** Temporary tables, and databases that release 0.2 may still open, have only B+trees. */
   private boolean storesLsm() {
-    return store instanceof Engine engine && engine.formatLevel().atLeast(FormatLevel.V0_3);
+    return store.has(Capability.LSM_INDEXES)
+        && session.services().engine().formatLevel().atLeast(FormatLevel.V0_3);
   }
 
   /** The storage after those of the options that are present. */

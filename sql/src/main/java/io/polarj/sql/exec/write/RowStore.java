@@ -23,6 +23,8 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.monitor.TableActivity;
 import io.polarj.sql.operator.Execution;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.variable.Variables;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -88,7 +90,8 @@ final class RowStore {
     batch = RowBatch.immediate(table, transaction);
     logged = new ChangeCapture(engine, execution.session()).rows(table.def(), transaction);
     enforced =
-        !table.def().temporary() && execution.session().variable(Variables.FOREIGN_KEY_CHECKS);
+        Store.of(table.def()).has(Capability.FOREIGN_KEYS)
+            && execution.session().variable(Variables.FOREIGN_KEY_CHECKS);
     if (enforced) {
       for (ForeignKey key : table.def().foreignKeys()) {
         parents.add(new ParentCheck(engine, transaction, new Reference(table.def(), key)));
