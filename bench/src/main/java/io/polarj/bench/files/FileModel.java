@@ -24,10 +24,6 @@ final class FileModel {
     return bytes.length;
   }
 
-  long operations() {
-    return operations;
-  }
-
   /** Records an operation before it runs, so that a failure report includes it. */
   void begin(String operation) {
     operations++;

@@ -25,13 +25,7 @@ import java.util.List;
 final class TreeSplit {
   /** The split of one page. The records before {@code at}, counting the new one, stay. */
   private record Plan(
-      PageRef node,
-      int slot,
-      byte[] key,
-      byte[] value,
-      boolean overflow,
-      int at,
-      byte[] separator) {}
+      PageRef node, int slot, byte[] key, boolean overflow, int at, byte[] separator) {}
 
   private final TreeContext tree;
 
@@ -142,7 +136,7 @@ final class TreeSplit {
         NodeLayout.level(node) == 0
             ? Arrays.copyOf(right, Arrays.mismatch(left, right) + 1)
             : right;
-    return new Plan(node, slot, key, value, overflow, at, separator);
+    return new Plan(node, slot, key, overflow, at, separator);
   }
 
   /** The key at a position, counting the new key at {@code slot}. */

@@ -27,11 +27,6 @@ public final class CollationOrder {
     return left.equals(right) || compare(collation, left, right) == 0;
   }
 
-  /** Equal strings have equal hashes. */
-  public static int hash(Collation collation, String value) {
-    return Arrays.hashCode(sortKey(collation, value));
-  }
-
   /** Bytes whose unsigned lexicographic order is the order of the strings. */
   public static byte[] sortKey(Collation collation, String value) {
     ByteSink sink = new ByteSink(value.length() + 4);

@@ -129,20 +129,6 @@ public record EngineConfig(
         cold);
   }
 
-  public EngineConfig withLockWaitSeconds(int seconds) {
-    return new EngineConfig(
-        bufferPoolBytes,
-        redoFileBytes,
-        logBufferBytes,
-        maxCheckpointAgeBytes,
-        dirtyPercent,
-        seconds,
-        pendingRedoBytes,
-        spillDirectory,
-        changeBufferBytes,
-        cold);
-  }
-
   public EngineConfig withPendingRedo(long bytes, Path directory) {
     return new EngineConfig(
         bufferPoolBytes,

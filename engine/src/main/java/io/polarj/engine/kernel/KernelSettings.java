@@ -43,10 +43,6 @@ public record KernelSettings(
         SpillSpace.inSystemDirectory().directory());
   }
 
-  public static KernelSettings defaults() {
-    return new KernelSettings(256L << 20, 64L << 20, 16 << 20, 512L << 20, 75);
-  }
-
   /** Sizes for tests, small enough that eviction, checkpoints and new redo files all occur. */
   public static KernelSettings small() {
     return new KernelSettings(4L << 20, 1L << 20, 4 << 20, 8L << 20, 50);

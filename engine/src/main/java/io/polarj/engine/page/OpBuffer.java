@@ -65,11 +65,6 @@ public final class OpBuffer {
     return this;
   }
 
-  /** Overwrites four bytes that were already written. */
-  public void set4(int offset, int value) {
-    INT.set(bytes, offset, value);
-  }
-
   /** Adds zeros up to a multiple of 8. */
   public void padTo8() {
     ensureCapacity(8);

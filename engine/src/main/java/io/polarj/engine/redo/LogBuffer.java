@@ -47,10 +47,6 @@ public final class LogBuffer {
     return reserved.get();
   }
 
-  long taken() {
-    return taken;
-  }
-
   /** The highest LSN whose durability a thread has waited for. */
   long awaitedLsn() {
     return awaitedLsn.get();

@@ -159,10 +159,6 @@ public final class Transactions {
     return snapshots;
   }
 
-  public WaitForGraph waitForGraph() {
-    return waitForGraph;
-  }
-
   public RowLocks rowLocks() {
     return rowLocks;
   }

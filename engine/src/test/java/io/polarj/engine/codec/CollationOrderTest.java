@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 class CollationOrderTest {
   private static void equal(Collation collation, String a, String b) {
     assertThat(CollationOrder.equal(collation, a, b)).as("%s: %s = %s", collation, a, b).isTrue();
-    assertThat(CollationOrder.hash(collation, a)).isEqualTo(CollationOrder.hash(collation, b));
+    assertThat(CollationOrder.sortKey(collation, a))
+        .isEqualTo(CollationOrder.sortKey(collation, b));
   }
 
   private static void ascending(Collation collation, String... values) {

@@ -34,10 +34,6 @@ final class QuorumRead {
     return promises.containsKey(node.id());
   }
 
-  int promiseCount() {
-    return promises.size();
-  }
-
   /**
    * The history to continue, once a read quorum has promised. That quorum blocks every earlier
    * writer and includes a node of every write quorum, so its most recent log has all commits.

@@ -23,9 +23,7 @@ import io.polarj.platform.net.Network;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The primary's end of the log. It recovers the log, sends each batch to all six nodes, and reports
@@ -160,13 +158,6 @@ public final class QuorumWriter implements AutoCloseable {
   /** The log up to this LSN is on a write quorum. During recovery, it is a lower bound. */
   public long durableLsn() {
     return durableLsn;
-  }
-
-  /** The complete LSN that each log node has reported in this epoch. */
-  public Map<Member, Long> completeLsns() {
-    Map<Member, Long> lsns = new LinkedHashMap<>();
-    copies.forEach(copy -> lsns.put(copy.node, copy.completeLsn));
-    return lsns;
   }
 
   /** Some log node has released the redo below this LSN. */

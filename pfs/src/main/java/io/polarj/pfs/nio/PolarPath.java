@@ -60,10 +60,6 @@ final class PolarPath implements Path {
     return new PolarPath(fileSystem, isAbsolute, others);
   }
 
-  List<String> names() {
-    return names;
-  }
-
   private boolean isEmpty() {
     return !absolute && names.size() == 1 && names.getFirst().isEmpty();
   }

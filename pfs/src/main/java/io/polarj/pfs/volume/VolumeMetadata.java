@@ -260,11 +260,6 @@ final class VolumeMetadata {
     }
   }
 
-  /** Waits until the transaction is durable. */
-  void await(JournalWriter.Ticket ticket) throws IOException {
-    await(writer, ticket.number());
-  }
-
   /**
    * Waits until a transaction that any thread has queued is durable. The argument is the {@link
    * InodeState#changedBy()} of the state that the caller relies on.

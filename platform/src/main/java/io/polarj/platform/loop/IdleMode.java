@@ -7,17 +7,5 @@ public enum IdleMode {
   /** Never sleeps. For a machine with a core to spare for every loop. */
   BUSY,
   /** Sleeps at once. For tests and rarely used loops. */
-  BLOCK;
-
-  /** Parses the setting's value: {@code hybrid}, {@code busy} or {@code block}. */
-  public static IdleMode parse(String text) {
-    return switch (text) {
-      case "hybrid" -> HYBRID;
-      case "busy" -> BUSY;
-      case "block" -> BLOCK;
-      default ->
-          throw new IllegalArgumentException(
-              "idle mode '" + text + "' is not one of hybrid, busy or block");
-    };
-  }
+  BLOCK
 }

@@ -42,10 +42,6 @@ public final class MessageReader {
     return value == 1;
   }
 
-  public int getShort() {
-    return bytes.getShort(take(2)) & 0xffff;
-  }
-
   public int getInt() {
     return bytes.getInt(take(4));
   }

@@ -20,7 +20,6 @@ public final class SimDisk implements BlockDevice {
   private final RandomStream random;
   private long latencyNanos = 100_000;
   private boolean failing;
-  private boolean losesWrites;
   private boolean ignoresFlush;
   private int flushesToFail;
   private long strayFrom;
@@ -43,11 +42,6 @@ public final class SimDisk implements BlockDevice {
   /** Makes every request fail. */
   public void failing(boolean fails) {
     failing = fails;
-  }
-
-  /** Writes are confirmed but never stored. */
-  public void losesWrites(boolean loses) {
-    losesWrites = loses;
   }
 
   /** Flushes are confirmed but make nothing durable. */
@@ -100,9 +94,7 @@ public final class SimDisk implements BlockDevice {
     for (long at = place; view.hasRemaining() && !failing && place >= 0; ) {
       byte[] sector = new byte[SimDiskImage.SECTOR];
       view.get(sector);
-      if (!losesWrites) {
-        versions.add(image.write(at / SimDiskImage.SECTOR, sector));
-      }
+      versions.add(image.write(at / SimDiskImage.SECTOR, sector));
       at += SimDiskImage.SECTOR;
     }
     finish(

@@ -22,7 +22,6 @@ public final class SimDiskImage {
   private final RandomStream random;
   private final Map<Long, byte[]> durable = new HashMap<>(); // never iterated
   private final TreeMap<Long, List<Version>> unsynced = new TreeMap<>();
-  private long dropped;
   private long torn;
   private long strayed;
   private long ended;
@@ -55,10 +54,6 @@ public final class SimDiskImage {
 
   public long size() {
     return size;
-  }
-
-  public long dropped() {
-    return dropped;
   }
 
   public long torn() {
@@ -151,7 +146,7 @@ public final class SimDiskImage {
       List<Version> versions = entry.getValue();
       byte[] newer = versions.get(random.nextInt(versions.size())).bytes;
       switch (random.nextInt(3)) {
-        case 0 -> dropped++;
+        case 0 -> {} // dropped
         case 1 -> durable.put(entry.getKey(), newer);
         default -> {
           durable.put(entry.getKey(), tear(old, newer));

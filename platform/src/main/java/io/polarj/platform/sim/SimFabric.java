@@ -27,8 +27,6 @@ public final class SimFabric {
   private final Set<Direction> blocked = new HashSet<>();
   private final MessageWriter writer = new MessageWriter(64 << 10);
   private SimNetworkFaults faults = SimNetworkFaults.NONE;
-  private long lost;
-  private long repeated;
 
   private record Direction(Address from, Address to) {}
 
@@ -56,14 +54,6 @@ public final class SimFabric {
     blocked.clear();
   }
 
-  public long lost() {
-    return lost;
-  }
-
-  public long repeated() {
-    return repeated;
-  }
-
   void listen(Address address, SimNetwork network) {
     listeners.put(address, network);
   }
@@ -79,13 +69,10 @@ public final class SimFabric {
   /** Transmits the message, and calls {@code arrive} for each copy that is delivered. */
   void carry(Address from, Address to, Message message, Consumer<Message> arrive) {
     Message copy = throughCodec(message);
-    if (random.chance(faults.loss())) {
-      lost++;
-    } else {
+    if (!random.chance(faults.loss())) {
       deliver(from, to, copy, arrive, delay());
     }
     if (random.chance(faults.duplication())) {
-      repeated++;
       deliver(from, to, copy, arrive, delay() + random.nextLong(1 + faults.repeatDelayNanos()));
     }
   }
@@ -102,9 +89,7 @@ public final class SimFabric {
         .deliverAfter(
             delayNanos,
             () -> {
-              if (!blocked.isEmpty() && blocked.contains(new Direction(from, to))) {
-                lost++;
-              } else {
+              if (blocked.isEmpty() || !blocked.contains(new Direction(from, to))) {
                 arrive.accept(message);
               }
             });

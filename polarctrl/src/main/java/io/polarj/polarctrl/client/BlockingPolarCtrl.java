@@ -1,8 +1,6 @@
 package io.polarj.polarctrl.client;
 
 import io.polarj.polarctrl.protocol.LogGrantReply;
-import io.polarj.polarctrl.protocol.ServiceHeartbeatReply;
-import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.StatusReply;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.polarctrl.protocol.VolumeReply;
@@ -46,10 +44,6 @@ public final class BlockingPolarCtrl {
 
   public WriterReply releaseWriter(long volume, String owner, long epoch) throws IOException {
     return await(client.releaseWriter(volume, owner, epoch));
-  }
-
-  public ServiceHeartbeatReply heartbeat(long clusterId, ServiceInfo service) throws IOException {
-    return await(client.heartbeat(clusterId, service));
   }
 
   public LogGrantReply logGrant(String volume) throws IOException {

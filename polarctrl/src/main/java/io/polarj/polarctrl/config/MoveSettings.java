@@ -56,20 +56,6 @@ public record MoveSettings(
         longestRetryMillis);
   }
 
-  public MoveSettings withOvercommit(double factor) {
-    return new MoveSettings(
-        lossMillis,
-        maxMoves,
-        maxMovesPerDisk,
-        rebalance,
-        rebuildDivergent,
-        sharedHosts,
-        factor,
-        reservePercent,
-        stepRetryMillis,
-        longestRetryMillis);
-  }
-
   public MoveSettings withRebalance(boolean on) {
     return new MoveSettings(
         lossMillis,

@@ -10,6 +10,4 @@ public record IoView(
     double readBytesPerSecond,
     double writtenBytesPerSecond,
     double readLatencyMicros,
-    double writeLatencyMicros) {
-  public static final IoView NONE = new IoView(0, 0, 0, 0, 0, 0);
-}
+    double writeLatencyMicros) {}

@@ -2,7 +2,6 @@ package io.polarj.sql.error;
 
 /** The MySQL errors that have no {@link ErrorCode} enum of their own subject. */
 public enum SqlError implements ErrorCode {
-  CANT_CREATE_TABLE(1005, "HY000", "Can't create table '%s' (%s)"),
   DB_CREATE_EXISTS(1007, "HY000", "Can't create database '%s'; database exists"),
   DB_DROP_EXISTS(1008, "HY000", "Can't drop database '%s'; database doesn't exist"),
   DISK_FULL(1021, "HY000", "Disk full (%s); waiting for someone to free some space..."),

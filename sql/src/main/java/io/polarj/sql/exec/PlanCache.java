@@ -75,10 +75,6 @@ final class PlanCache {
     return plans.estimatedSize();
   }
 
-  void remove(PlanKey key) {
-    plans.invalidate(key);
-  }
-
   long hits() {
     return hits.sum();
   }

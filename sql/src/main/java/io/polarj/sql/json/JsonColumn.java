@@ -13,7 +13,5 @@ public sealed interface JsonColumn
       implements JsonColumn {}
 
   /** ON EMPTY or ON ERROR. {@code json} is the text after DEFAULT, or null. */
-  record Fallback(boolean error, String json) {
-    public static final Fallback NULL = new Fallback(false, null);
-  }
+  record Fallback(boolean error, String json) {}
 }

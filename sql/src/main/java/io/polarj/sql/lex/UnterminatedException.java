@@ -10,11 +10,6 @@ public final class UnterminatedException extends RuntimeException {
     this.offset = offset;
   }
 
-  UnterminatedException(int offset, Throwable cause) {
-    super("not a number", cause, false, false);
-    this.offset = offset;
-  }
-
   public int offset() {
     return offset;
   }

@@ -121,16 +121,8 @@ final class AccessPaths {
     context.values().reads(scan);
   }
 
-  ReadMode mode() {
-    return mode;
-  }
-
   boolean locks() {
     return mode.lock() != LockMode.NONE;
-  }
-
-  boolean updates() {
-    return updates;
   }
 
   TableEstimates statistics() {

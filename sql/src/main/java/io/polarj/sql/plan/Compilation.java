@@ -5,9 +5,7 @@ import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.compile.RexCompiler;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.sql.SqlKind;
@@ -78,9 +76,5 @@ final class Compilation {
       references.put(node, found);
     }
     return found;
-  }
-
-  Map<Integer, ImmutableBitSet> free(RelNode rel) {
-    return References.freeVariables(rel);
   }
 }

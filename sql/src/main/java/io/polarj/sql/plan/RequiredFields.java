@@ -7,9 +7,6 @@ import org.apache.calcite.util.ImmutableBitSet;
  * only sent to the client and can stay in their stored encoding.
  */
 record RequiredFields(ImmutableBitSet evaluated, ImmutableBitSet passed) {
-  static RequiredFields none() {
-    return new RequiredFields(ImmutableBitSet.of(), ImmutableBitSet.of());
-  }
 
   static RequiredFields evaluated(ImmutableBitSet fields) {
     return new RequiredFields(fields, ImmutableBitSet.of());

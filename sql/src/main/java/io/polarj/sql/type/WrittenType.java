@@ -15,8 +15,6 @@ import java.util.Map;
  * arguments. {@code size} and {@code scale} are -1 if omitted. Immutable.
  */
 public record WrittenType(String name, int size, int scale, List<String> members) {
-  /** The maximum number of words in a type name. */
-  public static final int MAX_WORDS = 3;
 
   /** CHAR without a length. In a CAST, it takes the length of the value. */
   public static final WrittenType CHARACTERS = new WrittenType("CHAR", -1, -1, List.of());

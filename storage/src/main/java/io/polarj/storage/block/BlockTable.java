@@ -264,10 +264,6 @@ public final class BlockTable {
     changed(block);
   }
 
-  boolean isHollow(int block) {
-    return (descriptors.getShort(block, Descriptors.FLAGS) & HOLLOW) != 0;
-  }
-
   public void release(int block) {
     if (!used.get(block)) {
       throw new IllegalStateException("block " + block + " is already free");
@@ -319,10 +315,6 @@ public final class BlockTable {
     descriptors.putShort(block, Descriptors.WRITTEN, writtenMask(block) | 1 << sector);
     descriptors.putInt(block, Descriptors.crc(sector), sectorCrc);
     changed(block);
-  }
-
-  public boolean isUsed(int block) {
-    return used.get(block);
   }
 
   public long owner(int block) {

@@ -37,7 +37,6 @@ final class Peers {
   private final LongSupplier logSpace;
   private final TreeMap<Integer, Peer> peers = new TreeMap<>();
   private final Stalls ownStalls;
-  private long bundles;
   private boolean closed;
 
   Peers(
@@ -134,10 +133,6 @@ final class Peers {
   /** The stalls of this node, during which the silence of a peer means nothing. */
   Stalls ownStalls() {
     return ownStalls;
-  }
-
-  long bundles() {
-    return bundles;
   }
 
   void send(int node, RaftMessage message) {
@@ -239,7 +234,6 @@ final class Peers {
   }
 
   private void sendBundle(Peer peer, Link link, List<RaftMessage> messages) {
-    bundles++;
     link.send(new PeerBundle(self, freeBlocks.getAsLong(), peer.announcedSpace, messages));
   }
 

@@ -104,52 +104,7 @@ public record ChunkReport(
         SnapshotReport.NONE);
   }
 
-  /** Reports a replica without snapshots. */
-  public ChunkReport(
-      ChunkId chunk,
-      long chunkBytes,
-      ChunkRole role,
-      long term,
-      int leaderHint,
-      long epoch,
-      long lastIndex,
-      long commitIndex,
-      long appliedIndex,
-      long allocatedBlocks,
-      Health health,
-      List<Integer> voters,
-      List<Integer> learners,
-      long configIndex,
-      long generation,
-      VolumeLabel volume,
-      IoCounters io) {
-    this(
-        chunk,
-        chunkBytes,
-        role,
-        term,
-        leaderHint,
-        epoch,
-        lastIndex,
-        commitIndex,
-        appliedIndex,
-        allocatedBlocks,
-        health,
-        voters,
-        learners,
-        configIndex,
-        generation,
-        volume,
-        io,
-        SnapshotReport.NONE);
-  }
-
   public int newestSnapshot() {
     return snapshots.newest();
-  }
-
-  /** 4 KiB sectors found damaged since the start of the node. */
-  public long corruptSectors() {
-    return health.damaged();
   }
 }

@@ -417,9 +417,6 @@ final class DiskLog implements RaftLog {
     return -1;
   }
 
-  int entryCount() {
-    return entries.size();
-  }
 
   private void forgetAll(SortedMap<Long, Stored> some) {
     some.values().forEach(this::forget);

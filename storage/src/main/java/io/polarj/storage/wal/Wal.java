@@ -57,8 +57,6 @@ public final class Wal {
   private int nextBufferBytes = SMALLEST_BUFFER_BYTES;
 
   private IOException failure;
-  private long batches;
-  private long records;
   private long writtenBytes;
 
   /**
@@ -117,10 +115,6 @@ public final class Wal {
     return end;
   }
 
-  public long durable() {
-    return durable;
-  }
-
   /** The start of this session's newest durable batch, or 0. */
   public long newestBatch() {
     return newestBatch;
@@ -140,16 +134,8 @@ public final class Wal {
     return session;
   }
 
-  public long batches() {
-    return batches;
-  }
-
   public long writtenBytes() {
     return writtenBytes;
-  }
-
-  public long records() {
-    return records;
   }
 
   /** Appends a record and returns its position. The callback runs later, never inside this call. */
@@ -179,7 +165,6 @@ public final class Wal {
     }
     long position = batch.add(type, owner, head, body, done);
     end = batch.start + WalFormat.roundUp(batch.buffer.position());
-    records++;
     scheduleStart();
     return new WalPosition(batch.start, position);
   }
@@ -267,11 +252,6 @@ public final class Wal {
     onFailure.accept(error);
   }
 
-  /** The error that stopped the log, or null. */
-  public IOException failure() {
-    return failure;
-  }
-
   private void scheduleStart() {
     if (inFlight == null && !startScheduled) {
       startScheduled = true;
@@ -306,7 +286,6 @@ public final class Wal {
     inFlight = null;
     durable = batch.start + batch.buffer.limit();
     newestBatch = batch.start;
-    batches++;
     writtenBytes += batch.buffer.limit();
     buffers.release(batch.buffer);
     startNext();

@@ -35,7 +35,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 
 /** Three ChunkServers with files as disks in one JVM, and a blocking client. */
 final class RealCluster implements AutoCloseable {
@@ -152,12 +151,6 @@ final class RealCluster implements AutoCloseable {
     closed.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     gone.device.close();
     gone.loop.close();
-  }
-
-  <T> T onNode(int node, Function<ChunkServer, T> question) throws Exception {
-    CompletableFuture<T> answer = new CompletableFuture<>();
-    running[node].loop.execute(() -> answer.complete(question.apply(running[node].server)));
-    return answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   List<GroupMember> members() {

@@ -96,10 +96,6 @@ final class TrialVolume implements AutoCloseable {
     return info;
   }
 
-  ThreadLoop loop() {
-    return loop;
-  }
-
   /** Whether PolarCtrl has appointed another writer, which must never happen in these runs. */
   boolean deposed() {
     return deposed.get();

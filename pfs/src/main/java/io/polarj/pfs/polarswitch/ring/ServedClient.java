@@ -29,7 +29,6 @@ final class ServedClient implements DoorbellPoller.Source {
   private long epoch;
   private long lastNumber;
   private int open;
-  private long served;
 
   /** A bit set of the sleepers that have a reply and have not been woken yet. */
   private long toWake;
@@ -68,11 +67,6 @@ final class ServedClient implements DoorbellPoller.Source {
   /** Returns the number of requests in flight. */
   int open() {
     return open;
-  }
-
-  /** Returns the number of completed requests. */
-  long served() {
-    return served;
   }
 
   @Override
@@ -142,7 +136,6 @@ final class ServedClient implements DoorbellPoller.Source {
 
   private void answer(RingRequest request, IOException error) {
     open--;
-    served++;
     if (closed) {
       return;
     }

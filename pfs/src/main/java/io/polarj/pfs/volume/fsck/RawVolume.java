@@ -62,11 +62,6 @@ final class RawVolume {
     return anchors[0].version() > anchors[1].version() ? anchors[0] : anchors[1];
   }
 
-  /** The number of the newest batch in the ring. */
-  long lastBatch() {
-    return lastBatch;
-  }
-
   /** That batch's data, which may not be in place. */
   DataImages inJournal() {
     return inJournal;

@@ -17,13 +17,8 @@ import java.util.TreeMap;
  * the anchor. Used by fsck, and when an anchor is lost.
  */
 public final class JournalScan {
-  /** A batch with its position, transactions and data. */
-  public record Found(
-      long number,
-      long sector,
-      int sectors,
-      List<Map<Integer, MetadataObject>> changes,
-      DataImages data) {}
+  /** A batch with its transactions and data. */
+  public record Found(long number, List<Map<Integer, MetadataObject>> changes, DataImages data) {}
 
   private static final int PIECE_BYTES = 1 << 20;
 
@@ -49,13 +44,7 @@ public final class JournalScan {
       Batch batch = batchAt(ring, at, superBlock.volumeId());
       if (batch != null) {
         batches.put(
-            batch.number(),
-            new Found(
-                batch.number(),
-                at / VolumeLayout.SECTOR,
-                batch.sectors(),
-                List.copyOf(batch.changes()),
-                batch.data()));
+            batch.number(), new Found(batch.number(), List.copyOf(batch.changes()), batch.data()));
       }
     }
     return batches;

@@ -137,10 +137,6 @@ final class LockMachine {
     return validUntilNanos;
   }
 
-  long epoch() {
-    return epoch;
-  }
-
   /** Releases the volume, or abandons the attempt, once no command is in flight. */
   void release(long nowNanos) {
     releaseWanted = true;

@@ -23,7 +23,6 @@ public final class VolumeLock {
   private final DeviceIo io;
   private final EpochFence fence;
   private final long volumeId;
-  private final HostIdentity host;
   private final MemorySegment area =
       Arena.ofAuto().allocate(LockArea.BYTES, VolumeDevice.ALIGNMENT);
   private final MemorySegment sector =
@@ -49,7 +48,6 @@ public final class VolumeLock {
     this.io = new DeviceIo(device);
     this.fence = fence;
     this.volumeId = volumeId;
-    this.host = request.host();
     this.machine =
         new LockMachine(
             new Commands(), request, fence.enforced(), fence.epoch(), fence.vacant(), random);
@@ -70,10 +68,6 @@ public final class VolumeLock {
     VolumeLock lock = new VolumeLock(loop, device, volumeId, fence, request, random);
     loop.execute(() -> lock.machine.start(loop.clock().nanoTime()));
     return lock.acquired;
-  }
-
-  public HostIdentity host() {
-    return host;
   }
 
   /** The loop that runs the renewals, which the owner may use for other timers. Never block it. */

@@ -28,10 +28,6 @@ public final class Change {
     return images;
   }
 
-  public boolean isEmpty() {
-    return images.isEmpty();
-  }
-
   /** The object, including this change's modifications. */
   MetadataObject object(int objectNo) {
     MetadataObject image = images.get(objectNo);

@@ -56,10 +56,6 @@ final class RegisteredPool {
     free.get(piece.device()).add(piece);
   }
 
-  int inUse() {
-    return all.size() - free.values().stream().mapToInt(ArrayDeque::size).sum();
-  }
-
   /** Call after all connections have closed. */
   void close() {
     for (Piece piece : all) {

@@ -14,7 +14,6 @@ import io.polarj.storage.protocol.ControlReply;
 import io.polarj.storage.protocol.DeleteChunk;
 import io.polarj.storage.protocol.Status;
 import io.polarj.storage.protocol.StorageMessage;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.TreeMap;
@@ -187,16 +186,5 @@ public final class OrphanTable {
           reply.message());
     }
     return true;
-  }
-
-  /** The chunks with an orphan on that node. */
-  List<ChunkId> on(int node) {
-    List<ChunkId> chunks = new ArrayList<>();
-    entries.forEach((chunk, ofChunk) -> {
-      if (ofChunk.containsKey(node)) {
-        chunks.add(chunk);
-      }
-    });
-    return chunks;
   }
 }

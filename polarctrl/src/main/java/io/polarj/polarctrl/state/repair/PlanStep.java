@@ -41,11 +41,6 @@ public enum PlanStep {
     return this == NO_LEADER || this == TARGET_SILENT || this == NOT_SAFE;
   }
 
-  /** Whether the step is a membership change. */
-  boolean changesMembers() {
-    return this == ADD_LEARNER || this == PROMOTE || this == REMOVE || this == DROP_LEARNER;
-  }
-
   /**
    * The inputs of the decision.
    *

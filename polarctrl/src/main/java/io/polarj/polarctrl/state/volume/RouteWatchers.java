@@ -47,10 +47,6 @@ public final class RouteWatchers {
     }
   }
 
-  int count() {
-    return byVolume.values().stream().mapToInt(TreeMap::size).sum();
-  }
-
   /** Sends the changes since the previous call. */
   public void tick(VolumeTable volumes, long nowNanos) {
     byVolume

@@ -60,10 +60,6 @@ public final class PacketWriter {
     sequence = next & 0xff;
   }
 
-  public int sequence() {
-    return sequence;
-  }
-
   public PacketWriter begin() {
     if (packetStart >= 0) {
       throw new IllegalStateException("the previous packet is unfinished");

@@ -263,12 +263,10 @@ public final class ApplyQueue {
     process();
   }
 
-  /** Reads the range once every overlapping committed entry up to {@code upTo} is applied. */
-  public void read(long upTo, long offset, int length, ReadReplyCallback done) {
-    read(0, upTo, offset, length, done);
-  }
-
-  /** Reads a snapshot, or the current content if {@code snapshot} is 0. */
+  /**
+   * Reads the range once every overlapping committed entry up to {@code upTo} is applied. A {@code
+   * snapshot} of 0 selects the current content.
+   */
   public void read(int snapshot, long upTo, long offset, int length, ReadReplyCallback done) {
     waitingReads.add(new PendingRead(snapshot, upTo, offset, length, done));
     startReads();

@@ -11,11 +11,6 @@ final class SlotRing {
     this.last = base;
   }
 
-  /** Slots up to this index have been dropped. */
-  long base() {
-    return base;
-  }
-
   /** The highest index held, or the base. */
   long last() {
     return last;

@@ -37,7 +37,6 @@ final class Merge {
   private final long trimmed;
   private long end;
   private boolean closing;
-  private boolean closed;
 
   private static final class Choice {
     long ballot = -1;
@@ -69,11 +68,6 @@ final class Merge {
   /** The replica that holds the first missing entry. */
   int holder() {
     return wanted.firstEntry().getValue();
-  }
-
-  /** Whether this replica itself has durably closed the segment. */
-  boolean closed() {
-    return closed;
   }
 
   /** The message that asks the other members to close the segment in the same way. */
@@ -197,7 +191,6 @@ final class Merge {
         core.journal.hard().withClose(core.term(), end),
         () -> {
           if (core.roles.merging() == this) {
-            closed = true;
             done.run();
           }
         });
