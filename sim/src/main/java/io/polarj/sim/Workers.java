@@ -1,5 +1,6 @@
 package io.polarj.sim;
 
+import io.polarj.platform.loop.Uninterruptible;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
@@ -23,13 +24,7 @@ final class Workers {
       thread.start();
       started.add(thread);
     }
-    try {
-      for (Thread thread : started) {
-        thread.join();
-      }
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    started.forEach(Uninterruptible::join);
     if (!broken.isEmpty()) {
       throw new IllegalStateException("the simulator itself failed", broken.getFirst());
     }

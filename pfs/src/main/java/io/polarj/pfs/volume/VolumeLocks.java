@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletionException;
 
 /** Blocking acquisition of a volume's lock. */
 public final class VolumeLocks {
@@ -92,24 +92,13 @@ public final class VolumeLocks {
 
   /** Waits uninterruptibly, preserving the interrupt flag. */
   static <T> T await(CompletableFuture<T> future) throws IOException {
-    boolean interrupted = false;
     try {
-      while (true) {
-        try {
-          return future.get();
-        } catch (InterruptedException e) {
-          interrupted = true;
-        }
-      }
-    } catch (ExecutionException e) {
+      return future.join();
+    } catch (CompletionException e) {
       if (e.getCause() instanceof PfsException known) {
         throw new PfsException(known.errno(), known.reason(), known);
       }
       throw new PfsException(Errno.EIO, String.valueOf(e.getCause().getMessage()), e.getCause());
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
     }
   }
 }

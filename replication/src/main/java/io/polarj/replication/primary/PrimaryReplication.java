@@ -185,7 +185,6 @@ public final class PrimaryReplication implements AutoCloseable {
    */
   @SuppressWarnings("NonAtomicVolatileUpdate") // Updated under the lock.
   private void awaitDdlApplied(long lsn) {
-    boolean interrupted = false;
     lock.lock();
     try {
       waiters++;
@@ -194,18 +193,11 @@ public final class PrimaryReplication implements AutoCloseable {
           throw new EngineException.NotServing(
               "the change is durable, but this primary stopped before every replica had applied it");
         }
-        try {
-          boundsChanged.await();
-        } catch (InterruptedException e) {
-          interrupted = true;
-        }
+        boundsChanged.awaitUninterruptibly();
       }
     } finally {
       waiters--;
       lock.unlock();
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
     }
   }
 

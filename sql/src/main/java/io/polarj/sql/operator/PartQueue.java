@@ -1,6 +1,7 @@
 package io.polarj.sql.operator;
 
 import io.polarj.engine.api.RowCursor;
+import io.polarj.platform.loop.Uninterruptible;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Executor;
@@ -157,17 +158,7 @@ final class PartQueue {
 
   /** The wait is short after KILL, because the worker notices it too. */
   private void await(Part part) {
-    boolean interrupted = false;
-    while (part.started && !part.finished) {
-      try {
-        wait();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Uninterruptible.waitWhile(() -> part.started && !part.finished, this::wait);
   }
 
   /** Cancels the parts and waits for their workers, which must not outlive the snapshot. */

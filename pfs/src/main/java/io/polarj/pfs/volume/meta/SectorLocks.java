@@ -1,5 +1,6 @@
 package io.polarj.pfs.volume.meta;
 
+import io.polarj.platform.loop.Uninterruptible;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -52,18 +53,10 @@ public final class SectorLocks {
   public synchronized Write lock(long offset, long bytes) {
     Write write = new Write(offset, bytes);
     writes.add(write);
-    boolean interrupted = false;
-    waiting++;
-    while (!isNext(write)) {
-      try {
-        wait();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    waiting--;
-    if (interrupted) {
-      Thread.currentThread().interrupt();
+    if (!isNext(write)) {
+      waiting++;
+      Uninterruptible.waitWhile(() -> !isNext(write), this::wait);
+      waiting--;
     }
     return write;
   }
