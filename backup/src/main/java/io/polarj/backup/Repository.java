@@ -6,11 +6,11 @@ import com.github.luben.zstd.Zstd;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.platform.FormatLevel;
+import io.polarj.platform.Hashes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -121,7 +121,7 @@ public final class Repository {
   }
 
   static String hash(byte[] content) {
-    return HexFormat.of().formatHex(sha256().digest(content));
+    return HexFormat.of().formatHex(Hashes.sha256().digest(content));
   }
 
   byte[] readBlock(String hash) throws IOException {
@@ -213,17 +213,9 @@ public final class Repository {
   }
 
   private static byte[] checksum(String key, byte[] magic, byte[] frame) {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Hashes.sha256();
     digest.update(key.getBytes(StandardCharsets.UTF_8));
     digest.update(magic);
     return digest.digest(frame);
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK provides SHA-256", e);
-    }
   }
 }

@@ -3,12 +3,10 @@ package io.polarj.bench.jmh;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.pfs.local.LocalFileSystem;
+import io.polarj.platform.disk.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
 
 /** A primary engine in a temporary directory, which is deleted on close. */
 final class LocalEngine implements AutoCloseable {
@@ -30,12 +28,6 @@ final class LocalEngine implements AutoCloseable {
   public void close() throws IOException {
     engine.close();
     files.close();
-    List<Path> paths;
-    try (Stream<Path> tree = Files.walk(directory)) {
-      paths = tree.sorted(Comparator.reverseOrder()).toList();
-    }
-    for (Path path : paths) {
-      Files.delete(path);
-    }
+    Directories.delete(directory);
   }
 }

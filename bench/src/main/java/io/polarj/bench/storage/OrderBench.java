@@ -4,6 +4,7 @@ import io.polarj.bench.storage.DisturbedNetwork.Disturbance;
 import io.polarj.bench.storage.StorageStack.Loops;
 import io.polarj.pfs.polarswitch.PolarSwitch;
 import io.polarj.platform.disk.DeviceMode;
+import io.polarj.platform.disk.Directories;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.CodecRegistry;
@@ -117,7 +118,7 @@ public final class OrderBench {
         }
       }
     } finally {
-      StackBench.delete(directory);
+      Directories.delete(directory);
     }
     System.out.printf(
         "%nmedians of %d rounds of %.1f s; load average %.1f%n",
@@ -155,8 +156,8 @@ public final class OrderBench {
         print(scenario.name, depth, median(inParallel), median(inOrder));
       }
     }
-    StackBench.delete(one);
-    StackBench.delete(two);
+    Directories.delete(one);
+    Directories.delete(two);
   }
 
   private static StorageStack.Wiring wiring(Scenario scenario, int port) {

@@ -17,6 +17,7 @@ import io.polarj.pfs.volume.lock.LockRequest;
 import io.polarj.pfs.volume.lock.LockSettings;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.disk.DeviceMode;
+import io.polarj.platform.disk.Directories;
 import io.polarj.platform.fuse.FuseDevice;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.random.RandomStream;
@@ -79,7 +80,7 @@ public final class PfsBench {
       new PfsBench(Long.parseLong(args[2]), Pattern.compile(args[4]), Pattern.compile(args[5]))
           .run(directory, Integer.parseInt(args[1]), DeviceMode.parse(args[3]));
     } finally {
-      StackBench.delete(directory);
+      Directories.delete(directory);
     }
   }
 

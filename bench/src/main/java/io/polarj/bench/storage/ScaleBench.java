@@ -8,6 +8,7 @@ import io.polarj.pfs.volume.MkfsOptions;
 import io.polarj.pfs.volume.PfsVolume;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.disk.DeviceMode;
+import io.polarj.platform.disk.Directories;
 import io.polarj.platform.loop.ThreadLoop;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ public final class ScaleBench {
       Mkfs.run(stack.volume(), options.withBlocksOf(BLOCK_BYTES), 7, 0);
       run(stack, loop, files, Integer.parseInt(args[2]));
     } finally {
-      StackBench.delete(directory);
+      Directories.delete(directory);
     }
   }
 

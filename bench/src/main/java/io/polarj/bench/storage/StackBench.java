@@ -6,18 +6,15 @@ import io.polarj.platform.disk.AlignedBuffers;
 import io.polarj.platform.disk.BlockDevice;
 import io.polarj.platform.disk.BlockDevices;
 import io.polarj.platform.disk.DeviceMode;
+import io.polarj.platform.disk.Directories;
 import io.polarj.platform.loop.ThreadLoop;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.concurrent.CountDownLatch;
 import org.HdrHistogram.Histogram;
 
@@ -57,7 +54,7 @@ public final class StackBench {
       bench.local(directory, mode);
       bench.stack(directory, mode, args[3].equals("shared") ? Loops.ONE : Loops.ALL_APART);
     } finally {
-      delete(directory);
+      Directories.delete(directory);
     }
   }
 
@@ -137,24 +134,5 @@ public final class StackBench {
         histogram.getValueAtPercentile(50) / 1000,
         histogram.getValueAtPercentile(99) / 1000,
         histogram.getMaxValue() / 1000);
-  }
-
-  static void delete(Path directory) throws IOException {
-    Files.walkFileTree(
-        directory,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            Files.delete(file);
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult postVisitDirectory(Path at, IOException error) throws IOException {
-            Files.delete(at);
-            return FileVisitResult.CONTINUE;
-          }
-        });
   }
 }

@@ -5,6 +5,7 @@ import io.polarj.platform.disk.AlignedBuffers;
 import io.polarj.platform.disk.BlockDevice;
 import io.polarj.platform.disk.BlockDevices;
 import io.polarj.platform.disk.DeviceMode;
+import io.polarj.platform.disk.Directories;
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.platform.loop.ThreadLoop;
 import java.lang.foreign.Arena;
@@ -100,7 +101,7 @@ public final class StageBench {
         }
       }
     }
-    StackBench.delete(directory);
+    Directories.delete(directory);
     bench.print();
     System.out.printf(
         "%nmedians of %d rounds of %s s; load average %.1f%n",

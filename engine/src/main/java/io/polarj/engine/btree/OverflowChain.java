@@ -14,13 +14,13 @@ import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageType;
+import io.polarj.platform.Hashes;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
-import java.util.zip.CRC32C;
 
 /**
  * Stores each long value in a chain of pages that only its leaf record refers to. The record holds
@@ -75,13 +75,11 @@ final class OverflowChain {
   }
 
   private static byte[] reference(byte[] value, int firstPage) {
-    CRC32C crc = new CRC32C();
-    crc.update(value);
     return ByteBuffer.allocate(REFERENCE_BYTES)
         .order(ByteOrder.LITTLE_ENDIAN)
         .putInt(value.length)
         .putInt(firstPage)
-        .putInt((int) crc.getValue())
+        .putInt(Hashes.crc32c(value))
         .array();
   }
 
@@ -187,10 +185,8 @@ final class OverflowChain {
       mtr.release(page);
       at += count;
     }
-    CRC32C crc = new CRC32C();
-    crc.update(value);
     int stored = ByteBuffer.wrap(reference).order(ByteOrder.LITTLE_ENDIAN).getInt(8);
-    if ((int) crc.getValue() != stored) {
+    if (Hashes.crc32c(value) != stored) {
       throw tree.corrupt(tree.page(first(reference)), "overflow chain fails its checksum");
     }
     return value;

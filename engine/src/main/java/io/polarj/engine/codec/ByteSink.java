@@ -1,7 +1,7 @@
 package io.polarj.engine.codec;
 
+import io.polarj.platform.Hashes;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /** A growable byte array for encoding keys and undo. Not thread-safe. */
@@ -79,12 +79,7 @@ public final class ByteSink {
 
   /** Replaces the bytes from {@code start} on by their SHA-256 digest. */
   void digestFrom(int start) {
-    MessageDigest digest;
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    MessageDigest digest = Hashes.sha256();
     digest.update(bytes, start, length - start);
     length = start;
     putAll(digest.digest());

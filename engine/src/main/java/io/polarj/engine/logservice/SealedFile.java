@@ -3,6 +3,7 @@ package io.polarj.engine.logservice;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.OpenMode;
 import io.polarj.pfs.file.PolarFile;
+import io.polarj.platform.Hashes;
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
-import java.util.zip.CRC32C;
 
 /**
  * A file of one record: u32 CRC32C of the rest, u32 version, u32 length, content. Little-endian.
@@ -64,8 +64,6 @@ record SealedFile(FileSystem files, String path) {
   }
 
   private static int crc(byte[] bytes, int length) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, Integer.BYTES, HEADER - Integer.BYTES + length);
-    return (int) crc.getValue();
+    return Hashes.crc32c(bytes, Integer.BYTES, HEADER - Integer.BYTES + length);
   }
 }

@@ -1,6 +1,6 @@
 package io.polarj.engine.lsm;
 
-import java.util.zip.CRC32C;
+import io.polarj.platform.Hashes;
 
 /** A Bloom filter of ten bits per key, which lets about 1% of the absent keys pass. Immutable. */
 final class BloomFilter {
@@ -35,9 +35,7 @@ final class BloomFilter {
 
   /** Part of the stored format, like {@link #scramble}. */
   static int hash(byte[] key) {
-    CRC32C crc = new CRC32C();
-    crc.update(key);
-    return (int) crc.getValue();
+    return Hashes.crc32c(key);
   }
 
   private static long scramble(long state) {

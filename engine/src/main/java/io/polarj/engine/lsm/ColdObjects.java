@@ -1,11 +1,10 @@
 package io.polarj.engine.lsm;
 
 import io.polarj.engine.error.EngineException;
+import io.polarj.platform.Hashes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -131,11 +130,7 @@ public final class ColdObjects implements AutoCloseable {
   }
 
   private static byte[] digest(byte[] content) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(content);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    return Hashes.sha256().digest(content);
   }
 
   Map<String, Long> counters() {

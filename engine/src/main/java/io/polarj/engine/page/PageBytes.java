@@ -1,9 +1,9 @@
 package io.polarj.engine.page;
 
+import io.polarj.platform.Hashes;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
-import java.util.zip.CRC32C;
 
 /** Little-endian access to pages, and the page checksum. */
 public final class PageBytes {
@@ -27,10 +27,8 @@ public final class PageBytes {
 
   /** Computes the checksum of the page's content. */
   public static int checksum(MemorySegment page) {
-    CRC32C crc = new CRC32C();
-    crc.update(
+    return Hashes.crc32c(
         page.asSlice(PageLayout.MAGIC, PageLayout.PAGE_BYTES - PageLayout.MAGIC).asByteBuffer());
-    return (int) crc.getValue();
   }
 
   /** Fills in the checksum of a page that is about to be written. */

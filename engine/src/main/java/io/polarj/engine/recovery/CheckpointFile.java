@@ -7,6 +7,7 @@ import io.polarj.engine.redo.Timelines;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.OpenMode;
 import io.polarj.pfs.file.PolarFile;
+import io.polarj.platform.Hashes;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -14,7 +15,6 @@ import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.zip.CRC32C;
 
 /**
  * {@code /checkpoint}: two slots of 4 KiB, written alternately, so that a torn write leaves the
@@ -144,8 +144,6 @@ public final class CheckpointFile {
   }
 
   private static int crc(MemorySegment slot) {
-    CRC32C crc = new CRC32C();
-    crc.update(slot.asSlice(4, SLOT_BYTES - 4).asByteBuffer());
-    return (int) crc.getValue();
+    return Hashes.crc32c(slot.asSlice(4, SLOT_BYTES - 4).asByteBuffer());
   }
 }

@@ -2,6 +2,7 @@ package io.polarj.engine.redo;
 
 import io.polarj.engine.background.BackgroundThreads;
 import io.polarj.pfs.file.PolarFile;
+import io.polarj.platform.Hashes;
 import io.polarj.platform.Invariant;
 import io.polarj.platform.disk.IoCallback;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 
 /**
  * Packs redo into checksummed blocks, and writes them to the redo files. {@link #append} writes and
@@ -167,9 +167,10 @@ final class BlockAppender implements LogAppender {
     staging.set(LONG, base + RedoFormat.BLOCK_EPOCH, epoch);
     staging.set(INT, base + RedoFormat.BLOCK_USED, used);
     staging.set(INT, base + RedoFormat.BLOCK_USED + 4, 0);
-    CRC32C crc = new CRC32C();
-    crc.update(staging.asSlice(base + 4, RedoFormat.BLOCK_BYTES - 4).asByteBuffer());
-    staging.set(INT, base + RedoFormat.BLOCK_CRC, (int) crc.getValue());
+    staging.set(
+        INT,
+        base + RedoFormat.BLOCK_CRC,
+        Hashes.crc32c(staging.asSlice(base + 4, RedoFormat.BLOCK_BYTES - 4).asByteBuffer()));
   }
 
   /** The staged blocks, from the one that contains the position. */

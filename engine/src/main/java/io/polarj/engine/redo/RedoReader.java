@@ -6,6 +6,7 @@ import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.OpenMode;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.file.PolarFile;
+import io.polarj.platform.Hashes;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -15,7 +16,6 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.zip.CRC32C;
 
 /**
  * Reads complete groups from the redo files and verifies every block. Recovery reads to the end of
@@ -225,9 +225,8 @@ public final class RedoReader implements RedoCursor {
         || used > RedoFormat.BLOCK_BYTES) {
       return false;
     }
-    CRC32C crc = new CRC32C();
-    crc.update(chunk.asSlice(base + 4, RedoFormat.BLOCK_BYTES - 4).asByteBuffer());
-    return (int) crc.getValue() == chunk.get(INT, base + RedoFormat.BLOCK_CRC);
+    return Hashes.crc32c(chunk.asSlice(base + 4, RedoFormat.BLOCK_BYTES - 4).asByteBuffer())
+        == chunk.get(INT, base + RedoFormat.BLOCK_CRC);
   }
 
   private void append(MemorySegment redo) {

@@ -5,6 +5,7 @@ import io.polarj.engine.page.PageBytes;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.OpenMode;
 import io.polarj.pfs.file.PolarFile;
+import io.polarj.platform.Hashes;
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.Optional;
 import java.util.Set;
-import java.util.zip.CRC32C;
 
 /**
  * A small record in a file of 4 KiB blocks: u32 crc32c of the rest, u32 version, u32 length,
@@ -75,8 +75,6 @@ public record ControlFile(String path, int version) {
   }
 
   private static int crc(MemorySegment block) {
-    CRC32C crc = new CRC32C();
-    crc.update(block.asSlice(4).asByteBuffer());
-    return (int) crc.getValue();
+    return Hashes.crc32c(block.asSlice(4).asByteBuffer());
   }
 }

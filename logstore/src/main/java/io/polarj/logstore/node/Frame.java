@@ -2,12 +2,12 @@ package io.polarj.logstore.node;
 
 import io.polarj.logstore.protocol.Batch;
 import io.polarj.logstore.protocol.Wire;
+import io.polarj.platform.Hashes;
 import io.polarj.platform.disk.BlockDevice;
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.zip.CRC32C;
 
 /**
  * One write to the ring, padded to whole blocks. No block is rewritten while it is needed, so a
@@ -78,8 +78,6 @@ record Frame(long offset, int bytes, long durableLsn, List<Batch> batches) {
   }
 
   static int checksum(ByteBuffer buffer, int at, int length) {
-    CRC32C crc = new CRC32C();
-    crc.update(buffer.slice(at, length));
-    return (int) crc.getValue();
+    return Hashes.crc32c(buffer.slice(at, length));
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.polarctrl.raft;
 
+import io.polarj.platform.Hashes;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -142,7 +142,8 @@ final class StoreStateMachine extends BaseStateMachine {
     byte[] bytes = Files.readAllBytes(file);
     int length = bytes.length - Integer.BYTES;
     if (length < 0
-        || new MessageReader(bytes, length, Integer.BYTES).getInt() != crc(bytes, length)) {
+        || new MessageReader(bytes, length, Integer.BYTES).getInt()
+            != Hashes.crc32c(bytes, 0, length)) {
       throw new IOException("the snapshot " + file + " has a wrong checksum");
     }
     MessageReader in = new MessageReader(bytes, 0, length);
@@ -158,7 +159,7 @@ final class StoreStateMachine extends BaseStateMachine {
     TermIndex last = getLastAppliedTermIndex();
     MessageWriter out = new MessageWriter().putBoolean(written);
     StoreFormat.write(out, read(StoreWrite::copyOf));
-    out.putInt(crc(out.toByteArray(), out.length()));
+    out.putInt(Hashes.crc32c(out.toByteArray(), 0, out.length()));
 
     Path file = snapshots.getSnapshotFile(last.getTerm(), last.getIndex()).toPath();
     Path temporary = file.resolveSibling("snapshot.new");
@@ -172,11 +173,5 @@ final class StoreStateMachine extends BaseStateMachine {
     PrivateFiles.sync(file.getParent());
     snapshots.updateLatestSnapshot(new SingleFileSnapshotInfo(info, last));
     return last.getIndex();
-  }
-
-  private static int crc(byte[] bytes, int length) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, 0, length);
-    return (int) crc.getValue();
   }
 }

@@ -1,8 +1,8 @@
 package io.polarj.server.migrate;
 
+import io.polarj.platform.Hashes;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,7 +17,7 @@ record RowChecksum(long rows, long low, long high) {
   /** The session must have {@link Client#UNCONVERTED_RESULTS}. */
   static RowChecksum of(Client server, SourceTable.Chunk chunk) {
     List<Field> fields = chunk.table().columns().stream().flatMap(RowChecksum::fields).toList();
-    MessageDigest digest = sha256();
+    MessageDigest digest = Hashes.sha256();
     long[] sum = new long[3];
     ByteBuffer length = ByteBuffer.allocate(Integer.BYTES);
     server.scan(
@@ -58,13 +58,5 @@ record RowChecksum(long rows, long low, long high) {
     return number == null
         ? null
         : ByteBuffer.allocate(Double.BYTES).putDouble(Double.parseDouble(number) + 0d).array();
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is part of every JDK", e);
-    }
   }
 }

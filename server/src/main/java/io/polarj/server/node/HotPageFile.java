@@ -1,5 +1,6 @@
 package io.polarj.server.node;
 
+import io.polarj.platform.Hashes;
 import io.polarj.engine.api.HotPages;
 import io.polarj.engine.api.PageCache;
 import io.polarj.platform.disk.PrivateFiles;
@@ -92,9 +93,7 @@ final class HotPageFile implements AutoCloseable {
   }
 
   private static int checksum(byte[] bytes) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, Integer.BYTES, bytes.length - Integer.BYTES);
-    return (int) crc.getValue();
+    return Hashes.crc32c(bytes, Integer.BYTES, bytes.length - Integer.BYTES);
   }
 
   /** Saves the list once more. Call while the node still serves. */

@@ -1,5 +1,6 @@
 package io.polarj.sim.raft;
 
+import io.polarj.platform.Hashes;
 import io.polarj.platform.disk.BlockDevice;
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.platform.net.MalformedMessageException;
@@ -22,7 +23,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.zip.CRC32C;
 
 /**
  * A simple group-commit log on a block device, with sector-aligned batches of records.
@@ -153,9 +153,7 @@ final class DiskLog implements RaftLog {
     if (!plausible) {
       return 0;
     }
-    CRC32C found = new CRC32C();
-    found.update(bytes, at + CHECKED_FROM, length - CHECKED_FROM);
-    return (int) found.getValue() == crc ? length : 0;
+    return Hashes.crc32c(bytes, at + CHECKED_FROM, length - CHECKED_FROM) == crc ? length : 0;
   }
 
   private void apply(int type, MessageReader in, long at, int length) {
@@ -313,9 +311,7 @@ final class DiskLog implements RaftLog {
     int at = out.position();
     out.putInt(MAGIC).putInt(pending.bytes()).putInt(0).putInt(previousCrc);
     out.put((byte) pending.type).put(pending.head).put(pending.payload);
-    CRC32C crc = new CRC32C();
-    crc.update(out.slice(at + CHECKED_FROM, pending.bytes() - CHECKED_FROM));
-    previousCrc = (int) crc.getValue();
+    previousCrc = Hashes.crc32c(out.slice(at + CHECKED_FROM, pending.bytes() - CHECKED_FROM));
     out.putInt(at + 8, previousCrc);
   }
 

@@ -2,8 +2,8 @@ package io.polarj.sql.account;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.polarj.platform.Hashes;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -52,7 +52,7 @@ public final class CachingSha2Hash {
   }
 
   private static byte[] digest(byte[] password, byte[] salt, int rounds) {
-    MessageDigest sha = sha256();
+    MessageDigest sha = Hashes.sha256();
     sha.update(password);
     sha.update(salt);
     byte[] alternate = sha.digest(password);
@@ -111,14 +111,6 @@ public final class CachingSha2Hash {
   private static void append(StringBuilder text, int bits, int characters) {
     for (int i = 0; i < characters; i++) {
       text.append(ALPHABET.charAt((bits >> (6 * i)) & 63));
-    }
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is part of every JDK", e);
     }
   }
 }

@@ -1,9 +1,9 @@
 package io.polarj.sql.account;
 
+import io.polarj.platform.Hashes;
 import io.polarj.sql.error.SqlError;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Locale;
 
@@ -63,12 +63,8 @@ public record Credentials(String sha1, String sha256) {
   }
 
   private static String verifier(String algorithm, String password) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance(algorithm);
-      return HexFormat.of()
-          .formatHex(digest.digest(digest.digest(password.getBytes(StandardCharsets.UTF_8))));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(algorithm + " is part of every JDK", e);
-    }
+    MessageDigest digest = Hashes.digest(algorithm);
+    return HexFormat.of()
+        .formatHex(digest.digest(digest.digest(password.getBytes(StandardCharsets.UTF_8))));
   }
 }

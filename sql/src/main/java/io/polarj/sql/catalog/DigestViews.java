@@ -3,12 +3,11 @@ package io.polarj.sql.catalog;
 import static io.polarj.sql.catalog.SystemSchemas.PERFORMANCE_SCHEMA;
 import static io.polarj.sql.catalog.SystemSchemas.SYS;
 
+import io.polarj.platform.Hashes;
 import io.polarj.sql.monitor.DigestTotals;
 import io.polarj.sql.monitor.StatementDigest;
 import io.polarj.sql.session.Session;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,14 +56,8 @@ final class DigestViews {
   }
 
   static String hash(StatementDigest digest) {
-    try {
-      return HexFormat.of()
-          .formatHex(
-              MessageDigest.getInstance("SHA-256")
-                  .digest(digest.text().getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is part of every JDK", e);
-    }
+    return HexFormat.of()
+        .formatHex(Hashes.sha256().digest(digest.text().getBytes(StandardCharsets.UTF_8)));
   }
 
   private static Row sums(DigestTotals totals) {

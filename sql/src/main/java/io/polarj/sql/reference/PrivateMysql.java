@@ -2,6 +2,7 @@ package io.polarj.sql.reference;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.polarj.platform.disk.Directories;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -12,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -132,7 +132,7 @@ public final class PrivateMysql implements AutoCloseable {
    */
   public void restart() throws IOException {
     kill();
-    deleteRecursively(directory.resolve("data"));
+    Directories.delete(directory.resolve("data"));
     List<String> fixedAtCreation =
         extraOptions.stream()
             .filter(option -> option.startsWith("--lower-case-table-names"))
@@ -220,7 +220,7 @@ public final class PrivateMysql implements AutoCloseable {
   private void destroy() {
     kill();
     try {
-      deleteRecursively(directory);
+      Directories.delete(directory);
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot delete MySQL's files in " + directory, e);
     }
@@ -239,16 +239,6 @@ public final class PrivateMysql implements AutoCloseable {
   private static int freePort() throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();
-    }
-  }
-
-  private static void deleteRecursively(Path root) throws IOException {
-    if (Files.exists(root)) {
-      try (Stream<Path> paths = Files.walk(root)) {
-        for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(path);
-        }
-      }
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.storage.disk;
 
+import io.polarj.platform.Hashes;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
@@ -13,16 +14,12 @@ public final class Checksum {
   private Checksum() {}
 
   public static int of(byte[] bytes, int offset, int count) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, offset, count);
-    return (int) crc.getValue();
+    return Hashes.crc32c(bytes, offset, count);
   }
 
   /** Checksums {@code count} bytes from {@code offset}, leaving the buffer's position unchanged. */
   public static int of(ByteBuffer buffer, int offset, int count) {
-    CRC32C crc = new CRC32C();
-    crc.update(buffer.slice(offset, count));
-    return (int) crc.getValue();
+    return Hashes.crc32c(buffer.slice(offset, count));
   }
 
   /** Checksums the disk ID followed by the bytes. */

@@ -2,13 +2,13 @@ package io.polarj.storage.protocol;
 
 import static io.polarj.storage.protocol.StorageLimits.SECTOR_BYTES;
 
+import io.polarj.platform.Hashes;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.zip.CRC32C;
 
 /**
  * The short form of a write, as FORMAT.md describes it. It omits the sectors that the chunk already
@@ -65,9 +65,7 @@ public final class SectorPatch {
     ByteBuffer out = littleEndian(encoded);
     out.putShort((short) sectors).put(unchanged.toByteArray()).position(checksumsAt(sectors));
     for (int s = unchanged.nextSetBit(0); s >= 0; s = unchanged.nextSetBit(s + 1)) {
-      CRC32C crc = new CRC32C();
-      crc.update(sector(source, s));
-      out.putInt((int) crc.getValue());
+      out.putInt(Hashes.crc32c(sector(source, s)));
     }
     for (int s = unchanged.nextClearBit(0); s < sectors; s = unchanged.nextClearBit(s + 1)) {
       out.put(sector(source, s).limit(Math.min(SECTOR_BYTES, out.remaining())));

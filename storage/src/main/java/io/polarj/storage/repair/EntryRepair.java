@@ -1,8 +1,8 @@
 package io.polarj.storage.repair;
 
+import io.polarj.platform.Hashes;
 import io.polarj.platform.loop.Timer;
 import io.polarj.storage.raft.log.EntryHeader;
-import io.polarj.storage.raft.log.LogEntry;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -87,7 +87,7 @@ final class EntryRepair {
     boolean right =
         answer.index() == header.index()
             && answer.payload().length == header.payloadBytes()
-            && LogEntry.crcOf(answer.payload()) == header.crc();
+            && Hashes.crc32c(answer.payload()) == header.crc();
     if (!right) {
       return; // the timer asks the next member
     }

@@ -1,5 +1,6 @@
 package io.polarj.storage.store;
 
+import io.polarj.platform.Hashes;
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.net.MessageReader;
@@ -181,7 +182,7 @@ final class DiskLog implements RaftLog {
         || record.owner() != replica
         || record.type() != RecordType.ENTRY
         || record.body().length != stored.header.payloadBytes()
-        || LogEntry.crcOf(record.body()) != stored.header.crc()) {
+        || Hashes.crc32c(record.body()) != stored.header.crc()) {
       stored.damaged = true;
       done.completed(null, damaged(stored, error));
     } else {
@@ -416,7 +417,6 @@ final class DiskLog implements RaftLog {
     }
     return -1;
   }
-
 
   private void forgetAll(SortedMap<Long, Stored> some) {
     some.values().forEach(this::forget);

@@ -1,5 +1,6 @@
 package io.polarj.storage.store;
 
+import io.polarj.platform.Hashes;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.random.RandomStream;
 import io.polarj.storage.disk.DiskGeometry;
@@ -111,7 +112,7 @@ final class DiskBench {
             payload.length,
             0,
             0,
-            LogEntry.crcOf(payload)),
+            Hashes.crc32c(payload)),
         payload);
   }
 

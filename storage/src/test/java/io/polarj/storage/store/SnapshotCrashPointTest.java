@@ -2,6 +2,7 @@ package io.polarj.storage.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.platform.Hashes;
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.platform.random.RandomStream;
 import io.polarj.storage.raft.BugInjector;
@@ -279,7 +280,7 @@ class SnapshotCrashPointTest {
               data ? length : 0,
               0,
               0,
-              LogEntry.crcOf(payload),
+              Hashes.crc32c(payload),
               era,
               subject);
       set = set.after(header);

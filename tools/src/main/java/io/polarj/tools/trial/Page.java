@@ -1,9 +1,9 @@
 package io.polarj.tools.trial;
 
+import io.polarj.platform.Hashes;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
-import java.util.zip.CRC32C;
 
 /**
  * The self-verifying contents of a page. A page is written by one request and has one version. Each
@@ -82,8 +82,6 @@ final class Page {
 
   private static int crc(MemorySegment page, long at) {
     ByteBuffer bytes = page.asSlice(at, CRC_AT).asByteBuffer();
-    CRC32C crc = new CRC32C();
-    crc.update(bytes);
-    return (int) crc.getValue();
+    return Hashes.crc32c(bytes);
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.tools.trial;
 
+import io.polarj.platform.disk.Directories;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.KnownDisks;
@@ -9,11 +10,8 @@ import io.polarj.server.role.ChunkServerRole;
 import io.polarj.server.role.Networks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -160,23 +158,7 @@ final class StorageProcesses implements AutoCloseable {
 
   static void delete(Path directory) {
     try {
-      Files.walkFileTree(
-          directory,
-          new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-                throws IOException {
-              Files.delete(file);
-              return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult postVisitDirectory(Path at, IOException error)
-                throws IOException {
-              Files.delete(at);
-              return FileVisitResult.CONTINUE;
-            }
-          });
+      Directories.delete(directory);
     } catch (IOException e) {
       throw new StartException("cannot remove " + directory + ": " + e.getMessage(), e);
     }

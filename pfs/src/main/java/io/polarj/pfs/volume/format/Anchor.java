@@ -1,10 +1,10 @@
 package io.polarj.pfs.volume.format;
 
+import io.polarj.platform.Hashes;
 import io.polarj.platform.net.MalformedMessageException;
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
 import java.util.Arrays;
-import java.util.zip.CRC32C;
 
 /**
  * The journal's checkpoint record. All batches below {@code firstBatch} are in the metadata slots,
@@ -45,11 +45,11 @@ public record Anchor(
     MessageWriter out = new MessageWriter(VolumeLayout.SECTOR);
     out.putLong(MAGIC).putLong(volumeId).putLong(version).putLong(firstBatch);
     out.putLong(firstSector).putLong(epoch).putInt(highWaterMark);
-    out.putInt(crc(out.array(), out.length()));
+    out.putInt(Hashes.crc32c(out.array(), 0, out.length()));
     out.putInt(usedObjects);
-    out.putInt(crc(out.array(), out.length()));
+    out.putInt(Hashes.crc32c(out.array(), 0, out.length()));
     out.putInt(drained ? 1 : 0);
-    out.putInt(crc(out.array(), out.length()));
+    out.putInt(Hashes.crc32c(out.array(), 0, out.length()));
     byte[] slot = Arrays.copyOf(out.toByteArray(), VolumeLayout.SECTOR);
     System.arraycopy(volumeSize.encode(), 0, slot, VOLUME_SIZE_AT, MetadataObject.BYTES);
     return slot;
@@ -72,11 +72,12 @@ public record Anchor(
             ALL_OBJECTS,
             false,
             volumeSize(slot));
-    boolean intact = in.getInt() == crc(slot, in.position() - 4);
+    boolean intact = in.getInt() == Hashes.crc32c(slot, 0, in.position() - 4);
     int usedObjects = in.getInt();
-    boolean extended = in.getInt() == crc(slot, in.position() - 4); // absent in older versions
+    boolean extended =
+        in.getInt() == Hashes.crc32c(slot, 0, in.position() - 4); // absent in older versions
     boolean drained = in.getInt() == 1;
-    drained &= in.getInt() == crc(slot, in.position() - 4);
+    drained &= in.getInt() == Hashes.crc32c(slot, 0, in.position() - 4);
     if (!intact || anchor.volumeId != volumeId) {
       return null;
     }
@@ -112,11 +113,5 @@ public record Anchor(
   /** The slot that this version goes to. */
   public long slotOffset() {
     return VolumeLayout.ANCHOR + (version & 1) * VolumeLayout.SECTOR;
-  }
-
-  private static int crc(byte[] bytes, int length) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, 0, length);
-    return (int) crc.getValue();
   }
 }

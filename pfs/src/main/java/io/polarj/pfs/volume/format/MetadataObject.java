@@ -1,6 +1,7 @@
 package io.polarj.pfs.volume.format;
 
 import io.polarj.pfs.file.Access;
+import io.polarj.platform.Hashes;
 import io.polarj.platform.net.MalformedMessageException;
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
@@ -8,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.zip.CRC32C;
 
 /**
  * A metadata object of 256 bytes, stored in the fixed slot that its number identifies. Every change
@@ -299,9 +299,7 @@ public sealed interface MetadataObject {
   }
 
   private static int crc(byte[] image) {
-    CRC32C crc = new CRC32C();
-    crc.update(image);
-    int value = (int) crc.getValue();
+    int value = Hashes.crc32c(image);
     return value == 0 ? 1 : value; // zero marks a free object
   }
 

@@ -1,10 +1,10 @@
 package io.polarj.pfs.volume.format;
 
+import io.polarj.platform.Hashes;
 import io.polarj.platform.net.MalformedMessageException;
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
 import java.util.Arrays;
-import java.util.zip.CRC32C;
 
 /**
  * The first sector of a volume, and its copy: {u64 magic, u32 format version, u64 volume ID, u64
@@ -34,7 +34,7 @@ public record SuperBlock(int format, long volumeId, long volumeBytes, VolumeLayo
     out.putLong(MAGIC).putInt(format).putLong(volumeId).putLong(volumeBytes);
     out.putInt(layout.blockBytes()).putLong(layout.journalOffset()).putLong(layout.journalBytes());
     out.putLong(layout.objectsOffset()).putInt(layout.objectCount());
-    out.putInt(crc(out.array(), out.length()));
+    out.putInt(Hashes.crc32c(out.array(), 0, out.length()));
     return Arrays.copyOf(out.toByteArray(), VolumeLayout.SECTOR);
   }
 
@@ -52,7 +52,7 @@ public record SuperBlock(int format, long volumeId, long volumeBytes, VolumeLayo
               in.getLong(),
               in.getLong(),
               new VolumeLayout(in.getInt(), in.getLong(), in.getLong(), in.getLong(), in.getInt()));
-      if (in.getInt() != crc(sector, in.position() - 4)) {
+      if (in.getInt() != Hashes.crc32c(sector, 0, in.position() - 4)) {
         return null;
       }
       if (format < OLDEST_FORMAT || format > FORMAT) {
@@ -68,11 +68,5 @@ public record SuperBlock(int format, long volumeId, long volumeBytes, VolumeLayo
     } catch (IllegalArgumentException e) {
       return null; // an impossible layout means that the sector is damaged
     }
-  }
-
-  private static int crc(byte[] bytes, int length) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, 0, length);
-    return (int) crc.getValue();
   }
 }

@@ -2,6 +2,7 @@ package io.polarj.pfs.volume.journal;
 
 import io.polarj.pfs.volume.format.MetadataObject;
 import io.polarj.pfs.volume.format.VolumeLayout;
+import io.polarj.platform.Hashes;
 import io.polarj.platform.net.MalformedMessageException;
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.zip.CRC32C;
 
 /**
  * Transactions that were committed together, as they are stored in the journal's ring. A batch
@@ -88,7 +88,7 @@ record Batch(
     }
     out.putInt(data.images().size());
     data.images().forEach(image -> image.encode(out));
-    out.setInt(CRC_AT, crc(out.array(), out.length()));
+    out.setInt(CRC_AT, Hashes.crc32c(out.array(), 0, out.length()));
     return Arrays.copyOf(out.array(), sectors * VolumeLayout.SECTOR);
   }
 
@@ -142,7 +142,7 @@ record Batch(
     }
     byte[] checked = Arrays.copyOf(bytes, HEADER_BYTES + body);
     Arrays.fill(checked, CRC_AT, CRC_AT + 4, (byte) 0);
-    if (crc != crc(checked, checked.length)) {
+    if (crc != Hashes.crc32c(checked, 0, checked.length)) {
       return null;
     }
     List<NavigableMap<Integer, MetadataObject>> changes = new ArrayList<>();
@@ -174,11 +174,5 @@ record Batch(
   /** Whether this batch marks a wrap-around to the start of the ring. */
   boolean wrapsAround() {
     return changes.isEmpty();
-  }
-
-  private static int crc(byte[] bytes, int length) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, 0, length);
-    return (int) crc.getValue();
   }
 }

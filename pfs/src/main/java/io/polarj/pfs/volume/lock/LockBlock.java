@@ -1,10 +1,10 @@
 package io.polarj.pfs.volume.lock;
 
+import io.polarj.platform.Hashes;
 import io.polarj.platform.net.MalformedMessageException;
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
 import java.util.Arrays;
-import java.util.zip.CRC32C;
 
 /**
  * One host's block in the Paxos file. Only that host writes it, each time with a higher generation
@@ -143,7 +143,7 @@ record LockBlock(
     out.putInt(value.slot()).putLong(value.incarnation());
     out.putLong(decidedTerm).putInt(decidedOwner.slot()).putLong(decidedOwner.incarnation());
     out.putLong(releasedTerm).putString(name);
-    out.putInt(crc(out.array(), out.length()));
+    out.putInt(Hashes.crc32c(out.array(), 0, out.length()));
     return Arrays.copyOf(out.toByteArray(), LockArea.SECTOR);
   }
 
@@ -168,7 +168,7 @@ record LockBlock(
       long releasedTerm = in.getLong();
       String name = in.getString();
       boolean intact =
-          in.getInt() == crc(sector, in.position() - 4)
+          in.getInt() == Hashes.crc32c(sector, 0, in.position() - 4)
               && slot >= 1
               && slot <= LockArea.SLOTS
               && LockArea.offsetOf(slot, generation) == offset;
@@ -191,11 +191,5 @@ record LockBlock(
     } catch (MalformedMessageException torn) {
       return null;
     }
-  }
-
-  private static int crc(byte[] bytes, int length) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, 0, length);
-    return (int) crc.getValue();
   }
 }

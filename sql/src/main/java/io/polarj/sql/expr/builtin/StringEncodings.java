@@ -11,6 +11,7 @@ import static io.polarj.sql.expr.function.StringFunction.defineLenient;
 
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.platform.Hashes;
 import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Converter;
@@ -25,8 +26,6 @@ import io.polarj.sql.expr.function.StringFunction.Result;
 import io.polarj.sql.type.Derivation;
 import io.polarj.sql.type.MySqlTypes;
 import java.io.ByteArrayOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -178,10 +177,6 @@ final class StringEncodings {
   }
 
   private static String digest(String algorithm, byte[] bytes) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance(algorithm).digest(bytes));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+    return HexFormat.of().formatHex(Hashes.digest(algorithm).digest(bytes));
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.storage.raft.copy;
 
+import io.polarj.platform.Hashes;
 import io.polarj.storage.protocol.StorageLimits;
 import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.RaftProbe;
@@ -132,7 +133,7 @@ public final class CopyReceiver {
     } else if (piece.since() != since || !expected(piece)) {
       replica.loop().reached(RaftProbe.COPY_RESUMED);
       acknowledge(snapshot, false);
-    } else if (fits(piece) && LogEntry.crcOf(piece.bytes()) == piece.crc()) {
+    } else if (fits(piece) && Hashes.crc32c(piece.bytes()) == piece.crc()) {
       if (piece.written().length > 0 && cleared != piece.era()) {
         busy = true;
         BitSet kept = BitSet.valueOf(piece.written());

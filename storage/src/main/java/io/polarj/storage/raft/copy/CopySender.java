@@ -1,5 +1,6 @@
 package io.polarj.storage.raft.copy;
 
+import io.polarj.platform.Hashes;
 import io.polarj.storage.protocol.StorageLimits;
 import io.polarj.storage.raft.Outcome;
 import io.polarj.storage.raft.RaftProbe;
@@ -411,7 +412,7 @@ public final class CopySender {
         at,
         length,
         bytes,
-        LogEntry.crcOf(bytes),
+        Hashes.crc32c(bytes),
         digest,
         state,
         first ? writtenBlocks(view(eras.get(layer))) : NOTHING);

@@ -1,5 +1,6 @@
 package io.polarj.storage.raft.log;
 
+import io.polarj.platform.Hashes;
 import io.polarj.platform.net.MalformedMessageException;
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
@@ -112,7 +113,7 @@ public final class ClientTable {
     known.encode(out);
     byte[] bytes = out.toByteArray();
     MessageWriter crc = new MessageWriter(4);
-    crc.putInt(LogEntry.crcOf(java.util.Arrays.copyOfRange(bytes, 4, bytes.length)));
+    crc.putInt(Hashes.crc32c(java.util.Arrays.copyOfRange(bytes, 4, bytes.length)));
     System.arraycopy(crc.array(), 0, bytes, 0, 4);
     return bytes;
   }
@@ -125,7 +126,7 @@ public final class ClientTable {
     }
     MessageReader in = new MessageReader(bytes);
     int crc = in.getInt();
-    if (crc != LogEntry.crcOf(java.util.Arrays.copyOfRange(bytes, 4, bytes.length))) {
+    if (crc != Hashes.crc32c(java.util.Arrays.copyOfRange(bytes, 4, bytes.length))) {
       throw new MalformedMessageException("client table fails its checksum");
     }
     int format = in.getByte();

@@ -1,12 +1,10 @@
 package io.polarj.storage.raft.log;
 
+import io.polarj.platform.Hashes;
 import io.polarj.storage.protocol.SectorPatch;
 import io.polarj.storage.protocol.StorageLimits;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.zip.CRC32C;
 
 /** A log entry with its payload, which must not be modified. */
 public record LogEntry(EntryHeader header, byte[] payload) {
@@ -52,24 +50,11 @@ public record LogEntry(EntryHeader header, byte[] payload) {
 
   /** Whether the payload matches the checksum in the header. */
   public boolean intact() {
-    return crcOf(payload) == header.crc();
-  }
-
-  public static int crcOf(byte[] bytes) {
-    if (bytes.length == 0) {
-      return 0;
-    }
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, 0, bytes.length);
-    return (int) crc.getValue();
+    return Hashes.crc32c(payload) == header.crc();
   }
 
   /** A collision-resistant digest, with which a full copy detects identical pieces. */
   public static byte[] digestOf(byte[] bytes) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(bytes);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available", e);
-    }
+    return Hashes.sha256().digest(bytes);
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.storage.raft.replica;
 
+import io.polarj.platform.Hashes;
 import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.Outcome;
 import io.polarj.storage.raft.RaftProbe;
@@ -248,7 +249,7 @@ final class Proposals {
             waiting.length,
             0,
             0,
-            LogEntry.crcOf(waiting.payload),
+            Hashes.crc32c(waiting.payload),
             waiting.kind == EntryKind.FENCE ? 0 : newestSnapshot + 1,
             waiting.argument);
     if (waiting.kind.changesBytes()) {

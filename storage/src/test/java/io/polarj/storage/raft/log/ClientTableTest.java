@@ -3,6 +3,7 @@ package io.polarj.storage.raft.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.platform.Hashes;
 import io.polarj.platform.net.MalformedMessageException;
 import io.polarj.platform.net.MessageWriter;
 import io.polarj.storage.raft.RequestId;
@@ -74,7 +75,7 @@ class ClientTableTest {
     body.putInt(7).putInt(1).putInt(5); // the newest snapshot, and the only one
     byte[] bytes = body.toByteArray();
     MessageWriter whole = new MessageWriter();
-    whole.putInt(LogEntry.crcOf(bytes)).putRaw(bytes, 0, bytes.length);
+    whole.putInt(Hashes.crc32c(bytes)).putRaw(bytes, 0, bytes.length);
     ClientTable table = ClientTable.decode(whole.toByteArray());
     assertThat(table.epoch()).isEqualTo(4);
     assertThat(table.seen(new RequestId(9, 2, 2))).isEqualTo(ClientTable.Seen.NEW);

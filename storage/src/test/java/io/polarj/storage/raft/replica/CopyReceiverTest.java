@@ -2,7 +2,7 @@ package io.polarj.storage.raft.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.polarj.storage.raft.log.LogEntry;
+import io.polarj.platform.Hashes;
 import io.polarj.storage.raft.message.RaftMessage;
 import java.util.ArrayList;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,7 +83,7 @@ class CopyReceiverTest {
    */
   private static RaftMessage piece(byte... written) {
     byte[] bytes = LoneReplica.page(9);
-    int crc = LogEntry.crcOf(bytes);
+    int crc = Hashes.crc32c(bytes);
     return new RaftMessage.CopyPiece(
         LoneReplica.GROUP,
         2,

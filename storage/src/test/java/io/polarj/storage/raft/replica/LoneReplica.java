@@ -2,6 +2,7 @@ package io.polarj.storage.raft.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.platform.Hashes;
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.random.RandomStream;
@@ -186,7 +187,7 @@ final class LoneReplica {
   static LogEntry write(int index, long offset, byte[] bytes) {
     RequestId request = new RequestId(7, index, 1);
     int length = bytes.length;
-    int crc = LogEntry.crcOf(bytes);
+    int crc = Hashes.crc32c(bytes);
     return new LogEntry(
         new EntryHeader(index, 1, 1, EntryKind.WRITE, request, 1, offset, length, 0, 64, crc),
         bytes);
