@@ -14,6 +14,7 @@ import io.polarj.logstore.writer.Stall;
 import io.polarj.platform.disk.BlockDevice;
 import io.polarj.platform.disk.BlockDevices;
 import io.polarj.platform.disk.DeviceMode;
+import io.polarj.platform.disk.ForwardingDevice;
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.ThreadLoop;
@@ -76,13 +77,12 @@ class SlowNodeLatencyTest {
     keep(() -> CompletableFuture.runAsync(close, loop::execute).join());
   }
 
-  private final class SlowDevice implements BlockDevice {
-    private final BlockDevice device;
+  private final class SlowDevice extends ForwardingDevice {
     private final ThreadLoop loop;
     private final long nodeId;
 
     SlowDevice(BlockDevice device, ThreadLoop loop, long nodeId) {
-      this.device = device;
+      super(device);
       this.loop = loop;
       this.nodeId = nodeId;
     }
@@ -95,31 +95,6 @@ class SlowNodeLatencyTest {
           nodeId > slowNodes
               ? done
               : error -> loop.schedule(DELAY_NANOS, () -> done.completed(error)));
-    }
-
-    @Override
-    public long size() {
-      return device.size();
-    }
-
-    @Override
-    public void read(long offset, ByteBuffer target, IoCallback done) {
-      device.read(offset, target, done);
-    }
-
-    @Override
-    public void write(long offset, ByteBuffer source, IoCallback done) {
-      device.write(offset, source, done);
-    }
-
-    @Override
-    public void flush(IoCallback done) {
-      device.flush(done);
-    }
-
-    @Override
-    public void close() {
-      device.close();
     }
   }
 

@@ -7,8 +7,8 @@ import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Link;
 import io.polarj.platform.net.Message;
-import io.polarj.platform.net.MessageHandler;
 import io.polarj.platform.net.Network;
+import io.polarj.platform.sim.InterceptedNetwork;
 import io.polarj.polarctrl.protocol.ChunkRoute;
 import io.polarj.polarctrl.protocol.RouteReply;
 import io.polarj.polarctrl.protocol.VolumeInfo;
@@ -217,42 +217,21 @@ final class StageCluster implements AutoCloseable {
   }
 
   private Network watch(Network real) {
-    return new Network() {
+    return new InterceptedNetwork(real) {
       @Override
-      public void listen(Address address, MessageHandler handler) {
-        real.listen(address, handler);
+      protected boolean onSend(Address peer, Message message) {
+        if (message instanceof WriteRequest || message instanceof ReadRequest) {
+          clock.sent = System.nanoTime();
+        }
+        return true;
       }
 
       @Override
-      public Link connect(Address peer, MessageHandler handler) {
-        Link link =
-            real.connect(
-                peer,
-                (from, message) -> {
-                  if (message instanceof WriteReply || message instanceof ReadReply) {
-                    clock.received = System.nanoTime();
-                  }
-                  handler.onMessage(from, message);
-                });
-        return new Link() {
-          @Override
-          public Address remote() {
-            return peer;
-          }
-
-          @Override
-          public void send(Message message) {
-            if (message instanceof WriteRequest || message instanceof ReadRequest) {
-              clock.sent = System.nanoTime();
-            }
-            link.send(message);
-          }
-        };
-      }
-
-      @Override
-      public void close() {
-        real.close();
+      protected boolean onAnswer(Address peer, Message message) {
+        if (message instanceof WriteReply || message instanceof ReadReply) {
+          clock.received = System.nanoTime();
+        }
+        return true;
       }
     };
   }

@@ -1,7 +1,7 @@
 package io.polarj.bench.storage;
 
 import io.polarj.platform.disk.BlockDevice;
-import io.polarj.platform.disk.HostSpace;
+import io.polarj.platform.disk.ForwardingDevice;
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Link;
@@ -141,23 +141,8 @@ final class StageTrace {
     return bundle.messages().stream().anyMatch(type::isInstance);
   }
 
-  BlockDevice watch(BlockDevice device) {
-    return new BlockDevice() {
-      @Override
-      public long size() {
-        return device.size();
-      }
-
-      @Override
-      public void read(long offset, ByteBuffer target, IoCallback done) {
-        device.read(offset, target, done);
-      }
-
-      @Override
-      public void write(long offset, ByteBuffer source, IoCallback done) {
-        device.write(offset, source, done);
-      }
-
+  BlockDevice watch(BlockDevice real) {
+    return new ForwardingDevice(real) {
       // Only the log uses durable writes.
       @Override
       public void writeDurably(long offset, ByteBuffer source, IoCallback done) {
@@ -169,26 +154,6 @@ final class StageTrace {
               addEvent(Event.LOG_DURABLE);
               done.completed(error);
             });
-      }
-
-      @Override
-      public void flush(IoCallback done) {
-        device.flush(done);
-      }
-
-      @Override
-      public HostSpace hostSpace() {
-        return device.hostSpace();
-      }
-
-      @Override
-      public void allocate(long offset, long bytes, IoCallback done) {
-        device.allocate(offset, bytes, done);
-      }
-
-      @Override
-      public void close() {
-        device.close();
       }
     };
   }

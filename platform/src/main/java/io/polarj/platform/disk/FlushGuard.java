@@ -8,38 +8,22 @@ import java.nio.ByteBuffer;
  * a retry would succeed without the data. After one failure, every flush therefore fails until the
  * device is reopened.
  */
-final class FlushGuard implements BlockDevice {
-  private final BlockDevice engine;
+final class FlushGuard extends ForwardingDevice {
   private volatile IOException failure;
 
-  FlushGuard(BlockDevice engine) {
-    this.engine = engine;
-  }
-
-  @Override
-  public long size() {
-    return engine.size();
-  }
-
-  @Override
-  public void read(long offset, ByteBuffer target, IoCallback done) {
-    engine.read(offset, target, done);
-  }
-
-  @Override
-  public void write(long offset, ByteBuffer source, IoCallback done) {
-    engine.write(offset, source, done);
+  FlushGuard(BlockDevice device) {
+    super(device);
   }
 
   /** Checks for a failure on completion, because a concurrent flush may fail first. */
   @Override
   public void flush(IoCallback done) {
-    engine.flush(guarded(done));
+    device.flush(guarded(done));
   }
 
   @Override
   public void writeDurably(long offset, ByteBuffer source, IoCallback done) {
-    engine.writeDurably(offset, source, guarded(done));
+    device.writeDurably(offset, source, guarded(done));
   }
 
   private IoCallback guarded(IoCallback done) {
@@ -55,30 +39,5 @@ final class FlushGuard implements BlockDevice {
       failure = error;
       done.completed(error);
     };
-  }
-
-  @Override
-  public HostSpace hostSpace() {
-    return engine.hostSpace();
-  }
-
-  @Override
-  public void allocate(long offset, long bytes, IoCallback done) {
-    engine.allocate(offset, bytes, done);
-  }
-
-  @Override
-  public void grow(long bytes, IoCallback done) {
-    engine.grow(bytes, done);
-  }
-
-  @Override
-  public void discard(long offset, long bytes, IoCallback done) {
-    engine.discard(offset, bytes, done);
-  }
-
-  @Override
-  public void close() {
-    engine.close();
   }
 }

@@ -13,6 +13,7 @@ import io.polarj.platform.net.MessageHandler;
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
 import io.polarj.platform.net.Network;
+import io.polarj.platform.sim.InterceptedNetwork;
 import io.polarj.polarctrl.view.StoreView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -114,43 +115,32 @@ public final class StoreCluster implements AutoCloseable {
     loop.close();
   }
 
-  private final class CuttableNetwork implements Network {
+  private final class CuttableNetwork extends InterceptedNetwork {
     private final String host;
-    private final Network network;
 
     CuttableNetwork(String host, Network network) {
+      super(network);
       this.host = host;
-      this.network = network;
     }
 
     @Override
     public void listen(Address address, MessageHandler handler) {
-      network.listen(address, (from, message) -> handler.onMessage(from, recode(message)));
+      super.listen(address, (from, message) -> handler.onMessage(from, recode(message)));
     }
 
     @Override
     public Link connect(Address peer, MessageHandler answers) {
-      Link link =
-          network.connect(
-              peer,
-              (from, message) -> {
-                if (reaches(peer)) {
-                  answers.onMessage(from, recode(message));
-                }
-              });
-      return new Link() {
-        @Override
-        public Address remote() {
-          return peer;
-        }
+      return super.connect(peer, (from, message) -> answers.onMessage(from, recode(message)));
+    }
 
-        @Override
-        public void send(Message message) {
-          if (reaches(peer)) {
-            link.send(message);
-          }
-        }
-      };
+    @Override
+    protected boolean onSend(Address peer, Message message) {
+      return reaches(peer);
+    }
+
+    @Override
+    protected boolean onAnswer(Address peer, Message message) {
+      return reaches(peer);
     }
 
     private boolean reaches(Address peer) {
@@ -161,11 +151,6 @@ public final class StoreCluster implements AutoCloseable {
       MessageWriter out = new MessageWriter();
       int type = CODECS.encode(message, out);
       return CODECS.decode(type, new MessageReader(out.toByteArray()));
-    }
-
-    @Override
-    public void close() {
-      network.close();
     }
   }
 }

@@ -1,23 +1,17 @@
 package io.polarj.storage.disk;
 
 import io.polarj.platform.disk.BlockDevice;
-import io.polarj.platform.disk.HostSpace;
+import io.polarj.platform.disk.ForwardingDevice;
 import io.polarj.platform.disk.IoCallback;
 import java.nio.ByteBuffer;
 
 /** A device whose requests a {@link DiskMeter} counts and times. Confined to one event loop. */
-public final class MeteredDevice implements BlockDevice {
-  private final BlockDevice device;
+public final class MeteredDevice extends ForwardingDevice {
   private final DiskMeter meter;
 
   public MeteredDevice(BlockDevice device, DiskMeter meter) {
-    this.device = device;
+    super(device);
     this.meter = meter;
-  }
-
-  @Override
-  public long size() {
-    return device.size();
   }
 
   @Override
@@ -40,31 +34,6 @@ public final class MeteredDevice implements BlockDevice {
   @Override
   public void flush(IoCallback done) {
     device.flush(timed(meter.flush(), done));
-  }
-
-  @Override
-  public HostSpace hostSpace() {
-    return device.hostSpace();
-  }
-
-  @Override
-  public void allocate(long offset, long bytes, IoCallback done) {
-    device.allocate(offset, bytes, done);
-  }
-
-  @Override
-  public void grow(long bytes, IoCallback done) {
-    device.grow(bytes, done);
-  }
-
-  @Override
-  public void discard(long offset, long bytes, IoCallback done) {
-    device.discard(offset, bytes, done);
-  }
-
-  @Override
-  public void close() {
-    device.close();
   }
 
   private static IoCallback timed(DiskMeter.Request request, IoCallback done) {

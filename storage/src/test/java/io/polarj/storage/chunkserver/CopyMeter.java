@@ -1,10 +1,9 @@
 package io.polarj.storage.chunkserver;
 
 import io.polarj.platform.net.Address;
-import io.polarj.platform.net.Link;
 import io.polarj.platform.net.Message;
-import io.polarj.platform.net.MessageHandler;
 import io.polarj.platform.net.Network;
+import io.polarj.platform.sim.InterceptedNetwork;
 import io.polarj.storage.raft.message.RaftMessage;
 import io.polarj.storage.repair.RepairMessage;
 
@@ -20,45 +19,16 @@ final class CopyMeter {
   long comparedBlocks;
 
   Network over(Network network) {
-    return new Network() {
+    return new InterceptedNetwork(network) {
       @Override
-      public void listen(Address address, MessageHandler handler) {
-        network.listen(address, handler);
-      }
-
-      @Override
-      public Link connect(Address peer, MessageHandler answers) {
-        return counted(network.connect(peer, answers));
-      }
-
-      @Override
-      public void close() {
-        network.close();
-      }
-    };
-  }
-
-  private Link counted(Link link) {
-    return new Link() {
-      @Override
-      public Address remote() {
-        return link.remote();
-      }
-
-      @Override
-      public void send(Message message) {
+      protected boolean onSend(Address peer, Message message) {
         if (message instanceof PeerBundle bundle) {
           bundle.messages().forEach(CopyMeter.this::count);
         }
         if (message instanceof RepairMessage.Compare compare) {
           comparedBlocks += compare.count();
         }
-        link.send(message);
-      }
-
-      @Override
-      public void close() {
-        link.close();
+        return true;
       }
     };
   }
