@@ -402,4 +402,14 @@ class ArchitectureTest {
                 + "|sun\\.misc\\.Unsafe|jdk\\.internal\\..*")
         .check(CLASSES);
   }
+
+  @Test
+  void periodicTasksCannotEndSilently() {
+    noClasses()
+        .that()
+        .haveNameNotMatching(".*\\.(PeriodicTask|Repeat)") // Repeat throws to its caller.
+        .should()
+        .callMethodWhere(calls(".*", "scheduleWithFixedDelay|scheduleAtFixedRate"))
+        .check(CLASSES);
+  }
 }

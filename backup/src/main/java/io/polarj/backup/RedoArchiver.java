@@ -2,6 +2,7 @@ package io.polarj.backup;
 
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.kernel.Kernel;
+import io.polarj.platform.loop.PeriodicTask;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -46,11 +47,9 @@ public final class RedoArchiver {
     this.store = store;
     this.kernel = kernel;
     this.archive = archive;
-    var _ =
-        thread.scheduleWithFixedDelay(this::poll, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
-    var _ =
-        mergeThread.scheduleWithFixedDelay(
-            this::merge, MERGE_INTERVAL_MINUTES, MERGE_INTERVAL_MINUTES, TimeUnit.MINUTES);
+    PeriodicTask.start(thread, this::poll, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+    PeriodicTask.start(
+        mergeThread, this::merge, MERGE_INTERVAL_MINUTES, MERGE_INTERVAL_MINUTES, TimeUnit.MINUTES);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.polarj.backup;
 
+import io.polarj.platform.loop.PeriodicTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,9 +52,12 @@ final class RepositoryLock implements AutoCloseable {
           lock.removeIfExpired(other);
         }
       }
-      var _ =
-          lock.renewer.scheduleWithFixedDelay(
-              lock::renewInBackground, RENEWAL_MILLIS, RENEWAL_MILLIS, TimeUnit.MILLISECONDS);
+      PeriodicTask.start(
+          lock.renewer,
+          lock::renewInBackground,
+          RENEWAL_MILLIS,
+          RENEWAL_MILLIS,
+          TimeUnit.MILLISECONDS);
       return lock;
     } catch (IOException e) {
       try (lock) {

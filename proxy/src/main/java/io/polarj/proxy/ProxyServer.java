@@ -12,6 +12,7 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.polarj.platform.loop.PeriodicTask;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.proxy.routing.Backends;
 import java.io.IOException;
@@ -64,8 +65,7 @@ public final class ProxyServer implements AutoCloseable {
         new MultiThreadIoEventLoopGroup(
             loops, new DefaultThreadFactory("proxy", true), EpollIoHandler.newFactory());
     listener = new EpollServerSocketChannel(); // The group has loaded the native library.
-    var _ =
-        group.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    PeriodicTask.start(group, this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private void tick() {

@@ -6,6 +6,7 @@ import io.polarj.logstore.protocol.Grant;
 import io.polarj.logstore.protocol.Member;
 import io.polarj.logstore.protocol.PageMessage;
 import io.polarj.platform.loop.EventLoop;
+import io.polarj.platform.loop.PeriodicTask;
 import io.polarj.platform.net.Network;
 import java.io.IOException;
 import java.time.Duration;
@@ -62,9 +63,8 @@ final class LogConnection implements AutoCloseable {
       grant = first;
       pages = newClient(settings.nearestFirst(first.layout().pageServers()));
     });
-    var _ =
-        worker.scheduleWithFixedDelay(
-            () -> attempt(this::refresh), POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
+    PeriodicTask.start(
+        worker, () -> attempt(this::refresh), POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** On the loop. */

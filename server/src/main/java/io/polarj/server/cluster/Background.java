@@ -1,6 +1,7 @@
 package io.polarj.server.cluster;
 
 import io.polarj.platform.linux.Syscall;
+import io.polarj.platform.loop.PeriodicTask;
 import io.polarj.server.log.LogRotation;
 import java.io.File;
 import java.io.IOException;
@@ -46,14 +47,13 @@ public final class Background {
     String output = System.getProperty(OUTPUT);
     if (output != null) {
       warnIfFailed("leave the terminal's session", Syscall.SETSID.call(0));
-      var _ =
+      PeriodicTask.start(
           Executors.newSingleThreadScheduledExecutor(
-                  Thread.ofPlatform().daemon().name("log-rotation").factory())
-              .scheduleWithFixedDelay(
-                  () -> rotate(Path.of(output)),
-                  ROTATION_CHECK_SECONDS,
-                  ROTATION_CHECK_SECONDS,
-                  TimeUnit.SECONDS);
+              Thread.ofPlatform().daemon().name("log-rotation").factory()),
+          () -> rotate(Path.of(output)),
+          ROTATION_CHECK_SECONDS,
+          ROTATION_CHECK_SECONDS,
+          TimeUnit.SECONDS);
     } else if (Boolean.getBoolean(OWN_GROUP)) {
       warnIfFailed("leave the terminal's process group", Syscall.SETPGID.call(0, 0));
     }

@@ -1,5 +1,6 @@
 package io.polarj.server.config;
 
+import io.polarj.platform.loop.PeriodicTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -48,9 +49,7 @@ public final class StopProgress implements AutoCloseable {
   public static StopProgress report(Path logDirectory, Supplier<String> state) {
     StopProgress progress = new StopProgress(logDirectory, state);
     long millis = REPORT_INTERVAL.toMillis();
-    var _ =
-        progress.timer.scheduleWithFixedDelay(
-            progress::write, millis, millis, TimeUnit.MILLISECONDS);
+    PeriodicTask.start(progress.timer, progress::write, millis, millis, TimeUnit.MILLISECONDS);
     return progress;
   }
 

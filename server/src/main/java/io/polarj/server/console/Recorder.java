@@ -1,6 +1,7 @@
 package io.polarj.server.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.polarj.platform.loop.PeriodicTask;
 import io.polarj.polarctrl.protocol.ServiceStatus;
 import io.polarj.polarctrl.server.PolarCtrlServer;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
@@ -82,7 +83,7 @@ final class Recorder implements AutoCloseable {
     probe.observe(this::observe);
     thread.execute(this::noteRole);
     long millis = INTERVAL.toMillis();
-    var _ = thread.scheduleWithFixedDelay(this::tick, millis, millis, TimeUnit.MILLISECONDS);
+    PeriodicTask.start(thread, this::tick, millis, millis, TimeUnit.MILLISECONDS);
   }
 
   /** On the probe's loop. */

@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.epoll.Epoll;
 import io.polarj.backup.KnownStores;
 import io.polarj.pfs.file.FileSystem;
+import io.polarj.platform.loop.PeriodicTask;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Network;
 import io.polarj.polarctrl.client.PolarCtrlClient;
@@ -146,9 +147,8 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
           ProxyRole.acceptLinks(node.cluster(), node.networks(), node.replicationAddress(), links);
     }
     node.loop().execute(agent::start);
-    var _ =
-        worker.scheduleWithFixedDelay(
-            this::maintain, MAINTENANCE_MILLIS, MAINTENANCE_MILLIS, TimeUnit.MILLISECONDS);
+    PeriodicTask.start(
+        worker, this::maintain, MAINTENANCE_MILLIS, MAINTENANCE_MILLIS, TimeUnit.MILLISECONDS);
     Await.done("starting " + name, ready, START_LIMIT);
     hotPages.start();
   }

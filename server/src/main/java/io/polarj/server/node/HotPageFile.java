@@ -1,9 +1,10 @@
 package io.polarj.server.node;
 
-import io.polarj.platform.Hashes;
 import io.polarj.engine.api.HotPages;
 import io.polarj.engine.api.PageCache;
+import io.polarj.platform.Hashes;
 import io.polarj.platform.disk.PrivateFiles;
+import io.polarj.platform.loop.PeriodicTask;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -16,7 +17,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +46,7 @@ final class HotPageFile implements AutoCloseable {
   void start() {
     thread.execute(this::preload);
     long seconds = SAVE_INTERVAL.toSeconds();
-    var _ = thread.scheduleWithFixedDelay(this::save, seconds, seconds, TimeUnit.SECONDS);
+    PeriodicTask.start(thread, this::save, seconds, seconds, TimeUnit.SECONDS);
   }
 
   private void preload() {

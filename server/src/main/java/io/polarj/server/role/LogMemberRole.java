@@ -4,6 +4,7 @@ import io.polarj.logstore.protocol.Grant;
 import io.polarj.logstore.protocol.Member;
 import io.polarj.platform.disk.Directories;
 import io.polarj.platform.disk.PrivateFiles;
+import io.polarj.platform.loop.PeriodicTask;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Network;
 import io.polarj.polarctrl.client.PolarCtrlClient;
@@ -116,7 +117,7 @@ public final class LogMemberRole implements Role {
     context.network().listen(spec.address(cluster), data::onMessage);
     step(Optional.empty());
     reporter = new Reporter(context.loop(), directory.client(), cluster.clusterId(), this::report);
-    var _ = worker.scheduleWithFixedDelay(this::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+    PeriodicTask.start(worker, this::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private void poll() {

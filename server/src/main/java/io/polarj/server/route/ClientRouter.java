@@ -17,6 +17,7 @@ import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.polarj.platform.loop.PeriodicTask;
 import io.polarj.server.config.StartException;
 import io.polarj.sql.error.SqlError;
 import java.net.InetSocketAddress;
@@ -60,8 +61,7 @@ public final class ClientRouter implements AutoCloseable {
   public ClientRouter(String host, Handoff handoff) {
     this.host = host;
     this.handoff = handoff;
-    var _ =
-        loop.scheduleWithFixedDelay(this::retry, RETRY_MILLIS, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+    PeriodicTask.start(loop, this::retry, RETRY_MILLIS, RETRY_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** Opens a port unless it is open. Throws {@code StartException} if it is taken. */

@@ -3,6 +3,7 @@ package io.polarj.sql.scheduler;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.error.EngineException;
+import io.polarj.platform.loop.PeriodicTask;
 import io.polarj.sql.event.Event;
 import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.protocol.MySqlServer;
@@ -84,7 +85,7 @@ public final class EventScheduler implements AutoCloseable {
   /** Calls {@link #poll} from now on, unless the scheduler has been closed. */
   public synchronized void start() {
     if (!timer.isShutdown()) {
-      var _ = timer.scheduleWithFixedDelay(this::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+      PeriodicTask.start(timer, this::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
