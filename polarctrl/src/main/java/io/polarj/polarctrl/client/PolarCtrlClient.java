@@ -66,11 +66,9 @@ public final class PolarCtrlClient {
     }
   }
 
-  private record Pending(CtrlRequest request, CompletableFuture<CtrlReply> answer) {}
-
   private final EventLoop loop;
   private final Link link;
-  private final TreeMap<Long, Pending> pending = new TreeMap<>();
+  private final TreeMap<Long, Consumer<CtrlReply>> pending = new TreeMap<>();
   private final TreeMap<Long, Watch> watches = new TreeMap<>();
   private long nextRequestId;
 
@@ -197,20 +195,19 @@ public final class PolarCtrlClient {
     return future;
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // The timeout handles a missing reply.
   private <T> void askOnLoop(
       LongFunction<CtrlRequest> makeRequest,
       long timeoutNanos,
       Function<CtrlReply, T> result,
       CompletableFuture<T> future) {
     CtrlRequest request = makeRequest.apply(nextRequestId++);
-    CompletableFuture<CtrlReply> answer = new CompletableFuture<>();
     Timer timeout = loop.schedule(timeoutNanos, () -> timedOut(request));
-    answer.thenAccept(reply -> {
-      timeout.cancel();
-      complete(reply, request, result, future);
-    });
-    pending.put(request.requestId(), new Pending(request, answer));
+    pending.put(
+        request.requestId(),
+        reply -> {
+          timeout.cancel();
+          complete(reply, request, result, future);
+        });
     sendUntilAnswered(request);
   }
 
@@ -254,9 +251,9 @@ public final class PolarCtrlClient {
     if (message instanceof RouteReply update && watches.containsKey(update.requestId())) {
       watches.get(update.requestId()).changed.accept(update);
     } else if (message instanceof CtrlReply reply) {
-      Pending request = pending.remove(reply.requestId());
-      if (request != null) {
-        request.answer().complete(reply);
+      Consumer<CtrlReply> waiting = pending.remove(reply.requestId());
+      if (waiting != null) {
+        waiting.accept(reply);
       }
     }
   }
