@@ -107,7 +107,9 @@ class TidyTest {
 
   @Test
   void everyModuleHasAReadme() {
-    assertThat(modules).allSatisfy(module -> assertThat(module.resolve("README.md")).exists());
+    assertThat(modules)
+        .isNotEmpty()
+        .allSatisfy(module -> assertThat(module.resolve("README.md")).exists());
   }
 
   @Test

@@ -63,7 +63,9 @@ final class DiskGrowthTest {
       assertThat(grow().done().out().lines())
           .hasSize(3)
           .allMatch(line -> line.contains("has grown"));
-      assertThat(grow().done().out().lines()).allMatch(line -> line.contains("already has"));
+      assertThat(grow().done().out().lines())
+          .isNotEmpty()
+          .allMatch(line -> line.contains("already has"));
       assertThat(Files.size(KnownDisks.diskFile(data, 1)))
           .isEqualTo(BlockDevices.fileSystemBytes(data));
 

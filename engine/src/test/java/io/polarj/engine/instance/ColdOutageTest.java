@@ -230,8 +230,10 @@ class ColdOutageTest {
     engine.createTable(Fixture.table("other"));
     engine.dropTable(SCHEMA, TABLE, 30);
     refresh.join();
+    assertThat(create).isNotDone();
     store.resume();
     create.join();
+    assertThat(engine.catalog().table(SCHEMA, "new")).isNotNull();
   }
 
   @Test

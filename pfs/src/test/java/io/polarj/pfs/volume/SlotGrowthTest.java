@@ -90,8 +90,12 @@ final class SlotGrowthTest {
 
   @Test
   void enospcChecksWhetherTheVolumeHasGrown() throws IOException {
-    makeFiles(grownWhileFull(), 0, OBJECTS);
-    grownWhileFull().symlink("/link", new byte[] {'x'}, Access.ofLink(0, 0));
+    PfsVolume files = grownWhileFull();
+    makeFiles(files, 0, OBJECTS);
+    assertThat(names(files)).contains("f0", "f" + (OBJECTS - 1));
+    PfsVolume links = grownWhileFull();
+    links.symlink("/link", new byte[] {'x'}, Access.ofLink(0, 0));
+    assertThat(names(links)).contains("link");
   }
 
   private static PfsVolume grownWhileFull() throws IOException {

@@ -84,13 +84,14 @@ final class FramesTest {
             });
     try {
       roundTrips(new Ping(1, payload), 20_000); // a wrong checksum is an exception
+      assertThat(((Ping) last).payload()).hasSameSizeAs(payload);
     } finally {
       over.set(true);
       other.join();
     }
   }
 
-  @SuppressWarnings("UnusedVariable") // Keeps the JIT from removing the allocation.
+  /** Keeps the JIT from removing the allocation. */
   private Message last;
 
   private void roundTrips(Ping page, int rounds) {

@@ -56,6 +56,7 @@ final class MariadbCtrlStoreTest extends JdbcCtrlStoreContract {
       vanished.load();
       statement.execute("SET lock_wait_timeout = 5");
       statement.execute("ALTER TABLE volume ADD COLUMN more INT DEFAULT 0 NOT NULL");
+      assertThat(statement.execute("SELECT more FROM volume")).isTrue();
     }
   }
 

@@ -38,6 +38,7 @@ final class PartialChunksTest {
     bench.runSeconds(60);
     assertThat(bench.voters(volume, 1)).hasSize(3).doesNotContainAnyElementsOf(lost);
     assertThat(routes())
+        .isNotEmpty()
         .allMatch(
             route -> route.members().stream().noneMatch(member -> lost.contains(member.node())));
   }

@@ -199,15 +199,15 @@ class LockTablesTest {
       try (Client client = new Client()) {
         client.run("LOCK TABLES a WRITE");
         client.run("BEGIN");
-        other.run("UPDATE a SET v = 2");
+        assertThat(other.error("UPDATE a SET v = 2")).isZero();
         client.run("COMMIT");
         client.run("LOCK TABLES a WRITE");
         client.connection.unwrap(JdbcConnection.class).resetServerState();
-        other.run("UPDATE a SET v = 3");
+        assertThat(other.error("UPDATE a SET v = 3")).isZero();
         client.run("LOCK TABLES a WRITE, b READ");
       }
       other.run("SET lock_wait_timeout = 30");
-      other.run("LOCK TABLES a WRITE, b WRITE");
+      assertThat(other.error("LOCK TABLES a WRITE, b WRITE")).isZero();
     }
   }
 

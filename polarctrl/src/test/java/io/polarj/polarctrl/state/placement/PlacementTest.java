@@ -86,7 +86,7 @@ final class PlacementTest {
     List<Placement.Candidate> nodes =
         List.of(
             node(1, "a", 10 << 20), node(2, "b", 10 << 20), node(3, "c", 10 << 20), node(4, "d"));
-    assertThat(place(nodes, 8, 3)).allMatch(chunk -> chunk.contains(4));
+    assertThat(place(nodes, 8, 3)).isNotEmpty().allMatch(chunk -> chunk.contains(4));
   }
 
   @Test
