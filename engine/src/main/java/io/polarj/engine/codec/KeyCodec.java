@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
@@ -60,22 +59,18 @@ public final class KeyCodec {
   private final int maxBytes;
 
   public KeyCodec(TableDef table, IndexDef index) {
-    this(table, index, KeyParts::of, table.temporary() ? Integer.MAX_VALUE : MAX_KEY_BYTES);
+    this(KeyParts.of(table), index);
   }
 
-  private KeyCodec(
-      TableDef table,
-      IndexDef index,
-      BiFunction<TableDef, IndexDef, KeyPart[]> parts,
-      int maxBytes) {
-    this.maxBytes = maxBytes;
-    this.table = table;
+  private KeyCodec(KeyParts parts, IndexDef index) {
+    this.maxBytes = parts.limited() ? MAX_KEY_BYTES : Integer.MAX_VALUE;
+    this.table = parts.table();
     this.index = index;
     this.own =
         index.kind() == IndexKind.FULLTEXT
             ? new KeyPart[] {WORD, FREQUENCY}
-            : parts.apply(table, index);
-    this.primary = index.primary() ? new KeyPart[0] : parts.apply(table, table.primary());
+            : parts.forIndex(index);
+    this.primary = index.primary() ? new KeyPart[0] : parts.forIndex(table.primary());
     this.hiddenPrimary = table.primary().columns().isEmpty();
     this.leastCut =
         Stream.concat(Arrays.stream(own), Arrays.stream(primary))
@@ -86,7 +81,7 @@ public final class KeyCodec {
 
   /** A codec that shortens no part. Its keys are only for comparisons. */
   public KeyCodec whole() {
-    return new KeyCodec(table, index, KeyParts::whole, Integer.MAX_VALUE);
+    return new KeyCodec(KeyParts.of(table).whole(), index);
   }
 
   /** Keys that tie in a shortened part share at least this many leading bytes. */

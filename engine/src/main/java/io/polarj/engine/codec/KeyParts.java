@@ -5,31 +5,32 @@ import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 
-/** Chooses the encodings of an index's columns. This is part of the on-disk format. */
-final class KeyParts {
+/**
+ * Chooses the encodings of an index's columns. This is part of the on-disk format.
+ *
+ * @param alwaysExtended whether an index without the option has extended keys too
+ * @param limited whether keys must fit a page
+ */
+record KeyParts(TableDef table, boolean alwaysExtended, boolean limited) {
   /** The columns of an extended key take at most this many bytes, so two such keys fit an entry. */
   private static final int BUDGET = KeyCodec.MAX_KEY_BYTES / 2;
 
   private static final int MIN_CUT = 16;
 
-  private KeyParts() {}
-
-  /** The parts as they are stored. */
-  static KeyPart[] of(TableDef table, IndexDef index) {
-    return parts(
-        table,
-        index,
-        index.options().extendedKeys() && !table.temporary() ? cut(table, index) : KeyPart.NO_CUT);
+  /** The keys of a temporary table are never stored, so no format or page size restricts them. */
+  static KeyParts of(TableDef table) {
+    boolean inMemory = table.temporary();
+    return new KeyParts(table, /* alwaysExtended= */ inMemory, /* limited= */ !inMemory);
   }
 
   /** The parts without shortening, which order all values exactly. */
-  static KeyPart[] whole(TableDef table, IndexDef index) {
-    return parts(table, index, KeyPart.NO_CUT);
+  KeyParts whole() {
+    return new KeyParts(table, alwaysExtended, /* limited= */ false);
   }
 
-  /** The keys of a temporary table are never stored, so they can always be extended. */
-  private static KeyPart[] parts(TableDef table, IndexDef index, int cut) {
-    boolean extended = index.options().extendedKeys() || table.temporary();
+  KeyPart[] forIndex(IndexDef index) {
+    boolean extended = alwaysExtended || index.options().extendedKeys();
+    int cut = extended && limited ? cut(index) : KeyPart.NO_CUT;
     return ArrayValues.storedParts(table, index).stream()
         .map(part -> new KeyPart(table.columns().get(part.column()), part, extended, cut))
         .toArray(KeyPart[]::new);
@@ -38,7 +39,7 @@ final class KeyParts {
   /**
    * Strings share the budget equally, because their declared lengths can grow without a rebuild.
    */
-  private static int cut(TableDef table, IndexDef index) {
+  private int cut(IndexDef index) {
     int free = BUDGET;
     int strings = 0;
     for (IndexColumn part : index.columns()) {

@@ -81,7 +81,7 @@ public final class StatisticsStore implements Statistics {
 
   @Override
   public TableStatistics of(TableDef table) {
-    return table.temporary() ? null : summaries.get(table.id());
+    return summaries.get(table.id());
   }
 
   @Override
