@@ -124,10 +124,31 @@ public final class BTree implements IndexStore {
     }
   }
 
-  /**
-   * Applies the action to the page id of the key's leaf, which is not read. The leaf's parent is
-   * latched meanwhile. Returns null if the root is the only leaf.
-   */
+  /** A B+tree has no background work. */
+  @Override
+  public void throttle() {}
+
+  /** A B+tree is never in the cold store. */
+  @Override
+  public void prepareAccess(KeyBounds range) {}
+
+  @Override
+  public boolean isLocal(long pageId) {
+    return true;
+  }
+
+  @Override
+  public long storedBytes(List<TreeSample.Leaf> sample) {
+    double pages = 0;
+    for (TreeSample.Leaf leaf : sample) {
+      pages +=
+          leaf.weight()
+              * (1 + leaf.entries().stream().mapToLong(TreeSample.Entry::overflowPages).sum());
+    }
+    return Math.round(pages) * PageLayout.PAGE_BYTES;
+  }
+
+  @Override
   public <T> T withLeafId(byte[] key, LongFunction<T> action) {
     Mtr mtr = tree.mtrs().read();
     try {

@@ -2,6 +2,7 @@ package io.polarj.engine.btree;
 
 import io.polarj.engine.codec.KeyBounds;
 import java.util.List;
+import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 import java.util.function.ObjIntConsumer;
 import java.util.function.UnaryOperator;
@@ -108,6 +109,33 @@ public interface IndexStore {
     revisions.forEach(revision -> revise(revision.key(), revision.function()));
   }
 
+  /**
+   * Stores a value without reading the old one. Returns false if the caller must use {@link
+   * #modify}.
+   */
+  default boolean putIfUnlocked(byte[] key, byte[] value) {
+    return false;
+  }
+
+  /** Delays a statement while the store's background work lags. No latch may be held. */
+  void throttle();
+
+  /** Waits for the cold store now, if an access to the short range would, so that it will not. */
+  void prepareAccess(KeyBounds range);
+
+  /** Whether the range is empty. A store may return false if latching a leaf is no slower. */
+  default boolean isKnownEmpty(KeyBounds range) {
+    return false;
+  }
+
+  /**
+   * Applies the action to the page id of the key's leaf, which is not read. The leaf's parent is
+   * latched meanwhile. Returns null if the leaf is not a page with a parent.
+   */
+  default <T> T withLeafId(byte[] key, LongFunction<T> action) {
+    return null;
+  }
+
   /** Removes those of the keys that are present and pass the test, as {@link #revise} would. */
   void removeAll(List<byte[]> ascendingKeys, RemovalTest test);
 
@@ -151,9 +179,7 @@ public interface IndexStore {
   IndexLeaf latchPage(long pageId, LongPredicate stillLeaf);
 
   /** Whether {@link #latchPage} needs no request to the cold store. */
-  default boolean isLocal(long pageId) {
-    return true;
-  }
+  boolean isLocal(long pageId);
 
   /**
    * At startup: runs a step that restores the row locks from {@code first} to {@code last}, at the
@@ -173,6 +199,9 @@ public interface IndexStore {
 
   /** Reads up to {@code count} evenly spaced leaves. */
   List<TreeSample.Leaf> sample(int count);
+
+  /** The size of the store, which may be estimated from a {@link #sample}. */
+  long storedBytes(List<TreeSample.Leaf> sample);
 
   /** Verifies the whole store and lists its pages. */
   TreeCheck.Report check(CheckListener listener);

@@ -1,6 +1,6 @@
 package io.polarj.engine.changebuffer;
 
-import io.polarj.engine.btree.BTree;
+import io.polarj.engine.btree.IndexStore;
 import io.polarj.engine.btree.LeafChange;
 import io.polarj.engine.btree.TreeCheck;
 import io.polarj.engine.error.EngineException;
@@ -107,7 +107,7 @@ public final class ChangeBuffer {
    * Buffers a change of a non-unique secondary index. If it returns false, the caller must change
    * the index itself. The caller holds no latch.
    */
-  public boolean offer(BTree index, LeafChange change) {
+  public boolean offer(IndexStore index, LeafChange change) {
     // The leaf's key range cannot change without its LSN, so the parent need not stay latched.
     EvictedLeaves.Leaf leaf = accepting() ? index.withLeafId(change.key(), evicted::find) : null;
     if (leaf == null) {

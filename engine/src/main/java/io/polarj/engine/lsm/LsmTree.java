@@ -92,15 +92,21 @@ public final class LsmTree implements IndexStore {
     return levels.scan(bounds.low(), bounds.high(), reverse);
   }
 
-  /** A statement calls this before it changes a row, while it holds no latch. */
+  @Override
   public void throttle() {
     background.throttle(maintenance);
   }
 
-  /** Waits for the cold store now, if an access to the short range would, so that it will not. */
+  @Override
   public void prepareAccess(KeyBounds range) {
     postponedLocks.restore(range);
     levels.fetch(range);
+  }
+
+  /** A scan is cheaper than creating a leaf. */
+  @Override
+  public boolean isKnownEmpty(KeyBounds range) {
+    return !scan(range, false).next();
   }
 
   @Override
@@ -112,7 +118,8 @@ public final class LsmTree implements IndexStore {
     }
   }
 
-  /** Stores a value without reading the old one. Returns false if the key may have row locks. */
+  /** Returns false if the key may have row locks. */
+  @Override
   public boolean putIfUnlocked(byte[] key, byte[] value) {
     BTree.checkKey(key);
     postponedLocks.restore(key);
@@ -316,7 +323,8 @@ public final class LsmTree implements IndexStore {
   }
 
   /** The size of the memtables and the extents. */
-  public long storedBytes() {
+  @Override
+  public long storedBytes(List<TreeSample.Leaf> sample) {
     return levels.read(Shape::storedBytes);
   }
 

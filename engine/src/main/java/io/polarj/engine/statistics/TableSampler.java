@@ -1,13 +1,10 @@
 package io.polarj.engine.statistics;
 
-import static io.polarj.engine.page.PageLayout.PAGE_BYTES;
-
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.TableStatistics;
 import io.polarj.engine.btree.TreeSample.Entry;
 import io.polarj.engine.btree.TreeSample.Leaf;
 import io.polarj.engine.codec.KeyCodec;
-import io.polarj.engine.lsm.LsmTree;
 import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.table.IndexTree;
 import io.polarj.engine.table.RecordSamples;
@@ -61,10 +58,6 @@ final class TableSampler {
   }
 
   private TableStatistics.Index index(IndexTree index, List<Leaf> leaves) {
-    double pages = 0;
-    for (Leaf leaf : leaves) {
-      pages += leaf.weight() * (1 + leaf.entries().stream().mapToLong(Entry::overflowPages).sum());
-    }
     List<Long> distinct = new ArrayList<>();
     int columns = index.def().kind() == IndexKind.BTREE ? index.def().columns().size() : 0;
     double records = records(leaves);
@@ -75,9 +68,7 @@ final class TableSampler {
       long shorter = distinct.isEmpty() ? 0 : distinct.getLast();
       distinct.add(Math.clamp(Math.round(scaled), shorter, rows));
     }
-    return new TableStatistics.Index(
-        index.tree() instanceof LsmTree lsm ? lsm.storedBytes() : Math.round(pages) * PAGE_BYTES,
-        distinct);
+    return new TableStatistics.Index(index.tree().storedBytes(leaves), distinct);
   }
 
   /**

@@ -1,14 +1,12 @@
 package io.polarj.engine.table;
 
 import io.polarj.engine.api.Row;
-import io.polarj.engine.btree.BTree;
 import io.polarj.engine.btree.IndexStore;
 import io.polarj.engine.btree.LeafChange;
 import io.polarj.engine.changebuffer.ChangeBuffer;
 import io.polarj.engine.codec.KeyCodec;
 import io.polarj.engine.lock.LockTarget;
 import io.polarj.engine.lock.LockedIndex;
-import io.polarj.engine.lsm.LsmTree;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
@@ -18,7 +16,7 @@ import java.util.Objects;
 
 /**
  * An index and its tree. Snapshots below {@code builtLsn} cannot read it. {@code buffer} is null on
- * a replica. Immutable.
+ * a replica and for an LSM tree. Immutable.
  */
 public record IndexTree(
     IndexDef def, KeyCodec codec, IndexStore tree, long builtLsn, ChangeBuffer buffer)
@@ -27,32 +25,20 @@ public record IndexTree(
     this(def, codec, tree, builtLsn, null);
   }
 
-  boolean isLsm() {
-    return tree instanceof LsmTree;
-  }
-
-  /** Delays a statement while an LSM tree's flushes or compactions lag. No latch may be held. */
-  void throttle() {
-    if (tree instanceof LsmTree lsm) {
-      lsm.throttle();
-    }
-  }
-
   /** Whether changes should be offered to the change buffer. A unique index reads its leaves. */
   boolean buffersChanges() {
-    return buffer != null && !def.unique() && !def.primary() && buffer.accepting() && !isLsm();
+    return buffer != null && !def.unique() && !def.primary() && buffer.accepting();
   }
 
   /** Returns false if the caller must make the change itself. */
   boolean offer(LeafChange.Kind kind, byte[] key, byte[] entry) {
-    return buffersChanges() && buffer.offer((BTree) tree, new LeafChange(kind, key, entry));
+    return buffersChanges() && buffer.offer(tree, new LeafChange(kind, key, entry));
   }
 
   /** Writes an entry without reading the index. Returns false if the caller must read it. */
   boolean putBlindly(byte[] key, byte[] entry) {
-    return tree instanceof LsmTree lsm
-        ? !def.unique() && lsm.putIfUnlocked(key, entry)
-        : offer(LeafChange.Kind.PUT, key, entry);
+    return !def.unique()
+        && (tree.putIfUnlocked(key, entry) || offer(LeafChange.Kind.PUT, key, entry));
   }
 
   long id() {

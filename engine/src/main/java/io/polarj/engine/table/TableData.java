@@ -171,11 +171,11 @@ public final class TableData {
     counters.pins.writeLock().unlock();
   }
 
-  /** See {@link IndexTree#throttle}. */
+  /** Delays a statement while the background work of an index lags. No latch may be held. */
   void throttle() {
-    if (clustered.isLsm()) {
-      clustered.throttle();
-      secondaries.forEach(IndexTree::throttle);
+    clustered.tree().throttle();
+    for (int i = 0; i < secondaries.size(); i++) {
+      secondaries.get(i).tree().throttle();
     }
   }
 

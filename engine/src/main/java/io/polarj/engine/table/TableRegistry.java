@@ -120,18 +120,16 @@ public final class TableRegistry {
 
   private IndexTree indexTree(
       StoredTable stored, TableDef def, IndexDef index, StoredTable.StoredIndex where) {
+    KeyCodec codec = new KeyCodec(def, index);
+    int root = where.rootPageNo();
+    if (IndexStructure.of(def) == IndexStructure.LSM) {
+      IndexStore tree =
+          lsmTrees.open(stored.spaceId(), root, where.indexId(), recordFormat(stored, index));
+      return new IndexTree(index, codec, tree, where.builtLsn());
+    }
     IndexStore tree =
-        IndexStructure.of(def) == IndexStructure.LSM
-            ? lsmTrees.open(
-                stored.spaceId(), where.rootPageNo(), where.indexId(), recordFormat(stored, index))
-            : new BTree(
-                mtrs,
-                latches,
-                stored.spaceId(),
-                where.rootPageNo(),
-                where.indexId(),
-                transactions.rowLocks());
-    return new IndexTree(index, new KeyCodec(def, index), tree, where.builtLsn(), changeBuffer);
+        new BTree(mtrs, latches, stored.spaceId(), root, where.indexId(), transactions.rowLocks());
+    return new IndexTree(index, codec, tree, where.builtLsn(), changeBuffer);
   }
 
   private static RecordFormat recordFormat(StoredTable stored, IndexDef index) {

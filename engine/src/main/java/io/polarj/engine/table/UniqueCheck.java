@@ -6,7 +6,6 @@ import io.polarj.engine.btree.IndexLeaf;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.lock.LockTarget;
 import io.polarj.engine.lock.RowLockMode;
-import io.polarj.engine.lsm.LsmTree;
 import io.polarj.engine.trx.EngineTransaction;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -41,9 +40,8 @@ final class UniqueCheck {
     }
     KeyBounds sameKey =
         KeyBounds.prefix(Arrays.copyOf(entryKey, index.codec().ownLength(entryKey)));
-    if (index.tree() instanceof LsmTree lsm) {
-      lsm.prepareAccess(sameKey); // Other keys share the mutex, and may not need the cold store.
-    }
+    // Other keys share the mutex, and may not need the cold store.
+    index.tree().prepareAccess(sameKey);
     while (true) {
       synchronized (mutexOf(sameKey.low())) {
         if (check(transaction, index, sameKey, row, onDuplicate) && write.attempt()) {
@@ -69,8 +67,8 @@ final class UniqueCheck {
       KeyBounds sameKey,
       Object[] row,
       LockMode mode) {
-    if (index.isLsm() && !index.tree().scan(sameKey, false).next()) {
-      return true; // A scan is cheaper than creating a leaf, and the mutex keeps the key free.
+    if (index.tree().isKnownEmpty(sameKey)) {
+      return true; // The mutex keeps the key free.
     }
     byte[] position = sameKey.low();
     while (position != null && sameKey.contains(position)) {
