@@ -24,6 +24,7 @@ import io.polarj.replication.shipping.ReceiverStatus;
 import io.polarj.replication.shipping.ShippingCodec;
 import io.polarj.replication.shipping.ShippingMessage;
 import io.polarj.replication.shipping.ShippingSettings;
+import io.polarj.replication.standby.NoReaders;
 import io.polarj.replication.standby.RedoSource;
 import io.polarj.replication.standby.SourceConnection;
 import io.polarj.replication.standby.StandbyNode;
@@ -104,7 +105,7 @@ final class Site implements AutoCloseable {
           return ShippingCodec.toBytes(replies.apply(ShippingCodec.fromBytes(reply)));
         };
     if (!StandbyMarker.read(files).orElseThrow().consistent()) {
-      startStandby(connection, StandbyReaders.NONE);
+      startStandby(connection, new NoReaders(() -> {}));
       await(status -> status.state() == ReceiverStatus.State.STREAMING);
       crash();
     }

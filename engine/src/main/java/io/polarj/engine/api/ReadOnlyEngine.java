@@ -4,6 +4,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** The engine of a replica, which refuses all DDL with {@code ReadOnly}. */
@@ -61,6 +62,22 @@ public interface ReadOnlyEngine extends Engine {
 
   @Override
   default void changeObjects(UnaryOperator<CatalogObjects> change, int waitSeconds) {
+    throw refused();
+  }
+
+  /** Needs no locks, because the statement can change only temporary tables. */
+  @Override
+  default <T> T runDdl(DdlRequest request, Supplier<T> statement) {
+    return statement.get();
+  }
+
+  @Override
+  default void blockWriters(List<ObjectName> tables, int waitSeconds) {
+    throw refused();
+  }
+
+  @Override
+  default void blockDdl(List<ObjectName> tables, int waitSeconds) {
     throw refused();
   }
 }

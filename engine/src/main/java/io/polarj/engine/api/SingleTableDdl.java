@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Expresses the single-table shorthands of {@link Engine} as calls of {@link Engine#alterTables}.
+ * Expresses the single-table shorthands of {@link DdlEngine} as calls of {@link
+ * DdlEngine#alterTables}.
  */
-record SingleTableDdl(Engine engine, ObjectName name, int waitSeconds) {
+record SingleTableDdl(DdlEngine engine, ObjectName name, int waitSeconds) {
   void rebuild(TableDef definition, UnaryOperator<Object[]> conversion) {
     alter(_ -> definition.withName(name.schema(), name.table()), conversion);
   }

@@ -1,5 +1,6 @@
 package io.polarj.engine.api;
 
+import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.TableDef;
 import java.util.List;
 
@@ -16,7 +17,9 @@ public interface TableStore {
   void blockWriters(List<ObjectName> tables, int waitSeconds);
 
   /** Blocks other DDL on these tables until the statement ends. */
-  default void blockDdl(List<ObjectName> tables, int waitSeconds) {}
+  default void blockDdl(List<ObjectName> tables, int waitSeconds) {
+    throw new EngineException.NotSupported("metadata locks for DDL");
+  }
 
   /** Whether columns can be added to the table or dropped from it without a copy. */
   default boolean hasFreeRowVersion(TableDef table) {

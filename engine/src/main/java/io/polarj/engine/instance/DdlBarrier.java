@@ -7,10 +7,18 @@ import java.util.List;
  * apply the change before the statement returns. Called by the statement's thread, which holds no
  * latch.
  */
-@FunctionalInterface
 public interface DdlBarrier {
   /** For a primary without replicas. */
-  DdlBarrier NONE = _ -> {};
+  DdlBarrier NONE =
+      new DdlBarrier() {
+        @Override
+        public LockState awaitLock(long lockId, long lsn, long timeoutNanos) {
+          return LockState.GRANTED;
+        }
+
+        @Override
+        public void await(long lsn) {}
+      };
 
   /**
    * The state of a DDL lock across all replicas.
@@ -23,9 +31,7 @@ public interface DdlBarrier {
   }
 
   /** Waits up to the timeout for every replica to grant the lock that was logged below the LSN. */
-  default LockState awaitLock(long lockId, long lsn, long timeoutNanos) {
-    return LockState.GRANTED;
-  }
+  LockState awaitLock(long lockId, long lsn, long timeoutNanos);
 
   /** Returns when every replica has applied the redo below the LSN or has stopped serving reads. */
   void await(long lsn);

@@ -47,6 +47,10 @@ final class MetadataPages implements MtrSource {
     return new ImageMtr(this::page);
   }
 
+  /** It writes no redo. */
+  @Override
+  public void awaitSpaceToContinue() {}
+
   private MemorySegment page(long pageId) {
     load(pageId);
     MemorySegment page = pages.get(pageId);

@@ -92,6 +92,19 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   private final BackgroundThread spaceThread;
   private volatile boolean closed;
 
+  private final MtrSource nested =
+      new MtrSource() {
+        @Override
+        public Mtr begin() {
+          return innerMtr();
+        }
+
+        @Override
+        public void awaitSpaceToContinue() {
+          // The caller holds up other threads, which may be the ones that free space.
+        }
+      };
+
   /** The kernel's dependencies on transactions and replication. */
   public record Environment(
       CheckpointParticipant participant,
@@ -330,7 +343,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
    * Mini-transactions that never wait for the checkpoint, for callers that hold up other threads.
    */
   public MtrSource nested() {
-    return this::innerMtr;
+    return nested;
   }
 
   public PageHooks hooks() {

@@ -236,6 +236,10 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
     throw new EngineException.ReadOnly("this node is a replica; write on the primary");
   }
 
+  /** A replica writes no redo. */
+  @Override
+  public void awaitSpaceToContinue() {}
+
   @Override
   public Mtr read() {
     return new PageMtr(pool, null, null, hooks);

@@ -5,9 +5,7 @@ interface BlockSource {
   byte[] read(int offset, int length);
 
   /** Whether a read needs no request to the cold store. */
-  default boolean isLocal() {
-    return true;
-  }
+  boolean isLocal();
 
   /** A hint that these bytes will be read soon. Never blocks. */
   default void prefetch(int offset, int length) {}

@@ -48,6 +48,11 @@ final class ExtentPages implements BlockSource {
   }
 
   @Override
+  public boolean isLocal() {
+    return true;
+  }
+
+  @Override
   public byte[] read(int offset, int length) {
     byte[] bytes = new byte[length];
     Mtr mtr = tree.mtrs().read();

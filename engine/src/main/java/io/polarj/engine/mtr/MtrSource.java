@@ -3,7 +3,6 @@ package io.polarj.engine.mtr;
 import java.util.function.Supplier;
 
 /** Begins mini-transactions. Thread-safe. */
-@FunctionalInterface
 public interface MtrSource {
   /**
    * Begins a mini-transaction that may change pages. This may wait for a checkpoint, so call it
@@ -16,10 +15,11 @@ public interface MtrSource {
    * while the remaining redo space is reserved for recovering from an out-of-space state, and
    * throws {@code NoSpace} after a timeout.
    */
-  default void awaitSpaceToContinue() {}
+  void awaitSpaceToContinue();
 
   /** Runs a step that logs about this many bytes, after {@link #awaitSpaceToContinue}. */
   default <T> T largeStep(long redoBytes, Supplier<T> step) {
+    awaitSpaceToContinue();
     return step.get();
   }
 

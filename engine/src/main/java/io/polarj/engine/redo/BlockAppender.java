@@ -251,6 +251,11 @@ final class BlockAppender implements LogAppender {
   }
 
   @Override
+  public boolean awaitsRelease() {
+    return false;
+  }
+
+  @Override
   public void close() {
     writes.awaitAll();
     try (arena) {

@@ -57,9 +57,7 @@ public interface LogAppender extends AutoCloseable {
   boolean nearlyUsedUp(long lsn);
 
   /** Whether the store takes little more redo until some is released, whatever space is added. */
-  default boolean awaitsRelease() {
-    return false;
-  }
+  boolean awaitsRelease();
 
   /**
    * Releases the redo below {@code retainedLsn} (E4). A store of fixed size may release more, but

@@ -34,7 +34,5 @@ public interface DatabaseStorage extends StandbyStorage {
   byte[] copyPages(long firstPageId, int count, long checkpointLsn) throws IOException;
 
   /** The size of the volume's files at which tables stop growing. */
-  default long maxBytes() {
-    return Long.MAX_VALUE;
-  }
+  long maxBytes();
 }

@@ -49,4 +49,10 @@ record VolumeStorage(FileSystem volume) implements DatabaseStorage {
   public byte[] copyPages(long firstPageId, int count, long checkpointLsn) throws IOException {
     return BaseCopy.read(volume, firstPageId, count);
   }
+
+  /** The size of the volume is the only limit. */
+  @Override
+  public long maxBytes() {
+    return Long.MAX_VALUE;
+  }
 }

@@ -186,6 +186,11 @@ public final class TemporaryTables implements TableStore, Catalog {
     // No other session can write to these tables.
   }
 
+  @Override
+  public void blockDdl(List<ObjectName> names, int waitSeconds) {
+    // No other session can change these tables.
+  }
+
   /** Always copies the table. Without foreign keys, a change never involves a second table. */
   @Override
   public void alterTables(

@@ -105,6 +105,9 @@ final class MemoryPages implements MtrSource {
     return new MemoryMtr();
   }
 
+  @Override
+  public void awaitSpaceToContinue() {}
+
   private static final class MemoryPage implements PageRef {
     final long pageId;
     final Frame frame;

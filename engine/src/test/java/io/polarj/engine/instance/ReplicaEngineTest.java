@@ -207,19 +207,17 @@ class ReplicaEngineTest {
     Transaction early = begin(replica);
     Table before = open(replica, early);
     // Other transactions write while the DDL waits for the replicas.
-    primary
-        .bounds()
-        .ddlBarrier(lsn -> {
-          run(primary, t -> insert(primary, t, 4, 40L, "u4"));
-          primary.kernel().waitDurable(primary.kernel().newestLsn());
-          // The redo is applied, but the catalog is not updated yet.
-          replica.kernel().applyTo(primary.kernel().durableLsn());
-          run(replica, t -> assertThat(ids(replica, t, 1, KeyRange.ALL)).hasSize(3));
-          run(replica, t -> assertThat(ids(replica, t, 0, KeyRange.ALL)).hasSize(3));
-          catchUp();
-          run(replica, t -> assertThat(ids(replica, t, 0, KeyRange.ALL)).hasSize(4));
-          assertThat(ids(before, early, 1)).isEqualTo(ids(before, early, 0)).hasSize(3);
-        });
+    whenDdlIsDurable(() -> {
+      run(primary, t -> insert(primary, t, 4, 40L, "u4"));
+      primary.kernel().waitDurable(primary.kernel().newestLsn());
+      // The redo is applied, but the catalog is not updated yet.
+      replica.kernel().applyTo(primary.kernel().durableLsn());
+      run(replica, t -> assertThat(ids(replica, t, 1, KeyRange.ALL)).hasSize(3));
+      run(replica, t -> assertThat(ids(replica, t, 0, KeyRange.ALL)).hasSize(3));
+      catchUp();
+      run(replica, t -> assertThat(ids(replica, t, 0, KeyRange.ALL)).hasSize(4));
+      assertThat(ids(before, early, 1)).isEqualTo(ids(before, early, 0)).hasSize(3);
+    });
     primary.dropIndex(SCHEMA, TABLE, "by_n", 1);
     early.commit();
   }
@@ -229,21 +227,19 @@ class ReplicaEngineTest {
     primary.bounds().purgeHorizon(replica::oldestSnapshot);
     primary.createTable(Fixture.table("log"));
     catchUp();
-    primary
-        .bounds()
-        .ddlBarrier(lsn -> {
-          run(
-              primary,
-              t -> primary.openTable(t, SCHEMA, "log").insert(t, Fixture.row(1, 1L, "emptied")));
-          primary.kernel().waitDurable(primary.kernel().newestLsn());
-          replica.kernel().applyTo(primary.kernel().durableLsn());
-          run(
-              replica,
-              t -> {
-                assertThat(ids(replica, t, 0, KeyRange.ALL)).hasSize(3);
-                assertThat(ids(replica.openTable(t, SCHEMA, "log"), t, 0)).isEmpty();
-              });
-        });
+    whenDdlIsDurable(() -> {
+      run(
+          primary,
+          t -> primary.openTable(t, SCHEMA, "log").insert(t, Fixture.row(1, 1L, "emptied")));
+      primary.kernel().waitDurable(primary.kernel().newestLsn());
+      replica.kernel().applyTo(primary.kernel().durableLsn());
+      run(
+          replica,
+          t -> {
+            assertThat(ids(replica, t, 0, KeyRange.ALL)).hasSize(3);
+            assertThat(ids(replica.openTable(t, SCHEMA, "log"), t, 0)).isEmpty();
+          });
+    });
     primary.truncateTable(SCHEMA, TABLE, 1);
   }
 
@@ -329,5 +325,21 @@ class ReplicaEngineTest {
     } finally {
       t.rollback();
     }
+  }
+
+  private void whenDdlIsDurable(Runnable action) {
+    DdlBarrier barrier =
+        new DdlBarrier() {
+          @Override
+          public LockState awaitLock(long lockId, long lsn, long timeoutNanos) {
+            return LockState.GRANTED;
+          }
+
+          @Override
+          public void await(long lsn) {
+            action.run();
+          }
+        };
+    primary.bounds().ddlBarrier(barrier);
   }
 }

@@ -63,6 +63,11 @@ class RollbackRaceTest {
     }
 
     @Override
+    public void awaitSpaceToContinue() {
+      mtrs.awaitSpaceToContinue();
+    }
+
+    @Override
     public Mtr read() {
       return hooked(mtrs.read(), afterRead);
     }

@@ -37,6 +37,11 @@ final class LongUndoTest {
     }
 
     @Override
+    public void awaitSpaceToContinue() {
+      kernel.awaitSpaceToContinue();
+    }
+
+    @Override
     public Mtr read() {
       return kernel.read();
     }

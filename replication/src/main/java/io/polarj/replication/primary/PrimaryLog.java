@@ -27,9 +27,7 @@ public interface PrimaryLog {
    * Reports, on the loop, an LSN that covers every commit acknowledged before this call. A standby
    * asks its source, and does not report if that is unreachable.
    */
-  default void readPosition(LongConsumer reply) {
-    reply.accept(commitLsn());
-  }
+  void readPosition(LongConsumer reply);
 
   long checkpointLsn();
 }

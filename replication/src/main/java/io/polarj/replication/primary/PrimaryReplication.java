@@ -18,6 +18,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -69,6 +70,11 @@ public final class PrimaryReplication implements AutoCloseable {
     @Override
     public long commitLsn() {
       return Math.max(0, engine.durableCommitLsn());
+    }
+
+    @Override
+    public void readPosition(LongConsumer reply) {
+      reply.accept(commitLsn());
     }
 
     @Override

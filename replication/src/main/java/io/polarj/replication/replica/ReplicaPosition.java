@@ -9,9 +9,7 @@ public interface ReplicaPosition {
   long oldestSnapshotLsn();
 
   /** Covers all DDL locks below an applied LSN that was read before this call. */
-  default ReaderReport readers(long oldestSnapshotLsn) {
-    return ReaderReport.NONE;
-  }
+  ReaderReport readers(long oldestSnapshotLsn);
 
   /** The replica will read redo from this LSN on. */
   long neededLsn();

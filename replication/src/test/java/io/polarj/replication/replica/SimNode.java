@@ -14,6 +14,7 @@ import io.polarj.replication.primary.PrimaryLog;
 import io.polarj.replication.primary.ReplicationBounds;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /** One run of a database node: the production agent, announcer and link over a modelled engine. */
@@ -230,6 +231,11 @@ final class SimNode implements NodeHost {
     @Override
     public long commitLsn() {
       return durableLsn;
+    }
+
+    @Override
+    public void readPosition(LongConsumer reply) {
+      reply.accept(commitLsn());
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.polarj.replication.primary.Announcer;
 import io.polarj.replication.primary.PrimaryLog;
 import io.polarj.replication.primary.ReplicationBounds;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 
 /** One run of a primary: the production announcer over a modelled log. */
 final class SimPrimary {
@@ -65,6 +66,11 @@ final class SimPrimary {
               @Override
               public long commitLsn() {
                 return volume.durable;
+              }
+
+              @Override
+              public void readPosition(LongConsumer reply) {
+                reply.accept(commitLsn());
               }
 
               @Override

@@ -2,6 +2,7 @@ package io.polarj.replication.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.replication.protocol.ReaderReport;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,12 @@ class StrictReadsTest {
       long neededLsn,
       long clusterIdHigh,
       long clusterIdLow)
-      implements ReplicaPosition {}
+      implements ReplicaPosition {
+    @Override
+    public ReaderReport readers(long snapshotLsn) {
+      return ReaderReport.NONE;
+    }
+  }
 
   @Test
   void aCommitThatWasLostWithTheSourceBlocksNoReadAfterThePromotion() {

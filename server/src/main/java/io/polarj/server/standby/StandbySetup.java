@@ -1,13 +1,13 @@
 package io.polarj.server.standby;
 
 import io.polarj.engine.error.EngineException;
-import io.polarj.engine.replay.StandbyKernel;
 import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.net.Address;
 import io.polarj.replication.shipping.DatabasePosition;
 import io.polarj.replication.shipping.ShippingSettings;
+import io.polarj.replication.standby.NoReaders;
 import io.polarj.replication.standby.StandbyNode;
 import io.polarj.replication.standby.StandbyReaders;
 import io.polarj.replication.standby.StandbyRoles;
@@ -107,13 +107,7 @@ public record StandbySetup(Address source, boolean reseed, Consumer<String> prog
   private void copy(DatabaseStorage storage, Settings settings, ShippingSettings shipping)
       throws IOException, InterruptedException {
     CompletableFuture<Void> consistent = new CompletableFuture<>();
-    StandbyReaders none =
-        new StandbyReaders() {
-          @Override
-          public void start(StandbyKernel kernel) {
-            consistent.complete(null);
-          }
-        };
+    StandbyReaders none = new NoReaders(() -> consistent.complete(null));
     progress.accept("base copy from " + source);
     try (StandbyNode node =
         new StandbyNode(

@@ -1,0 +1,80 @@
+package io.polarj.engine.api;
+
+import io.polarj.engine.error.EngineException;
+import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
+
+/** The part of an {@link Engine} that begins transactions and opens tables in them. Thread-safe. */
+@NullMarked
+public interface TransactionEngine extends EngineInfo {
+  Transaction begin(IsolationLevel isolation, boolean readOnly);
+
+  /** Begins a transaction in a session with table locks. It must end before their holder. */
+  default Transaction begin(IsolationLevel isolation, boolean readOnly, Transaction holder) {
+    return begin(isolation, readOnly);
+  }
+
+  /**
+   * Opens a table in the transaction, waiting for its metadata lock. Throws {@code NoSuchTable}.
+   */
+  Table openTable(Transaction transaction, String schema, String table);
+
+  /** Opens a table for a DML statement. Also waits while another session has locked it READ. */
+  default Table openTableToWrite(Transaction transaction, String schema, String table) {
+    return openTable(transaction, schema, table);
+  }
+
+  /**
+   * Locks a table for LOCK TABLES until the holder ends. Other sessions cannot write the table or,
+   * with {@code write}, use it at all. The holder is a transaction that does nothing else, and its
+   * lock wait timeout applies. Throws {@code NoSuchTable}.
+   */
+  default void lockTable(Transaction holder, String schema, String table, boolean write) {
+    throw new EngineException.NotSupported("LOCK TABLES");
+  }
+
+  /**
+   * Blocks writes to all tables and all DDL until the holder ends (FLUSH TABLES WITH READ LOCK).
+   */
+  default void lockAllTables(Transaction holder) {
+    throw new EngineException.NotSupported("FLUSH TABLES WITH READ LOCK");
+  }
+
+  default XaBranches xaBranches() {
+    throw new EngineException.NotSupported("XA");
+  }
+
+  /** The position that a snapshot opened now would see. */
+  default LogPosition visiblePosition() {
+    return LogPosition.NONE;
+  }
+
+  /**
+   * Waits until new snapshots include the position. Throws {@code ReplicaBehind} at the timeout and
+   * {@code UnknownPosition} if the position belongs to another history. {@code cancelCheck} runs
+   * periodically and may throw.
+   */
+  default void awaitPosition(LogPosition position, Duration timeout, Runnable cancelCheck) {
+    throw new EngineException.UnknownPosition(position.toString());
+  }
+
+  /**
+   * Waits, like {@link #awaitPosition}, until new snapshots include every commit that was
+   * acknowledged before this call. A primary returns at once.
+   */
+  default void awaitLatestCommit(Duration timeout, Runnable cancelCheck) {
+    if (readOnly()) {
+      throw new EngineException.NotSupported("strict reads on this replica");
+    }
+  }
+
+  /** Whether this is a replica that knows of redo which it has not applied yet. */
+  default boolean lagging() {
+    return false;
+  }
+
+  /** Whether this node belongs to a standby cluster. */
+  default boolean onStandby() {
+    return false;
+  }
+}
