@@ -264,6 +264,30 @@ class ArchitectureTest {
   }
 
   @Test
+  void kernelsAreUsedOnlyInTheEngine() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages("io.polarj.engine..", "io.polarj.bench.jmh..")
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching("io\\.polarj\\.engine\\..*Kernel")
+        .orShould()
+        .callMethodWhere(calls("io\\.polarj\\.engine\\..*", "kernel"))
+        .check(CLASSES);
+  }
+
+  @Test
+  void replicationAndBackupDoNotUseThePrimaryEngine() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(everythingIn("replication"), everythingIn("backup"))
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching("io\\.polarj\\.engine\\..*\\.(PrimaryEngine|PrimaryDdl|RedoLog)")
+        .check(CLASSES);
+  }
+
+  @Test
   void sansIoCodeHasNoThreadsAndNoLocks() {
     noClasses()
         .that(SANS_IO)

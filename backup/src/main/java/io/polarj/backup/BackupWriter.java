@@ -3,7 +3,7 @@ package io.polarj.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.polarj.engine.instance.ColdReferences;
-import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.engine.lsm.ColdRequests;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.recovery.Checkpoint;
@@ -79,7 +79,7 @@ public final class BackupWriter {
 
   /** See {@link Manifest} for the parameters. */
   public Manifest write(long millis, Map<String, String> settings) throws IOException {
-    if (!PrimaryEngine.exists(snapshot)
+    if (!StoredDatabase.exists(snapshot)
         || !StandbyMarker.read(snapshot).map(StandbyMarker::consistent).orElse(true)) {
       throw new IOException("the cluster has no complete database yet; wait until it is ready");
     }

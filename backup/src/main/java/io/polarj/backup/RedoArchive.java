@@ -1,11 +1,11 @@
 package io.polarj.backup;
 
 import io.polarj.engine.error.EngineException;
-import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.redo.RedoCursor;
 import io.polarj.engine.redo.RedoFormat;
 import io.polarj.engine.redo.Timelines;
 import io.polarj.engine.replay.DurableRedo;
+import io.polarj.engine.storage.RedoFeed;
 import io.polarj.platform.FormatLevel;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -26,7 +26,7 @@ final class RedoArchive {
   private static final Logger LOG = LoggerFactory.getLogger(RedoArchive.class);
   private static final int MAX_SEGMENTS_PER_MERGE = 50_000;
 
-  private final Kernel kernel;
+  private final RedoFeed redo;
   private final KnownStores known;
   private final Repository repository;
   private final SegmentMerger merger;
@@ -37,13 +37,13 @@ final class RedoArchive {
   private boolean detached;
 
   /** Holds unarchived redo, up to {@code maxHeldBytes} before the checkpoint. */
-  RedoArchive(Kernel kernel, KnownStores known, Repository repository, long maxHeldBytes) {
-    this.kernel = kernel;
+  RedoArchive(RedoFeed redo, KnownStores known, Repository repository, long maxHeldBytes) {
+    this.redo = redo;
     this.known = known;
     this.repository = repository;
     // The merger's responses must not hide a stalled upload.
     merger = new SegmentMerger(new Repository(repository.store()), MAX_SEGMENTS_PER_MERGE);
-    kernel.holdRedo(() -> Math.max(archivedLsn, kernel.checkpointLsn() - maxHeldBytes));
+    redo.hold(() -> Math.max(archivedLsn, redo.checkpoint().lsn() - maxHeldBytes));
   }
 
   /** Returns 0 until the repository has been reached. */
@@ -63,7 +63,7 @@ final class RedoArchive {
   /** Archives every commit that was acknowledged before the call. */
   void catchUp() throws IOException {
     long millis = System.currentTimeMillis();
-    long durableLsn = kernel.durableLsn();
+    long durableLsn = redo.durableLsn();
     if (head == null || !readable(archivedLsn) || !targetHasHead()) {
       locate();
     }
@@ -80,8 +80,8 @@ final class RedoArchive {
 
   /** Returns the number of deleted segments. A running restore of release 0.3 would miss them. */
   int mergeSegments() throws IOException {
-    return archivedLsn != 0 && kernel.formatLevel().atLeast(FormatLevel.V0_4)
-        ? merger.run(kernel.timelines())
+    return archivedLsn != 0 && redo.formatLevel().atLeast(FormatLevel.V0_4)
+        ? merger.run(redo.timelines())
         : 0;
   }
 
@@ -139,14 +139,14 @@ final class RedoArchive {
       return fromLsn;
     }
     long limit =
-        kernel.timelines().entries().stream()
+        redo.timelines().entries().stream()
             .mapToLong(Timelines.Timeline::forkLsn)
             .filter(fork -> fork > fromLsn)
             .reduce(limitLsn, Math::min);
     ByteArrayOutputStream groups = new ByteArrayOutputStream();
     long end = read(fromLsn, limit, Segment.TARGET_BYTES, groups);
     if (end > fromLsn) {
-      long timeline = kernel.timelines().idAt(fromLsn + 1);
+      long timeline = redo.timelines().idAt(fromLsn + 1);
       repository.write(new Segment(timeline, fromLsn, end).key(), groups.toByteArray());
     }
     return end;
@@ -163,16 +163,16 @@ final class RedoArchive {
   /** Starts at the archive's end, or else at the earliest later point whose redo still exists. */
   private void locate() throws IOException {
     head = null; // If a step fails, the next pass begins here again.
-    repository.claim(kernel.checkpoint(), known, /* init= */ false);
+    repository.claim(redo.checkpoint(), known, /* init= */ false);
     Inventory inventory = Inventory.ofRanges(repository);
     long archiveEnd = ownEnds(inventory.archives().stream()).max().orElse(0);
     TreeSet<Long> starts =
-        new TreeSet<>(List.of(archiveEnd, kernel.recoveredLsn(), kernel.checkpointLsn()));
+        new TreeSet<>(List.of(archiveEnd, redo.recoveredLsn(), redo.checkpoint().lsn()));
     ownEnds(inventory.backups().stream().map(TimelineHead::of)).forEach(starts::add);
     for (long start : starts.tailSet(Math.max(1, archiveEnd))) {
       if (readable(start)) {
         TimelineHead first =
-            new TimelineHead(kernel.timelines(), RedoFormat.VERSION, start, start, startMillis, 0);
+            new TimelineHead(redo.timelines(), RedoFormat.VERSION, start, start, startMillis, 0);
         repository.writeJson(first.key(), first);
         audit(first);
         head = first;
@@ -184,9 +184,7 @@ final class RedoArchive {
   }
 
   private LongStream ownEnds(Stream<TimelineHead> heads) {
-    return heads
-        .filter(other -> other.belongsTo(kernel.timelines()))
-        .mapToLong(TimelineHead::endLsn);
+    return heads.filter(other -> other.belongsTo(redo.timelines())).mapToLong(TimelineHead::endLsn);
   }
 
   private long newestBackupLsn() throws IOException {
@@ -201,7 +199,7 @@ final class RedoArchive {
     try {
       read(
           lsn,
-          Math.min(kernel.durableLsn(), lsn + RedoFormat.BLOCK_BYTES),
+          Math.min(redo.durableLsn(), lsn + RedoFormat.BLOCK_BYTES),
           1,
           new ByteArrayOutputStream());
       return true;
@@ -216,7 +214,7 @@ final class RedoArchive {
     if (detached) {
       throw new IOException("the primary has stopped");
     }
-    try (RedoCursor reader = kernel.storage().log(kernel.checkpoint()).read(fromLsn)) {
+    try (RedoCursor reader = redo.storage().log(redo.checkpoint()).read(fromLsn)) {
       DurableRedo.read(reader, limitLsn, maxBytes, group -> out.writeBytes(group.bytes()));
       return reader.lsn();
     }

@@ -1,7 +1,7 @@
 package io.polarj.backup;
 
 import io.polarj.backup.store.ObjectStore;
-import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.storage.RedoFeed;
 import io.polarj.platform.loop.PeriodicTask;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,7 +27,7 @@ public final class RedoArchiver {
   private static final long MERGE_INTERVAL_MINUTES = 10;
   private static final int MAX_STATUS_CHARS = 400;
 
-  private final Kernel kernel;
+  private final RedoFeed redo;
   private final ObjectStore store;
   private final RedoArchive archive;
   private final ScheduledExecutorService thread =
@@ -43,9 +43,9 @@ public final class RedoArchiver {
   /** The start of the pass in flight, or null. */
   private volatile Long passStartNanos;
 
-  private RedoArchiver(Kernel kernel, ObjectStore store, RedoArchive archive, Duration interval) {
+  private RedoArchiver(RedoFeed redo, ObjectStore store, RedoArchive archive, Duration interval) {
     this.store = store;
-    this.kernel = kernel;
+    this.redo = redo;
     this.archive = archive;
     PeriodicTask.start(thread, this::poll, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
     PeriodicTask.start(
@@ -57,13 +57,13 @@ public final class RedoArchiver {
    * most {@code maxHeldBytes} of redo, and closes the store when it stops.
    */
   public static RedoArchiver start(
-      Kernel kernel, KnownStores known, ObjectStore store, long maxHeldBytes, Duration interval) {
-    RedoArchive archive = new RedoArchive(kernel, known, new Repository(store), maxHeldBytes);
-    return new RedoArchiver(kernel, store, archive, interval);
+      RedoFeed redo, KnownStores known, ObjectStore store, long maxHeldBytes, Duration interval) {
+    RedoArchive archive = new RedoArchive(redo, known, new Repository(store), maxHeldBytes);
+    return new RedoArchiver(redo, store, archive, interval);
   }
 
   private void poll() {
-    if (kernel.healthy()
+    if (redo.healthy()
         && (lagBytes() > 0 || !error.isEmpty() || ++idleIntervals >= IDLE_INTERVALS)) {
       idleIntervals = 0;
       catchUp();
@@ -133,7 +133,7 @@ public final class RedoArchiver {
   }
 
   private long lagBytes() {
-    return Math.max(0, kernel.durableLsn() - archive.archivedLsn());
+    return Math.max(0, redo.durableLsn() - archive.archivedLsn());
   }
 
   /** The figures for {@code polarj status}. */

@@ -10,7 +10,7 @@ import io.polarj.engine.replay.ControlFile;
 import io.polarj.engine.replay.CopyTarget;
 import io.polarj.engine.replay.FileCopy;
 import io.polarj.engine.replay.LogSummary;
-import io.polarj.engine.replay.StandbyKernel;
+import io.polarj.engine.replay.StandbyRedo;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.net.MessageWriter;
@@ -60,25 +60,25 @@ final class Restore {
 
   LogSummary run() throws IOException {
     if (!usesLog && canContinueLog()) {
-      try (StandbyKernel kernel = StandbyKernel.open(storage, BACKLOG_BYTES);
-          Step step = beginReplay(kernel)) {
-        output.accept("resuming at LSN " + kernel.received().endLsn());
-        return appendArchive(kernel, step);
+      try (StandbyRedo redo = StandbyRedo.open(storage, BACKLOG_BYTES);
+          Step step = beginReplay(redo)) {
+        output.accept("resuming at LSN " + redo.received().endLsn());
+        return appendArchive(redo, step);
       }
     }
     forgetProgress(volume);
     Contents contents = Contents.read(plan.repository(), plan.backup());
-    try (StandbyKernel kernel = restorePages(contents);
-        Step step = beginReplay(kernel)) {
+    try (StandbyRedo redo = restorePages(contents);
+        Step step = beginReplay(redo)) {
       ReadAhead<String, byte[]> blocks =
           new ReadAhead<>(contents.redo(), plan.repository()::readBlock);
       while (blocks.hasNext()) {
-        long before = kernel.received().endLsn();
-        append(kernel, blocks.next());
-        step.advance(kernel.received().endLsn() - before);
+        long before = redo.received().endLsn();
+        append(redo, blocks.next());
+        step.advance(redo.received().endLsn() - before);
       }
       RESUMABLE.write(volume, new MessageWriter().putString(plan.backup().contents()));
-      return appendArchive(kernel, step);
+      return appendArchive(redo, step);
     }
   }
 
@@ -90,8 +90,8 @@ final class Restore {
         && plan.passesThrough(LogSummary.scan(volume, CheckpointFile.read(volume)));
   }
 
-  /** Returns a kernel whose log is empty, and begins at the backup's checkpoint. */
-  private StandbyKernel restorePages(Contents contents) throws IOException {
+  /** Returns an empty log that begins at the backup's checkpoint. */
+  private StandbyRedo restorePages(Contents contents) throws IOException {
     Checkpoint checkpoint = plan.backup().checkpoint();
     try (CopyTarget copy = usesLog ? storage.beginCopy() : new FileCopy(volume);
         Step step = Step.ofBytes("restoring pages", plan.backup().dataBytes(), output)) {
@@ -101,50 +101,50 @@ final class Restore {
       } else {
         pages.intoFiles(volume);
       }
-      return StandbyKernel.afterCopy(
+      return StandbyRedo.afterCopy(
           storage, copy, checkpoint, checkpoint.epoch() + 1, BACKLOG_BYTES);
     }
   }
 
-  private Step beginReplay(StandbyKernel kernel) {
-    kernel.failWhenOutOfSpace();
-    kernel.bounds(FlushBound.NONE, RedoRetention.NONE);
-    return Step.ofBytes("replaying redo", plan.stopLsn() - kernel.received().endLsn(), output);
+  private Step beginReplay(StandbyRedo redo) {
+    redo.failWhenOutOfSpace();
+    redo.bounds(FlushBound.NONE, RedoRetention.NONE);
+    return Step.ofBytes("replaying redo", plan.stopLsn() - redo.received().endLsn(), output);
   }
 
-  private LogSummary appendArchive(StandbyKernel kernel, Step step) throws IOException {
+  private LogSummary appendArchive(StandbyRedo redo, Step step) throws IOException {
     ByteArrayOutputStream batch = new ByteArrayOutputStream();
-    plan.redoFrom(kernel.received().endLsn())
+    plan.redoFrom(redo.received().endLsn())
         .forEachGroup(
             plan.stopLsn(),
             step,
             group -> {
               batch.writeBytes(group.bytes());
               if (batch.size() >= APPEND_BYTES) {
-                append(kernel, batch.toByteArray());
+                append(redo, batch.toByteArray());
                 batch.reset();
               }
             });
-    append(kernel, batch.toByteArray());
-    kernel.replayAll();
-    return kernel.received();
+    append(redo, batch.toByteArray());
+    redo.replayAll();
+    return redo.received();
   }
 
   /** Log nodes release their space only once the page servers have stored the redo. */
-  private static void append(StandbyKernel kernel, byte[] groups) throws IOException {
-    if (kernel.backlogged()) {
-      kernel.replayAll();
+  private static void append(StandbyRedo redo, byte[] groups) throws IOException {
+    if (redo.backlogged()) {
+      redo.replayAll();
     }
     long deadline = System.nanoTime() + BACKLOG_TIMEOUT.toNanos();
-    while (kernel.backlogged()) {
+    while (redo.backlogged()) {
       if (Thread.currentThread().isInterrupted()) {
         throw new InterruptedIOException("the restore was interrupted");
       }
       if (System.nanoTime() - deadline > 0) {
-        throw new IOException("the log nodes take no more redo: " + kernel.error());
+        throw new IOException("the log nodes take no more redo: " + redo.error());
       }
       LockSupport.parkNanos(BACKLOG_POLL.toNanos());
     }
-    kernel.append(groups);
+    redo.append(groups);
   }
 }

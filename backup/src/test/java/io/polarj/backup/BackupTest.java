@@ -226,9 +226,10 @@ class BackupTest {
     database.backUp(repository);
     RedoArchive archive = database.archive(repository, AMPLE);
     PrimaryEngine engine = database.engine();
-    assertThat(engine.check()).isEmpty(); // Each leaf passes through the buffer pool.
+    assertThat(engine.diagnostics().check()).isEmpty(); // Each leaf passes through the buffer pool.
     long point =
         engine
+            .diagnostics()
             .changeBuffer()
             .paused(() -> {
               long lsn = database.insert(3000, 10);
@@ -236,15 +237,15 @@ class BackupTest {
                   .isPositive();
               return lsn;
             });
-    engine.changeBuffer().mergeAll();
+    engine.diagnostics().changeBuffer().mergeAll();
     database.insert(4000, 10);
     archive.catchUp();
 
     try (LocalDatabase restored = restore(plan(new RestorePoint.Lsn(point)))) {
-      restored.engine().changeBuffer().mergeAll();
+      restored.engine().diagnostics().changeBuffer().mergeAll();
       assertThat(restored.engine().status().counters().get("Polarj_change_buffer_merges"))
           .isPositive();
-      assertThat(restored.engine().check()).isEmpty();
+      assertThat(restored.engine().diagnostics().check()).isEmpty();
       assertThat(restored.ids()).hasSize(3010);
     }
   }
@@ -272,7 +273,7 @@ class BackupTest {
     engine.diagnostics().purgeNow();
     engine.kernel().flushAndCheckpoint();
     archive.catchUp();
-    engine.kernel().maintainSpace();
+    engine.kernel().spaceMaintenance().run();
     assertThat(Files.size(undo)).isLessThan(large / 2);
     database.insert(2, 1);
     archive.catchUp();

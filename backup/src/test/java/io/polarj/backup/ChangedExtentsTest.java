@@ -86,7 +86,8 @@ class ChangedExtentsTest {
         case 0, 1 -> write(random.nextInt(ROWS + 200), random.nextInt(1, 20));
         case 2 -> cluster.checkpoint();
         case 3 -> cluster.archive();
-        case 4 -> assertThat(cluster.engine().check()).isEmpty(); // Evicts dirty pages.
+        case 4 ->
+            assertThat(cluster.engine().diagnostics().check()).isEmpty(); // Evicts dirty pages.
         default -> assertThat(backUp()).contains("unchanged");
       }
     }

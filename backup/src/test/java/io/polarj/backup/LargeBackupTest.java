@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.instance.EngineConfig;
-import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.engine.page.PageBytes;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
@@ -49,7 +49,7 @@ class LargeBackupTest {
   void backupVerifyPruneAndRestoreFitInASmallHeap(@TempDir Path root) throws Exception {
     Path volume = Files.createDirectory(root.resolve("volume"));
     try (FileSystem files = new LocalFileSystem(volume, false)) {
-      PrimaryEngine.create(files, EngineConfig.small(), FormatLevel.NEWEST).close();
+      StoredDatabase.create(files, EngineConfig.small(), FormatLevel.NEWEST).close();
     }
     Path output = root.resolve("output");
     Process process =
@@ -85,7 +85,7 @@ class LargeBackupTest {
     int count = 140;
     try (FileSystem files =
         new LocalFileSystem(Files.createDirectory(root.resolve("volume")), false)) {
-      PrimaryEngine.create(files, EngineConfig.small(), FormatLevel.NEWEST).close();
+      StoredDatabase.create(files, EngineConfig.small(), FormatLevel.NEWEST).close();
       byte[] template = BaseCopy.read(files, PageId.of(Tablespaces.DICTIONARY, 0), 1);
       MemorySegment page = MemorySegment.ofArray(template);
       for (long pageId = firstPageId; pageId < firstPageId + count; pageId++) {

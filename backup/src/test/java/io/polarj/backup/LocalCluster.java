@@ -8,6 +8,7 @@ import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.lsm.ColdSettings;
 import io.polarj.engine.lsm.ColdStore;
@@ -18,7 +19,7 @@ import io.polarj.engine.recovery.RedoRetention;
 import io.polarj.engine.redo.RedoCursor;
 import io.polarj.engine.replay.BaseCopy;
 import io.polarj.engine.replay.DurableRedo;
-import io.polarj.engine.replay.StandbyKernel;
+import io.polarj.engine.replay.StandbyRedo;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.FormatLevel;
@@ -59,7 +60,7 @@ final class LocalCluster implements AutoCloseable {
 
   private ColdMember cold;
   private PrimaryEngine engine;
-  private volatile StandbyKernel standby;
+  private volatile StandbyRedo standby;
   private RedoArchive archiver;
 
   /** The setting {@code backup.archive}. */
@@ -86,7 +87,7 @@ final class LocalCluster implements AutoCloseable {
         new LocalCluster(
             mounts, ColdUsers.Cluster.of(1, "original"), new SnapshotVolume(mounts.root));
     try (PrimaryEngine engine =
-        PrimaryEngine.create(cluster.files(), config(mounts, ColdStore.NONE), level)) {
+        StoredDatabase.create(cluster.files(), config(mounts, ColdStore.NONE), level)) {
       engine.createSchema(ModelTables.SCHEMA);
     }
     cluster.restart(archive);
@@ -120,7 +121,7 @@ final class LocalCluster implements AutoCloseable {
         new LocalCluster(mounts, ColdUsers.Cluster.of(id, "standby"), volume.snapshot());
     BaseCopy.removeIfPresent(copy.files(), "/stores"); // A base copy has only pages and redo.
     copy.tables = tables;
-    copy.standby = StandbyKernel.open(DatabaseStorage.onVolume(copy.files()), AMPLE_BYTES);
+    copy.standby = StandbyRedo.open(DatabaseStorage.onVolume(copy.files()), AMPLE_BYTES);
     copy.standby.bounds(FlushBound.NONE, RedoRetention.NONE);
     copy.cold = copy.nodeMember();
     copy.cold.beginAsStandby();
@@ -133,19 +134,19 @@ final class LocalCluster implements AutoCloseable {
     kill();
     archive = newArchive;
     cold = nodeMember();
-    engine = PrimaryEngine.openHeld(files(), config(mounts, cold));
+    engine = StoredDatabase.openHeld(files(), config(mounts, cold));
     engine.bounds().flushBound(FlushBound.NONE);
     engine.bounds().purgeHorizon(() -> Long.MAX_VALUE);
     engine
-        .kernel()
-        .holdRedo(() -> standbys.stream().anyMatch(LocalCluster::isStandby) ? 0 : Long.MAX_VALUE);
+        .redo()
+        .hold(() -> standbys.stream().anyMatch(LocalCluster::isStandby) ? 0 : Long.MAX_VALUE);
     archiver =
         archive
             .map(target ->
-                new RedoArchive(engine.kernel(), known, mounts.repository(target), AMPLE_BYTES))
+                new RedoArchive(engine.redo(), known, mounts.repository(target), AMPLE_BYTES))
             .orElse(null);
     engine.bounds().releaseStartupRedoHold();
-    engine.awaitRollbackOfLosers();
+    engine.diagnostics().awaitRollbackOfLosers();
     if (origin != null) {
       cold.beginAsBranch();
     } else {
@@ -180,9 +181,9 @@ final class LocalCluster implements AutoCloseable {
   /** Runs a statement, and returns the durable end of the log. */
   LogPosition run(BiFunction<ModelTables, PrimaryEngine, ModelTables> statement) {
     tables = statement.apply(tables, engine);
-    long lsn = engine.kernel().newestLsn();
-    engine.kernel().waitDurable(lsn);
-    return engine.kernel().timelines().positionAt(lsn);
+    long lsn = engine.kernel().redo().newestLsn();
+    engine.kernel().redo().waitDurable(lsn);
+    return engine.redo().timelines().positionAt(lsn);
   }
 
   void register() throws IOException {
@@ -205,9 +206,13 @@ final class LocalCluster implements AutoCloseable {
     Kernel kernel = engine.kernel();
     ByteArrayOutputStream groups = new ByteArrayOutputStream();
     try (RedoCursor redo =
-        kernel.storage().log(kernel.checkpoint()).read(follower.standby.received().endLsn())) {
+        kernel
+            .redo()
+            .storage()
+            .log(kernel.redo().checkpoint())
+            .read(follower.standby.received().endLsn())) {
       DurableRedo.read(
-          redo, kernel.durableLsn(), AMPLE_BYTES, group -> groups.writeBytes(group.bytes()));
+          redo, kernel.redo().durableLsn(), AMPLE_BYTES, group -> groups.writeBytes(group.bytes()));
     }
     follower.standby.append(groups.toByteArray());
     follower.standby.replayAll();
@@ -279,7 +284,7 @@ final class LocalCluster implements AutoCloseable {
                 ? new DatabaseCopy(
                     "the standby", standby.received().timelines(), standby.received().endLsn())
                 : new DatabaseCopy(
-                    "the primary", engine.kernel().timelines(), engine.kernel().durableLsn());
+                    "the primary", engine.redo().timelines(), engine.redo().durableLsn());
           }
 
           @Override

@@ -12,6 +12,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.engine.lsm.ColdSettings;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
@@ -43,7 +44,7 @@ final class LocalDatabase implements AutoCloseable {
 
   LocalDatabase(Path directory) throws IOException {
     files = new LocalFileSystem(Files.createDirectories(directory), false);
-    engine = PrimaryEngine.create(files, EngineConfig.small());
+    engine = StoredDatabase.create(files, EngineConfig.small());
     engine.createSchema("s");
     engine.createTable(
         new TableDef(
@@ -67,9 +68,9 @@ final class LocalDatabase implements AutoCloseable {
 
   LocalDatabase(FileSystem files) {
     this.files = files;
-    engine = PrimaryEngine.open(files, EngineConfig.small());
-    engine.awaitRollbackOfLosers();
-    assertThat(engine.check()).isEmpty();
+    engine = StoredDatabase.open(files, EngineConfig.small());
+    engine.diagnostics().awaitRollbackOfLosers();
+    assertThat(engine.diagnostics().check()).isEmpty();
   }
 
   PrimaryEngine engine() {
@@ -150,13 +151,13 @@ final class LocalDatabase implements AutoCloseable {
 
   /** As on a primary, all redo is held until the archive has started. */
   private void reopen() {
-    engine = PrimaryEngine.openHeld(files, config);
+    engine = StoredDatabase.openHeld(files, config);
     engine.bounds().flushBound(FlushBound.NONE);
   }
 
   RedoArchive archive(Repository repository, long maxHeldBytes) {
     RedoArchive archive =
-        new RedoArchive(engine.kernel(), KnownStores.on(files), repository, maxHeldBytes);
+        new RedoArchive(engine.redo(), KnownStores.on(files), repository, maxHeldBytes);
     engine.bounds().releaseStartupRedoHold();
     return archive;
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.polarj.backup.store.S3Settings;
 import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.engine.redo.Timelines;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.local.LocalFileSystem;
@@ -197,7 +198,7 @@ final class RestoreOracle {
         LocalCluster.load(mounts, restored, files);
       }
       PrimaryEngine engine =
-          PrimaryEngine.open(
+          StoredDatabase.open(
               files, LocalCluster.config(mounts, ColdTarget.open(cold, S3Settings.NONE)));
       try {
         assertThat(ModelTables.read(engine)).as(offer.description).isIn(offer.allowed);

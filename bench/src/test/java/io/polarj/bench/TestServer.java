@@ -5,6 +5,7 @@ import io.polarj.engine.api.BinlogSettings;
 import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.FormatLevel;
@@ -39,7 +40,7 @@ public final class TestServer implements AutoCloseable {
 
   public TestServer(Path directory) throws IOException {
     engine =
-        PrimaryEngine.create(
+        StoredDatabase.create(
             new LocalFileSystem(directory, false),
             new EngineConfig(32L << 20, 8L << 20, 16 << 20, 64L << 20, 75, 5));
     SessionServices services =

@@ -20,6 +20,7 @@ import io.polarj.engine.instance.Blobs;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.instance.ReplicaEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.engine.recovery.RedoRetention;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
@@ -149,7 +150,7 @@ public final class CrashCampaign {
   private void run(TestStorage storage) throws Exception {
     Random random = new Random(seed * 1_000_003);
 
-    PrimaryEngine first = PrimaryEngine.create(storage.writer(), CONFIG, FormatLevel.NEWEST);
+    PrimaryEngine first = StoredDatabase.create(storage.writer(), CONFIG, FormatLevel.NEWEST);
     first.createSchema(SCHEMA);
     TableDef table = definition("t");
     List<IndexDef> indexes = new ArrayList<>(table.indexes());
@@ -162,7 +163,7 @@ public final class CrashCampaign {
     first.close();
     for (int run = 0; run < RUNS; run++) {
       if (shrinksUndo()) {
-        try (PrimaryEngine engine = PrimaryEngine.open(storage.writer(), CONFIG)) {
+        try (PrimaryEngine engine = StoredDatabase.open(storage.writer(), CONFIG)) {
           new Blobs(engine, "long").fillUndo();
         }
       }
@@ -250,7 +251,7 @@ public final class CrashCampaign {
     AtomicBoolean over = new AtomicBoolean();
     PrimaryEngine engine;
     try {
-      engine = PrimaryEngine.open(storage.writer(), config(random));
+      engine = StoredDatabase.open(storage.writer(), config(random));
     } catch (EngineException.StorageFailure e) {
       return; // The power failed during recovery.
     }
@@ -259,14 +260,14 @@ public final class CrashCampaign {
     ReplicaEngine replica = null;
     if (seed % 2 == 1) {
       RedoRetention untilJoined = () -> 0;
-      engine.kernel().holdRedo(untilJoined);
+      engine.redo().hold(untilJoined);
       engine.bounds().flushBound(() -> 0);
       ReplicaEngine joined = ReplicaEngine.open(storage.reader(), CONFIG);
       replica = joined;
       PrimaryEngine primary = engine;
       engine.bounds().flushBound(joined::appliedLsn);
-      engine.kernel().holdRedo(joined::appliedLsn);
-      engine.kernel().releaseRedo(untilJoined);
+      engine.redo().hold(joined::appliedLsn);
+      engine.kernel().checkpointer().release(untilJoined);
       watchers.add(start(failures, over, () -> follow(primary, joined, over)));
       watchers.add(start(failures, over, () -> read(joined, over)));
     }
@@ -473,9 +474,9 @@ public final class CrashCampaign {
   private static void follow(PrimaryEngine primary, ReplicaEngine replica, AtomicBoolean over) {
     boolean serving = false;
     while (!over.get()) {
-      long durable = primary.kernel().durableLsn();
+      long durable = primary.redo().durableLsn();
       replica.applyTo(durable);
-      replica.releaseTo(primary.kernel().checkpointLsn());
+      replica.releaseTo(primary.redo().checkpoint().lsn());
       if (!serving) {
         try {
           replica.serve();
@@ -544,7 +545,7 @@ public final class CrashCampaign {
   }
 
   private void verify(TestStorage storage, EngineConfig config, String where) {
-    PrimaryEngine engine = PrimaryEngine.open(storage.writer(), config);
+    PrimaryEngine engine = StoredDatabase.open(storage.writer(), config);
     try {
       Transaction transaction = begin(engine);
       Table table = engine.openTable(transaction, SCHEMA, "t");
@@ -560,7 +561,7 @@ public final class CrashCampaign {
         own.keySet().removeIf(key -> key % WORKERS != worker);
         resolve(rows.get(i), own, where + " worker " + worker);
       }
-      engine.awaitRollbackOfLosers();
+      engine.diagnostics().awaitRollbackOfLosers();
       NavigableMap<String, Long> defined = new TreeMap<>();
       for (TableDef def : engine.catalog().tables(SCHEMA)) {
         if (!def.name().equals("t")) {
@@ -583,7 +584,7 @@ public final class CrashCampaign {
   }
 
   private static void requireConsistent(PrimaryEngine engine, String where) {
-    List<String> findings = engine.check();
+    List<String> findings = engine.diagnostics().check();
     require(findings.isEmpty(), "%s: %s", where, findings);
   }
 

@@ -8,6 +8,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.local.LocalFileSystem;
@@ -117,7 +118,7 @@ final class Cluster implements AutoCloseable {
     this.directory = directory;
     this.settings = settings;
     files = new LocalFileSystem(directory, false);
-    startPrimary(PrimaryEngine.create(files, EngineConfig.small(), level), false);
+    startPrimary(StoredDatabase.create(files, EngineConfig.small(), level), false);
   }
 
   private void startPrimary(PrimaryEngine started, boolean replicasMayExist) {
@@ -126,7 +127,14 @@ final class Cluster implements AutoCloseable {
     network = new InProcessNetwork(hub, loop);
     replication =
         PrimaryReplication.start(
-            engine, network, loop, PRIMARY, "primary:3306", replicasMayExist, settings);
+            engine.redo(),
+            engine.bounds(),
+            network,
+            loop,
+            PRIMARY,
+            "primary:3306",
+            replicasMayExist,
+            settings);
   }
 
   PrimaryEngine primary() {
@@ -147,7 +155,7 @@ final class Cluster implements AutoCloseable {
     stopPrimary(crash);
     meanwhile.run();
     files = new LocalFileSystem(directory, false);
-    startPrimary(PrimaryEngine.openHeld(files, EngineConfig.small()), true);
+    startPrimary(StoredDatabase.openHeld(files, EngineConfig.small()), true);
   }
 
   /** Crashes the primary and recovers from what the replica has in memory. */
@@ -156,7 +164,7 @@ final class Cluster implements AutoCloseable {
     files = new LocalFileSystem(directory, false);
     WarmStart warm = replica.node().warmStart();
     startPrimary(
-        PrimaryEngine.openHeld(DatabaseStorage.onVolume(files), EngineConfig.small(), warm), true);
+        StoredDatabase.openHeld(DatabaseStorage.onVolume(files), EngineConfig.small(), warm), true);
     return warm;
   }
 
@@ -214,8 +222,8 @@ final class Cluster implements AutoCloseable {
 
   /** Waits until the replica has applied all current commits. */
   void catchUp(Replica replica) throws InterruptedException {
-    engine.kernel().waitDurable(engine.kernel().newestLsn());
-    long lsn = engine.kernel().durableLsn();
+    engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
+    long lsn = engine.redo().durableLsn();
     assertThat(replica.node().awaitApplied(lsn, LONG_NANOS))
         .as("%s waits for %s", replica.node().status(), lsn)
         .isTrue();

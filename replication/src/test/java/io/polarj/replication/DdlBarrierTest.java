@@ -181,7 +181,7 @@ class DdlBarrierTest {
           .until(() ->
               before.catalog().table(SCHEMA, TABLE) != null
                   && before.metadataLocks().isEmpty()
-                  && before.kernel().durableLsn() == before.kernel().newestLsn());
+                  && before.redo().durableLsn() == before.kernel().redo().newestLsn());
       cluster.restartPrimary(
           true,
           () ->
@@ -190,7 +190,9 @@ class DdlBarrierTest {
                   .hasCauseInstanceOf(EngineException.class));
       gate.open();
       assertThat(
-              cluster.replication().awaitReplicas(cluster.primary().durableCommitLsn(), LONG_NANOS))
+              cluster
+                  .replication()
+                  .awaitReplicas(cluster.primary().bounds().durableCommitLsn(), LONG_NANOS))
           .isTrue();
     }
   }

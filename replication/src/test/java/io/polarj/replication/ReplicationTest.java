@@ -58,7 +58,9 @@ class ReplicationTest {
       }
       assertThat(cluster.replication().replicas()).hasSize(2);
       assertThat(
-              cluster.replication().awaitReplicas(cluster.primary().durableCommitLsn(), LONG_NANOS))
+              cluster
+                  .replication()
+                  .awaitReplicas(cluster.primary().bounds().durableCommitLsn(), LONG_NANOS))
           .isTrue();
     }
   }
@@ -113,10 +115,10 @@ class ReplicationTest {
       put(cluster, 1000, 1);
       cluster.catchUp(alive);
       assertThat(read(alive, 1000)).isEqualTo(1L);
-      long lsn = cluster.primary().durableCommitLsn();
+      long lsn = cluster.primary().bounds().durableCommitLsn();
       assertThat(cluster.replication().awaitReplicas(lsn, LONG_NANOS)).isTrue();
       cluster.primary().kernel().flushAndCheckpoint();
-      assertThat(cluster.primary().kernel().checkpointLsn()).isGreaterThan(deadLsn);
+      assertThat(cluster.primary().redo().checkpoint().lsn()).isGreaterThan(deadLsn);
       assertThat(cluster.replication().replicas()).hasSize(1);
     }
   }
@@ -132,7 +134,7 @@ class ReplicationTest {
       Transaction unfinished = Cluster.begin(cluster.primary());
       Accounts.add(cluster.primary(), unfinished, 1, 1);
       cluster.restartPrimary(true);
-      cluster.primary().awaitRollbackOfLosers();
+      cluster.primary().diagnostics().awaitRollbackOfLosers();
       put(cluster, 1000, 1);
       cluster.catchUp(replica);
       assertThat(read(replica, 1000)).isEqualTo(1L);
@@ -143,7 +145,9 @@ class ReplicationTest {
       assertThat(replica.node().status().rejoins()).isZero();
       // The grace period must end before the engine can flush its pages and close.
       assertThat(
-              cluster.replication().awaitReplicas(cluster.primary().durableCommitLsn(), LONG_NANOS))
+              cluster
+                  .replication()
+                  .awaitReplicas(cluster.primary().bounds().durableCommitLsn(), LONG_NANOS))
           .isTrue();
     }
   }
@@ -155,7 +159,7 @@ class ReplicationTest {
       Accounts.create(primary, 3, 100);
       Replica replica = cluster.replica();
       // The log cannot get a third file, so it ends with the second.
-      primary.kernel().holdRedo(() -> 0);
+      primary.redo().hold(() -> 0);
       Path obstacle = Files.createDirectory(directory.resolve("redo/spare-000000000002"));
       String large = "x".repeat(99_000);
       assertThatThrownBy(
@@ -166,12 +170,12 @@ class ReplicationTest {
                 }
               })
           .isInstanceOf(EngineException.StorageFailure.class);
-      long announced = primary.kernel().durableLsn();
+      long announced = primary.redo().durableLsn();
       while (replica.node().status().durableLsn() < announced) {
         Thread.onSpinWait();
       }
       cluster.restartPrimary(true, () -> assertThat(obstacle.toFile().delete()).isTrue());
-      assertThat(cluster.primary().kernel().recoveredLsn()).isLessThan(announced);
+      assertThat(cluster.primary().redo().recoveredLsn()).isLessThan(announced);
       put(cluster, 1000, 1);
       cluster.catchUp(replica);
       assertThat(replica.node().awaitServing(LONG_NANOS)).isTrue();
@@ -251,7 +255,7 @@ class ReplicationTest {
       assertThat(replica.engine().catalog().tables(Accounts.SCHEMA))
           .extracting(def -> def.name())
           .containsExactly("second");
-      long lsn = primary.kernel().durableLsn();
+      long lsn = primary.redo().durableLsn();
       assertThat(cluster.replication().awaitReplicas(lsn, LONG_NANOS)).isTrue();
       primary.diagnostics().purgeNow();
       assertThat(files()).doesNotContain(file(id));
@@ -313,7 +317,8 @@ class ReplicationTest {
       Accounts.run(primary, t -> Accounts.add(primary, t, 1, 5));
       put(cluster, 1000, 1);
       cluster.catchUp(replica);
-      assertThat(cluster.replication().awaitReplicas(primary.durableCommitLsn(), LONG_NANOS))
+      assertThat(
+              cluster.replication().awaitReplicas(primary.bounds().durableCommitLsn(), LONG_NANOS))
           .isTrue();
       primary.diagnostics().purgeNow();
       cluster.catchUp(replica);

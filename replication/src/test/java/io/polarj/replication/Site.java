@@ -6,6 +6,7 @@ import io.polarj.engine.api.Engine;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.file.Errno;
@@ -79,10 +80,10 @@ final class Site implements AutoCloseable {
   void startPrimary() throws IOException {
     crash();
     primary =
-        PrimaryEngine.exists(files)
-            ? PrimaryEngine.openHeld(files, primaryConfig)
-            : PrimaryEngine.create(files, primaryConfig);
-    RedoSource source = RedoSource.start(primary, settings);
+        StoredDatabase.exists(files)
+            ? StoredDatabase.openHeld(files, primaryConfig)
+            : StoredDatabase.create(files, primaryConfig);
+    RedoSource source = RedoSource.start(primary.redo(), primary.bounds(), settings);
     primary.bounds().flushBound(FlushBound.NONE);
     primary.bounds().releaseStartupRedoHold();
     primary.bounds().purgeHorizon(() -> Long.MAX_VALUE);

@@ -58,6 +58,7 @@ class StandbyChangeBufferTest {
   private void withBufferedChanges(Runnable between, Runnable after) {
     source
         .primary
+        .diagnostics()
         .changeBuffer()
         .paused(() -> {
           changeRows();
@@ -99,7 +100,7 @@ class StandbyChangeBufferTest {
   private void readOnStandby() {
     assertThatCode(
             () -> {
-              Engine reader = standby.readerAt(source.primary.durableCommitLsn());
+              Engine reader = standby.readerAt(source.primary.bounds().durableCommitLsn());
               assertIndexAgrees(reader);
               assertThat(counter(reader, "shadow_pages")).isPositive();
             })
@@ -109,9 +110,9 @@ class StandbyChangeBufferTest {
   @Test
   void readersSeeBufferedChangesAndThePagesStayEqualToTheSource() throws Exception {
     withBufferedChanges(this::copy, this::readOnStandby);
-    source.primary.changeBuffer().mergeAll();
+    source.primary.diagnostics().changeBuffer().mergeAll();
     changeRows();
-    assertIndexAgrees(standby.readerAt(source.primary.durableCommitLsn()));
+    assertIndexAgrees(standby.readerAt(source.primary.bounds().durableCommitLsn()));
     StandbyTest.assertSamePages(source, standby);
   }
 
@@ -125,8 +126,8 @@ class StandbyChangeBufferTest {
         });
     PrimaryEngine promoted = standby.primary;
     assertIndexAgrees(promoted);
-    promoted.changeBuffer().mergeAll();
+    promoted.diagnostics().changeBuffer().mergeAll();
     assertThat(counter(promoted, "merged_changes")).isPositive();
-    assertThat(promoted.check()).isEmpty();
+    assertThat(promoted.diagnostics().check()).isEmpty();
   }
 }

@@ -18,7 +18,7 @@ import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.recovery.CheckpointFile;
-import io.polarj.engine.replay.StandbyKernel;
+import io.polarj.engine.replay.StandbyRedo;
 import io.polarj.engine.schema.Archiving;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
@@ -101,7 +101,7 @@ class StandbyTest {
         standby.follow(source);
         long until = nextId.get() + 200;
         while (nextId.get() < until && !load.isDone()) {
-          assertBalanced(standby.readerAt(source.primary.durableCommitLsn()));
+          assertBalanced(standby.readerAt(source.primary.bounds().durableCommitLsn()));
         }
       } finally {
         stop.set(true);
@@ -135,7 +135,7 @@ class StandbyTest {
           return reply;
         };
     standby.follow(source);
-    assertThat(source.primary.kernel().spaceExists((int) dropped)).isFalse();
+    assertThat(source.primary.kernel().spaces().exists((int) dropped)).isFalse();
     assertSamePages(source, standby);
   }
 
@@ -162,19 +162,19 @@ class StandbyTest {
         .until(() -> {
           write(source, 20);
           shrinkUndo();
-          standby.standby.kernel().orElseThrow().replayAll();
+          standby.standby.redo().orElseThrow().replayAll();
           return Math.max(undoBytes(source), undoBytes(standby)) < large / 2;
         });
-    assertBalanced(standby.readerAt(source.primary.durableCommitLsn()));
+    assertBalanced(standby.readerAt(source.primary.bounds().durableCommitLsn()));
     standby.promote();
     assertBalanced(standby.primary);
-    assertThat(standby.primary.check()).isEmpty();
+    assertThat(standby.primary.diagnostics().check()).isEmpty();
   }
 
   private void shrinkUndo() {
     source.primary.diagnostics().purgeNow();
     source.primary.kernel().flushAndCheckpoint();
-    source.primary.kernel().maintainSpace();
+    source.primary.kernel().spaceMaintenance().run();
   }
 
   private static long undoBytes(Site site) throws IOException {
@@ -197,12 +197,12 @@ class StandbyTest {
     Awaitility.await()
         .atMost(Duration.ofMinutes(1))
         .until(() -> engine.status().counters().get("Handler_commit") > 0);
-    engine.kernel().log().waitDurable(engine.kernel().newestLsn());
+    engine.kernel().log().waitDurable(engine.kernel().redo().newestLsn());
     Accounts.run(engine, t -> assertThat(Accounts.n(engine, t, 1)).isEqualTo(BALANCE));
     assertThat(commit).isNotDone();
     standby.follow(source);
     commit.join();
-    assertThat(standby.standby.kernel().orElseThrow().received().commitMillis())
+    assertThat(standby.standby.redo().orElseThrow().received().commitMillis())
         .isBetween(startMillis, System.currentTimeMillis());
     source.crash();
     standby.promote();
@@ -220,7 +220,8 @@ class StandbyTest {
           if (!copying.getAndSet(true)) {
             CompletableFuture.runAsync(() -> write(source, 20), Thread::startVirtualThread).join();
             assertBalanced(
-                assertDoesNotThrow(() -> standby.readerAt(source.primary.durableCommitLsn())));
+                assertDoesNotThrow(
+                    () -> standby.readerAt(source.primary.bounds().durableCommitLsn())));
           }
           return row;
         };
@@ -230,11 +231,11 @@ class StandbyTest {
     columns.set(2, ColumnDef.of("added", ColumnType.of(TypeKind.INT), false));
     TableChange.Columns replaced = new TableChange.Columns(List.of(0, 1, -1), Map.of(2, 7L));
     alter(new TableChange(ObjectName.of(table), rebuilt.withColumns(columns), null, replaced));
-    assertAltered(standby.readerAt(source.primary.durableCommitLsn()));
+    assertAltered(standby.readerAt(source.primary.bounds().durableCommitLsn()));
     source.crash();
     standby.promote();
     assertAltered(standby.primary);
-    assertThat(standby.primary.check()).isEmpty();
+    assertThat(standby.primary.diagnostics().check()).isEmpty();
   }
 
   /** The query is in the archived partition, or has yet to open it. */
@@ -253,7 +254,7 @@ class StandbyTest {
           LongStream.range(0, 2000).forEach(id -> table.insert(t, new Object[] {id, id, null}));
         });
     standby.follow(source);
-    Engine reader = standby.readerAt(source.primary.durableCommitLsn());
+    Engine reader = standby.readerAt(source.primary.bounds().durableCommitLsn());
     standby.awaitPurgeHold();
     long replaced =
         Partitioning.tableIds(reader.catalog().table(Accounts.SCHEMA, "sales")).getFirst();
@@ -265,9 +266,9 @@ class StandbyTest {
     try (RowCursor rows =
         table.scan(query, table.def().primary(), KeyRange.ALL, false, false, ReadMode.SNAPSHOT)) {
       assertThat(rows.next().getLong(0)).isEqualTo(1000L * firstLeaf);
-      assertThat(source.primary.archiver().runOnce()).isTrue();
+      assertThat(source.primary.jobs().archiver().runOnce()).isTrue();
       source.primary.diagnostics().purgeNow();
-      assertThat(standby.readerAt(source.primary.kernel().durableLsn()).lsmIndexes()).hasSize(2);
+      assertThat(standby.readerAt(source.primary.redo().durableLsn()).lsmIndexes()).hasSize(2);
 
       LongStream.range(1, 2000)
           .forEach(
@@ -282,8 +283,8 @@ class StandbyTest {
     query.commit();
     Awaitility.await()
         .atMost(Duration.ofMinutes(1))
-        .until(() -> !source.primary.kernel().spaceExists((int) replaced));
-    assertThat(standby.readerAt(source.primary.kernel().durableLsn()).status().counters())
+        .until(() -> !source.primary.kernel().spaces().exists((int) replaced));
+    assertThat(standby.readerAt(source.primary.redo().durableLsn()).status().counters())
         .as("the table and its hot partition")
         .containsEntry("Open_tables", 2L);
   }
@@ -342,7 +343,8 @@ class StandbyTest {
         new DdlRequest(List.of(table), true, null, null, 60, DdlRequest.ReplicaWait.DEFAULT),
         () -> {
           Engine reader =
-              assertDoesNotThrow(() -> standby.readerAt(source.primary.kernel().newestLsn()));
+              assertDoesNotThrow(
+                  () -> standby.readerAt(source.primary.kernel().redo().newestLsn()));
           Accounts.run(
               reader,
               t -> {
@@ -357,7 +359,7 @@ class StandbyTest {
   @ValueSource(strings = {"/redo", "/data"})
   void aFullStandbyReportsItServesReadsAndResumes(String directory) throws Exception {
     standby.follow(source);
-    Engine reader = standby.readerAt(source.primary.durableCommitLsn());
+    Engine reader = standby.readerAt(source.primary.bounds().durableCommitLsn());
     standby.full = path -> path.startsWith(directory);
     write(source, 100);
     Awaitility.await()
@@ -377,11 +379,11 @@ class StandbyTest {
     source.follow(standby);
     source.await(status -> status.state() == ReceiverStatus.State.STREAMING);
     standby.promote();
-    standby.primary.awaitRollbackOfLosers();
+    standby.primary.diagnostics().awaitRollbackOfLosers();
     write(standby, 20);
-    assertBalanced(source.readerAt(standby.primary.durableCommitLsn()));
+    assertBalanced(source.readerAt(standby.primary.bounds().durableCommitLsn()));
     assertThat(CheckpointFile.read(source.files).copyEpoch()).isZero();
-    assertThat(standby.primary.check()).isEmpty();
+    assertThat(standby.primary.diagnostics().check()).isEmpty();
     assertSamePages(standby, source);
   }
 
@@ -406,7 +408,7 @@ class StandbyTest {
     write(source, 400);
     source.primary.kernel().flushAndCheckpoint();
     standby.follow(source);
-    assertBalanced(standby.readerAt(source.primary.durableCommitLsn()));
+    assertBalanced(standby.readerAt(source.primary.bounds().durableCommitLsn()));
 
     standby.crash();
     write(source, 400);
@@ -422,12 +424,12 @@ class StandbyTest {
   @Test
   void aStandbyReaderHoldsBackPurgeOnTheSource() throws Exception {
     standby.follow(source);
-    Engine reader = standby.readerAt(source.primary.durableCommitLsn());
+    Engine reader = standby.readerAt(source.primary.bounds().durableCommitLsn());
     standby.awaitPurgeHold();
     Transaction old = Cluster.begin(reader);
     assertThat(Accounts.n(reader, old, 1)).isEqualTo(BALANCE);
     Accounts.run(source.primary, t -> Accounts.add(source.primary, t, 1, 5));
-    long commitLsn = source.primary.durableCommitLsn();
+    long commitLsn = source.primary.bounds().durableCommitLsn();
     standby.readerAt(commitLsn);
     source.primary.diagnostics().purgeNow();
     assertThat(source.primary.diagnostics().purgedLsn()).isLessThan(commitLsn);
@@ -506,10 +508,10 @@ class StandbyTest {
   /** Shuts the primary down, replays its whole log on the standby and compares the files. */
   static void assertSamePages(Site primary, Site follower) throws Exception {
     primary.primary.close();
-    long lsn = primary.primary.kernel().newestLsn();
+    long lsn = primary.primary.kernel().redo().newestLsn();
     follower.readerAt(lsn);
-    StandbyKernel kernel = follower.standby.kernel().orElseThrow();
-    Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> kernel.replayAll() == lsn);
+    StandbyRedo redo = follower.standby.redo().orElseThrow();
+    Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> redo.replayAll() == lsn);
     List<String> names = dataFiles(primary);
     assertThat(dataFiles(follower)).isEqualTo(names).hasSizeGreaterThan(2);
     for (String name : names) {

@@ -70,7 +70,7 @@ final class WarmPromotionTest {
     assertThat(total(cluster.primary())).isEqualTo(expected);
     cluster.restartPrimary(false);
     assertThat(total(cluster.primary())).isEqualTo(expected);
-    assertThat(cluster.primary().check()).isEmpty();
+    assertThat(cluster.primary().diagnostics().check()).isEmpty();
   }
 
   @Test

@@ -51,7 +51,7 @@ public class EngineBenchmark {
   public void setUp() throws IOException {
     local = new LocalEngine();
     kernel = local.engine().kernel();
-    kernel.createSpace(SPACE);
+    kernel.spaces().create(SPACE);
     int root;
     Mtr mtr = kernel.begin();
     try {

@@ -2,6 +2,7 @@ package io.polarj.bench.jmh;
 
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.disk.Directories;
 import java.io.IOException;
@@ -17,7 +18,7 @@ final class LocalEngine implements AutoCloseable {
   LocalEngine() throws IOException {
     directory = Files.createTempDirectory("polarj-jmh");
     files = new LocalFileSystem(directory, false);
-    engine = PrimaryEngine.create(files, EngineConfig.defaults());
+    engine = StoredDatabase.create(files, EngineConfig.defaults());
   }
 
   PrimaryEngine engine() {

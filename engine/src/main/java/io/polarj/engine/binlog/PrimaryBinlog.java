@@ -179,7 +179,7 @@ public final class PrimaryBinlog extends StoredBinlog {
   private void command(Runnable work) {
     if (enabled()) {
       publishing(work);
-      kernel.waitDurable(kernel.newestLsn(), thread::stopping);
+      kernel.redo().waitDurable(kernel.redo().newestLsn(), thread::stopping);
     }
   }
 

@@ -86,7 +86,7 @@ final class Publisher {
         new BinlogIndex.History(
             transactions.table().nextId(), 0, history.nextNumber(), history.executed());
     index.put(history);
-    long lsn = kernel.newestLsn();
+    long lsn = kernel.redo().newestLsn();
     createFirstFile(lsn);
     unpublished.followFrom(lsn);
   }
@@ -104,7 +104,7 @@ final class Publisher {
   /** The database is a new copy of another: its own commits will get a new source. */
   void fork() {
     if (history.forkLsn() == 0) {
-      history = history.withFork(kernel.newestLsn());
+      history = history.withFork(kernel.redo().newestLsn());
       kernel.log().waitDurable(index.put(history));
     }
   }
@@ -146,7 +146,7 @@ final class Publisher {
   boolean publish(BinlogSettings settings) {
     open();
     long fork = history.forkLsn();
-    long target = fork != 0 ? fork : unpublished.completeLsn(kernel::newestLsn);
+    long target = fork != 0 ? fork : unpublished.completeLsn(kernel.redo()::newestLsn);
     if (fork != 0 ? newest.endLsn() < fork : behind()) {
       long limitBytes = Math.min(settings.fileBytes(), appender.sizeBytes() + MAX_BATCH_BYTES);
       long reached = append(target, limitBytes);
@@ -214,7 +214,7 @@ final class Publisher {
     BinlogFile file = last.file();
     boolean forking = history.forkLsn() != 0 && last.endLsn() >= history.forkLsn();
     if (!file.closed()) {
-      awaitDurable(last, kernel.newestLsn());
+      awaitDurable(last, kernel.redo().newestLsn());
       tree(file.id()).truncate(last);
       appender = new FileAppender(tree(file.id()), last, this::beforeWrite);
     } else if (forking) {
@@ -238,7 +238,7 @@ final class Publisher {
     BinlogFile empty =
         new BinlogFile(
             id, number, 0, previous, source, previous.getOrDefault(source, 0L), now, false);
-    kernel.createSpace(id);
+    kernel.spaces().create(id);
     try {
       FileTree.create(kernel, id);
       appender =
@@ -248,7 +248,7 @@ final class Publisher {
       store(appender.flush(startLsn, false));
     } catch (EngineException.NoSpace e) {
       if (index.file(number) == null) {
-        kernel.dropSpace(id);
+        kernel.spaces().drop(id);
       }
       throw e;
     }
@@ -264,7 +264,7 @@ final class Publisher {
   }
 
   private void awaitDurable(StoredFile stored, long lsn) {
-    kernel.waitDurable(lsn, stopping);
+    kernel.redo().waitDurable(lsn, stopping);
     newest = stored;
   }
 
@@ -272,7 +272,7 @@ final class Publisher {
     if (stopping.getAsBoolean()) {
       throw new EngineException.NotServing("the engine is stopping");
     }
-    kernel.awaitSpace();
+    kernel.throttle().awaitSpaceToBegin();
   }
 
   /** Removes the oldest files while they are too old or the log is too large. */
@@ -309,7 +309,7 @@ final class Publisher {
       dictionary.noteDropped(oldest.spaceId(), index.remove(oldest.file().number()));
     });
     files.removeFirst();
-    transactions.advance(kernel.newestLsn());
+    transactions.advance(kernel.redo().newestLsn());
   }
 
   private FileTree tree(long id) {

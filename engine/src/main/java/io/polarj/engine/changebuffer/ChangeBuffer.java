@@ -158,16 +158,18 @@ public final class ChangeBuffer {
   /** Merges the page's changes, and removes those that no longer count. The merger calls it. */
   void merge(long pageId) {
     long[] lsn = {Long.MAX_VALUE};
-    kernel.unlessDropped(
-        PageId.space(pageId),
-        () -> {
-          Mtr mtr = kernel.begin();
-          try {
-            lsn[0] = mtr.fix(pageId, Latch.EXCLUSIVE).lsn();
-          } finally {
-            mtr.close();
-          }
-        });
+    kernel
+        .spaces()
+        .unlessDropped(
+            PageId.space(pageId),
+            () -> {
+              Mtr mtr = kernel.begin();
+              try {
+                lsn[0] = mtr.fix(pageId, Latch.EXCLUSIVE).lsn();
+              } finally {
+                mtr.close();
+              }
+            });
     leaves.removeBelow(pageId, lsn[0]);
     long removed = tree.removeBelow(pageId, lsn[0]);
     if (!inherited) {
@@ -219,13 +221,15 @@ public final class ChangeBuffer {
     List<String> findings = new ArrayList<>();
     for (long at = nextPage(0); at != PageId.NONE; at = nextPage(at + 1)) {
       long pageId = at;
-      kernel.unlessDropped(
-          PageId.space(pageId),
-          () -> {
-            if (tree.hasChangesAbove(pageId, lsnOf(pageId))) {
-              findings.add(ChangeTree.corrupt(pageId, "is newer than the page").getMessage());
-            }
-          });
+      kernel
+          .spaces()
+          .unlessDropped(
+              PageId.space(pageId),
+              () -> {
+                if (tree.hasChangesAbove(pageId, lsnOf(pageId))) {
+                  findings.add(ChangeTree.corrupt(pageId, "is newer than the page").getMessage());
+                }
+              });
     }
     return findings;
   }

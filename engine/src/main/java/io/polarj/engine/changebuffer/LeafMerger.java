@@ -50,10 +50,10 @@ final class LeafMerger {
 
   private long step() {
     Kernel kernel = buffer.kernel();
-    if (kernel.closing()) {
+    if (kernel.redo().closing()) {
       return BackgroundThread.FINISHED;
     }
-    return kernel.outOfSpace() || !paused(this::mergeSome) ? POLL_NANOS : 0;
+    return kernel.throttle().refusesNewWork() || !paused(this::mergeSome) ? POLL_NANOS : 0;
   }
 
   /** Returns whether more work may be due at once. */
@@ -91,7 +91,9 @@ final class LeafMerger {
     kernel
         .pool()
         .prefetch(
-            LongStream.of(pageIds).filter(id -> kernel.spaceExists(PageId.space(id))).toArray());
+            LongStream.of(pageIds)
+                .filter(id -> kernel.spaces().exists(PageId.space(id)))
+                .toArray());
     for (long pageId : pageIds) {
       sweepFrom = pageId + 1; // A leaf that cannot be read does not hold up the others.
       merge(pageId);

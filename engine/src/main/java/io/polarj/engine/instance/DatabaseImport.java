@@ -69,19 +69,19 @@ public final class DatabaseImport {
         copy(files, file, kernel, progress);
       }
     }
-    kernel.requireHealthy();
+    kernel.redo().requireHealthy();
   }
 
   /** Buffered changes are tied to the LSNs of their leaves, which the import does not keep. */
   private static void prepare(FileSystem files, EngineConfig config) throws IOException {
     if (PREPARED.read(files).isEmpty()) {
       ForkMarker.write(files);
-      PrimaryEngine engine = PrimaryEngine.open(files, config.withChangeBufferBytes(0));
+      PrimaryEngine engine = StoredDatabase.open(files, config.withChangeBufferBytes(0));
       try (engine) {
         engine.raiseFormatLevel(FormatLevel.NEWEST);
-        engine.changeBuffer().mergeAll();
+        engine.diagnostics().changeBuffer().mergeAll();
       }
-      engine.kernel().requireHealthy();
+      engine.kernel().redo().requireHealthy();
       PREPARED.write(files, new MessageWriter());
     }
   }
@@ -89,7 +89,7 @@ public final class DatabaseImport {
   private static void copy(
       FileSystem files, BaseCopy.DataFile file, Kernel kernel, LongConsumer progress)
       throws IOException {
-    kernel.createSpace(file.spaceId());
+    kernel.spaces().create(file.spaceId());
     for (int first = 0; first < file.pages(); first += PAGES_PER_READ) {
       awaitSpace(kernel);
       int count = (int) Math.min(PAGES_PER_READ, file.pages() - first);
@@ -98,7 +98,7 @@ public final class DatabaseImport {
         byte[] image =
             Arrays.copyOfRange(pages, i * PageLayout.PAGE_BYTES, (i + 1) * PageLayout.PAGE_BYTES);
         if (BaseCopy.newestLsn(image) != 0) {
-          kernel.importPage(PageId.of(file.spaceId(), first + i), image);
+          kernel.spaces().importPage(PageId.of(file.spaceId(), first + i), image);
         }
       }
       progress.accept(pages.length);
@@ -108,7 +108,7 @@ public final class DatabaseImport {
   private static void awaitSpace(Kernel kernel) {
     for (int wait = 1; ; wait++) {
       try {
-        kernel.awaitSpace();
+        kernel.throttle().awaitSpaceToBegin();
         return;
       } catch (EngineException.NoSpace e) {
         if (wait == SPACE_WAITS) {

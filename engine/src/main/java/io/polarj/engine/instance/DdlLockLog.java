@@ -34,7 +34,7 @@ final class DdlLockLog {
     String recorded = kernel.formatLevel().atLeast(FormatLevel.V0_3) ? statement : "";
     long[] id = new long[1];
     update(locks -> {
-      id[0] = kernel.newestLsn();
+      id[0] = kernel.redo().newestLsn();
       locks.put(id[0], new DdlLock(id[0], names, false, recorded));
     });
     return id[0];

@@ -42,16 +42,15 @@ final class DdlRunner {
     return work.apply(statement);
   }
 
-  <T> T call(long waitMillis, Function<DdlStatement, T> work) {
-    int waitSeconds = Math.toIntExact(waitMillis / 1000);
+  <T> T call(int waitSeconds, Function<DdlStatement, T> work) {
     return call(
         new DdlRequest(List.of(), false, null, null, waitSeconds, DdlRequest.ReplicaWait.DEFAULT),
         work);
   }
 
-  void run(long waitMillis, Consumer<DdlStatement> work) {
+  void run(int waitSeconds, Consumer<DdlStatement> work) {
     call(
-        waitMillis,
+        waitSeconds,
         statement -> {
           work.accept(statement);
           return null;

@@ -161,8 +161,8 @@ final class DdlStatement implements AutoCloseable {
     loggedLocks.add(id);
     owner.waitState("Waiting for table metadata lock on replicas");
     try {
-      long lsn = services.kernel.newestLsn();
-      services.kernel.waitDurable(lsn, () -> owner.takeInterrupt() || owner.killed());
+      long lsn = services.kernel.redo().newestLsn();
+      services.kernel.redo().waitDurable(lsn, () -> owner.takeInterrupt() || owner.killed());
       awaitReplicas(id, lsn);
     } finally {
       owner.waitState(null);
@@ -195,8 +195,8 @@ final class DdlStatement implements AutoCloseable {
   }
 
   private long flushLog() {
-    long lsn = services.kernel.newestLsn();
-    services.kernel.waitDurable(lsn);
+    long lsn = services.kernel.redo().newestLsn();
+    services.kernel.redo().waitDurable(lsn);
     return lsn;
   }
 

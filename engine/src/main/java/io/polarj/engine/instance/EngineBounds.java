@@ -1,14 +1,15 @@
 package io.polarj.engine.instance;
 
 import io.polarj.engine.buffer.FlushBound;
-import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.storage.RedoFeed;
 import io.polarj.engine.trx.PurgeHorizon;
 import java.util.function.LongSupplier;
 
 /**
- * The limits that replicas, standbys and the redo archive impose on a primary's engine. After
- * {@link PrimaryEngine#openHeld}, flushing and purge are blocked until their bounds are set, and
- * redo removal until {@link #releaseStartupRedoHold}. Thread-safe.
+ * The limits that replicas, standbys and the redo archive impose on a primary's engine, and the one
+ * that it imposes on their reads. After {@link StoredDatabase#openHeld}, flushing and purge are
+ * blocked until their bounds are set, and redo removal until {@link #releaseStartupRedoHold}.
+ * Thread-safe.
  */
 public final class EngineBounds {
   private final PrimaryComponents components;
@@ -32,13 +33,18 @@ public final class EngineBounds {
     return components.purge.horizon();
   }
 
-  /** Lets redo be removed. Add every {@link Kernel#holdRedo hold} before this call (E4). */
+  /** Lets redo be removed. Add every {@link RedoFeed#hold hold} before this call (E4). */
   public void releaseStartupRedoHold() {
-    components.kernel.releaseRedo(PrimaryComponents.STARTUP_REDO_HOLD);
+    components.kernel.checkpointer().release(PrimaryComponents.STARTUP_REDO_HOLD);
   }
 
   /** Sets the barrier at which DDL waits for the replicas (R6). */
   public void ddlBarrier(DdlBarrier barrier) {
     components.hooks.ddlBarrier = barrier;
+  }
+
+  /** The LSN of the newest durable commit, which a strict read must wait for. */
+  public long durableCommitLsn() {
+    return components.transactions.newestDurableEnd();
   }
 }

@@ -1,6 +1,7 @@
 package io.polarj.engine.instance;
 
 import io.polarj.engine.api.EngineStatus;
+import io.polarj.engine.changebuffer.ChangeBuffer;
 import io.polarj.engine.check.EngineCheck;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.lsm.ColdUse;
@@ -37,27 +38,50 @@ public final class EngineDiagnostics {
     counters.putAll(components.tables.counters());
     counters.putAll(transactions.metadataLocks().counters());
     counters.putAll(kernel.log().counters());
-    counters.put("Polarj_flushed_changed_bytes", kernel.changedPageBytesWritten());
-    counters.put("Innodb_os_log_written", kernel.durableLsn() - kernel.recoveredLsn());
-    counters.put("Innodb_data_writes", kernel.pageWriteRequests());
+    counters.put("Polarj_flushed_changed_bytes", kernel.cleaner().changedBytesWritten());
+    counters.put(
+        "Innodb_os_log_written", kernel.redo().durableLsn() - kernel.redo().recoveredLsn());
+    counters.put("Innodb_data_writes", kernel.cleaner().writeRequests());
     counters.putAll(components.binlog.counters());
     counters.putAll(components.tables.lsmTrees().counters());
     counters.put("Innodb_history_list_length", transactions.segments().historyLength());
-    counters.put("Innodb_buffer_pool_pages_flushed", kernel.pagesWritten());
-    counters.put("Innodb_log_writes", kernel.logWrites());
+    counters.put("Innodb_buffer_pool_pages_flushed", kernel.cleaner().pagesWritten());
+    counters.put("Innodb_log_writes", kernel.log().writes());
     counters.put("Handler_commit", transactions.commits());
     counters.put("Handler_rollback", transactions.rollbacks());
     Map<String, String> errors = new TreeMap<>(kernel.threads().errors());
     errors.putAll(components.lsm.errors());
     counters.put("Polarj_failing_background_threads", (long) errors.size());
     return new EngineStatus(
-        kernel.newestLsn(),
-        kernel.durableLsn(),
-        kernel.checkpointLsn(),
-        kernel.newestLsn(),
+        kernel.redo().newestLsn(),
+        kernel.redo().durableLsn(),
+        kernel.redo().checkpoint().lsn(),
+        kernel.redo().newestLsn(),
         counters,
         kernel.writeFailure(),
         errors);
+  }
+
+  /** Waits until the transactions that a crash left unfinished have been rolled back. */
+  public void awaitRollbackOfLosers() {
+    components.rollbacks.await(Long.MAX_VALUE, () -> {});
+  }
+
+  public ChangeBuffer changeBuffer() {
+    return components.maintenance.changeBuffer;
+  }
+
+  public int dirtyPages() {
+    return components.kernel.pool().dirtyCount();
+  }
+
+  /** Whether storage is so full that it refuses even writes to allocated space. */
+  public boolean refusesOverwrites() {
+    return components.kernel.log().outOfSpaceState().refusesOverwrites();
+  }
+
+  public List<String> check() {
+    return check(Progress.silent());
   }
 
   /** Verifies all stored data and returns the findings. No table may change meanwhile. */
@@ -96,7 +120,7 @@ public final class EngineDiagnostics {
   /** Runs a round of purge on this thread. Returns the number of transactions purged. */
   public int purgeNow() {
     // Snapshots, and therefore purge, never pass the durable LSN.
-    components.kernel.waitDurable(components.kernel.newestLsn());
+    components.kernel.redo().waitDurable(components.kernel.redo().newestLsn());
     return components.purge.runOnce();
   }
 
@@ -121,16 +145,14 @@ public final class EngineDiagnostics {
   /** Reads the open trees before the catalog, because a build moves from the one to the other. */
   public ColdUse coldUse() {
     Set<String> objects = new HashSet<>(components.lsm.coldObjects());
-    objects.addAll(
-        new StorageReports(components.catalog.view(), components.dictionary::has)
-            .coldObjects(components.tables.lsmTrees()));
+    objects.addAll(components.storageReports().coldObjects(components.tables.lsmTrees()));
     // A new record shows that no other primary had taken over, and follows every earlier snapshot.
     Kernel kernel = components.kernel;
-    kernel.awaitSpace();
+    kernel.throttle().awaitSpaceToBegin();
     components.transactions.logState(kernel.begin());
-    long lsn = kernel.newestLsn();
-    kernel.waitDurable(lsn);
-    return new ColdUse(kernel.timelines().positionAt(lsn), objects);
+    long lsn = kernel.redo().newestLsn();
+    kernel.redo().waitDurable(lsn);
+    return new ColdUse(kernel.redo().timelines().positionAt(lsn), objects);
   }
 
   /** No snapshot on a replica or a standby that purge still waits for is older than this LSN. */

@@ -49,9 +49,12 @@ public final class LsmShrinker implements AutoCloseable {
 
   /** A copy has no statistics, so only the tables that get new ones are rebuilt. */
   LsmShrinker(
-      PrimaryComponents components, LsmSizes sizes, Predicate<TableDef> refreshesStatistics) {
+      PrimaryComponents components,
+      QuietRebuilds rebuilds,
+      LsmSizes sizes,
+      Predicate<TableDef> refreshesStatistics) {
     this.components = components;
-    this.rebuilds = new QuietRebuilds(components);
+    this.rebuilds = rebuilds;
     this.refreshesStatistics = refreshesStatistics;
     this.memtableBytes = sizes.memtableBytes();
     thread = components.kernel.threads().retrying("lsm-shrink", this::step);
@@ -80,8 +83,7 @@ public final class LsmShrinker implements AutoCloseable {
       return 0;
     }
     int replaced = 0;
-    StorageReports reports =
-        new StorageReports(components.catalog.view(), components.dictionary::has);
+    StorageReports reports = components.storageReports();
     for (TableFile file : reports.files(components.fileSystem)) {
       if (!thread.stopping() && isDue(file, earlier.get(file.tableId())) && rebuild(file)) {
         replaced++;
@@ -102,9 +104,12 @@ public final class LsmShrinker implements AutoCloseable {
     if (table == null || !isCandidate(table) || file.bytes() < minFreeBytes) {
       return false;
     }
-    components.kernel.unlessDropped(
-        table.spaceId(),
-        () -> previous.put(table.id(), SpaceUse.read(components.kernel, table.spaceId())));
+    components
+        .kernel
+        .spaces()
+        .unlessDropped(
+            table.spaceId(),
+            () -> previous.put(table.id(), SpaceUse.read(components.kernel, table.spaceId())));
     SpaceUse use = previous.get(table.id());
     if (use == null) {
       return false;

@@ -30,7 +30,7 @@ final class PageMaintenance {
   PageMaintenance(Kernel kernel, EngineConfig config) {
     this.kernel = kernel;
     freeQueue = new FreeQueue(kernel);
-    undoShrinker = kernel.newUndoShrinker();
+    undoShrinker = kernel.spaceMaintenance().newUndoShrinker(kernel);
     changeBufferRoot = DatabaseHeader.CHANGE_BUFFER_ROOT.read(kernel);
     reclaimer = new PageReclaimer(kernel);
     changeBuffer = new ChangeBuffer(kernel, config.changeBufferBytes());
@@ -54,7 +54,9 @@ final class PageMaintenance {
   void afterPurge(UndoSegments segments) {
     // Replicas of earlier releases do not expect a file to be truncated.
     if (kernel.formatLevel().atLeast(FormatLevel.V0_3)) {
-      undoShrinker.run(segments::vacateFrom, () -> kernel.closing() || kernel.outOfSpace());
+      undoShrinker.run(
+          segments::vacateFrom,
+          () -> kernel.redo().closing() || kernel.throttle().refusesNewWork());
     }
   }
 
@@ -70,7 +72,7 @@ final class PageMaintenance {
     reclaimer.stop();
     boolean allFreed = freeQueue.stop();
     changeBuffer.stop();
-    if (kernel.healthy() && allFreed && undoShrinker.tryFinish()) {
+    if (kernel.redo().healthy() && allFreed && undoShrinker.tryFinish()) {
       reclaimer.recordCleanShutdown();
     }
   }

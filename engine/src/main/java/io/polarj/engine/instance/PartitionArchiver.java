@@ -42,9 +42,9 @@ public final class PartitionArchiver implements AutoCloseable {
   /** The catalog version at which nothing was left to convert. */
   private long finishedVersion = -1;
 
-  PartitionArchiver(PrimaryComponents components) {
+  PartitionArchiver(PrimaryComponents components, QuietRebuilds rebuilds) {
     catalog = components.catalog;
-    rebuilds = new QuietRebuilds(components);
+    this.rebuilds = rebuilds;
     thread = components.kernel.threads().retrying("archiver", this::step);
   }
 

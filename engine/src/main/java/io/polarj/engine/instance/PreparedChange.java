@@ -26,7 +26,7 @@ import java.util.function.LongSupplier;
  * It is invisible until the dictionary commits it. Used by one thread.
  */
 final class PreparedChange {
-  private final DataDefinition ddl;
+  private final PrimaryDdl ddl;
   private final Kernel kernel;
   private final TableRegistry tables;
   private final TableChange change;
@@ -36,11 +36,7 @@ final class PreparedChange {
   private boolean servesOpenSnapshots;
 
   PreparedChange(
-      DataDefinition ddl,
-      Kernel kernel,
-      TableRegistry tables,
-      TableChange change,
-      StoredTable old) {
+      PrimaryDdl ddl, Kernel kernel, TableRegistry tables, TableChange change, StoredTable old) {
     this.ddl = ddl;
     this.kernel = kernel;
     this.tables = tables;
@@ -83,7 +79,7 @@ final class PreparedChange {
     TableDef def = TableDefinitions.withoutCounter(change.definition());
     TableDefinitions.require(def);
     if (copies()) {
-      kernel.awaitSpace();
+      kernel.throttle().awaitSpaceToBegin();
       StoredTable empty = ddl.createStorage(def).withBuiltLsn(_ -> true, 0);
       // Version 0 makes the registry reopen the table with the definition that commits.
       result = empty.withDef(TableDefinitions.renamed(empty.def(), def.schema(), def.name(), 0));
@@ -132,7 +128,7 @@ final class PreparedChange {
   }
 
   private StoredIndex createIndex() {
-    kernel.awaitSpace();
+    kernel.throttle().awaitSpaceToBegin();
     newIndexes.add(ddl.createIndexTree(old));
     return newIndexes.getLast();
   }
@@ -148,7 +144,7 @@ final class PreparedChange {
     newIndexes.forEach(this::free);
     if (copies() && result != null) {
       tables.discard(result.id());
-      kernel.dropSpace(result.spaceId());
+      kernel.spaces().drop(result.spaceId());
     }
   }
 
@@ -185,7 +181,9 @@ final class PreparedChange {
     // As after TRUNCATE, no snapshot that is already open on any node may read the new table,
     // unless the change is quiet.
     StoredTable copy =
-        servesOpenSnapshots ? changed : changed.withBuiltLsn(_ -> true, kernel.newestLsn() + 1);
+        servesOpenSnapshots
+            ? changed
+            : changed.withBuiltLsn(_ -> true, kernel.redo().newestLsn() + 1);
     // Of two tables with one name, the newer wins. The old table is therefore renamed with its
     // copy.
     return change.table().equals(ObjectName.of(def))

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * each leaf that it keeps and changes, and the hidden tables of its new leaves. Used by one thread.
  */
 final class PreparedTable {
-  private final DataDefinition ddl;
+  private final PrimaryDdl ddl;
   private final Kernel kernel;
   private final TableRegistry tables;
   private final CatalogView catalog;
@@ -51,7 +51,7 @@ final class PreparedTable {
   private final Set<Long> droppedLeaves;
 
   PreparedTable(
-      DataDefinition ddl,
+      PrimaryDdl ddl,
       Kernel kernel,
       TableRegistry tables,
       CatalogView catalog,
@@ -224,7 +224,7 @@ final class PreparedTable {
     changes().forEach(PreparedChange::abandon);
     for (StoredTable leaf : newLeaves.values()) {
       tables.discard(leaf.id());
-      kernel.dropSpace(leaf.spaceId());
+      kernel.spaces().drop(leaf.spaceId());
     }
   }
 
@@ -241,7 +241,7 @@ final class PreparedTable {
     }
     changedLeaves.values().forEach(leaf -> rows.add(leaf.rows(version).getFirst()));
     // A leaf that replaces nothing is as empty for an older snapshot as it is now.
-    long builtLsn = movesRows() || !droppedLeaves.isEmpty() ? kernel.newestLsn() + 1 : 0;
+    long builtLsn = movesRows() || !droppedLeaves.isEmpty() ? kernel.redo().newestLsn() + 1 : 0;
     newLeaves
         .values()
         .forEach(leaf -> rows.add(withVersion(leaf, version).withBuiltLsn(_ -> true, builtLsn)));

@@ -1,6 +1,5 @@
 package io.polarj.engine.instance;
 
-import io.polarj.engine.alter.SortSpace;
 import io.polarj.engine.binlog.PrimaryBinlog;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.buffer.Tablespaces;
@@ -38,7 +37,6 @@ import io.polarj.engine.trx.Transactions;
 import io.polarj.engine.trx.UndoLog;
 import io.polarj.engine.trx.UndoSegments;
 import io.polarj.pfs.file.FileSystem;
-import io.polarj.platform.spill.SpillSpace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -52,6 +50,7 @@ final class PrimaryComponents {
   private static final int LSM_TABLES_PER_ROUND = 64;
 
   final FileSystem fileSystem;
+  final EngineConfig config;
   final Hooks hooks;
   final Kernel kernel;
   final Dictionary dictionary;
@@ -66,7 +65,8 @@ final class PrimaryComponents {
   final PreparedTransactions prepared;
   final BackgroundRollbacks rollbacks;
   final DdlRunner ddlStatements;
-  final DataDefinition ddl;
+  final TableFiles tableFiles;
+  private final UnusedFiles unusedFiles;
   final StatisticsStore statistics;
 
   /** The ids of the LSM tables that purge has yet to open. */
@@ -104,7 +104,7 @@ final class PrimaryComponents {
             held ? STARTUP_REDO_HOLD : RedoRetention.NONE);
     Kernel kernel = Kernel.open(storage, config.kernel(), environment, warm);
     try {
-      recovered.checkpoint(kernel.checkpoint().payload());
+      recovered.checkpoint(kernel.redo().checkpoint().payload());
       PrimaryComponents components =
           new PrimaryComponents(storage.volume(), config, held, kernel, hooks, recovered);
       components.start();
@@ -123,11 +123,12 @@ final class PrimaryComponents {
       Hooks hooks,
       RecoveredTransactions recovered) {
     this.fileSystem = fileSystem;
+    this.config = config;
     this.kernel = kernel;
     this.hooks = hooks;
     dictionary =
         new Dictionary(
-            SystemPages.dictionaryTree(kernel, kernel.treeLatches()), kernel.recoveredLsn());
+            SystemPages.dictionaryTree(kernel, kernel.treeLatches()), kernel.redo().recoveredLsn());
     dictionary.requireComplete();
     kernel.formatLevel(); // Refuses the level of a later release.
     maintenance = new PageMaintenance(kernel, config);
@@ -135,13 +136,13 @@ final class PrimaryComponents {
     List<UndoSegments.Recovered> found = new ArrayList<>(1);
     UndoSegments segments = UndoSegments.open(undo, SystemPages.UNDO_DIRECTORY, found);
     TransactionTable table = transactionTable(found.get(0), recovered.nextId());
-    transactions = new Transactions(table, undo, segments, new KernelLog(kernel));
+    transactions = new Transactions(table, undo, segments, kernel);
     transactions.lockWaitMillis(config.lockWaitSeconds() * 1000L);
     catalog = new CatalogCache();
     dictionary.publishAll(catalog, dictionary.version());
     RowHistory history = new RowHistory(this::tableById, table);
     transactions.rowChanges(history);
-    purge = new Purge(transactions, history);
+    purge = new Purge(transactions, history, kernel.threads());
     lsmSizes = LsmSizes.forBufferPool(config.bufferPoolBytes());
     lsm = new LsmMaintenance(kernel, new PrimaryLsmHost(purge, maintenance.freeQueue), lsmSizes);
     LeafLocks leafLocks = new LeafLocks(transactions.rowLocks(), transactions.rowLocks()::hasLocks);
@@ -165,7 +166,7 @@ final class PrimaryComponents {
     }
     binlog = new PrimaryBinlog(kernel, transactions, dictionary);
     transactions.onEnd(this::transactionEnded);
-    prepared = new PreparedTransactions(transactions, kernel::newestLsn);
+    prepared = new PreparedTransactions(transactions);
     rollbacks = transactions.backgroundRollbacks();
     prepared
         .recover(
@@ -182,25 +183,15 @@ final class PrimaryComponents {
                 transactions.metadataLocks(),
                 hooks.ddlLocks,
                 () -> hooks.ddlBarrier));
-    ddl =
-        new DataDefinition(
-            kernel,
-            transactions,
-            dictionary,
-            catalog,
-            tables,
-            new TableFiles(kernel, lsm, lsmTrees, maintenance.freeQueue),
-            purge,
-            binlog,
-            ddlStatements,
-            SortSpace.of(SpillSpace.inSystemDirectory(), config.bufferPoolBytes()));
+    tableFiles = new TableFiles(kernel, lsm, lsmTrees, maintenance.freeQueue);
+    unusedFiles = new UnusedFiles(kernel, dictionary, catalog, tables);
     statistics = StatisticsStore.ofPrimary(dictionary.tree(), kernel);
     hooks.transactions = transactions;
   }
 
   private void start() {
     kernel.start();
-    SpaceReserve.use(() -> ddl.cleanUp(fileSystem));
+    SpaceReserve.use(() -> unusedFiles.cleanUp(fileSystem, binlog));
     ForkMarker.consume(fileSystem, binlog::start);
     catalog.view().byId().values().stream()
         .filter(table -> IndexStructure.of(table.def()) == IndexStructure.LSM)
@@ -213,6 +204,10 @@ final class PrimaryComponents {
     purge.start();
     lsm.start();
     maintenance.start(catalog.view(), transactions.rowLocks());
+  }
+
+  StorageReports storageReports() {
+    return new StorageReports(catalog.view(), dictionary::has);
   }
 
   private void transactionEnded() {
@@ -230,17 +225,17 @@ final class PrimaryComponents {
   }
 
   private void releaseSpace() {
-    ddl.removeDroppedFiles();
+    unusedFiles.removeDropped(purge.bound());
     maintenance.afterPurge(transactions.segments());
     if (rollbacks.idle() && prepared.none()) {
-      kernel.reserve().releaseInheritedClaims();
+      kernel.spaceMaintenance().reserve().releaseInheritedClaims();
     }
   }
 
   private TransactionTable transactionTable(UndoSegments.Recovered found, long recoveredNextId) {
     List<Long> active = found.losers().stream().map(UndoSegments.Loser::trxId).toList();
     return new TransactionTable(
-        Math.max(recoveredNextId, found.maxTrxId() + 1), active, kernel.recoveredLsn());
+        Math.max(recoveredNextId, found.maxTrxId() + 1), active, kernel.redo().recoveredLsn());
   }
 
   private AutoIncrement autoIncrement(long tableId) {
@@ -259,7 +254,7 @@ final class PrimaryComponents {
 
   /** Fails the work that waits for free space or for the cold store, now and from now on. */
   void abortWaits() {
-    kernel.abortSpaceWaits();
+    kernel.redo().abortWaits();
     tables.lsmTrees().close();
   }
 
@@ -274,7 +269,7 @@ final class PrimaryComponents {
     lsm.close();
     try {
       maintenance.close();
-      if (kernel.healthy()) {
+      if (kernel.redo().healthy()) {
         tables.storeExactAutoIncrements();
       }
     } finally {
@@ -289,9 +284,9 @@ final class PrimaryComponents {
     purge.stop();
     abortWaits();
     try {
-      if (idle && kernel.healthy()) {
+      if (idle && kernel.redo().healthy()) {
         tables.storeExactAutoIncrements();
-        kernel.log().waitDurable(kernel.newestLsn());
+        kernel.log().waitDurable(kernel.redo().newestLsn());
       }
     } finally {
       kernel.log().fail(new EngineException.NotServing("it is no longer the primary"));

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Runs the {@linkplain QuietChange quiet} rebuilds of background threads. Thread-safe. */
-record QuietRebuilds(PrimaryComponents components) {
+record QuietRebuilds(PrimaryComponents components, PrimaryDdl ddl) {
   /** Statements that queue behind a rebuild's lock request wait about this long at most. */
   private static final int LOCK_WAIT_SECONDS = 1;
 
@@ -35,7 +35,7 @@ record QuietRebuilds(PrimaryComponents components) {
           statement.owner().yieldInDeadlocks();
           QuietChange terms =
               new QuietChange(this::oldestSnapshot, () -> cancelled.test(statement));
-          change.ifPresent(rebuild -> components.ddl.alterQuietly(statement, rebuild, terms));
+          change.ifPresent(rebuild -> ddl.alterQuietly(statement, rebuild, terms));
           return change.isPresent();
         });
   }

@@ -21,6 +21,7 @@ import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.ReplicaKernel;
+import io.polarj.engine.kernel.ReplicaRedo;
 import io.polarj.engine.lock.DdlLock;
 import io.polarj.engine.lock.ReplicaMetadataLocks;
 import io.polarj.engine.lsm.ColdObjects;
@@ -345,7 +346,11 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     return kernel.startCheckpoint().lsn();
   }
 
-  public ReplicaKernel kernel() {
+  public ReplicaRedo redo() {
+    return kernel;
+  }
+
+  ReplicaKernel kernel() {
     return kernel;
   }
 

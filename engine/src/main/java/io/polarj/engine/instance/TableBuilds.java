@@ -74,7 +74,7 @@ final class TableBuilds implements AutoCloseable {
     if (quiet != null) {
       quiet.checkNotCancelled();
     }
-    kernel.awaitSpace();
+    kernel.throttle().awaitSpaceToBegin();
   }
 
   /** Fills the trees of a change from the rows committed so far. */
@@ -97,7 +97,7 @@ final class TableBuilds implements AutoCloseable {
 
   private EngineTransaction openSnapshot() {
     // A commit releases its locks before it is durable, and snapshots see only durable commits.
-    kernel.waitDurable(transactions.table().newestEnd());
+    kernel.redo().waitDurable(transactions.table().newestEnd());
     EngineTransaction reader = transactions.begin(IsolationLevel.REPEATABLE_READ, true);
     reader.client(statement.client());
     reader.openSnapshot();

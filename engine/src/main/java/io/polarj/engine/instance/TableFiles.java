@@ -53,24 +53,26 @@ final class TableFiles {
     try {
       FileTasks.forEach(tasks, Runnable::run);
     } catch (EngineException.NoSpace e) {
-      kernel.dropSpaces(
-          Arrays.stream(created).filter(Objects::nonNull).map(StoredTable::spaceId).toList());
+      kernel
+          .spaces()
+          .dropAll(
+              Arrays.stream(created).filter(Objects::nonNull).map(StoredTable::spaceId).toList());
       throw e;
     }
     return List.of(created);
   }
 
   private StoredTable create(TableDef def) {
-    long builtLsn = kernel.newestLsn() + 1;
+    long builtLsn = kernel.redo().newestLsn() + 1;
     int spaceId = Math.toIntExact(def.id());
-    kernel.createSpace(spaceId);
+    kernel.spaces().create(spaceId);
     List<StoredIndex> stored = new ArrayList<>();
     try {
       for (IndexDef index : def.indexes()) {
         stored.add(new StoredIndex(index.id(), createTree(def, index.id()), builtLsn));
       }
     } catch (EngineException.NoSpace e) {
-      kernel.dropSpace(spaceId);
+      kernel.spaces().drop(spaceId);
       throw e;
     }
     return new StoredTable(def, stored);

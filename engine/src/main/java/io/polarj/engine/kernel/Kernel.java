@@ -1,8 +1,6 @@
 package io.polarj.engine.kernel;
 
-import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.background.BackgroundThreads;
-import io.polarj.engine.background.FileTasks;
 import io.polarj.engine.buffer.BufferPool;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.buffer.Flusher;
@@ -18,12 +16,8 @@ import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.MtrSource;
 import io.polarj.engine.mtr.PageHooks;
 import io.polarj.engine.mtr.PageMtr;
-import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.mtr.TreeLatches;
-import io.polarj.engine.page.PageBytes;
-import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
-import io.polarj.engine.page.PageType;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;
 import io.polarj.engine.recovery.CheckpointParticipant;
@@ -40,26 +34,20 @@ import io.polarj.engine.space.DatabaseHeader;
 import io.polarj.engine.space.SizeLimits;
 import io.polarj.engine.space.SpaceAllocator;
 import io.polarj.engine.space.SpaceReserve;
-import io.polarj.engine.space.SpaceShrinker;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.FormatLevel;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
 import java.security.SecureRandom;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
-import java.util.function.BooleanSupplier;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The primary's pages, redo and recovery. Thread-safe.
+ * Assembles, starts and stops the parts that store the primary's pages and redo, and begins
+ * mini-transactions on them. Thread-safe.
  *
  * <p>{@link #open} scans the log from the checkpoint, delivers its logical records to the listener
  * and returns. A page receives its redo when it is first loaded, and a background task loads the
@@ -67,9 +55,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Kernel.class);
-  private static final long SPACE_CHECK_NANOS = 500_000_000L;
 
-  private final DatabaseStorage storage;
   private final PageSource pages;
   private final Tablespaces tablespaces;
   private final PendingRedo pending;
@@ -84,12 +70,11 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   private final SpaceAllocator allocator;
   private final TreeLatches treeLatches = new TreeLatches();
   private final PageHooks hooks = new PageHooks();
-  private final ReadWriteLock dropping = new ReentrantReadWriteLock();
   private final AtomicReference<FormatLevel> formatLevel = new AtomicReference<>();
-  private final long recoveredLsn;
   private final PageRecovery recovery;
   private final SpaceMaintenance spaceMaintenance;
-  private final BackgroundThread spaceThread;
+  private final RedoLog redo;
+  private final Spaces spaces;
   private volatile boolean closed;
 
   private final MtrSource nested =
@@ -115,21 +100,6 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     public static final Environment STANDALONE =
         new Environment(
             CheckpointParticipant.NONE, LogicalListener.NONE, FlushBound.NONE, RedoRetention.NONE);
-  }
-
-  /** Creates the kernel's files on an empty volume. */
-  public static void format(
-      FileSystem fileSystem, KernelSettings settings, long clusterIdHigh, long clusterIdLow) {
-    format(DatabaseStorage.onVolume(fileSystem), settings, clusterIdHigh, clusterIdLow);
-  }
-
-  public static void format(
-      DatabaseStorage storage, KernelSettings settings, long clusterIdHigh, long clusterIdLow) {
-    KernelFormat.format(storage, settings, clusterIdHigh, clusterIdLow);
-  }
-
-  public static boolean isFormatted(FileSystem fileSystem) {
-    return KernelFormat.isFormatted(fileSystem);
   }
 
   /** Opens a formatted volume and starts crash recovery. */
@@ -186,12 +156,11 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
       PendingRedo pending,
       Checkpoint checkpoint,
       LogStore.Tail tail) {
-    this.storage = storage;
     this.reserve = new SpaceReserve(storage.volume());
     this.pages = pages;
     this.tablespaces = pages.tablespaces();
     this.pending = pending;
-    this.recoveredLsn = tail.lsn();
+    long recoveredLsn = tail.lsn();
     appender = tail.append(checkpoint.epoch());
     log = new LogWriter(appender, settings.logBufferBytes());
     int frames = (int) Math.max(16, settings.bufferPoolBytes() / PageLayout.PAGE_BYTES);
@@ -225,26 +194,41 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
             environment.participant(),
             environment.initialRedoHold(),
             checkpoint);
-    logRecord(LogicalType.TIMELINE, checkpoint.timelines().current().id());
+    redo = new RedoLog(storage, log, appender, checkpointer, recoveredLsn, this::formatLevel);
+    Mtr fork = innerMtr();
+    fork.logical(LogicalType.TIMELINE, LogicalPayload.of(checkpoint.timelines().current().id()));
+    fork.commit();
     throttle =
         new WriteThrottle(
             log, appender, pool, flusher, checkpointer, settings.maxCheckpointAgeBytes());
-    recovery = new PageRecovery(pool, pending, log.threads(), this::closing);
-    spaceMaintenance = new SpaceMaintenance(tablespaces, allocator, reserve, flusher, checkpointer);
-    spaceThread =
-        log.threads()
-            .retrying(
-                "space",
-                () -> {
-                  maintainSpace();
-                  return SPACE_CHECK_NANOS;
-                });
+    recovery = new PageRecovery(pool, pending, log.threads(), redo::closing);
+    spaces = new Spaces(tablespaces, allocator, pool, log, throttle, this::innerMtr);
+    spaceMaintenance =
+        new SpaceMaintenance(tablespaces, allocator, reserve, flusher, checkpointer, log.threads());
   }
 
-  private long logRecord(LogicalType type, long value) {
-    Mtr mtr = innerMtr();
-    mtr.logical(type, LogicalPayload.of(value));
-    return mtr.commit();
+  public RedoLog redo() {
+    return redo;
+  }
+
+  public Checkpointer checkpointer() {
+    return checkpointer;
+  }
+
+  public WriteThrottle throttle() {
+    return throttle;
+  }
+
+  public Spaces spaces() {
+    return spaces;
+  }
+
+  public SpaceMaintenance spaceMaintenance() {
+    return spaceMaintenance;
+  }
+
+  public PageCleaner cleaner() {
+    return cleaner;
   }
 
   /** Reads the page only once, so that it never waits for storage afterwards. */
@@ -267,22 +251,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     formatLevel.set(level);
   }
 
-  /** The history of the log, including the timeline that this start began. */
-  public Timelines timelines() {
-    return checkpointer.current().timelines();
-  }
-
-  /** Keeps the redo that a replica, a standby or the archive still needs (E4). */
-  public void holdRedo(RedoRetention hold) {
-    checkpointer.hold(hold);
-  }
-
-  /** Removes a hold that was passed to {@link #holdRedo} or in the {@link Environment}. */
-  public void releaseRedo(RedoRetention hold) {
-    checkpointer.release(hold);
-  }
-
-  /** The local log, for shipping redo to standbys. */
+  /** The local log, whose waits ignore synchronous standbys. */
   public LogWriter log() {
     return log;
   }
@@ -294,28 +263,11 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   public void start() {
     recovery.start();
     checkpointer.start();
-    spaceThread.start();
+    spaceMaintenance.start();
   }
 
   public BackgroundThreads threads() {
     return log.threads();
-  }
-
-  public SpaceReserve reserve() {
-    return reserve;
-  }
-
-  /** Returns unused space to the volume and restores the reserve. A background thread calls it. */
-  public void maintainSpace() {
-    spaceMaintenance.run();
-  }
-
-  /**
-   * Call it once. From then on the undo file is truncated when the shrinker has emptied its end.
-   */
-  public SpaceShrinker newUndoShrinker() {
-    spaceMaintenance.includeUndo();
-    return new SpaceShrinker(Tablespaces.UNDO, this, allocator);
   }
 
   /** Why writes currently fail: the engine has stopped, or storage is stalled or out of space. */
@@ -354,14 +306,6 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     return new PageMtr(pool, log, allocator, hooks);
   }
 
-  /**
-   * New work calls this while it holds no page. When storage is out of space, it waits briefly and
-   * then throws {@code NoSpace}, which leaves the remaining space to work in progress.
-   */
-  public void awaitSpace() {
-    throttle.awaitSpaceToBegin();
-  }
-
   @Override
   public void awaitSpaceToContinue() {
     throttle.awaitSpaceToContinue();
@@ -372,166 +316,9 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     return throttle.largeStep(redoBytes, step);
   }
 
-  /** Whether {@link #awaitSpace} would wait. */
-  public boolean outOfSpace() {
-    return throttle.refusesNewWork();
-  }
-
-  /** Ends all waits for space and for standbys, because the engine is closing. */
-  public void abortSpaceWaits() {
-    log.outOfSpaceState().close();
-    log.remote().abort();
-  }
-
-  /** Whether the engine has failed or is closing, so that waiting for space is pointless. */
-  public boolean closing() {
-    return closed || log.failure() != null || log.outOfSpaceState().closing();
-  }
-
-  /**
-   * Returns when redo below the LSN is durable (E2), on synchronous standbys too. Throws {@code
-   * StorageFailure}.
-   */
-  public void waitDurable(long lsn) {
-    waitDurable(lsn, () -> false);
-  }
-
-  /**
-   * Like {@link #waitDurable(long)}, but {@code cancelled} can end a wait for space or for a
-   * standby.
-   */
-  public void waitDurable(long lsn, BooleanSupplier cancelled) {
-    log.waitDurable(lsn, cancelled);
-    log.remote().await(lsn, cancelled);
-  }
-
-  /** The end of all reserved redo, durable or not. */
-  public long newestLsn() {
-    return log.newestLsn();
-  }
-
-  public long durableLsn() {
-    return log.remote().durableLsn();
-  }
-
-  /** See {@link LogAppender#recentRedo}. */
-  public byte[] recentRedo(long fromLsn, long toLsn) {
-    return appender.recentRedo(fromLsn, toLsn);
-  }
-
-  public long checkpointLsn() {
-    return checkpointer.current().lsn();
-  }
-
-  public Checkpoint checkpoint() {
-    return checkpointer.current();
-  }
-
-  /** The end of the log at startup. */
-  public long recoveredLsn() {
-    return recoveredLsn;
-  }
-
   /** The number of pages that still have pending redo. */
   public long pagesToRecover() {
     return pending.pageCount();
-  }
-
-  /**
-   * The listener receives each new durable LSN, on the thread that advanced it. It must not block.
-   */
-  public void onDurable(LongConsumer listener) {
-    log.addListener(_ -> listener.accept(durableLsn()));
-    log.remote().addListener(listener);
-  }
-
-  /** The listener receives the LSN of each checkpoint. */
-  public void onCheckpoint(LongConsumer listener) {
-    checkpointer.addListener(listener);
-  }
-
-  /** Creates an empty tablespace. Its file is durable and its header is logged. Returns the LSN. */
-  public long createSpace(int spaceId) {
-    tablespaces.create(spaceId);
-    logRecord(LogicalType.FILE_CREATE, spaceId);
-    try {
-      return allocator.format(spaceId);
-    } catch (EngineException.NoSpace e) {
-      dropSpace(spaceId);
-      throw e;
-    }
-  }
-
-  @Override
-  public boolean spaceExists(int spaceId) {
-    return tablespaces.exists(spaceId);
-  }
-
-  /**
-   * Removes a tablespace and its file. The drop must already be durable in the dictionary, and no
-   * new user may appear. Ids are never reused.
-   */
-  public void dropSpace(int spaceId) {
-    dropSpaces(List.of(spaceId));
-  }
-
-  /** Like {@link #dropSpace}, with one wait for the redo of all. */
-  public void dropSpaces(List<Integer> spaceIds) {
-    if (spaceIds.isEmpty()) {
-      return;
-    }
-    dropping.writeLock().lock();
-    try {
-      long lsn = 0;
-      for (int spaceId : spaceIds) {
-        lsn = logRecord(LogicalType.FILE_DROP, spaceId);
-      }
-      log.waitDurable(lsn);
-      FileTasks.forEach(spaceIds, spaceId -> pool.dropSpace(spaceId, true));
-    } finally {
-      dropping.writeLock().unlock();
-    }
-  }
-
-  /** Runs a short step of background work if the tablespace exists, and keeps it meanwhile. */
-  public boolean unlessDropped(int spaceId, Runnable step) {
-    dropping.readLock().lock();
-    try {
-      boolean exists = tablespaces.exists(spaceId);
-      if (exists) {
-        step.run();
-      }
-      return exists;
-    } finally {
-      dropping.readLock().unlock();
-    }
-  }
-
-  /** Sets the content of a page, apart from its LSN, for a database that is being imported. */
-  public void importPage(long pageId, byte[] image) {
-    tablespaces.of(PageId.space(pageId)).ensurePages(PageId.pageNo(pageId) + 1);
-    throttle.awaitCheckpoint();
-    int end = image.length;
-    while (end > PageLayout.BODY && image[end - 1] == 0) {
-      end--;
-    }
-    PageMtr mtr = innerMtr();
-    PageRef page =
-        mtr.initialize(
-            pageId,
-            PageType.of(MemorySegment.ofArray(image).get(PageBytes.SHORT, PageLayout.TYPE)));
-    mtr.putBytes(page, PageLayout.PREVIOUS, image, PageLayout.PREVIOUS, end - PageLayout.PREVIOUS);
-    mtr.commit();
-  }
-
-  /** Frees a page that is neither in use nor on the free list. */
-  public void reclaim(long pageId) {
-    throttle.awaitCheckpoint();
-    allocator.reclaim(pageId);
-  }
-
-  public DatabaseStorage storage() {
-    return storage;
   }
 
   public PageSource pages() {
@@ -548,52 +335,10 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     return pool;
   }
 
-  /** False once the log has failed, after which nothing can be written. */
-  public boolean healthy() {
-    return log.failure() == null;
-  }
-
-  /**
-   * Throws if the engine has failed. {@link #close} leaves a failed engine to recovery without an
-   * error, so a caller that relies on its flush calls this afterwards.
-   */
-  public void requireHealthy() {
-    if (!healthy()) {
-      throw new EngineException.StorageFailure(
-          "the engine failed before all its changes were stored; retry when storage works again",
-          log.failure());
-    }
-  }
-
-  /** Takes a checkpoint now; returns its LSN. */
-  public long takeCheckpoint() {
-    return checkpointer.take();
-  }
-
   /** Writes all pages that are dirty now, then takes a checkpoint. */
   public long flushAndCheckpoint() {
     flusher.flushBelow(log.newestLsn());
     return checkpointer.take();
-  }
-
-  /** Pages written since the start. */
-  public long pagesWritten() {
-    return cleaner.pagesWritten();
-  }
-
-  /** The size of the changed sectors of those pages. */
-  public long changedPageBytesWritten() {
-    return cleaner.changedBytesWritten();
-  }
-
-  /** Requests that wrote those pages. */
-  public long pageWriteRequests() {
-    return cleaner.writeRequests();
-  }
-
-  /** The number of redo writes. Commits per write measure the effect of group commit. */
-  public long logWrites() {
-    return log.writes();
   }
 
   /** Flushes everything and stops, so that the next start needs no recovery. */
@@ -602,8 +347,8 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     if (closed) {
       return;
     }
-    abortSpaceWaits();
-    spaceThread.close();
+    redo.abortWaits();
+    spaceMaintenance.close();
     recovery.join();
     try {
       if (log.failure() == null) {
@@ -628,7 +373,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
 
   private void stop() {
     closed = true;
-    spaceThread.close();
+    spaceMaintenance.close();
     recovery.close();
     pool.stopReadAhead();
     checkpointer.close();
@@ -639,7 +384,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
         cleaner) {
       appender.close();
     } catch (EngineException.StorageFailure e) {
-      if (healthy()) {
+      if (redo.healthy()) {
         throw e;
       }
       LOG.debug("files of a failed or fenced engine did not close cleanly", e);

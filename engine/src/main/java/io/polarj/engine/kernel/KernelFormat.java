@@ -10,10 +10,15 @@ import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 
 /** Creates the kernel's files on an empty volume. */
-final class KernelFormat {
+public final class KernelFormat {
   private KernelFormat() {}
 
-  static void format(DatabaseStorage storage, KernelSettings settings, long idHigh, long idLow) {
+  public static void format(FileSystem volume, KernelSettings settings, long idHigh, long idLow) {
+    format(DatabaseStorage.onVolume(volume), settings, idHigh, idLow);
+  }
+
+  public static void format(
+      DatabaseStorage storage, KernelSettings settings, long idHigh, long idLow) {
     FileSystem fileSystem = storage.volume();
     long fileBytes = settings.redoFileBytes();
     if (fileBytes < 64 * RedoFormat.BLOCK_BYTES || fileBytes % RedoFormat.BLOCK_BYTES != 0) {
@@ -45,14 +50,6 @@ final class KernelFormat {
     } catch (IOException e) {
       throw new EngineException.StorageFailure(
           "the volume cannot be formatted: " + e.getMessage(), e);
-    }
-  }
-
-  static boolean isFormatted(FileSystem fileSystem) {
-    try {
-      return fileSystem.exists(CheckpointFile.PATH);
-    } catch (IOException e) {
-      throw new EngineException.StorageFailure("the volume cannot be read", e);
     }
   }
 }

@@ -9,8 +9,6 @@ public interface PageStore {
   /** Begins a read-only mini-transaction. */
   Mtr read();
 
-  boolean spaceExists(int spaceId);
-
   TreeLatches treeLatches();
 
   BufferPool pool();

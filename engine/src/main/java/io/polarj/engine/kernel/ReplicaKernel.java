@@ -38,7 +38,7 @@ import java.util.concurrent.locks.LockSupport;
  * once {@link #applyTo} has reached a durable LSN that the primary read after it included this
  * replica in its flush bound (R3) and redo retention (E4).
  */
-public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable {
+public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, AutoCloseable {
   private static final int READ_ATTEMPTS = 50;
 
   private final FileSystem fileSystem;
@@ -130,16 +130,12 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
     timelines = timelines.fork(id, forkLsn);
   }
 
-  /** The history of the log, at least up to the applied LSN. */
+  @Override
   public Timelines timelines() {
     return timelines;
   }
 
-  /**
-   * Whether the volume still holds the history that this replica has applied. After a restore or a
-   * new base copy it does not, and the cached pages are invalid. Call it when a new writer has
-   * started.
-   */
+  @Override
   public boolean matchesVolume() {
     refresh();
     try {
@@ -151,15 +147,12 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
     }
   }
 
-  /**
-   * Durable redo from the primary, which {@link #applyTo} then does not read from storage. Clear it
-   * when the writer changes, because the new one may have replaced that redo.
-   */
+  @Override
   public RecentRedo received() {
     return received;
   }
 
-  /** The checkpoint that this replica started from. */
+  @Override
   public Checkpoint startCheckpoint() {
     return start;
   }
@@ -216,7 +209,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
     pending.dropBelow(lsn);
   }
 
-  /** Lends pages and redo to a primary. This kernel must stay open until {@code release} runs. */
+  @Override
   public WarmStart warmStart(Runnable release) {
     return new WarmStart(pending, new InheritedPages(pool, appliedLsn, release));
   }
@@ -243,11 +236,6 @@ public final class ReplicaKernel implements PageStore, MtrSource, AutoCloseable 
   @Override
   public Mtr read() {
     return new PageMtr(pool, null, null, hooks);
-  }
-
-  @Override
-  public boolean spaceExists(int spaceId) {
-    return tablespaces.exists(spaceId);
   }
 
   @Override

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * work stops first, and rollbacks and other work in progress stop next. The remaining redo and
  * buffer pool serve commits, checkpoints, DROP and TRUNCATE. Every wait is bounded. Thread-safe.
  */
-final class WriteThrottle {
+public final class WriteThrottle {
   private static final long SPACE_WAIT_NANOS = 5_000_000_000L;
 
   private final LogWriter log;
@@ -69,7 +69,7 @@ final class WriteThrottle {
   }
 
   /** Whether new work must wait. Waits until that is known. */
-  boolean refusesNewWork() {
+  public boolean refusesNewWork() {
     appender.awaitAhead(log.newestLsn());
     return log.outOfSpaceState().message() != null;
   }
@@ -83,7 +83,11 @@ final class WriteThrottle {
                 && log.newestLsn() - log.durableLsn() > LogWriter.MAX_WRITE_BYTES));
   }
 
-  void awaitSpaceToBegin() {
+  /**
+   * New work calls this while it holds no page. When storage is out of space, it waits briefly and
+   * then throws {@code NoSpace}, which leaves the remaining space to work in progress.
+   */
+  public void awaitSpaceToBegin() {
     if (refusesNewWork()) {
       awaitSpace(this::refusesNewWork);
     }

@@ -89,8 +89,8 @@ final class ExtentStore {
 
   private void beginStep() {
     checkNotCancelled();
-    kernel.awaitSpace();
-    kernel.log().waitDurable(kernel.newestLsn(), cancelled);
+    kernel.throttle().awaitSpaceToBegin();
+    kernel.log().waitDurable(kernel.redo().newestLsn(), cancelled);
   }
 
   /** Frees extents that a failure has kept out of the manifest. */

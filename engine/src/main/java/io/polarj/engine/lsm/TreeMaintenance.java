@@ -115,7 +115,7 @@ final class TreeMaintenance {
   }
 
   boolean closing() {
-    return closed || kernel.closing();
+    return closed || kernel.redo().closing();
   }
 
   /** The shape that was read last. */
@@ -185,7 +185,7 @@ final class TreeMaintenance {
   }
 
   private void switchMemtable() {
-    kernel.awaitSpace();
+    kernel.throttle().awaitSpaceToBegin();
     ManifestEntry next =
         createMemtable(kernel, tree.spaceId(), tree.indexId(), nextId.getAndIncrement());
     try {
@@ -313,7 +313,7 @@ final class TreeMaintenance {
 
   private synchronized List<ManifestEntry> retiredUpTo(long lsn) {
     return levels.shape().retired().stream()
-        .filter(entry -> retiredLsns.getOrDefault(entry.id(), kernel.recoveredLsn()) <= lsn)
+        .filter(entry -> retiredLsns.getOrDefault(entry.id(), kernel.redo().recoveredLsn()) <= lsn)
         .toList();
   }
 

@@ -74,10 +74,10 @@ public final class FreeQueue {
   /** Returns false if there is no work, or no space for it. */
   private synchronized boolean freeQueuedBatch() {
     UnusedPages next = queue.peek();
-    if (next == null || kernel.outOfSpace() || kernel.closing()) {
+    if (next == null || kernel.throttle().refusesNewWork() || kernel.redo().closing()) {
       return false;
     }
-    if (!kernel.unlessDropped(next.spaceId(), () -> freeBatch(next)) || next.isEmpty()) {
+    if (!kernel.spaces().unlessDropped(next.spaceId(), () -> freeBatch(next)) || next.isEmpty()) {
       queue.remove();
     }
     return true;
@@ -85,7 +85,7 @@ public final class FreeQueue {
 
   private void freeBatch(UnusedPages pages) {
     long[] batch = pages.nextBatch(kernel, BATCH_PAGES);
-    for (int i = 0; i < batch.length && !kernel.outOfSpace(); i++) {
+    for (int i = 0; i < batch.length && !kernel.throttle().refusesNewWork(); i++) {
       freePage(pages, batch[i]);
     }
   }

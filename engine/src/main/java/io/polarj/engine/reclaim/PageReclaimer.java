@@ -67,13 +67,14 @@ public final class PageReclaimer {
 
   private void beforeChange(PageRef page) {
     int spaceId = PageId.space(page.pageId());
-    if (PageTrace.unchanged(page, kernel.recoveredLsn()) && !finished.contains(spaceId)) {
+    if (PageTrace.unchanged(page, kernel.redo().recoveredLsn()) && !finished.contains(spaceId)) {
       trace(spaceId).scan(page);
     }
   }
 
   private PageTrace trace(int spaceId) {
-    return traces.computeIfAbsent(spaceId, _ -> new PageTrace(spaceId, kernel.recoveredLsn()));
+    return traces.computeIfAbsent(
+        spaceId, _ -> new PageTrace(spaceId, kernel.redo().recoveredLsn()));
   }
 
   /**
@@ -124,7 +125,7 @@ public final class PageReclaimer {
       if (pageIds.length == 0) {
         return true;
       }
-      if (!kernel.unlessDropped(spaceId, () -> scan(trace, pageIds))) {
+      if (!kernel.spaces().unlessDropped(spaceId, () -> scan(trace, pageIds))) {
         break;
       }
       LockSupport.parkNanos(this, pace.pauseNanos(pageIds.length));
@@ -149,9 +150,9 @@ public final class PageReclaimer {
     long pageId = trace.nextUnreached(PageId.of(spaceId, 0));
     while (pageId != PageId.NONE && !stopping()) {
       long leaked = pageId;
-      if (kernel.outOfSpace()) {
+      if (kernel.throttle().refusesNewWork()) {
         LockSupport.parkNanos(this, OUT_OF_SPACE_PAUSE_NANOS);
-      } else if (kernel.unlessDropped(spaceId, () -> kernel.reclaim(leaked))) {
+      } else if (kernel.spaces().unlessDropped(spaceId, () -> kernel.spaces().reclaim(leaked))) {
         trace.addFreed(leaked);
         count++;
         reclaimed.increment();
@@ -167,7 +168,7 @@ public final class PageReclaimer {
   }
 
   private boolean stopping() {
-    return thread.stopping() || kernel.closing();
+    return thread.stopping() || kernel.redo().closing();
   }
 
   /** The number of pages freed since the start. */

@@ -79,7 +79,7 @@ public final class UnusedPages {
 
   void free(Kernel kernel, long pageId) {
     if (kind == Kind.DATA) {
-      kernel.reclaim(pageId);
+      kernel.spaces().reclaim(pageId);
       remove(pageId);
       return;
     }

@@ -12,7 +12,6 @@ import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -39,7 +38,6 @@ public final class Checkpointer implements AutoCloseable {
   private final Supplier<Mtr> mtrs;
   private final CheckpointParticipant participant;
 
-  private final List<LongConsumer> listeners = new CopyOnWriteArrayList<>();
   private final List<RedoRetention> holds = new CopyOnWriteArrayList<>();
   private volatile Checkpoint current;
 
@@ -78,11 +76,6 @@ public final class Checkpointer implements AutoCloseable {
 
   public Checkpoint current() {
     return current;
-  }
-
-  /** The listener receives the LSN of each checkpoint. */
-  public void addListener(LongConsumer listener) {
-    listeners.add(listener);
   }
 
   /** Keeps the redo from the hold's LSN on, until the hold is released. */
@@ -158,9 +151,6 @@ public final class Checkpointer implements AutoCloseable {
       throw new EngineException.StorageFailure(CheckpointFile.PATH + " cannot be written", e);
     }
     removeRedo();
-    for (LongConsumer listener : listeners) {
-      listener.accept(current.lsn());
-    }
     return current.lsn();
   }
 

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  * Tracks whether the volume, or the disks under it, have no space for the engine's writes. The
  * state is temporary: a writer keeps its data and retries after {@link #PAUSE_MILLIS}, until there
  * is space or the engine is closed. Meanwhile new statements are refused before they hold any page
- * ({@code Kernel.awaitSpace}). Thread-safe.
+ * ({@code WriteThrottle.awaitSpaceToBegin}). Thread-safe.
  */
 public final class OutOfSpaceState {
   public static final long PAUSE_MILLIS = 200;

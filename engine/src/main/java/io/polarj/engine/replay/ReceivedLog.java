@@ -30,7 +30,7 @@ final class ReceivedLog implements AutoCloseable {
     return summary;
   }
 
-  /** See {@link StandbyKernel#append}. */
+  /** See {@link StandbyRedo#append}. */
   long append(byte[] bytes) throws IOException {
     LogSummary next = summary;
     List<RedoGroup> groups = RedoGroup.split(next.endLsn(), bytes);

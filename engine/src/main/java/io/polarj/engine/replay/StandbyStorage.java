@@ -15,6 +15,6 @@ public interface StandbyStorage {
   /** Discards the database, for a base copy to replace it. No node may be reading it. */
   CopyTarget beginCopy() throws IOException;
 
-  /** Creates the replayer for one {@link StandbyKernel}, which has taken over the log. */
+  /** Creates the replayer for one {@link StandbyRedo}, which has taken over the log. */
   Replayer replayer();
 }

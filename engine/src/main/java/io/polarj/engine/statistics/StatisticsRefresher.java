@@ -1,10 +1,10 @@
 package io.polarj.engine.statistics;
 
-import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableStatistics;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.api.TransactionEngine;
 import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.background.BackgroundThreads;
 import io.polarj.engine.error.EngineException;
@@ -41,7 +41,7 @@ public final class StatisticsRefresher implements AutoCloseable {
   /** A smaller change of the row count affects no plan enough to be urgent. */
   private static final long NEGLIGIBLE_ROWS = 100;
 
-  private final Engine engine;
+  private final TransactionEngine engine;
   private final TableRegistry tables;
   private final StatisticsStore store;
   private final MetadataLocks locks;
@@ -52,7 +52,7 @@ public final class StatisticsRefresher implements AutoCloseable {
   private long sweptCatalogVersion = -1;
 
   public StatisticsRefresher(
-      Engine engine,
+      TransactionEngine engine,
       TableRegistry tables,
       StatisticsStore store,
       MetadataLocks locks,

@@ -111,7 +111,7 @@ public final class StatisticsStore implements Statistics {
     if (kernel == null || !(table instanceof EngineTable own)) {
       return false;
     }
-    kernel.awaitSpace();
+    kernel.throttle().awaitSpaceToBegin();
     TableSampler sampler = new TableSampler(own.data(), 1);
     TableStatistics summary = sampler.statistics(SystemClock.INSTANCE.wallMillis());
     byte[] sample = StatisticsCodec.encodeSample(table.def().version(), sampler.sampleRows());
@@ -127,7 +127,7 @@ public final class StatisticsStore implements Statistics {
     long now = SystemClock.INSTANCE.wallMillis();
     PartitionStatistics combined = new PartitionStatistics(table.parent().data());
     for (int i = 0; i < table.leafCount(); i++) {
-      kernel.awaitSpace();
+      kernel.throttle().awaitSpaceToBegin();
       EngineTable leaf = table.leaf(i);
       TableSampler sampler = new TableSampler(leaf.data(), table.leafCount());
       TableStatistics summary = sampler.statistics(now);
@@ -167,7 +167,7 @@ public final class StatisticsStore implements Statistics {
     // The sample comes first, so that a plan made for the new summary has also seen the new sample.
     tree.put(key(SAMPLE, tableId), sample);
     writeSummary(tableId, summary);
-    return kernel.newestLsn();
+    return kernel.redo().newestLsn();
   }
 
   /**
@@ -179,7 +179,7 @@ public final class StatisticsStore implements Statistics {
     while (key != null && key[0] == SAMPLE) {
       long tableId = ByteBuffer.wrap(key).getLong(1);
       if (!existing.contains(tableId)) {
-        kernel.awaitSpace();
+        kernel.throttle().awaitSpaceToBegin();
         writeSummary(tableId, null);
         tree.remove(key);
       }

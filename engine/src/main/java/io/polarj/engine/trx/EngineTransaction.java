@@ -237,9 +237,9 @@ public final class EngineTransaction implements Transaction {
     }
     if (commitLsn != 0) {
       shared.signalEnd();
-      shared.log().awaitDurable(commitLsn, owner::killed);
+      shared.log().waitDurable(commitLsn, owner::killed);
     } else if (readNewest) {
-      shared.log().awaitDurable(newest, owner::killed);
+      shared.log().waitDurable(newest, owner::killed);
     }
   }
 
@@ -335,7 +335,7 @@ public final class EngineTransaction implements Transaction {
     shared.rowLocks().releaseAll(lockHolder);
     deferral.end();
     if (lease != null) {
-      claim.release(shared.log().reserve());
+      claim.release(shared.reserve());
     }
   }
 
@@ -516,7 +516,7 @@ public final class EngineTransaction implements Transaction {
   }
 
   private long assignId() {
-    shared.log().awaitSpace();
+    shared.awaitSpace();
     if (lease == null) {
       UndoSegment segment = shared.leaseSegment();
       id = shared.table().begin();
@@ -528,7 +528,7 @@ public final class EngineTransaction implements Transaction {
 
   /** Reserves the space to restore a row version that is about to be replaced by another. */
   public void reserveForRollback(int oldLength, int newLength) {
-    claim.add(shared.log().reserve(), oldLength, newLength);
+    claim.add(shared.reserve(), oldLength, newLength);
   }
 
   /** Writes an undo record and returns the roll pointer for the new row version. */

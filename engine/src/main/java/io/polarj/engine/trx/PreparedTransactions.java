@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,17 +35,15 @@ public final class PreparedTransactions implements XaBranches {
 
   private final Transactions transactions;
   private final UndoLog undo;
-  private final LongSupplier newestLsn;
   private final Set<Xid> reserved = ConcurrentHashMap.newKeySet();
   private final Map<Xid, Branch> prepared = new ConcurrentHashMap<>();
 
   /** Branches whose outcome is logged, and whose client was killed before it was durable. */
   private final Set<Xid> unconfirmed = ConcurrentHashMap.newKeySet();
 
-  public PreparedTransactions(Transactions transactions, LongSupplier newestLsn) {
+  public PreparedTransactions(Transactions transactions) {
     this.transactions = transactions;
     this.undo = transactions.undoLog();
-    this.newestLsn = newestLsn;
   }
 
   @Override
@@ -79,7 +76,9 @@ public final class PreparedTransactions implements XaBranches {
   }
 
   private void awaitDurable(Client client) {
-    transactions.log().awaitDurable(newestLsn.getAsLong(), () -> client != null && client.killed());
+    transactions
+        .log()
+        .waitDurable(transactions.log().newestLsn(), () -> client != null && client.killed());
   }
 
   private long writeRecords(Xid xid, EngineTransaction transaction) {
@@ -87,7 +86,7 @@ public final class PreparedTransactions implements XaBranches {
     List<KeyRangeLock> batch = new ArrayList<>();
     Runnable flush =
         () -> {
-          transactions.log().awaitSpace();
+          transactions.awaitSpace();
           undo.append(
               segment, UndoLayout.KIND_LOCKS, transaction.id(), PrepareRecord.encodeLocks(batch));
           batch.clear();

@@ -2,6 +2,7 @@ package io.polarj.engine.trx;
 
 import io.polarj.engine.api.PurgeStatus;
 import io.polarj.engine.background.BackgroundThread;
+import io.polarj.engine.background.BackgroundThreads;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
@@ -44,10 +45,10 @@ public final class Purge implements AutoCloseable {
   /** The newest end LSN after the thread's previous round. */
   private long previousEnd;
 
-  public Purge(Transactions transactions, RowChanges changes) {
+  public Purge(Transactions transactions, RowChanges changes, BackgroundThreads threads) {
     this.transactions = transactions;
     this.changes = changes;
-    this.thread = transactions.log().threads().retrying("purge", this::step);
+    this.thread = threads.retrying("purge", this::step);
   }
 
   public void start() {
@@ -206,7 +207,7 @@ public final class Purge implements AutoCloseable {
   }
 
   private boolean yields() {
-    return thread.stopping() || transactions.log().closing() || transactions.log().outOfSpace();
+    return thread.stopping() || transactions.log().closing() || transactions.outOfSpace();
   }
 
   /** Asks the thread to stop, without waiting for it. */

@@ -2,6 +2,9 @@ package io.polarj.engine.trx;
 
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.kernel.RedoLog;
+import io.polarj.engine.kernel.WriteThrottle;
 import io.polarj.engine.lock.LockOwner;
 import io.polarj.engine.lock.MetadataLocks;
 import io.polarj.engine.lock.RowLockHolder;
@@ -71,7 +74,9 @@ public final class Transactions {
   private final EntryGates entryGates = new EntryGates();
   private final UndoLog undoLog;
   private final UndoSegments segments;
-  private final CommitLog log;
+  private final RedoLog log;
+  private final WriteThrottle throttle;
+  private final SpaceReserve reserve;
   private final DurableEnds durableEnds;
   private final BackgroundRollbacks backgroundRollbacks;
   private final Object endOrder = new Object();
@@ -84,13 +89,15 @@ public final class Transactions {
 
   /** The transactions of a primary. */
   public Transactions(
-      TransactionTable table, UndoLog undoLog, UndoSegments segments, CommitLog log) {
+      TransactionTable table, UndoLog undoLog, UndoSegments segments, Kernel kernel) {
     this.table = table;
     this.rowLocks = new RowLocks(waitForGraph, table::running);
     this.undoLog = undoLog;
     this.segments = segments;
-    this.log = log;
-    this.backgroundRollbacks = new BackgroundRollbacks(log.threads());
+    this.log = kernel.redo();
+    this.throttle = kernel.throttle();
+    this.reserve = kernel.spaceMaintenance().reserve();
+    this.backgroundRollbacks = new BackgroundRollbacks(kernel.threads());
     this.durableEnds = new DurableEnds(table.newestEnd());
     this.snapshots = new Snapshots(() -> Math.min(table.newestEnd(), log.durableLsn()));
     for (long loser : table.state().activeIds()) {
@@ -107,6 +114,8 @@ public final class Transactions {
     this.undoLog = undoLog;
     this.segments = null;
     this.log = null;
+    this.throttle = null;
+    this.reserve = null;
     this.backgroundRollbacks = null;
     this.durableEnds = null;
     this.snapshots = new Snapshots(appliedLsn);
@@ -178,7 +187,7 @@ public final class Transactions {
 
   /** Waits until new work may write. Throws {@code NoSpace} after a timeout. */
   public void awaitSpace() {
-    log.awaitSpace();
+    throttle.awaitSpaceToBegin();
   }
 
   public UndoLog undoLog() {
@@ -209,7 +218,15 @@ public final class Transactions {
     return rollbacks.sum();
   }
 
-  CommitLog log() {
+  boolean outOfSpace() {
+    return throttle.refusesNewWork();
+  }
+
+  SpaceReserve reserve() {
+    return reserve;
+  }
+
+  RedoLog log() {
     return log;
   }
 

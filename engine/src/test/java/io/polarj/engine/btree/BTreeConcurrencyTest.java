@@ -3,6 +3,7 @@ package io.polarj.engine.btree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.kernel.KernelFormat;
 import io.polarj.engine.kernel.KernelSettings;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.MtrSource;
@@ -66,10 +67,10 @@ class BTreeConcurrencyTest {
   void concurrentWritersAndScannersSeeAValidTreeInASmallPool() throws Exception {
     KernelSettings settings = KernelSettings.small();
     try (LocalFileSystem fileSystem = new LocalFileSystem(directory, false)) {
-      Kernel.format(fileSystem, settings, 1, 2);
+      KernelFormat.format(fileSystem, settings, 1, 2);
       try (Kernel kernel = Kernel.open(fileSystem, settings, Kernel.Environment.STANDALONE)) {
         kernel.start();
-        kernel.createSpace(1);
+        kernel.spaces().create(1);
         stress(create(kernel, kernel.treeLatches()), 5_000, 6);
       }
     }

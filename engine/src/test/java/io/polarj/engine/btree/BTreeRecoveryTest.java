@@ -3,6 +3,7 @@ package io.polarj.engine.btree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.kernel.KernelFormat;
 import io.polarj.engine.kernel.KernelSettings;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.pfs.local.LocalFileSystem;
@@ -30,7 +31,7 @@ class BTreeRecoveryTest {
   @TempDir Path directory;
 
   private static BTree create(Kernel kernel) {
-    kernel.createSpace(SPACE);
+    kernel.spaces().create(SPACE);
     Mtr mtr = kernel.begin();
     int root = BTree.create(mtr, SPACE, INDEX);
     mtr.commit();
@@ -46,7 +47,7 @@ class BTreeRecoveryTest {
   @Test
   void randomOperationsAgreeWithATreeMapAndSurviveARestart() throws IOException {
     try (LocalFileSystem fileSystem = new LocalFileSystem(directory, false)) {
-      Kernel.format(fileSystem, SETTINGS, 1, 2);
+      KernelFormat.format(fileSystem, SETTINGS, 1, 2);
       int root;
       long records;
       try (Kernel kernel = open(fileSystem)) {
@@ -73,7 +74,7 @@ class BTreeRecoveryTest {
     Random random = new Random(seed);
     NavigableMap<byte[], byte[]> model = new TreeMap<>(Arrays::compareUnsigned);
     try (LocalFileSystem fileSystem = new LocalFileSystem(directory, false)) {
-      Kernel.format(fileSystem, SETTINGS, 1, 2);
+      KernelFormat.format(fileSystem, SETTINGS, 1, 2);
       int root = 0;
       for (int round = 0; round < 5; round++) {
         Kernel kernel = open(fileSystem);
@@ -81,7 +82,7 @@ class BTreeRecoveryTest {
         if (round == 0) {
           tree = create(kernel);
           root = tree.rootPageNo();
-          kernel.waitDurable(kernel.newestLsn());
+          kernel.redo().waitDurable(kernel.redo().newestLsn());
         } else {
           tree = new BTree(kernel, kernel.treeLatches(), SPACE, root, INDEX);
         }
@@ -89,7 +90,7 @@ class BTreeRecoveryTest {
         kernel.abandon();
         Kernel recovered = open(fileSystem);
         for (Change change : changes) {
-          if (change.lsn > recovered.recoveredLsn()) {
+          if (change.lsn > recovered.redo().recoveredLsn()) {
             break;
           }
           if (change.value == null) {
@@ -121,7 +122,7 @@ class BTreeRecoveryTest {
         changes.add(new Change(key, value, lsn));
       }
       if (i == 800) {
-        kernel.waitDurable(lsn);
+        kernel.redo().waitDurable(lsn);
       }
     }
     return changes;

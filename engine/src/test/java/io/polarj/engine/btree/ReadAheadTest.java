@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.polarj.engine.buffer.BufferPool;
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.kernel.KernelFormat;
 import io.polarj.engine.kernel.KernelSettings;
 import io.polarj.engine.kernel.ReplicaKernel;
 import io.polarj.engine.mtr.Latch;
@@ -54,9 +55,9 @@ class ReadAheadTest {
 
   @BeforeEach
   void fillTree() {
-    Kernel.format(volume, SETTINGS, 1, 2);
+    KernelFormat.format(volume, SETTINGS, 1, 2);
     kernel = Kernel.open(volume, SETTINGS, Kernel.Environment.STANDALONE);
-    kernel.createSpace(SPACE);
+    kernel.spaces().create(SPACE);
     Mtr mtr = kernel.begin();
     root = BTree.create(mtr, SPACE, INDEX);
     mtr.commit();
@@ -197,8 +198,8 @@ class ReadAheadTest {
     try (ReplicaKernel replica =
         ReplicaKernel.open(volume.readOnlyMount(), SETTINGS, LogicalListener.NONE)) {
       IntStream.range(0, KEYS).forEach(i -> tree.put(key(i), value(i + 1)));
-      kernel.waitDurable(kernel.newestLsn());
-      replica.applyTo(kernel.durableLsn());
+      kernel.redo().waitDurable(kernel.redo().newestLsn());
+      replica.applyTo(kernel.redo().durableLsn());
       TreeCursor cursor =
           new BTree(replica, replica.treeLatches(), SPACE, root, INDEX).ascending(null, null);
       for (int i = 0; i < KEYS; i++) {
@@ -214,7 +215,7 @@ class ReadAheadTest {
   @Test
   void adjacentPagesAreFlushedWithOneRequest() {
     kernel.flushAndCheckpoint();
-    assertThat(kernel.pagesWritten()).isGreaterThan(LEAVES);
-    assertThat(kernel.pageWriteRequests()).isLessThan(kernel.pagesWritten() / 4);
+    assertThat(kernel.cleaner().pagesWritten()).isGreaterThan(LEAVES);
+    assertThat(kernel.cleaner().writeRequests()).isLessThan(kernel.cleaner().pagesWritten() / 4);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.kernel.KernelFormat;
 import io.polarj.engine.kernel.KernelSettings;
 import io.polarj.engine.kernel.ReplicaKernel;
 import io.polarj.engine.mtr.Mtr;
@@ -57,7 +58,7 @@ class ReplicaTreeTest {
   @Test
   void readersOfAReplicaNeverMissARecordThatASplitOrAMergeMoves() throws Exception {
     FaultyFileSystem fileSystem = new FaultyFileSystem();
-    Kernel.format(fileSystem, PRIMARY, 1, 2);
+    KernelFormat.format(fileSystem, PRIMARY, 1, 2);
     AtomicLong bound = new AtomicLong(Long.MAX_VALUE);
     Kernel primary =
         Kernel.open(
@@ -66,7 +67,7 @@ class ReplicaTreeTest {
             new Kernel.Environment(
                 CheckpointParticipant.NONE, LogicalListener.NONE, bound::get, () -> 0));
     primary.start();
-    primary.createSpace(SPACE);
+    primary.spaces().create(SPACE);
     Mtr mtr = primary.begin();
     int root = BTree.create(mtr, SPACE, INDEX);
     mtr.commit();
@@ -77,7 +78,7 @@ class ReplicaTreeTest {
     primary.flushAndCheckpoint();
     ReplicaKernel replica =
         ReplicaKernel.open(fileSystem.readOnlyMount(), REPLICA, LogicalListener.NONE);
-    bound.set(replica.applyTo(primary.durableLsn()));
+    bound.set(replica.applyTo(primary.redo().durableLsn()));
     BTree copy = new BTree(replica, replica.treeLatches(), SPACE, root, INDEX);
 
     AtomicLong scans = new AtomicLong();
@@ -95,7 +96,7 @@ class ReplicaTreeTest {
     Thread applier =
         start(() -> {
           while (!over.get()) {
-            bound.set(replica.applyTo(primary.durableLsn()));
+            bound.set(replica.applyTo(primary.redo().durableLsn()));
           }
         });
     long seed = 7;
@@ -109,8 +110,8 @@ class ReplicaTreeTest {
       reader.join();
     }
     assertThat(failures).as("seed %d", seed).isEmpty();
-    primary.waitDurable(primary.newestLsn());
-    replica.applyTo(primary.durableLsn());
+    primary.redo().waitDurable(primary.redo().newestLsn());
+    replica.applyTo(primary.redo().durableLsn());
     assertThat(copy.check().findings()).isEmpty();
     assertThat(copy.check().records()).isEqualTo(tree.check().records());
     replica.close();
@@ -128,7 +129,7 @@ class ReplicaTreeTest {
         lsn = Math.max(lsn, tree.modify(key(i, kind), current -> value));
       }
       if (lsn != 0) {
-        primary.waitDurable(lsn);
+        primary.redo().waitDurable(lsn);
       }
     }
   }

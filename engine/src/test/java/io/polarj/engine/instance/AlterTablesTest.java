@@ -35,7 +35,7 @@ class AlterTablesTest {
     boolean acknowledged = false;
     for (int write = 1; !acknowledged; write++) {
       FaultyFileSystem files = new FaultyFileSystem();
-      PrimaryEngine engine = PrimaryEngine.create(files, CONFIG);
+      PrimaryEngine engine = StoredDatabase.create(files, CONFIG);
       Fixture.createTable(engine);
       engine.createTable(Fixture.table("child").withConstraints(List.of(CHECK, KEY)));
       Fixture.run(engine, transaction -> Fixture.insert(engine, transaction, 1, 1L, "a"));
@@ -43,7 +43,7 @@ class AlterTablesTest {
       acknowledged = copyAndRename(engine);
 
       try (PrimaryEngine after =
-          PrimaryEngine.open(files.afterPowerLoss(new Random(write)), CONFIG)) {
+          StoredDatabase.open(files.afterPowerLoss(new Random(write)), CONFIG)) {
         boolean changed = acknowledged || after.catalog().table(SCHEMA, TABLE) == null;
         String parent = changed ? "moved" : TABLE;
         assertThat(after.catalog().tables(SCHEMA))
@@ -56,7 +56,7 @@ class AlterTablesTest {
             trx ->
                 assertThat(Fixture.ids(after.openTable(trx, SCHEMA, parent), trx, 1))
                     .containsExactly(changed ? 2L : 1L));
-        assertThat(after.check()).isEmpty();
+        assertThat(after.diagnostics().check()).isEmpty();
       }
     }
   }
@@ -81,7 +81,7 @@ class AlterTablesTest {
     columns.set(
         0, new ColumnDef("id", ColumnType.of(TypeKind.SMALLINT), false, null, true, false, ""));
     FaultyFileSystem files = new FaultyFileSystem();
-    PrimaryEngine engine = PrimaryEngine.create(files, CONFIG);
+    PrimaryEngine engine = StoredDatabase.create(files, CONFIG);
     engine.createSchema(SCHEMA);
     TableDef table = engine.createTable(Fixture.table(TABLE).withColumns(columns));
     Fixture.run(
@@ -90,7 +90,7 @@ class AlterTablesTest {
             Fixture.insert(
                 engine, trx, Fixture.open(engine, trx).reserveAutoIncrement(1), 1L, "a"));
     engine.abandon();
-    try (PrimaryEngine after = PrimaryEngine.open(files.afterPowerLoss(new Random(1)), CONFIG)) {
+    try (PrimaryEngine after = StoredDatabase.open(files.afterPowerLoss(new Random(1)), CONFIG)) {
       assertThat(after.nextAutoIncrement(table)).contains(2L);
     }
   }

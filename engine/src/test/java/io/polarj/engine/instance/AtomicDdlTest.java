@@ -40,7 +40,7 @@ class AtomicDdlTest {
       List.of(new TableRename(T, Z), new TableRename(U, T), new TableRename(Z, U));
 
   private final FaultyFileSystem files = new FaultyFileSystem();
-  private PrimaryEngine primary = PrimaryEngine.create(files, EngineConfig.small());
+  private PrimaryEngine primary = StoredDatabase.create(files, EngineConfig.small());
 
   @BeforeEach
   void createTables() {
@@ -55,8 +55,8 @@ class AtomicDdlTest {
   }
 
   private long flushLog() {
-    primary.kernel().waitDurable(primary.kernel().newestLsn());
-    return primary.kernel().durableLsn();
+    primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
+    return primary.redo().durableLsn();
   }
 
   private ReplicaEngine startReplica() {
@@ -101,10 +101,10 @@ class AtomicDdlTest {
     dictionary.put(key, oldRow);
     flushLog();
     primary.abandon();
-    primary = PrimaryEngine.open(files.afterPowerLoss(new Random(1)), EngineConfig.small());
+    primary = StoredDatabase.open(files.afterPowerLoss(new Random(1)), EngineConfig.small());
     assertThat(tableIds(primary)).isEqualTo(before.reversed());
     assertThat(primary.dictionary().tree().get(batch)).isNull();
-    assertThat(primary.check()).isEmpty();
+    assertThat(primary.diagnostics().check()).isEmpty();
   }
 
   @Test
@@ -121,8 +121,8 @@ class AtomicDdlTest {
     primary.abandon();
     try (ReplicaEngine replica =
         ReplicaEngine.open(crashed.readOnlyMount(), EngineConfig.small())) {
-      primary = PrimaryEngine.openHeld(crashed, EngineConfig.small());
-      replica.applyTo(primary.kernel().timelines().current().forkLsn());
+      primary = StoredDatabase.openHeld(crashed, EngineConfig.small());
+      replica.applyTo(primary.redo().timelines().current().forkLsn());
       assertThat(replica.metadataLocks())
           .containsExactly(new MetadataLockInfo(T, "EXCLUSIVE", true, 0));
       replica.applyTo(flushLog());
@@ -194,7 +194,7 @@ class AtomicDdlTest {
     }
     assertThat(seen).containsExactly(Map.of(view, "1"), after);
     primary.abandon();
-    primary = PrimaryEngine.open(files.afterPowerLoss(new Random(1)), EngineConfig.small());
+    primary = StoredDatabase.open(files.afterPowerLoss(new Random(1)), EngineConfig.small());
     assertThat(primary.catalog().objects().definitions()).isEqualTo(after);
     primary.dropSchema(SCHEMA, 1);
     assertThat(primary.catalog().objects().definitions()).containsOnlyKeys(account);

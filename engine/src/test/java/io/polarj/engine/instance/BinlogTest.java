@@ -44,7 +44,7 @@ class BinlogTest {
 
   @BeforeEach
   void start() {
-    primary = PrimaryEngine.create(files, EngineConfig.small());
+    primary = StoredDatabase.create(files, EngineConfig.small());
     Fixture.createTable(primary);
     primary.binlog().turnOn(() -> settings);
   }
@@ -58,13 +58,13 @@ class BinlogTest {
     FaultyFileSystem survived = files.afterPowerLoss(random);
     primary.abandon();
     files = survived;
-    primary = PrimaryEngine.open(files, EngineConfig.small());
+    primary = StoredDatabase.open(files, EngineConfig.small());
     primary.binlog().turnOn(() -> settings);
   }
 
   private long flushLog() {
-    primary.kernel().waitDurable(primary.kernel().newestLsn());
-    return primary.kernel().durableLsn();
+    primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
+    return primary.redo().durableLsn();
   }
 
   private ReplicaEngine startReplica() {
@@ -107,7 +107,7 @@ class BinlogTest {
       }
     }
     assertThat(LoggedRows.published(primary)).isEqualTo(expected);
-    assertThat(primary.check()).isEmpty();
+    assertThat(primary.diagnostics().check()).isEmpty();
   }
 
   @Test
@@ -150,7 +150,7 @@ class BinlogTest {
       } catch (EngineException.StorageFailure e) {
         restart(random);
       }
-      primary.awaitRollbackOfLosers();
+      primary.diagnostics().awaitRollbackOfLosers();
       List<Object> stored = new ArrayList<>();
       Fixture.run(
           primary,
@@ -164,7 +164,7 @@ class BinlogTest {
           .containsExactlyInAnyOrderElementsOf(stored);
       assertThat(LoggedRows.bytes(primary).startsWith(read)).as("seed %d", seed).isTrue();
     }
-    assertThat(primary.check()).isEmpty();
+    assertThat(primary.diagnostics().check()).isEmpty();
   }
 
   @Test
@@ -185,7 +185,7 @@ class BinlogTest {
                   return null;
                 }));
     for (int changed = 0; changed < 2; changed++) {
-      try (PrimaryEngine recovered = PrimaryEngine.open(crashed[changed], EngineConfig.small())) {
+      try (PrimaryEngine recovered = StoredDatabase.open(crashed[changed], EngineConfig.small())) {
         assertThat(recovered.catalog().schemaExists("fresh")).isEqualTo(changed == 1);
         assertThat(LoggedRows.published(recovered)).hasSize(changed);
       }
@@ -259,7 +259,7 @@ class BinlogTest {
     // A crash just after the first file was created leaves it empty, and the fork is repeated.
     assertThat(own.name()).isIn("binlog.100001", "binlog.200001");
     assertThat(own.executed()).isEqualTo(Map.of(shared.source(), 2L, own.source(), 1L));
-    assertThat(primary.check()).isEmpty();
+    assertThat(primary.diagnostics().check()).isEmpty();
   }
 
   @Test
@@ -322,7 +322,7 @@ class BinlogTest {
   void commitsWaitInUndoWhileTheVolumeIsFullAndDropTableEndsThat() throws IOException {
     try (SmallVolume volume = new SmallVolume(48 << 20);
         PrimaryEngine engine =
-            PrimaryEngine.create(
+            StoredDatabase.create(
                 volume.mounted(), new EngineConfig(2L << 20, 1 << 20, 4 << 20, 1 << 20, 50, 2))) {
       Fixture.createTable(engine);
       engine.createTable(Fixture.table("large"));
@@ -347,7 +347,7 @@ class BinlogTest {
       LoggedRows.ddl(engine, "drop", () -> engine.dropTable(Fixture.SCHEMA, "large", 2));
       assertThat(LoggedRows.published(engine))
           .containsExactly(LongStream.range(0, 30).boxed().toList(), "drop");
-      assertThat(engine.check()).isEmpty();
+      assertThat(engine.diagnostics().check()).isEmpty();
     }
   }
 }

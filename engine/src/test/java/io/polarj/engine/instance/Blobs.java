@@ -80,7 +80,7 @@ public record Blobs(Engine engine, String name) {
     PrimaryEngine primary = (PrimaryEngine) engine;
     primary.bounds().purgeHorizon(() -> 0);
     for (int i = 0; i <= 32; i++) {
-      putAll(1, 200_000, primary.kernel().newestLsn());
+      putAll(1, 200_000, primary.kernel().redo().newestLsn());
     }
   }
 
@@ -89,7 +89,7 @@ public record Blobs(Engine engine, String name) {
     primary.bounds().purgeHorizon(() -> Long.MAX_VALUE);
     primary.diagnostics().purgeNow();
     primary.kernel().flushAndCheckpoint();
-    primary.kernel().maintainSpace();
+    primary.kernel().spaceMaintenance().run();
   }
 
   void delete(Transaction transaction, long id) {

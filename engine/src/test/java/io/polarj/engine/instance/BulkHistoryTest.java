@@ -56,15 +56,15 @@ class BulkHistoryTest {
   void blocksChangeAtomicallyForEveryReaderAndAcrossPowerFailures(long seed) {
     Random random = new Random(seed);
     FaultyFileSystem volume = new FaultyFileSystem();
-    try (PrimaryEngine engine = PrimaryEngine.create(volume, CONFIG)) {
+    try (PrimaryEngine engine = StoredDatabase.create(volume, CONFIG)) {
       Fixture.createTable(engine, structure());
       engine.dropIndex(Fixture.SCHEMA, Fixture.TABLE, "by_u", 1);
     }
     for (int run = 0; run < RUNS; run++) {
       runUntilPowerFails(volume, random);
       volume = volume.afterPowerLoss(random);
-      try (PrimaryEngine engine = PrimaryEngine.open(volume, CONFIG)) {
-        engine.awaitRollbackOfLosers();
+      try (PrimaryEngine engine = StoredDatabase.open(volume, CONFIG)) {
+        engine.diagnostics().awaitRollbackOfLosers();
         Map<Long, Long> found = generations(engine, 0, ReadMode.SNAPSHOT);
         for (int block = 0; block < BLOCKS; block++) {
           long generation = found.getOrDefault((long) block, 0L);
@@ -73,18 +73,18 @@ class BulkHistoryTest {
           attempted[block] = generation;
         }
         engine.diagnostics().purgeNow();
-        assertThat(engine.check()).isEmpty();
+        assertThat(engine.diagnostics().check()).isEmpty();
       }
     }
   }
 
   private void runUntilPowerFails(FaultyFileSystem volume, Random random) {
-    PrimaryEngine engine = PrimaryEngine.open(volume, CONFIG);
-    engine.kernel().holdRedo(() -> 0);
+    PrimaryEngine engine = StoredDatabase.open(volume, CONFIG);
+    engine.redo().hold(() -> 0);
     engine.bounds().flushBound(() -> 0);
     ReplicaEngine replica = ReplicaEngine.open(volume.readOnlyMount(), CONFIG);
-    engine.kernel().takeCheckpoint();
-    replica.applyTo(engine.kernel().durableLsn());
+    engine.kernel().checkpointer().take();
+    replica.applyTo(engine.redo().durableLsn());
     replica.serve();
     engine.bounds().flushBound(replica::appliedLsn);
     volume.failAt(volume.changes() + 20 + random.nextInt(200));
@@ -94,10 +94,10 @@ class BulkHistoryTest {
         repeat(
             () -> !over.get(),
             () -> {
-              replica.applyTo(engine.kernel().durableLsn());
+              replica.applyTo(engine.redo().durableLsn());
               LockSupport.parkNanos(200_000);
             });
-    BooleanSupplier running = () -> engine.kernel().healthy() && !applier.isDone();
+    BooleanSupplier running = () -> engine.redo().healthy() && !applier.isDone();
     for (int i = 0; i < BLOCKS; i++) {
       int block = i;
       Random own = new Random(random.nextLong());

@@ -52,7 +52,7 @@ class BulkWriteTest {
 
   @BeforeEach
   void create() {
-    engine = PrimaryEngine.create(volume, EngineConfig.small());
+    engine = StoredDatabase.create(volume, EngineConfig.small());
     Fixture.createTable(engine);
     engine.dropIndex(SCHEMA, Fixture.TABLE, "by_u", 1);
     run(engine, t -> insert(t, 1, ROWS).finish());
@@ -60,9 +60,9 @@ class BulkWriteTest {
 
   @AfterEach
   void checkConsistency() {
-    engine.awaitRollbackOfLosers();
+    engine.diagnostics().awaitRollbackOfLosers();
     engine.diagnostics().purgeNow();
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
     assertThat(engine.transactions().rowLocks().size()).isZero();
     engine.close();
   }
@@ -127,16 +127,16 @@ class BulkWriteTest {
   }
 
   private long redoOf(Runnable work) {
-    long before = engine.kernel().newestLsn();
+    long before = engine.kernel().redo().newestLsn();
     work.run();
-    return engine.kernel().newestLsn() - before;
+    return engine.kernel().redo().newestLsn() - before;
   }
 
   private void restart(Random powerLoss) {
-    engine.kernel().waitDurable(engine.kernel().newestLsn());
+    engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
     engine.abandon();
     volume = volume.afterPowerLoss(powerLoss);
-    engine = PrimaryEngine.open(volume, EngineConfig.small());
+    engine = StoredDatabase.open(volume, EngineConfig.small());
   }
 
   @Test
@@ -311,7 +311,7 @@ class BulkWriteTest {
   void aCrashWithQueuedEntriesIsRolledBack() {
     change(begin(engine), 700, BulkWriteTest::negateN);
     restart(new Random(1));
-    engine.awaitRollbackOfLosers();
+    engine.diagnostics().awaitRollbackOfLosers();
     run(engine, this::assertOriginalRows);
   }
 
@@ -320,13 +320,13 @@ class BulkWriteTest {
     Transaction writer = begin(engine);
     Savepoint statement = writer.savepoint();
     change(writer, ROWS, null).finish();
-    engine.kernel().abortSpaceWaits();
+    engine.kernel().redo().abortWaits();
     assertThatThrownBy(() -> writer.rollbackTo(statement))
         .isInstanceOf(EngineException.StorageFailure.class);
     assertThat(writer.active()).isFalse();
     engine.close();
-    engine = PrimaryEngine.open(volume, EngineConfig.small());
-    engine.awaitRollbackOfLosers();
+    engine = StoredDatabase.open(volume, EngineConfig.small());
+    engine.diagnostics().awaitRollbackOfLosers();
     run(engine, this::assertOriginalRows);
   }
 
@@ -380,7 +380,7 @@ class BulkWriteTest {
 
   /** A purge that is stopped during its second batch. */
   private final class StoppingPurge implements RowChanges {
-    final Purge purge = new Purge(engine.transactions(), this);
+    final Purge purge = new Purge(engine.transactions(), this, engine.kernel().threads());
     private final RowHistory history =
         new RowHistory(id -> engine.tables().opened(id).data(), engine.transactions().table());
     private int batches;

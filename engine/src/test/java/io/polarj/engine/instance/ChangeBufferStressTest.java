@@ -47,13 +47,13 @@ final class ChangeBufferStressTest {
   @Test
   void everyReaderFindsTheIndexEqualToItsTable() {
     FaultyFileSystem fileSystem = new FaultyFileSystem();
-    primary = PrimaryEngine.create(fileSystem, CONFIG);
+    primary = StoredDatabase.create(fileSystem, CONFIG);
     load();
-    primary.kernel().holdRedo(() -> 0);
+    primary.redo().hold(() -> 0);
     primary.kernel().flushAndCheckpoint();
     primary.bounds().flushBound(() -> 0);
     try (ReplicaEngine replica = ReplicaEngine.open(fileSystem.readOnlyMount(), CONFIG)) {
-      replica.applyTo(primary.kernel().durableLsn());
+      replica.applyTo(primary.redo().durableLsn());
       replica.serve();
       primary.bounds().flushBound(replica::appliedLsn);
       primary.bounds().purgeHorizon(replica::oldestSnapshot);
@@ -79,7 +79,7 @@ final class ChangeBufferStressTest {
         others.forEach(CompletableFuture::join);
       }
       primary.bounds().purgeHorizon(() -> Long.MAX_VALUE);
-      assertThat(primary.check()).isEmpty();
+      assertThat(primary.diagnostics().check()).isEmpty();
       assertNothingIsLeftMarked();
       assertThat(primary.status().counters().get("Polarj_change_buffer_changes")).isPositive();
     } finally {
@@ -118,9 +118,9 @@ final class ChangeBufferStressTest {
   }
 
   private void follow(ReplicaEngine replica) {
-    primary.kernel().waitDurable(primary.kernel().newestLsn());
-    replica.applyTo(primary.kernel().durableLsn());
-    replica.releaseTo(primary.kernel().checkpointLsn());
+    primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
+    replica.applyTo(primary.redo().durableLsn());
+    replica.releaseTo(primary.redo().checkpoint().lsn());
   }
 
   private void write(Random random) {
@@ -204,7 +204,7 @@ final class ChangeBufferStressTest {
 
   private void assertNothingIsLeftMarked() {
     primary.diagnostics().purgeNow();
-    primary.changeBuffer().mergeAll();
+    primary.diagnostics().changeBuffer().mergeAll();
     var table = primary.tables().of(primary.catalogCache().view().table(SCHEMA, TABLE)).data();
     assertThat(table.secondaries().getFirst().tree().check().records())
         .isEqualTo(table.clustered().tree().check().records());

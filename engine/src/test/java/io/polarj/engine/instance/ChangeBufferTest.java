@@ -60,7 +60,7 @@ final class ChangeBufferTest {
 
   @BeforeEach
   void load() {
-    engine = PrimaryEngine.create(fileSystem, ON);
+    engine = StoredDatabase.create(fileSystem, ON);
     Fixture.createTable(engine);
     engine.dropIndex(SCHEMA, TABLE, "by_n", 2);
     run(
@@ -83,6 +83,7 @@ final class ChangeBufferTest {
   /** Runs the test with every leaf evicted, and without background merges. */
   private void cold(Runnable test) {
     engine
+        .diagnostics()
         .changeBuffer()
         .paused(() -> {
           evict();
@@ -151,13 +152,13 @@ final class ChangeBufferTest {
 
   private void assertConsistent() {
     assertIndex(engine);
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
     engine.diagnostics().purgeNow();
-    engine.changeBuffer().mergeAll();
+    engine.diagnostics().changeBuffer().mergeAll();
     assertThat(counter("bytes") + counter("leaves")).isZero();
     assertThat(tree().check().records()).isEqualTo(expected.size());
     assertIndex(engine);
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
     assertThat(engine.diagnostics().unreachablePages()).isEmpty();
   }
 
@@ -169,7 +170,7 @@ final class ChangeBufferTest {
       assertThat(counter("changes")).as("four writes and two removals").isEqualTo(6);
       assertThat(expected.keySet()).noneMatch(this::leafIsCached);
       assertIndex(engine);
-      assertThat(engine.check()).isEmpty();
+      assertThat(engine.diagnostics().check()).isEmpty();
       assertThat(counter("shadow_pages")).isPositive();
       assertThat(counter("merges")).isZero();
     });
@@ -345,25 +346,30 @@ final class ChangeBufferTest {
     cold(() -> {
       changeRows(0);
       insert(engine, begin(engine), ROWS + 1, 1_500_500L, "loser");
-      engine.kernel().waitDurable(engine.kernel().newestLsn());
+      engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
       engine.kernel().log().fail(new IllegalStateException("power loss"));
     });
     engine.abandon();
     fileSystem = fileSystem.afterPowerLoss(new Random(1));
-    engine = PrimaryEngine.open(fileSystem, OFF);
+    engine = StoredDatabase.open(fileSystem, OFF);
     assertIndex(engine);
-    engine.awaitRollbackOfLosers();
+    engine.diagnostics().awaitRollbackOfLosers();
     await()
         .until(() ->
-            engine.changeBuffer().paused(engine.changeBuffer()::checkTree).orElseThrow().records()
+            engine
+                    .diagnostics()
+                    .changeBuffer()
+                    .paused(engine.diagnostics().changeBuffer()::checkTree)
+                    .orElseThrow()
+                    .records()
                 == 0);
     assertThat(counter("merged_changes")).isGreaterThanOrEqualTo(5);
     assertConsistent();
   }
 
   private void follow(ReplicaEngine replica) {
-    engine.kernel().waitDurable(engine.kernel().newestLsn());
-    replica.applyTo(engine.kernel().durableLsn());
+    engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
+    replica.applyTo(engine.redo().durableLsn());
   }
 
   private ReplicaEngine attach() {
@@ -375,7 +381,7 @@ final class ChangeBufferTest {
 
   @Test
   void aReplicaReadsShadowPagesAndStillAppliesTheMerge() {
-    engine.kernel().holdRedo(() -> 0);
+    engine.redo().hold(() -> 0);
     engine.kernel().flushAndCheckpoint();
     try (ReplicaEngine replica = attach()) {
       assertIndex(replica); // It now caches the leaves that the primary evicts.
@@ -392,7 +398,7 @@ final class ChangeBufferTest {
             assertIndex(late);
           }
         });
-        engine.changeBuffer().mergeAll();
+        engine.diagnostics().changeBuffer().mergeAll();
         follow(replica);
         long shadows = counter(replica, "shadow_pages");
         assertIndex(replica);
@@ -403,7 +409,7 @@ final class ChangeBufferTest {
 
   @Test
   void aPromotedReplicaMergesIntoItsCachedLeaves() {
-    engine.kernel().holdRedo(() -> 0);
+    engine.redo().hold(() -> 0);
     engine.kernel().flushAndCheckpoint();
     try (ReplicaEngine replica = attach()) {
       cold(() -> {
@@ -414,7 +420,7 @@ final class ChangeBufferTest {
       });
       engine.abandon();
       engine =
-          PrimaryEngine.openHeld(
+          StoredDatabase.openHeld(
               DatabaseStorage.onVolume(fileSystem), ON, replica.kernel().warmStart(() -> {}));
       engine.bounds().flushBound(() -> Long.MAX_VALUE);
       engine.bounds().purgeHorizon(() -> Long.MAX_VALUE);
@@ -431,8 +437,8 @@ final class ChangeBufferTest {
   void aReplicaLearnsOfABufferThatANewPrimaryCreates() {
     engine.abandon();
     fileSystem = new FaultyFileSystem();
-    engine = PrimaryEngine.create(fileSystem, OFF);
-    engine.kernel().holdRedo(() -> 0);
+    engine = StoredDatabase.create(fileSystem, OFF);
+    engine.redo().hold(() -> 0);
     Fixture.createTable(engine);
     engine.dropIndex(SCHEMA, TABLE, "by_n", 2);
     run(engine, t -> expected.forEach((n, id) -> insert(engine, t, id, n, null)));
@@ -440,8 +446,8 @@ final class ChangeBufferTest {
     engine.kernel().flushAndCheckpoint();
     try (ReplicaEngine replica = attach()) {
       engine.abandon();
-      engine = PrimaryEngine.open(fileSystem, ON);
-      engine.kernel().holdRedo(() -> 0);
+      engine = StoredDatabase.open(fileSystem, ON);
+      engine.redo().hold(() -> 0);
       assertIndex(engine);
       cold(() -> {
         changeRows(0);
@@ -475,11 +481,11 @@ final class ChangeBufferTest {
       engine.dropTable(SCHEMA, TABLE, 2);
       engine.createSchema("advances_the_purge_horizon");
       engine.diagnostics().purgeNow();
-      assertThat(engine.kernel().spaceExists(space)).isFalse();
-      assertThat(engine.check()).isEmpty();
+      assertThat(engine.kernel().spaces().exists(space)).isFalse();
+      assertThat(engine.diagnostics().check()).isEmpty();
     });
-    engine.changeBuffer().mergeAll();
+    engine.diagnostics().changeBuffer().mergeAll();
     assertThat(counter("bytes") + counter("leaves")).isZero();
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
   }
 }

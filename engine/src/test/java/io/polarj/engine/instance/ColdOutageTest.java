@@ -72,7 +72,7 @@ class ColdOutageTest {
 
   @BeforeEach
   void createColdTable() {
-    engine = PrimaryEngine.create(files, config());
+    engine = StoredDatabase.create(files, config());
     Fixture.createTable(engine);
     Random random = new Random(1);
     run(
@@ -89,17 +89,17 @@ class ColdOutageTest {
   void checkAndClose() {
     store.resume();
     try {
-      assertThat(engine.check()).isEmpty();
+      assertThat(engine.diagnostics().check()).isEmpty();
     } finally {
       engine.close();
     }
   }
 
   private void crash() {
-    engine.kernel().waitDurable(engine.kernel().newestLsn());
+    engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
     engine.abandon();
     files = files.afterPowerLoss(new Random(1));
-    engine = PrimaryEngine.open(files, config());
+    engine = StoredDatabase.open(files, config());
   }
 
   /** The same locks are taken twice. Only the second purge has no records in memory. */
@@ -226,7 +226,8 @@ class ColdOutageTest {
     store.stall();
     CompletableFuture<Void> create =
         stalled(() -> engine.createTable(COLD.applyTo(Fixture.table("new"))));
-    CompletableFuture<Void> refresh = stalled(() -> engine.statisticsRefresher().refresh(true, 0));
+    CompletableFuture<Void> refresh =
+        stalled(() -> engine.jobs().statisticsRefresher().refresh(true, 0));
     engine.createTable(Fixture.table("other"));
     engine.dropTable(SCHEMA, TABLE, 30);
     refresh.join();
@@ -243,7 +244,7 @@ class ColdOutageTest {
     engine.halt(false);
     assertThatThrownBy(read::join).hasMessageContaining("this node is stopping");
     engine.abandon();
-    engine = PrimaryEngine.open(files, config());
+    engine = StoredDatabase.open(files, config());
     run(engine, t -> insert(engine, t, ROWS, ROWS, null));
     purgeCompletely();
   }

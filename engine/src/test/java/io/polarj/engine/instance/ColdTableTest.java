@@ -57,7 +57,7 @@ class ColdTableTest {
         EngineConfig.small()
             .withPendingRedo(4 << 20, spill)
             .withCold(new ColdSettings(() -> store, CACHE_BYTES));
-    engine = PrimaryEngine.create(files, config);
+    engine = StoredDatabase.create(files, config);
     Fixture.createTable(engine);
     engine.createTable(
         TableStorage.DEFAULT.withStructure(IndexStructure.LSM).applyTo(Fixture.table("warm")));
@@ -75,14 +75,14 @@ class ColdTableTest {
   /** Empties the caches. */
   private void restart() {
     engine.close();
-    engine = PrimaryEngine.open(files, config);
+    engine = StoredDatabase.open(files, config);
   }
 
   @AfterEach
   void checkAndClose() {
     store.down = false;
     try {
-      assertThat(engine.check()).isEmpty();
+      assertThat(engine.diagnostics().check()).isEmpty();
       assertThat(engine.diagnostics().unreachablePages()).isEmpty();
     } finally {
       engine.close();
@@ -147,7 +147,7 @@ class ColdTableTest {
     assertThatThrownBy(engine.diagnostics()::compactLsmTrees)
         .isInstanceOf(EngineException.ColdStoreFailure.class);
     run(engine, t -> assertThat(n(engine, t, ROWS)).isEqualTo(ROWS));
-    assertThat(engine.kernel().healthy()).isTrue();
+    assertThat(engine.redo().healthy()).isTrue();
 
     store.down = false;
     engine.diagnostics().compactLsmTrees();
@@ -170,7 +170,7 @@ class ColdTableTest {
     store.down = true;
     if (crash) {
       crash();
-      engine.awaitRollbackOfLosers();
+      engine.diagnostics().awaitRollbackOfLosers();
     } else {
       engine.diagnostics().withoutLsmMaintenance(System::gc);
       undone.rollback();
@@ -203,10 +203,10 @@ class ColdTableTest {
   }
 
   private void crash() {
-    engine.kernel().waitDurable(engine.kernel().newestLsn());
+    engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
     engine.abandon();
     files = files.afterPowerLoss(new Random(1));
-    engine = PrimaryEngine.open(files, config);
+    engine = StoredDatabase.open(files, config);
   }
 
   @Test
@@ -289,7 +289,7 @@ class ColdTableTest {
   void checkReportsADamagedObject() {
     byte[] object = store.objects.values().iterator().next();
     object[100] ^= 1;
-    assertThat(engine.check()).anyMatch(finding -> finding.contains("is damaged"));
+    assertThat(engine.diagnostics().check()).anyMatch(finding -> finding.contains("is damaged"));
     object[100] ^= 1;
   }
 }

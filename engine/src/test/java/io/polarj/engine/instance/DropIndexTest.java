@@ -27,7 +27,7 @@ final class DropIndexTest {
 
   private final Random random = new Random(1);
   private FaultyFileSystem fileSystem = new FaultyFileSystem();
-  private PrimaryEngine engine = PrimaryEngine.create(fileSystem, CONFIG);
+  private PrimaryEngine engine = StoredDatabase.create(fileSystem, CONFIG);
 
   @AfterEach
   void stop() {
@@ -52,7 +52,7 @@ final class DropIndexTest {
 
   private void assertNoLeaks() {
     assertThat(engine.diagnostics().unreachablePages()).isEmpty();
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
   }
 
   private long queueLength() {
@@ -72,7 +72,7 @@ final class DropIndexTest {
   @EnumSource(IndexStructure.class)
   void theStatementReturnsBeforeThePagesAreFree(IndexStructure structure) {
     load(structure);
-    dropAnd(() -> assertThat(engine.check()).isEmpty());
+    dropAnd(() -> assertThat(engine.diagnostics().check()).isEmpty());
     await().atMost(Duration.ofMinutes(2)).until(() -> queueLength() == 0);
     assertNoLeaks();
   }
@@ -81,14 +81,14 @@ final class DropIndexTest {
   @ValueSource(booleans = {false, true})
   void theNextStartFreesTheRest(boolean crash) {
     load(IndexStructure.BTREE);
-    dropAnd(engine.kernel()::abortSpaceWaits);
+    dropAnd(engine.kernel().redo()::abortWaits);
     if (crash) {
       engine.abandon();
       fileSystem = fileSystem.afterPowerLoss(random);
     } else {
       engine.close();
     }
-    engine = PrimaryEngine.open(fileSystem, CONFIG);
+    engine = StoredDatabase.open(fileSystem, CONFIG);
     assertNoLeaks();
     assertThat(engine.status().counters().get("Polarj_reclaimed_pages")).isPositive();
   }
@@ -99,7 +99,7 @@ final class DropIndexTest {
     int space = (int) engine.catalog().table(SCHEMA, TABLE).id();
     dropAnd(() -> {
       engine.dropTable(SCHEMA, TABLE, 5);
-      await().atMost(Duration.ofMinutes(2)).until(() -> !engine.kernel().spaceExists(space));
+      await().atMost(Duration.ofMinutes(2)).until(() -> !engine.kernel().spaces().exists(space));
     });
     assertNoLeaks();
     assertThat(queueLength()).isZero();

@@ -34,7 +34,7 @@ final class EngineCheckTest {
   private static final int ROWS = 2000;
 
   private final FaultyFileSystem fileSystem = new FaultyFileSystem();
-  private PrimaryEngine engine = PrimaryEngine.create(fileSystem, CONFIG);
+  private PrimaryEngine engine = StoredDatabase.create(fileSystem, CONFIG);
   private TableData table;
 
   @AfterEach
@@ -58,7 +58,7 @@ final class EngineCheckTest {
     assertThat(engine.diagnostics().unreachablePages()).isEmpty();
     engine.diagnostics().purgeNow();
     engine.close();
-    engine = PrimaryEngine.open(fileSystem, CONFIG);
+    engine = StoredDatabase.open(fileSystem, CONFIG);
   }
 
   private byte[] entry(long id, long n) {
@@ -80,16 +80,18 @@ final class EngineCheckTest {
     for (int round = 0; round < 10; round++) {
       long a = random.nextInt(ROWS / 2);
       long b = random.nextInt(ROWS / 2, ROWS);
-      assertThat(engine.check()).isEmpty();
+      assertThat(engine.diagnostics().check()).isEmpty();
       index.put(entry(ROWS + a, b), live);
-      assertThat(engine.check()).containsExactly(finding(ROWS + a, b, "entry without a row"));
+      assertThat(engine.diagnostics().check())
+          .containsExactly(finding(ROWS + a, b, "entry without a row"));
       index.remove(entry(ROWS + a, b));
       index.remove(entry(a, a));
-      assertThat(engine.check()).containsExactly(finding(a, a, "row without its entry"));
+      assertThat(engine.diagnostics().check())
+          .containsExactly(finding(a, a, "row without its entry"));
       // An exchange keeps the number of entries and the sum of their bytes.
       index.remove(entry(b, b));
       List.of(entry(a, b), entry(b, a)).forEach(key -> index.put(key, live));
-      assertThat(engine.check())
+      assertThat(engine.diagnostics().check())
           .containsExactlyInAnyOrder(
               finding(a, a, "row without its entry"), finding(b, b, "row without its entry"),
               finding(a, b, "entry of a row that has another key"),
@@ -106,7 +108,7 @@ final class EngineCheckTest {
     byte[] key = table.clustered().codec().prefix(7L);
     rows.put(table.clustered().codec().prefix(-1L), rows.get(key));
     rows.remove(key);
-    assertThat(engine.check()).contains(finding(7, 7, "entry without a row"));
+    assertThat(engine.diagnostics().check()).contains(finding(7, 7, "entry without a row"));
   }
 
   @Test
@@ -115,7 +117,7 @@ final class EngineCheckTest {
     Transaction open = Fixture.begin(engine);
     Fixture.setN(engine, open, 1, -1L);
     Fixture.delete(engine, open, 2);
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
   }
 
   @ParameterizedTest
@@ -127,14 +129,14 @@ final class EngineCheckTest {
         SpaceMap.read(engine.kernel(), space).highWater() - (state.equals("unused") ? 0L : 1L);
     restart();
     if (state.equals("cached")) {
-      assertThat(engine.check()).isEmpty();
+      assertThat(engine.diagnostics().check()).isEmpty();
     }
     byte[] noise = new byte[PageLayout.PAGE_BYTES];
     new Random(1).nextBytes(noise);
     try (PolarFile file = fileSystem.open(Tablespaces.path(space), Set.of(OpenMode.WRITE))) {
       file.write(pageNo * PageLayout.PAGE_BYTES, MemorySegment.ofArray(noise));
     }
-    assertThat(engine.check())
+    assertThat(engine.diagnostics().check())
         .containsOnlyOnce(Tablespaces.path(space) + " page " + pageNo + ": wrong checksum");
   }
 

@@ -58,7 +58,7 @@ class EngineCrashTest {
     for (long seed = 1; seed <= Long.getLong("polarj.seeds", 12); seed++) {
       Random random = new Random(seed);
       FaultyFileSystem fileSystem = new FaultyFileSystem();
-      PrimaryEngine first = PrimaryEngine.create(fileSystem, CONFIG);
+      PrimaryEngine first = StoredDatabase.create(fileSystem, CONFIG);
       Fixture.createTable(first);
       first.close();
       Outcome outcome = new Outcome(new TreeMap<>(), new TreeMap<>());
@@ -77,7 +77,7 @@ class EngineCrashTest {
     fileSystem.failAt(fileSystem.changes() + 1 + random.nextInt(random.nextBoolean() ? 60 : 600));
     PrimaryEngine engine = null;
     try {
-      engine = PrimaryEngine.open(fileSystem, CONFIG);
+      engine = StoredDatabase.open(fileSystem, CONFIG);
       Transaction idle = begin(engine);
       for (int i = 0; i < 150; i++) {
         if (i % 10 == 0) {
@@ -95,7 +95,7 @@ class EngineCrashTest {
         transaction.commit();
         acknowledged = next;
         if (random.nextInt(40) == 0) {
-          engine.kernel().takeCheckpoint();
+          engine.kernel().checkpointer().take();
         }
       }
     } catch (EngineException.StorageFailure e) {
@@ -147,18 +147,18 @@ class EngineCrashTest {
   }
 
   private Outcome verify(FaultyFileSystem fileSystem, Outcome outcome, String where) {
-    PrimaryEngine engine = PrimaryEngine.open(fileSystem, CONFIG);
+    PrimaryEngine engine = StoredDatabase.open(fileSystem, CONFIG);
     try {
       // The engine serves queries immediately, while losers are rolled back.
       NavigableMap<Long, Long> beforeRollback = contents(engine, 0);
-      engine.awaitRollbackOfLosers();
+      engine.diagnostics().awaitRollbackOfLosers();
       NavigableMap<Long, Long> found = contents(engine, 0);
       assertThat(beforeRollback).as(where).isEqualTo(found);
       assertThat(List.of(outcome.acknowledged(), outcome.attempted())).as(where).contains(found);
       assertThat(contents(engine, 1)).as(where).isEqualTo(found);
-      assertThat(engine.check()).as(where).isEmpty();
+      assertThat(engine.diagnostics().check()).as(where).isEmpty();
       engine.diagnostics().purgeNow();
-      assertThat(engine.check()).as(where + " purged").isEmpty();
+      assertThat(engine.diagnostics().check()).as(where + " purged").isEmpty();
       assertThat(engine.transactions().segments().historyLength()).as(where).isZero();
       return new Outcome(found, found);
     } finally {
@@ -169,7 +169,7 @@ class EngineCrashTest {
   @Test
   void lockingReadOfADeletedRowCommitsOnlyAfterTheDeletionIsDurable() {
     FaultyFileSystem fileSystem = new FaultyFileSystem();
-    PrimaryEngine engine = PrimaryEngine.create(fileSystem, CONFIG);
+    PrimaryEngine engine = StoredDatabase.create(fileSystem, CONFIG);
     Fixture.createTable(engine);
     Fixture.run(engine, t -> Fixture.insert(engine, t, 1, 10L, "u1"));
     Transaction deleter = begin(engine);
@@ -217,9 +217,9 @@ class EngineCrashTest {
     for (long seed = 1; seed <= Long.getLong("polarj.seeds", 8); seed++) {
       Random random = new Random(seed);
       FaultyFileSystem fileSystem = new FaultyFileSystem();
-      PrimaryEngine.create(fileSystem, CONFIG).close();
+      StoredDatabase.create(fileSystem, CONFIG).close();
       List<String> done = new ArrayList<>();
-      PrimaryEngine engine = PrimaryEngine.open(fileSystem, CONFIG);
+      PrimaryEngine engine = StoredDatabase.open(fileSystem, CONFIG);
       fileSystem.failAt(fileSystem.changes() + 1 + random.nextInt(120));
       try {
         engine.createSchema(SCHEMA);
@@ -238,7 +238,7 @@ class EngineCrashTest {
         engine.abandon();
       }
       fileSystem = fileSystem.afterPowerLoss(random);
-      PrimaryEngine after = PrimaryEngine.open(fileSystem, CONFIG);
+      PrimaryEngine after = StoredDatabase.open(fileSystem, CONFIG);
       List<String> found = after.catalog().tables(SCHEMA).stream().map(t -> t.name()).toList();
       if (found.size() == done.size()) {
         assertThat(found).as("seed %d", seed).isEqualTo(done);
@@ -246,7 +246,7 @@ class EngineCrashTest {
         // The last statement may have committed unacknowledged, adding or dropping one table.
         assertThat(Math.abs(found.size() - done.size())).as("seed %d", seed).isEqualTo(1);
       }
-      assertThat(after.check()).as("seed %d", seed).isEmpty();
+      assertThat(after.diagnostics().check()).as("seed %d", seed).isEmpty();
       after.close();
     }
   }
@@ -257,12 +257,12 @@ class EngineCrashTest {
     for (long seed = 1; seed <= 16; seed++) {
       Random random = new Random(seed * 1_000_003);
       FaultyFileSystem fileSystem = new FaultyFileSystem();
-      PrimaryEngine first = PrimaryEngine.create(fileSystem, CONFIG);
+      PrimaryEngine first = StoredDatabase.create(fileSystem, CONFIG);
       Fixture.createTable(first);
       first.createTable(Fixture.table("second"));
       first.createTable(Fixture.table("third"));
       first.close();
-      PrimaryEngine engine = PrimaryEngine.open(fileSystem, CONFIG);
+      PrimaryEngine engine = StoredDatabase.open(fileSystem, CONFIG);
       fileSystem.failAt(fileSystem.changes() + 1 + seed / 2);
       try {
         engine.dropSchema(SCHEMA, 1);
@@ -271,7 +271,7 @@ class EngineCrashTest {
       } finally {
         engine.abandon();
       }
-      PrimaryEngine after = PrimaryEngine.open(fileSystem.afterPowerLoss(random), CONFIG);
+      PrimaryEngine after = StoredDatabase.open(fileSystem.afterPowerLoss(random), CONFIG);
       if (after.catalog().schemaExists(SCHEMA)) {
         assertThat(after.catalog().tables(SCHEMA)).as("seed %d", seed).hasSize(3);
       } else {
@@ -280,7 +280,7 @@ class EngineCrashTest {
         assertThat(after.catalog().tables(SCHEMA)).as("seed %d", seed).isEmpty();
         after.createTable(Fixture.table(TABLE));
       }
-      assertThat(after.check()).as("seed %d", seed).isEmpty();
+      assertThat(after.diagnostics().check()).as("seed %d", seed).isEmpty();
       after.close();
     }
     assertThat(dropped).isBetween(1, 15);
@@ -298,7 +298,7 @@ class EngineCrashTest {
     long changes = 0;
     for (int place = 12; place >= 0; place--) {
       FaultyFileSystem fileSystem = new FaultyFileSystem();
-      PrimaryEngine engine = PrimaryEngine.create(fileSystem, CONFIG);
+      PrimaryEngine engine = StoredDatabase.create(fileSystem, CONFIG);
       Fixture.createTable(engine);
       Fixture.run(
           engine,
@@ -322,13 +322,13 @@ class EngineCrashTest {
         engine.abandon();
       }
       PrimaryEngine after =
-          PrimaryEngine.open(fileSystem.afterPowerLoss(new Random(place)), CONFIG);
+          StoredDatabase.open(fileSystem.afterPowerLoss(new Random(place)), CONFIG);
       int key = after.catalog().table(SCHEMA, TABLE).primary().columns().get(0).column();
       assertThat(key).as("place %d", place).isBetween(returned ? 1 : 0, 1);
       rebuilt += key;
       assertThat(contents(after, 0)).as("place %d", place).hasSize(300).containsEntry(7L, 293L);
       assertThat(contents(after, 1)).as("place %d", place).hasSize(300);
-      assertThat(after.check()).as("place %d", place).isEmpty();
+      assertThat(after.diagnostics().check()).as("place %d", place).isEmpty();
       after.close();
     }
     assertThat(rebuilt).isBetween(1, 12);
@@ -337,31 +337,31 @@ class EngineCrashTest {
   @Test
   void tableCanBeCreatedAfterACrashLeftAnOrphanFileWithAnUnreservedId() throws Exception {
     FaultyFileSystem fileSystem = new FaultyFileSystem();
-    PrimaryEngine.create(fileSystem, CONFIG).close();
+    StoredDatabase.create(fileSystem, CONFIG).close();
     String file = Tablespaces.path((int) Dictionary.FIRST_ID);
     fileSystem.open(file, Set.of(OpenMode.WRITE, OpenMode.CREATE)).close();
-    PrimaryEngine engine = PrimaryEngine.open(fileSystem, CONFIG);
+    PrimaryEngine engine = StoredDatabase.open(fileSystem, CONFIG);
     assertThat(fileSystem.exists(file)).isFalse();
     Fixture.createTable(engine);
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
     engine.close();
   }
 
   @Test
   void interruptedSchemaDropIsCompletedAtTheNextStart() throws Exception {
     FaultyFileSystem fileSystem = new FaultyFileSystem();
-    PrimaryEngine first = PrimaryEngine.create(fileSystem, CONFIG);
+    PrimaryEngine first = StoredDatabase.create(fileSystem, CONFIG);
     Fixture.createTable(first);
     first.createTable(Fixture.table("second"));
     // Write only the row that commits the drop.
     long lsn = first.dictionary().tree().put(("X" + SCHEMA).getBytes(UTF_8), new byte[0]);
-    first.kernel().waitDurable(lsn);
+    first.kernel().redo().waitDurable(lsn);
     first.abandon();
-    PrimaryEngine again = PrimaryEngine.open(fileSystem.afterPowerLoss(new Random(1)), CONFIG);
+    PrimaryEngine again = StoredDatabase.open(fileSystem.afterPowerLoss(new Random(1)), CONFIG);
     assertThat(again.catalog().schemaExists(SCHEMA)).isFalse();
     Fixture.createTable(again);
     assertThat(again.catalog().tables(SCHEMA)).hasSize(1);
-    assertThat(again.check()).isEmpty();
+    assertThat(again.diagnostics().check()).isEmpty();
     again.close();
   }
 
@@ -372,18 +372,18 @@ class EngineCrashTest {
       FaultyFileSystem fileSystem = new FaultyFileSystem();
       fileSystem.failAt(place);
       try {
-        PrimaryEngine.create(fileSystem, CONFIG).abandon();
+        StoredDatabase.create(fileSystem, CONFIG).abandon();
         interrupted = false;
       } catch (EngineException.StorageFailure e) {
         // The power has failed.
       }
       FaultyFileSystem after = fileSystem.afterPowerLoss(new Random(place));
       PrimaryEngine engine =
-          PrimaryEngine.exists(after)
-              ? PrimaryEngine.open(after, CONFIG)
-              : PrimaryEngine.create(after, CONFIG);
+          StoredDatabase.exists(after)
+              ? StoredDatabase.open(after, CONFIG)
+              : StoredDatabase.create(after, CONFIG);
       Fixture.createTable(engine);
-      assertThat(engine.check()).as("place %d", place).isEmpty();
+      assertThat(engine.diagnostics().check()).as("place %d", place).isEmpty();
       engine.close();
     }
   }
@@ -391,14 +391,14 @@ class EngineCrashTest {
   @Test
   void damagedDatabaseIsNeverMistakenForAnUnfinishedOne() throws Exception {
     FaultyFileSystem fileSystem = new FaultyFileSystem();
-    PrimaryEngine.create(fileSystem, CONFIG).close();
+    StoredDatabase.create(fileSystem, CONFIG).close();
     String dictionary = Tablespaces.path(Tablespaces.DICTIONARY);
     fileSystem.rename(dictionary, "/lost");
-    assertThat(PrimaryEngine.exists(fileSystem)).isTrue();
+    assertThat(StoredDatabase.exists(fileSystem)).isTrue();
     fileSystem.rename("/lost", dictionary);
     fileSystem.unlink(CheckpointFile.PATH);
     for (int start = 0; start < 2; start++) {
-      assertThatThrownBy(() -> PrimaryEngine.create(fileSystem, CONFIG))
+      assertThatThrownBy(() -> StoredDatabase.create(fileSystem, CONFIG))
           .isInstanceOf(EngineException.AlreadyExists.class);
     }
     assertThat(fileSystem.exists(dictionary)).isTrue();

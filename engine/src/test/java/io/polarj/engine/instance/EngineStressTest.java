@@ -36,7 +36,7 @@ class EngineStressTest {
   @Test
   void sumOfTheAccountsNeverChanges() throws Exception {
     FaultyFileSystem fileSystem = new FaultyFileSystem();
-    PrimaryEngine engine = PrimaryEngine.create(fileSystem, EngineConfig.small());
+    PrimaryEngine engine = StoredDatabase.create(fileSystem, EngineConfig.small());
     Fixture.createTable(engine, structure());
     run(
         engine,
@@ -72,15 +72,15 @@ class EngineStressTest {
     }
     assertThat(failures).isEmpty();
     engine.diagnostics().purgeNow();
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
     assertThat(engine.transactions().rowLocks().size()).isZero();
     assertThat(engine.transactions().segments().historyLength()).isZero();
     engine.abandon();
     PrimaryEngine again =
-        PrimaryEngine.open(fileSystem.afterPowerLoss(new Random(1)), EngineConfig.small());
+        StoredDatabase.open(fileSystem.afterPowerLoss(new Random(1)), EngineConfig.small());
     read(again, 0, failures);
     assertThat(failures).isEmpty();
-    assertThat(again.check()).isEmpty();
+    assertThat(again.diagnostics().check()).isEmpty();
     again.close();
   }
 

@@ -17,15 +17,15 @@ final class FormatLevelTest {
 
   @Test
   void newDatabaseHasTheNewestLevel() {
-    try (PrimaryEngine engine = PrimaryEngine.create(fileSystem, CONFIG)) {
+    try (PrimaryEngine engine = StoredDatabase.create(fileSystem, CONFIG)) {
       assertThat(engine.formatLevel()).isEqualTo(FormatLevel.NEWEST);
     }
   }
 
   @Test
   void levelStaysUntilItIsRaisedAndThenSurvivesACrash() {
-    PrimaryEngine.create(fileSystem, CONFIG, FormatLevel.V0_2).close();
-    PrimaryEngine engine = PrimaryEngine.open(fileSystem, CONFIG);
+    StoredDatabase.create(fileSystem, CONFIG, FormatLevel.V0_2).close();
+    PrimaryEngine engine = StoredDatabase.open(fileSystem, CONFIG);
     assertThatThrownBy(() -> engine.requireFormat(FormatLevel.V0_3, "this feature"))
         .isInstanceOf(EngineException.UpgradeRequired.class)
         .hasMessageContainingAll("this feature", "0.3", "polarj upgrade finalize");
@@ -34,19 +34,19 @@ final class FormatLevelTest {
     engine.raiseFormatLevel(FormatLevel.V0_2);
     engine.abandon();
 
-    try (PrimaryEngine recovered = PrimaryEngine.open(fileSystem, CONFIG)) {
+    try (PrimaryEngine recovered = StoredDatabase.open(fileSystem, CONFIG)) {
       assertThat(recovered.formatLevel()).isEqualTo(FormatLevel.V0_3);
     }
   }
 
   @Test
   void levelOfALaterReleaseIsRefused() {
-    try (PrimaryEngine engine = PrimaryEngine.create(fileSystem, CONFIG)) {
+    try (PrimaryEngine engine = StoredDatabase.create(fileSystem, CONFIG)) {
       Mtr mtr = engine.kernel().begin();
       DatabaseHeader.FORMAT_LEVEL.write(mtr, 99);
       mtr.commit();
     }
-    assertThatThrownBy(() -> PrimaryEngine.open(fileSystem, CONFIG))
+    assertThatThrownBy(() -> StoredDatabase.open(fileSystem, CONFIG))
         .hasMessageContaining("a later release");
   }
 }

@@ -30,7 +30,7 @@ class FullImageUndoTest {
   private static final int HEADER = 17;
 
   private final FaultyFileSystem volume = new FaultyFileSystem();
-  private PrimaryEngine engine = PrimaryEngine.create(volume, EngineConfig.small());
+  private PrimaryEngine engine = StoredDatabase.create(volume, EngineConfig.small());
 
   @BeforeEach
   void create() {
@@ -44,7 +44,7 @@ class FullImageUndoTest {
     run(
         engine,
         t -> assertThat(table(t).secondaries().getFirst().tree().check().records()).isOne());
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
     engine.close();
   }
 
@@ -101,8 +101,8 @@ class FullImageUndoTest {
   void anUnfinishedUpdateIsRolledBackAtTheNextStart() {
     updateWithFullImage(begin(engine));
     engine.close();
-    engine = PrimaryEngine.open(volume, EngineConfig.small());
-    engine.awaitRollbackOfLosers();
+    engine = StoredDatabase.open(volume, EngineConfig.small());
+    engine.diagnostics().awaitRollbackOfLosers();
     run(engine, t -> assertThat(ids(engine, t, 1, KeyRange.prefix(10L))).containsExactly(1L));
   }
 }

@@ -55,7 +55,7 @@ class FullTextIndexTest {
 
   @BeforeEach
   void createTable() {
-    engine = PrimaryEngine.create(files, CONFIG);
+    engine = StoredDatabase.create(files, CONFIG);
     engine.createSchema(Fixture.SCHEMA);
     TableDef base = Fixture.table(Fixture.TABLE);
     ColumnDef text =
@@ -131,7 +131,7 @@ class FullTextIndexTest {
     Awaitility.await()
         .atMost(Duration.ofMinutes(2))
         .until(this::entriesAfterPurge, entries -> entries == count);
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
   }
 
   /** Includes delete-marked entries. */
@@ -153,8 +153,8 @@ class FullTextIndexTest {
     engine.createSchema("flush" + random.nextLong());
     engine.abandon();
     files = files.afterPowerLoss(random);
-    engine = PrimaryEngine.open(files, CONFIG);
-    engine.awaitRollbackOfLosers();
+    engine = StoredDatabase.open(files, CONFIG);
+    engine.diagnostics().awaitRollbackOfLosers();
   }
 
   private void changeRows(Transaction transaction, Random random) {

@@ -39,7 +39,7 @@ final class FullVolumeTest {
   @Test
   void fullVolumeRefusesGrowthUntilSpaceIsFreed() throws Exception {
     try (SmallVolume volume = new SmallVolume(32 << 20)) {
-      PrimaryEngine engine = PrimaryEngine.create(volume.mounted(), CONFIG);
+      PrimaryEngine engine = StoredDatabase.create(volume.mounted(), CONFIG);
       Fixture.createTable(engine);
       run(engine, transaction -> insert(engine, transaction, 0, 0L, null));
       engine.createTable(Fixture.table("more"));
@@ -53,9 +53,9 @@ final class FullVolumeTest {
       insertUntilRefused(engine);
       volume.removeFiller();
       run(engine, transaction -> insertLong(engine, transaction, -1));
-      assertThat(engine.check()).isEmpty();
+      assertThat(engine.diagnostics().check()).isEmpty();
       engine.close();
-      PrimaryEngine again = PrimaryEngine.open(volume.mounted(), CONFIG);
+      PrimaryEngine again = StoredDatabase.open(volume.mounted(), CONFIG);
       assertThat(value(again, -1)).isEqualTo(-1);
       assertThat(value(again, 0)).isPositive();
       again.close();
@@ -65,7 +65,7 @@ final class FullVolumeTest {
   @Test
   void buildThatFillsTheVolumeReleasesItsPagesAndCanBeRepeated() throws Exception {
     try (SmallVolume volume = new SmallVolume(48 << 20)) {
-      PrimaryEngine engine = PrimaryEngine.create(volume.mounted(), CONFIG);
+      PrimaryEngine engine = StoredDatabase.create(volume.mounted(), CONFIG);
       Fixture.createTable(engine);
       for (long id = 0; id < 1200; id += 100) {
         LongStream ids = LongStream.range(id, id + 100);
@@ -83,7 +83,7 @@ final class FullVolumeTest {
       assertThat(engine.diagnostics().unreachablePages()).isEmpty();
       volume.removeFiller();
       engine.createIndex(Fixture.SCHEMA, Fixture.TABLE, index, 2);
-      assertThat(engine.check()).isEmpty();
+      assertThat(engine.diagnostics().check()).isEmpty();
       engine.close();
     }
   }
@@ -111,7 +111,7 @@ final class FullVolumeTest {
   }
 
   private static long insertUntilRefused(PrimaryEngine engine) {
-    for (long id = 1 + engine.kernel().newestLsn(); ; id++) {
+    for (long id = 1 + engine.kernel().redo().newestLsn(); ; id++) {
       long next = id;
       try {
         run(engine, transaction -> insertLong(engine, transaction, next));
@@ -124,8 +124,8 @@ final class FullVolumeTest {
 
   /** Writes several files of redo, which is possible only by recycling old ones. */
   private static void changeAndDelete(PrimaryEngine engine, long rows) {
-    long begin = engine.kernel().newestLsn();
-    for (long i = 1; engine.kernel().newestLsn() < begin + 3 * REDO_FILE; i++) {
+    long begin = engine.kernel().redo().newestLsn();
+    for (long i = 1; engine.kernel().redo().newestLsn() < begin + 3 * REDO_FILE; i++) {
       long value = i;
       run(engine, transaction -> setN(engine, transaction, 0, value));
       if (i % 50 == 0) {
@@ -139,7 +139,7 @@ final class FullVolumeTest {
   @Test
   void commitWaitsForFullDisksAndWritesTheSameBytesAgain() throws Exception {
     FaultyFileSystem disks = new FaultyFileSystem();
-    PrimaryEngine engine = PrimaryEngine.create(disks, CONFIG);
+    PrimaryEngine engine = StoredDatabase.create(disks, CONFIG);
     Fixture.createTable(engine);
     run(engine, transaction -> insert(engine, transaction, 1, 1L, "a"));
     run(engine, transaction -> insert(engine, transaction, 2, 1L, "b"));
@@ -147,7 +147,7 @@ final class FullVolumeTest {
     setN(engine, first, 1, 2L);
     Transaction second = begin(engine);
     setN(engine, second, 2, 2L);
-    engine.kernel().waitDurable(engine.kernel().newestLsn());
+    engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
     List<Write> refused = new CopyOnWriteArrayList<>();
     disks.observe((path, offset, bytes) -> {
       if (path.startsWith("/redo/")) {
@@ -175,7 +175,7 @@ final class FullVolumeTest {
     other.get(60, TimeUnit.SECONDS);
     run(engine, transaction -> insert(engine, transaction, 3, 3L, "c"));
     engine.abandon();
-    PrimaryEngine again = PrimaryEngine.open(disks.afterPowerLoss(new Random(2)), CONFIG);
+    PrimaryEngine again = StoredDatabase.open(disks.afterPowerLoss(new Random(2)), CONFIG);
     assertThat(value(again, 1)).isEqualTo(2);
     assertThat(value(again, 2)).isEqualTo(2);
     assertThat(value(again, 3)).isEqualTo(3);
@@ -183,11 +183,11 @@ final class FullVolumeTest {
   }
 
   private static void acknowledgedRowsSurvive(FaultyFileSystem found) {
-    PrimaryEngine engine = PrimaryEngine.open(found, CONFIG);
-    engine.awaitRollbackOfLosers();
+    PrimaryEngine engine = StoredDatabase.open(found, CONFIG);
+    engine.diagnostics().awaitRollbackOfLosers();
     assertThat(value(engine, 1)).isBetween(1L, 2L);
     assertThat(value(engine, 2)).isBetween(1L, 2L);
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
     engine.close();
   }
 
@@ -195,7 +195,7 @@ final class FullVolumeTest {
   @Test
   void writersLeaveRedoForTheCheckpointWhileTheNextFileIsBeingCreated() throws Exception {
     FaultyFileSystem disks = new FaultyFileSystem();
-    PrimaryEngine engine = PrimaryEngine.create(disks, CONFIG);
+    PrimaryEngine engine = StoredDatabase.create(disks, CONFIG);
     Fixture.createTable(engine);
     CompletableFuture<Void> creating = new CompletableFuture<>();
     CompletableFuture<Void> resume = new CompletableFuture<>();
@@ -220,7 +220,7 @@ final class FullVolumeTest {
         .pollInterval(Duration.ofMillis(200))
         .until(() -> {
           long before = seen[0];
-          seen[0] = engine.kernel().newestLsn();
+          seen[0] = engine.kernel().redo().newestLsn();
           return seen[0] == before;
         });
     reader.commit();
@@ -237,7 +237,7 @@ final class FullVolumeTest {
   @Test
   void engineClosesOnFullDisksAndLosesNothingThatWasAcknowledged() {
     FaultyFileSystem disks = new FaultyFileSystem();
-    PrimaryEngine engine = PrimaryEngine.create(disks, CONFIG);
+    PrimaryEngine engine = StoredDatabase.create(disks, CONFIG);
     Fixture.createTable(engine);
     run(engine, transaction -> insert(engine, transaction, 1, 1L, "a"));
     disks.full(true);
@@ -247,7 +247,7 @@ final class FullVolumeTest {
       assertThat(e).hasStackTraceContaining("the disks are full");
     }
     disks.full(false);
-    PrimaryEngine again = PrimaryEngine.open(disks, CONFIG);
+    PrimaryEngine again = StoredDatabase.open(disks, CONFIG);
     assertThat(value(again, 1)).isOne();
     again.close();
   }

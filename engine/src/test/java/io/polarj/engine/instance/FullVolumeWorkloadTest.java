@@ -46,7 +46,7 @@ final class FullVolumeWorkloadTest {
   void dropEndsTheOutOfSpaceState(long seed) throws Exception {
     Random random = new Random(seed);
     try (SmallVolume volume = new SmallVolume(320 << 20)) {
-      engine = PrimaryEngine.create(volume.mounted(), CONFIG);
+      engine = StoredDatabase.create(volume.mounted(), CONFIG);
       try {
         Blobs.create(engine, "ballast").putAll(64, MAX_VALUE_BYTES, 0);
         List<Blobs> tables = new ArrayList<>();
@@ -55,7 +55,7 @@ final class FullVolumeWorkloadTest {
         }
         engine.diagnostics().purgeNow();
         engine.kernel().flushAndCheckpoint();
-        engine.kernel().holdRedo(() -> RedoFormat.FIRST_LSN);
+        engine.redo().hold(() -> RedoFormat.FIRST_LSN);
         volume.fill();
 
         List<CompletableFuture<Void>> writers = new ArrayList<>();
@@ -71,12 +71,12 @@ final class FullVolumeWorkloadTest {
         assertThat(engine.kernel().log().outOfSpaceState().isRefused(WriteKind.REDO)).isFalse();
 
         Fixture.later(() -> engine.dropTable(SCHEMA, "ballast", 2)).get(1, TimeUnit.MINUTES);
-        engine.awaitRollbackOfLosers();
+        engine.diagnostics().awaitRollbackOfLosers();
         Awaitility.await()
             .atMost(Duration.ofMinutes(1))
             .until(() -> engine.status().writeFailure().isEmpty());
         tables.getFirst().putAll(1, 10, 0);
-        assertThat(engine.check()).isEmpty();
+        assertThat(engine.diagnostics().check()).isEmpty();
       } finally {
         engine.abandon();
       }

@@ -32,7 +32,7 @@ class IncrementalCatalogTest {
   private static final TableIndex BY_NAME = table -> Stream.of(table.name());
 
   private final FaultyFileSystem files = new FaultyFileSystem();
-  private final PrimaryEngine primary = PrimaryEngine.create(files, EngineConfig.small());
+  private final PrimaryEngine primary = StoredDatabase.create(files, EngineConfig.small());
   private ReplicaEngine replica;
 
   @BeforeEach
@@ -53,8 +53,8 @@ class IncrementalCatalogTest {
   }
 
   private long flushLog() {
-    primary.kernel().waitDurable(primary.kernel().newestLsn());
-    return primary.kernel().durableLsn();
+    primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
+    return primary.redo().durableLsn();
   }
 
   private void create(String schema, String name) {

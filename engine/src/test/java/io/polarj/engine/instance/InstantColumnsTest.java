@@ -48,7 +48,7 @@ class InstantColumnsTest {
 
   private final Map<String, Object> addedValues = new HashMap<>();
   private FaultyFileSystem files = new FaultyFileSystem();
-  private PrimaryEngine engine = PrimaryEngine.create(files, EngineConfig.small());
+  private PrimaryEngine engine = StoredDatabase.create(files, EngineConfig.small());
   private Random random = new Random(1);
 
   @BeforeEach
@@ -170,9 +170,9 @@ class InstantColumnsTest {
   void snapshotsRollbacksAndReplicasSeeEveryVersion(long seed) {
     random = new Random(seed);
     engine.bounds().flushBound(() -> 0);
-    engine.kernel().holdRedo(() -> 0);
+    engine.redo().hold(() -> 0);
     try (ReplicaEngine replica = ReplicaEngine.open(files.readOnlyMount(), EngineConfig.small())) {
-      replica.applyTo(engine.kernel().durableLsn());
+      replica.applyTo(engine.redo().durableLsn());
       replica.serve();
       engine.bounds().flushBound(replica::appliedLsn);
       Map<Transaction, Map<Long, Map<String, Object>>> snapshots = new HashMap<>();
@@ -185,8 +185,8 @@ class InstantColumnsTest {
         Transaction undone = Fixture.begin(engine);
         writeSome(undone, new TreeMap<>(rows));
         undone.rollback();
-        engine.kernel().waitDurable(engine.kernel().newestLsn());
-        replica.applyTo(engine.kernel().durableLsn());
+        engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
+        replica.applyTo(engine.redo().durableLsn());
         Fixture.run(replica, t -> assertRows(replica, t, rows));
       }
       snapshots.forEach((reader, model) -> {
@@ -196,7 +196,7 @@ class InstantColumnsTest {
       engine.bounds().flushBound(() -> Long.MAX_VALUE);
     }
     engine.diagnostics().purgeNow();
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
   }
 
   @Test
@@ -205,15 +205,15 @@ class InstantColumnsTest {
       Fixture.run(engine, t -> writeSome(t, rows));
       alter(this::editRandomly);
       writeSome(Fixture.begin(engine), new TreeMap<>(rows));
-      engine.kernel().waitDurable(engine.kernel().newestLsn());
+      engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
       engine.abandon();
       files = files.afterPowerLoss(random);
-      engine = PrimaryEngine.open(files, EngineConfig.small());
+      engine = StoredDatabase.open(files, EngineConfig.small());
       alter(this::editRandomly);
       Fixture.run(engine, t -> assertRows(engine, t, rows));
-      engine.awaitRollbackOfLosers();
+      engine.diagnostics().awaitRollbackOfLosers();
       engine.diagnostics().purgeNow();
-      assertThat(engine.check()).isEmpty();
+      assertThat(engine.diagnostics().check()).isEmpty();
     }
   }
 
@@ -227,10 +227,10 @@ class InstantColumnsTest {
           }
         });
     engine.diagnostics().purgeNow();
-    long lsn = engine.kernel().newestLsn();
+    long lsn = engine.kernel().redo().newestLsn();
     long rowsRead = engine.status().counters().get("Innodb_rows_read");
     alter(columns -> columns.addFirst(ColumnDef.of("first", TYPES.getFirst(), true)));
-    assertThat(engine.kernel().newestLsn() - lsn).isLessThan(4096);
+    assertThat(engine.kernel().redo().newestLsn() - lsn).isLessThan(4096);
     assertThat(engine.status().counters()).containsEntry("Innodb_rows_read", rowsRead);
   }
 

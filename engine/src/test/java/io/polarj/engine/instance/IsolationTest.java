@@ -63,7 +63,7 @@ class IsolationTest {
 
   @BeforeEach
   void create() throws Exception {
-    engine = PrimaryEngine.create(new LocalFileSystem(directory, false), EngineConfig.small());
+    engine = StoredDatabase.create(new LocalFileSystem(directory, false), EngineConfig.small());
     Fixture.createTable(engine, structure());
     run(
         engine,
@@ -77,7 +77,7 @@ class IsolationTest {
   @AfterEach
   void checkConsistency() {
     engine.diagnostics().purgeNow();
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
     assertThat(engine.transactions().rowLocks().size()).isZero();
     engine.close();
   }
@@ -485,13 +485,13 @@ class IsolationTest {
     assertThat(first).isEqualTo(1);
     assertThat(high).isEqualTo(1001);
     engine.abandon();
-    engine = PrimaryEngine.open(new LocalFileSystem(directory, false), EngineConfig.small());
+    engine = StoredDatabase.open(new LocalFileSystem(directory, false), EngineConfig.small());
     Transaction after = begin(engine);
     long next = Fixture.open(engine, after).reserveAutoIncrement(1);
     assertThat(next).isGreaterThan(1001);
     after.commit();
     engine.close();
-    engine = PrimaryEngine.open(new LocalFileSystem(directory, false), EngineConfig.small());
+    engine = StoredDatabase.open(new LocalFileSystem(directory, false), EngineConfig.small());
     Transaction clean = begin(engine);
     assertThat(Fixture.open(engine, clean).peekAutoIncrement()).isEqualTo(next + 1);
     clean.commit();

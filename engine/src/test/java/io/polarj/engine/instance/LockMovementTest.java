@@ -46,14 +46,14 @@ class LockMovementTest {
 
   @BeforeEach
   void create() {
-    engine = PrimaryEngine.create(new FaultyFileSystem(), EngineConfig.small());
+    engine = StoredDatabase.create(new FaultyFileSystem(), EngineConfig.small());
     Fixture.createTable(engine, structure());
   }
 
   @AfterEach
   void noLockRemains() {
     assertThat(engine.transactions().rowLocks().size()).isZero();
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
     engine.close();
   }
 

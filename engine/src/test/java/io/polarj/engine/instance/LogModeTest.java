@@ -57,7 +57,7 @@ class LogModeTest {
   }
 
   private void create() {
-    engine = PrimaryEngine.create(cluster.writer(), CONFIG, FormatLevel.NEWEST);
+    engine = StoredDatabase.create(cluster.writer(), CONFIG, FormatLevel.NEWEST);
     Fixture.createTable(engine);
   }
 
@@ -82,12 +82,12 @@ class LogModeTest {
 
   private void restart() {
     engine.abandon();
-    engine = PrimaryEngine.open(cluster.writer(), CONFIG);
+    engine = StoredDatabase.open(cluster.writer(), CONFIG);
   }
 
   private static long verifiedRows(PrimaryEngine engine) {
-    engine.awaitRollbackOfLosers();
-    assertThat(engine.check()).isEmpty();
+    engine.diagnostics().awaitRollbackOfLosers();
+    assertThat(engine.diagnostics().check()).isEmpty();
     Transaction transaction = Fixture.begin(engine);
     List<Long> ids = Fixture.ids(Fixture.open(engine, transaction), transaction, 0);
     transaction.commit();
@@ -144,7 +144,8 @@ class LogModeTest {
     create();
     insert(5);
     PrimaryEngine old = engine;
-    engine = PrimaryEngine.open(cluster.on(cluster.volume().afterPowerLoss(new Random(1))), CONFIG);
+    engine =
+        StoredDatabase.open(cluster.on(cluster.volume().afterPowerLoss(new Random(1))), CONFIG);
     assertThatThrownBy(
             () -> Fixture.run(old, transaction -> Fixture.insert(old, transaction, -1, 1L, "late")))
         .isInstanceOf(EngineException.class);
@@ -196,18 +197,18 @@ class LogModeTest {
     create();
     LogCluster.Host server = cluster.pageServers().getLast();
     server.stop();
-    while (!engine.kernel().outOfSpace()) {
+    while (!engine.kernel().throttle().refusesNewWork()) {
       Mtr mtr = engine.kernel().begin();
       mtr.logical(LogicalType.FOREIGN, new byte[20_000]);
-      engine.kernel().waitDurable(mtr.commit());
+      engine.kernel().redo().waitDurable(mtr.commit());
     }
     assertThatThrownBy(() -> insert(1))
         .isInstanceOf(EngineException.NoSpace.class)
         .hasMessageContaining("log nodes");
     server.start();
-    await().atMost(Duration.ofMinutes(1)).until(() -> !engine.kernel().outOfSpace());
+    await().atMost(Duration.ofMinutes(1)).until(() -> !engine.kernel().throttle().refusesNewWork());
     insert(5);
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
   }
 
   @Test
@@ -250,10 +251,10 @@ class LogModeTest {
   void theVolumeAloneIsRefused() {
     create();
     engine.close();
-    assertThatThrownBy(() -> PrimaryEngine.open(cluster.volume(), CONFIG))
+    assertThatThrownBy(() -> StoredDatabase.open(cluster.volume(), CONFIG))
         .hasMessageContaining("storage.mode = log");
     assertThatThrownBy(() ->
-            PrimaryEngine.create(cluster.on(new FaultyFileSystem()), CONFIG, FormatLevel.NEWEST))
+            StoredDatabase.create(cluster.on(new FaultyFileSystem()), CONFIG, FormatLevel.NEWEST))
         .rootCause()
         .hasMessageContaining("the log nodes hold a database");
   }
@@ -263,7 +264,7 @@ class LogModeTest {
     cluster.failAfter(4);
     assertThatThrownBy(this::create).isInstanceOf(EngineException.class);
     cluster.restart(new Random(1));
-    assertThat(PrimaryEngine.exists(cluster.volume())).isFalse();
+    assertThat(StoredDatabase.exists(cluster.volume())).isFalse();
     create();
     insert(5);
     restart();
@@ -284,13 +285,13 @@ class LogModeTest {
     FaultyFileSystem clone = cluster.volume().afterPowerLoss(new Random(1));
     engine.dropTable(Fixture.SCHEMA, "dropped", 5);
     await().atMost(Duration.ofMinutes(1)).until(() -> BaseCopy.list(cluster.volume()).size() == 3);
-    long droppedLsn = engine.kernel().durableLsn();
+    long droppedLsn = engine.redo().durableLsn();
     await().atMost(Duration.ofMinutes(1)).until(() -> cluster.storedLsn() >= droppedLsn);
     long before = rows;
     CompletableFuture<Void> load = Fixture.later(() -> insert(50));
     LogExport.fillClone(cluster.on(clone));
     load.join();
-    try (PrimaryEngine copy = PrimaryEngine.open(clone, CONFIG)) {
+    try (PrimaryEngine copy = StoredDatabase.open(clone, CONFIG)) {
       assertThat(verifiedRows(copy)).isBetween(before, rows);
       assertThat(copy.catalog().tables(Fixture.SCHEMA)).hasSize(1);
     }
@@ -299,7 +300,7 @@ class LogModeTest {
   @Test
   void anImportFailsIfItsLogIsLostWhileTheLastPagesAreBuffered() throws IOException {
     FaultyFileSystem files = new FaultyFileSystem();
-    try (PrimaryEngine source = PrimaryEngine.create(files, CONFIG)) {
+    try (PrimaryEngine source = StoredDatabase.create(files, CONFIG)) {
       Fixture.createTable(source);
     }
     AtomicLong stepsLeft = new AtomicLong();
@@ -319,26 +320,28 @@ class LogModeTest {
   @Test
   void aCrashedDatabaseWithBufferedChangesIsImportedEvenAfterAnInterruption() throws IOException {
     FaultyFileSystem files = new FaultyFileSystem();
-    engine = PrimaryEngine.create(files, CONFIG.withChangeBufferBytes(1 << 20));
+    engine = StoredDatabase.create(files, CONFIG.withChangeBufferBytes(1 << 20));
     Fixture.createTable(engine);
     insert(150);
     Eviction.evictAll(engine.kernel().pool());
     Fixture.insert(engine, Fixture.begin(engine), -1, 1L, "loser");
     engine
+        .diagnostics()
         .changeBuffer()
         .paused(() -> {
           insert(2);
           engine.kernel().log().fail(new IllegalStateException("crashed"));
           return null;
         });
-    assertThat(engine.changeBuffer().counters().get("Polarj_change_buffer_changes")).isPositive();
+    assertThat(engine.diagnostics().changeBuffer().counters().get("Polarj_change_buffer_changes"))
+        .isPositive();
     engine.abandon();
     assertThatThrownBy(
             () -> DatabaseImport.run(files, cluster.writer(), CONFIG, _ -> cluster.failAfter(0)))
         .isInstanceOf(EngineException.class);
     cluster.restart(new Random(1));
     DatabaseImport.run(files, cluster.writer(), CONFIG, _ -> {});
-    engine = PrimaryEngine.open(cluster.writer(), CONFIG);
+    engine = StoredDatabase.open(cluster.writer(), CONFIG);
     insert(5);
     assertThat(verifiedRows(engine)).isEqualTo(rows);
   }

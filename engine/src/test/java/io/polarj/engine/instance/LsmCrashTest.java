@@ -71,7 +71,7 @@ class LsmCrashTest {
   /** Every third row is deleted and every other one updated, so that levels hide records. */
   private static FaultyFileSystem prepare(IndexStructure structure) {
     FaultyFileSystem files = new FaultyFileSystem();
-    try (PrimaryEngine engine = PrimaryEngine.create(files, CONFIG)) {
+    try (PrimaryEngine engine = StoredDatabase.create(files, CONFIG)) {
       Fixture.createTable(engine, structure);
       Random random = new Random(1);
       run(
@@ -92,7 +92,7 @@ class LsmCrashTest {
 
   /** Returns whether the work ended before the power failed. */
   private static boolean crash(FaultyFileSystem files, Work work, int failingWrite) {
-    PrimaryEngine engine = PrimaryEngine.open(files, CONFIG);
+    PrimaryEngine engine = StoredDatabase.open(files, CONFIG);
     List<List<Long>> expected = indexes(engine);
     if (work.before == work.after()) {
       // A loser, whose changes reach the extents.
@@ -105,7 +105,7 @@ class LsmCrashTest {
     boolean ended;
     try {
       work.run(engine);
-      ended = engine.kernel().healthy();
+      ended = engine.redo().healthy();
     } catch (EngineException.StorageFailure | EngineException.NotServing e) {
       ended = false;
     }
@@ -113,16 +113,16 @@ class LsmCrashTest {
 
     String where = "power failure at write " + failingWrite;
     try (PrimaryEngine after =
-        PrimaryEngine.open(files.afterPowerLoss(new Random(failingWrite)), CONFIG)) {
+        StoredDatabase.open(files.afterPowerLoss(new Random(failingWrite)), CONFIG)) {
       assertThat(indexes(after)).as(where).isEqualTo(expected);
       assertThat(IndexStructure.of(after.catalog().table(Fixture.SCHEMA, Fixture.TABLE)))
           .as(where)
           .isIn(ended ? work.after() : work.before, work.after());
-      after.awaitRollbackOfLosers();
+      after.diagnostics().awaitRollbackOfLosers();
       after.diagnostics().purgeNow();
       after.diagnostics().compactLsmTrees();
       assertThat(indexes(after)).as(where).isEqualTo(expected);
-      assertThat(after.check()).as(where).isEmpty();
+      assertThat(after.diagnostics().check()).as(where).isEmpty();
       assertThat(after.diagnostics().unreachablePages()).as(where).isEmpty();
     }
     return ended;

@@ -17,7 +17,7 @@ class ManyTablesTest {
   private static final EngineConfig CONFIG = EngineConfig.small().withBufferPoolBytes(32 << 20);
 
   private final FaultyFileSystem files = new FaultyFileSystem();
-  private final PrimaryEngine primary = PrimaryEngine.create(files, CONFIG);
+  private final PrimaryEngine primary = StoredDatabase.create(files, CONFIG);
 
   @BeforeEach
   void createTablesConcurrently() {
@@ -46,20 +46,20 @@ class ManyTablesTest {
     }
     assertThat(primary.kernel().pool().requests() - requests).isLessThan(rounds);
 
-    long writes = primary.kernel().logWrites();
+    long writes = primary.kernel().log().writes();
     primary.bounds().purgeHorizon(() -> Long.MAX_VALUE);
     primary.diagnostics().purgeNow();
 
     assertThat(files.readdir("/data")).noneMatch(file -> file.name().endsWith(".pjt"));
     assertThat(primary.dictionary().dropped()).isEmpty();
-    assertThat(primary.kernel().logWrites() - writes).isLessThan(TABLES);
+    assertThat(primary.kernel().log().writes() - writes).isLessThan(TABLES);
   }
 
   @Test
   void aReplicaThatResumesReadsOnlyTheChangedDefinitionsAndStatistics() {
     primary.bounds().flushBound(() -> 0);
     try (ReplicaEngine replica = ReplicaEngine.open(files.readOnlyMount(), CONFIG)) {
-      replica.applyTo(primary.kernel().durableLsn());
+      replica.applyTo(primary.redo().durableLsn());
       replica.serve();
       List<TableDef> before = replica.catalog().tables(SCHEMA);
       replica.suspend();
@@ -67,7 +67,7 @@ class ManyTablesTest {
       primary.dropTable(SCHEMA, "t0", 10);
       TableDef added = primary.createTable(Fixture.table(Fixture.TABLE));
       Fixture.run(primary, t -> primary.statistics().analyze(Fixture.open(primary, t)));
-      replica.applyTo(primary.kernel().durableLsn());
+      replica.applyTo(primary.redo().durableLsn());
       replica.serve();
 
       assertThat(replica.catalog().tables(SCHEMA)).isEqualTo(primary.catalog().tables(SCHEMA));

@@ -51,11 +51,11 @@ final class OldSnapshotTest {
   private ReplicaEngine replica;
 
   private void create(IndexStructure structure) {
-    primary = PrimaryEngine.create(files, EngineConfig.small());
+    primary = StoredDatabase.create(files, EngineConfig.small());
     Fixture.createTable(primary, structure);
-    primary.kernel().holdRedo(() -> 0);
+    primary.redo().hold(() -> 0);
     replica = ReplicaEngine.open(files.readOnlyMount(), EngineConfig.small());
-    primary.kernel().takeCheckpoint();
+    primary.kernel().checkpointer().take();
     attach();
     replica.serve();
   }
@@ -71,8 +71,8 @@ final class OldSnapshotTest {
   }
 
   private void catchUp() {
-    primary.kernel().waitDurable(primary.kernel().newestLsn());
-    replica.applyTo(primary.kernel().durableLsn());
+    primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
+    replica.applyTo(primary.redo().durableLsn());
   }
 
   private void failOver() {
@@ -80,7 +80,7 @@ final class OldSnapshotTest {
     primary.abandon();
     readers.removeIf(reader -> reader.engine == primary);
     writers.clear();
-    primary = PrimaryEngine.openHeld(files, EngineConfig.small());
+    primary = StoredDatabase.openHeld(files, EngineConfig.small());
     attach();
     await().atMost(Duration.ofMinutes(1)).until(primary.transactions().backgroundRollbacks()::idle);
   }
@@ -134,7 +134,7 @@ final class OldSnapshotTest {
     readers.forEach(reader -> reader.transaction.commit());
     age(0);
     assertThat(backlog()).isZero();
-    assertThat(primary.check()).isEmpty();
+    assertThat(primary.diagnostics().check()).isEmpty();
     TableData table =
         primary.tables().opened(primary.catalog().table(Fixture.SCHEMA, Fixture.TABLE).id()).data();
     assertThat(records(table.clustered())).isEqualTo(committed.size());
@@ -231,6 +231,6 @@ final class OldSnapshotTest {
     reader.commit(); // Purge may now meet pages that are not counted yet.
     age(1);
     assertThat(backlog()).isZero();
-    assertThat(primary.check()).isEmpty();
+    assertThat(primary.diagnostics().check()).isEmpty();
   }
 }

@@ -33,7 +33,7 @@ class OnlineDdlCrashTest {
   /** Returns the number of file changes that the statement made. */
   private static long crash(Change change, long failingWrite) throws IOException {
     FaultyFileSystem files = new FaultyFileSystem();
-    PrimaryEngine engine = PrimaryEngine.create(files, CONFIG);
+    PrimaryEngine engine = StoredDatabase.create(files, CONFIG);
     Ledger ledger = new Ledger(engine, true, 400, failingWrite);
     int dataFiles = files.readdir("/data").size();
     long before = files.changes();
@@ -43,8 +43,8 @@ class OnlineDdlCrashTest {
     engine.abandon();
     String where = "power failure at write " + failingWrite;
     FaultyFileSystem restarted = files.afterPowerLoss(new Random(failingWrite));
-    try (PrimaryEngine after = PrimaryEngine.open(restarted, CONFIG)) {
-      after.awaitRollbackOfLosers();
+    try (PrimaryEngine after = StoredDatabase.open(restarted, CONFIG)) {
+      after.diagnostics().awaitRollbackOfLosers();
       assertThat(Ledger.read(after)).as(where).isIn(ledger.committed, ledger.attempted);
       if (after.catalog().table(SCHEMA, TABLE).indexes().size() == 2) {
         assertThat(acknowledged).as(where).isFalse();
@@ -53,7 +53,7 @@ class OnlineDdlCrashTest {
       }
       assertThat(Ledger.read(after)).as(where).isIn(ledger.committed, ledger.attempted);
       after.diagnostics().purgeNow();
-      assertThat(after.check()).as(where).isEmpty();
+      assertThat(after.diagnostics().check()).as(where).isEmpty();
       assertThat(after.diagnostics().unreachablePages()).as(where).isEmpty();
     }
     return writes;

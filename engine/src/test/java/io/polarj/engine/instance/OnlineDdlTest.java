@@ -46,7 +46,7 @@ class OnlineDdlTest {
           "applying changes");
 
   private final FaultyFileSystem files = new FaultyFileSystem();
-  private PrimaryEngine engine = PrimaryEngine.create(files, EngineConfig.small());
+  private PrimaryEngine engine = StoredDatabase.create(files, EngineConfig.small());
 
   @AfterEach
   void stop() {
@@ -73,10 +73,10 @@ class OnlineDdlTest {
 
   private void assertConsistent(Ledger ledger) {
     assertThat(Ledger.read(engine)).isEqualTo(ledger.committed);
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
     engine.diagnostics().purgeNow();
     assertThat(engine.purgeStatus().orElseThrow().backlog()).isZero();
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
     assertThat(engine.diagnostics().unreachablePages()).isEmpty();
   }
 
@@ -298,7 +298,7 @@ class OnlineDdlTest {
   void replicaReadsTheOldTableUntilTheCommitAndThenTheNewOne(Change change) {
     Ledger ledger = new Ledger(engine, true, 500, 1);
     engine.bounds().flushBound(() -> 0);
-    engine.kernel().holdRedo(() -> 0);
+    engine.redo().hold(() -> 0);
     try (ReplicaEngine replica = ReplicaEngine.open(files.readOnlyMount(), EngineConfig.small())) {
       follow(replica);
       replica.serve();
@@ -322,14 +322,14 @@ class OnlineDdlTest {
   }
 
   private void follow(ReplicaEngine replica) {
-    engine.kernel().waitDurable(engine.kernel().newestLsn());
-    replica.applyTo(engine.kernel().durableLsn());
+    engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
+    replica.applyTo(engine.redo().durableLsn());
   }
 
   @Test
   void purgeAcceptsADeletedRowWhoseKeyIsTooLongForANewIndex() {
     engine.abandon();
-    engine = PrimaryEngine.create(new FaultyFileSystem(), EngineConfig.small(), FormatLevel.V0_2);
+    engine = StoredDatabase.create(new FaultyFileSystem(), EngineConfig.small(), FormatLevel.V0_2);
     Fixture.createTable(engine);
     IndexDef index = definition().indexes().get(2);
     engine.dropIndex(SCHEMA, TABLE, index.name(), 5);
@@ -341,7 +341,7 @@ class OnlineDdlTest {
     Fixture.run(engine, t -> Fixture.delete(engine, t, 1));
     engine.createIndex(SCHEMA, TABLE, index, 5);
     Fixture.run(engine, t -> assertThat(Fixture.n(engine, t, 1)).isNull());
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
     delaysPurge.commit();
     engine.diagnostics().purgeNow();
     assertThat(engine.purgeStatus().orElseThrow().backlog()).isZero();

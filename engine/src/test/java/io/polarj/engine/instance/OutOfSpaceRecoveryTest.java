@@ -51,7 +51,7 @@ final class OutOfSpaceRecoveryTest {
 
   private Blobs createOnVolume() throws IOException {
     volume = new SmallVolume(40 << 20);
-    engine = PrimaryEngine.create(volume.mounted(), CONFIG);
+    engine = StoredDatabase.create(volume.mounted(), CONFIG);
     return Blobs.create(engine, "t");
   }
 
@@ -82,7 +82,7 @@ final class OutOfSpaceRecoveryTest {
   }
 
   private void assertConsistent() {
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
     assertThat(engine.diagnostics().unreachablePages()).isEmpty();
   }
 
@@ -93,10 +93,10 @@ final class OutOfSpaceRecoveryTest {
     Map<Long, Integer> before = table.contents();
     Transaction transaction = table.begin();
     table.put(transaction, 5, 2 * BLOB, 1);
-    long lsn = engine.kernel().newestLsn();
+    long lsn = engine.kernel().redo().newestLsn();
     table.delete(transaction, 0);
     table.delete(transaction, 1);
-    assertThat(engine.kernel().newestLsn() - lsn).isLessThan(BLOB / 10);
+    assertThat(engine.kernel().redo().newestLsn() - lsn).isLessThan(BLOB / 10);
     Transaction filler = fill(table);
     transaction.rollback();
     filler.rollback();
@@ -139,8 +139,8 @@ final class OutOfSpaceRecoveryTest {
     engine.kernel().flushAndCheckpoint();
     engine.abandon();
 
-    engine = PrimaryEngine.open(volume.mounted(), CONFIG);
-    engine.awaitRollbackOfLosers();
+    engine = StoredDatabase.open(volume.mounted(), CONFIG);
+    engine.diagnostics().awaitRollbackOfLosers();
     assertThat(engine.xaBranches().rollback(xid)).isTrue();
     assertThat(engine.transactions().backgroundRollbacks().idle()).isTrue();
     assertThat(table.on(engine).contents()).isEqualTo(before);
@@ -154,7 +154,7 @@ final class OutOfSpaceRecoveryTest {
     table.putAll(3, BLOB, 1);
     assertThat(engine.status().writeFailure()).isEmpty();
     fill(table).commit();
-    engine.kernel().maintainSpace();
+    engine.kernel().spaceMaintenance().run();
     assertThat(engine.status().writeFailure()).isPresent();
     engine.truncateTable(SCHEMA, "t", 2);
     await(() -> engine.status().writeFailure().isEmpty());
@@ -203,7 +203,7 @@ final class OutOfSpaceRecoveryTest {
     Savepoint statement = transaction.savepoint();
     table.putAll(transaction, 4, BLOB, 2);
     engine.kernel().flushAndCheckpoint();
-    engine.kernel().holdRedo(() -> RedoFormat.FIRST_LSN);
+    engine.redo().hold(() -> RedoFormat.FIRST_LSN);
     volume.fill();
 
     transaction.interrupt();
@@ -215,7 +215,7 @@ final class OutOfSpaceRecoveryTest {
     assertThat(engine.status().writeFailure()).isPresent();
 
     engine.dropTable(SCHEMA, "t", 2);
-    engine.awaitRollbackOfLosers();
+    engine.diagnostics().awaitRollbackOfLosers();
     assertThat(kept.contents()).isEmpty();
     await(() -> engine.status().writeFailure().isEmpty());
     kept.putAll(1, 10, 3);
@@ -225,7 +225,7 @@ final class OutOfSpaceRecoveryTest {
   @Test
   void purgeAndFileRemovalContinueAfterFullDisksRefusedARemoval() {
     FaultyFileSystem disks = new FaultyFileSystem();
-    engine = PrimaryEngine.create(disks, CONFIG);
+    engine = StoredDatabase.create(disks, CONFIG);
     Blobs table = Blobs.create(engine, "t");
     Blobs.create(engine, "dropped");
     String path = Tablespaces.path((int) engine.catalog().table(SCHEMA, "dropped").id());
@@ -241,7 +241,7 @@ final class OutOfSpaceRecoveryTest {
   @Test
   void undoThatFillsTheDisksIsPurgedWithoutMoreSpace() {
     FaultyFileSystem disks = new FaultyFileSystem();
-    engine = PrimaryEngine.create(disks, CONFIG);
+    engine = StoredDatabase.create(disks, CONFIG);
     Blobs table = Blobs.create(engine, "t");
     table.putAll(1, 3000, 0);
     engine.kernel().flushAndCheckpoint();
@@ -266,7 +266,7 @@ final class OutOfSpaceRecoveryTest {
   @ValueSource(ints = {1000, 200_000})
   void dropAndTruncateCommitOnFullDisksUnderASnapshot(int rowBytes) {
     FaultyFileSystem disks = new FaultyFileSystem();
-    engine = PrimaryEngine.create(disks, LARGE_REDO);
+    engine = StoredDatabase.create(disks, LARGE_REDO);
     Blobs table = Blobs.create(engine, "t");
     Blobs.create(engine, "dropped");
     Blobs.create(engine, "truncated").putAll(5, 10, 1);
@@ -287,7 +287,7 @@ final class OutOfSpaceRecoveryTest {
     engine.dropTable(SCHEMA, "dropped", 2);
     engine.truncateTable(SCHEMA, "truncated", 2);
     try (PrimaryEngine again =
-        PrimaryEngine.open(disks.afterPowerLoss(new Random(1)), LARGE_REDO)) {
+        StoredDatabase.open(disks.afterPowerLoss(new Random(1)), LARGE_REDO)) {
       assertThat(again.catalog().table(SCHEMA, "dropped")).isNull();
       assertThat(table.on(again).contents()).isEqualTo(committed);
     }
@@ -300,7 +300,7 @@ final class OutOfSpaceRecoveryTest {
   @Test
   void workInProgressLeavesEmergencyBlocksForDrop() {
     FaultyFileSystem disks = new FaultyFileSystem();
-    engine = PrimaryEngine.create(disks, LARGE_REDO);
+    engine = StoredDatabase.create(disks, LARGE_REDO);
     Blobs table = Blobs.create(engine, "t");
     table.putAll(8, 1_000_000, 1);
     Transaction transaction = table.begin();
@@ -318,7 +318,7 @@ final class OutOfSpaceRecoveryTest {
   @Test
   void killEndsTheWaitOfACommitForFullDisks() {
     FaultyFileSystem disks = new FaultyFileSystem();
-    engine = PrimaryEngine.create(disks, CONFIG);
+    engine = StoredDatabase.create(disks, CONFIG);
     Blobs table = Blobs.create(engine, "t");
     Transaction transaction = table.begin();
     table.put(transaction, 0, 10, 1);
@@ -331,7 +331,7 @@ final class OutOfSpaceRecoveryTest {
   @Test
   void killEndsTheWaitsOfXaStatementsForFullDisks() {
     FaultyFileSystem disks = new FaultyFileSystem();
-    engine = PrimaryEngine.create(disks, CONFIG);
+    engine = StoredDatabase.create(disks, CONFIG);
     Blobs table = Blobs.create(engine, "t");
     XaBranches branches = engine.xaBranches();
     Xid committed = new Xid(1, "01", "");

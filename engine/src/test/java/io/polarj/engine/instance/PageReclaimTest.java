@@ -43,7 +43,7 @@ final class PageReclaimTest {
 
   @BeforeEach
   void createTableWithLongValues() {
-    engine = PrimaryEngine.create(fileSystem, CONFIG);
+    engine = StoredDatabase.create(fileSystem, CONFIG);
     engine.createSchema(SCHEMA);
     TableDef def = Fixture.table(TABLE);
     space = (int) engine.createTable(def.withIndexes(def.indexes().subList(0, 2))).id();
@@ -75,20 +75,20 @@ final class PageReclaimTest {
   private void restart() {
     engine.abandon();
     fileSystem = fileSystem.afterPowerLoss(random);
-    engine = PrimaryEngine.open(fileSystem, CONFIG);
-    engine.awaitRollbackOfLosers();
+    engine = StoredDatabase.open(fileSystem, CONFIG);
+    engine.diagnostics().awaitRollbackOfLosers();
   }
 
   private long reclaimed() {
     assertThat(engine.diagnostics().unreachablePages()).isEmpty();
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
     return engine.status().counters().get("Polarj_reclaimed_pages");
   }
 
   private void leak(int spaceId, PageType type) {
     Mtr mtr = engine.kernel().begin();
     mtr.allocate(spaceId, type);
-    engine.kernel().waitDurable(mtr.commit());
+    engine.kernel().redo().waitDurable(mtr.commit());
   }
 
   @Test
@@ -129,7 +129,7 @@ final class PageReclaimTest {
   @Test
   void pagesThatAreDetachedAfterTheStartAreLeftToTheirOwner() {
     Kernel kernel = engine.kernel();
-    kernel.createSpace(1000);
+    kernel.spaces().create(1000);
     Mtr mtr = kernel.begin();
     int root = BTree.create(mtr, 1000, 1001);
     mtr.commit();
@@ -158,10 +158,10 @@ final class PageReclaimTest {
     assertThat(reclaimed()).isZero();
     leak(space, PageType.OVERFLOW);
     engine.close();
-    engine = PrimaryEngine.open(fileSystem, CONFIG);
+    engine = StoredDatabase.open(fileSystem, CONFIG);
     assertThat(engine.diagnostics().unreachablePages()).hasSize(1);
     assertThat(DatabaseHeader.NO_LEAKS.read(engine.kernel())).isZero();
-    engine.kernel().waitDurable(engine.kernel().newestLsn());
+    engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
     restart();
     assertThat(reclaimed()).isEqualTo(1);
   }

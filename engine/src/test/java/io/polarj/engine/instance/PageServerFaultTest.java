@@ -44,7 +44,7 @@ class PageServerFaultTest {
   private final List<Host> servers = cluster.pageServers();
   private final Host first = servers.getFirst();
   private final PrimaryEngine engine =
-      PrimaryEngine.create(cluster.writer(), CONFIG, FormatLevel.NEWEST);
+      StoredDatabase.create(cluster.writer(), CONFIG, FormatLevel.NEWEST);
   private final Blobs table = Blobs.create(engine, "t");
 
   @AfterEach
@@ -58,7 +58,7 @@ class PageServerFaultTest {
   }
 
   private void awaitStored() {
-    long lsn = engine.kernel().newestLsn();
+    long lsn = engine.kernel().redo().newestLsn();
     awaitThat(() -> cluster.storedLsn() >= lsn);
   }
 
@@ -143,7 +143,7 @@ class PageServerFaultTest {
       server.start();
     }
 
-    awaitThat(() -> !engine.kernel().outOfSpace());
+    awaitThat(() -> !engine.kernel().throttle().refusesNewWork());
     kept.putAll(200, 1000, 0);
     awaitStored();
     Eviction.evictAll(engine.kernel().pool());
@@ -188,15 +188,15 @@ class PageServerFaultTest {
       awaitThat(() -> content(server, UNDO).length <= 2 << 20);
     }
     LogExport.fillClone(cluster.on(clone));
-    try (PrimaryEngine copy = PrimaryEngine.open(clone, CONFIG)) {
-      assertThat(copy.check()).isEmpty();
+    try (PrimaryEngine copy = StoredDatabase.open(clone, CONFIG)) {
+      assertThat(copy.diagnostics().check()).isEmpty();
       assertThat(table.on(copy).contents()).isEqualTo(table.contents());
     }
 
     table.fillUndo();
     awaitStored();
     Eviction.evictAll(engine.kernel().pool());
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
     assertThat(compareCopies()).isEmpty();
   }
 

@@ -92,7 +92,7 @@ class PartitionDdlTest {
   }
 
   private static PrimaryEngine filled(FaultyFileSystem files) {
-    PrimaryEngine engine = PrimaryEngine.create(files, CONFIG);
+    PrimaryEngine engine = StoredDatabase.create(files, CONFIG);
     engine.createSchema(SCHEMA);
     engine.createTable(partitioned(table(T.table()), 0, 0, 0));
     engine.createTable(table(PLAIN.table()));
@@ -111,7 +111,7 @@ class PartitionDdlTest {
   @Test
   void tableWithManyLeavesIsTruncatedOnAFullVolume() throws IOException {
     try (SmallVolume volume = new SmallVolume(40 << 20)) {
-      PrimaryEngine engine = PrimaryEngine.create(volume.mounted(), CONFIG);
+      PrimaryEngine engine = StoredDatabase.create(volume.mounted(), CONFIG);
       try {
         engine.createSchema(SCHEMA);
         TableDef before = engine.createTable(partitioned(table(T.table()), new long[16]));
@@ -206,8 +206,8 @@ class PartitionDdlTest {
   }
 
   private static long flushLog(PrimaryEngine engine) {
-    engine.kernel().waitDurable(engine.kernel().newestLsn());
-    return engine.kernel().durableLsn();
+    engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
+    return engine.redo().durableLsn();
   }
 
   @ParameterizedTest
@@ -267,10 +267,10 @@ class PartitionDdlTest {
     engine.abandon();
     String where = "power failure at write " + failingWrite;
     FaultyFileSystem restarted = files.afterPowerLoss(new Random(failingWrite));
-    try (PrimaryEngine recovered = PrimaryEngine.open(restarted, CONFIG)) {
-      recovered.awaitRollbackOfLosers();
+    try (PrimaryEngine recovered = StoredDatabase.open(restarted, CONFIG)) {
+      recovered.diagnostics().awaitRollbackOfLosers();
       assertThat(contents(recovered)).as(where).isIn(allowed);
-      assertThat(recovered.check()).as(where).isEmpty();
+      assertThat(recovered.diagnostics().check()).as(where).isEmpty();
       Set<Long> known = new HashSet<>(recovered.catalogCache().view().reachableIds());
       recovered.dictionary().dropped().forEach(dropped -> known.add(dropped.tableId()));
       assertThat(

@@ -19,12 +19,12 @@ class PreloadTest {
 
   @BeforeEach
   void fillATableAndRestart() {
-    try (PrimaryEngine first = PrimaryEngine.create(volume, EngineConfig.small())) {
+    try (PrimaryEngine first = StoredDatabase.create(volume, EngineConfig.small())) {
       Fixture.createTable(first);
       fill(first);
       saved = first.hotPages();
     }
-    engine = PrimaryEngine.open(volume, EngineConfig.small());
+    engine = StoredDatabase.open(volume, EngineConfig.small());
   }
 
   private static void fill(PrimaryEngine engine) {
@@ -37,7 +37,7 @@ class PreloadTest {
 
   @AfterEach
   void close() {
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
     engine.close();
   }
 

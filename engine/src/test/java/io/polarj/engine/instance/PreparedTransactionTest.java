@@ -38,7 +38,7 @@ class PreparedTransactionTest {
   private static final long KEYS = 1200;
 
   private FaultyFileSystem files = new FaultyFileSystem();
-  private PrimaryEngine engine = PrimaryEngine.create(files, EngineConfig.small());
+  private PrimaryEngine engine = StoredDatabase.create(files, EngineConfig.small());
 
   IndexStructure structure() {
     return IndexStructure.BTREE;
@@ -52,15 +52,15 @@ class PreparedTransactionTest {
   @AfterEach
   void checkAndClose() {
     engine.diagnostics().purgeNow();
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
     engine.close();
   }
 
   private void crash() {
     engine.abandon();
     files = files.afterPowerLoss(new Random(1));
-    engine = PrimaryEngine.open(files, EngineConfig.small());
-    engine.awaitRollbackOfLosers();
+    engine = StoredDatabase.open(files, EngineConfig.small());
+    engine.diagnostics().awaitRollbackOfLosers();
   }
 
   private void prepare(IsolationLevel level, Consumer<Transaction> work) {
@@ -113,7 +113,7 @@ class PreparedTransactionTest {
             new RowChanges() {
               @Override
               public void undo(List<Change> changes, Inserts inserts, Runnable beforeStep) {
-                engine.kernel().waitDurable(engine.kernel().newestLsn());
+                engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
                 throw new EngineException.StorageFailure("power loss", null);
               }
 

@@ -40,7 +40,7 @@ class PrimaryEngineTest {
 
   @BeforeEach
   void create() throws Exception {
-    engine = PrimaryEngine.create(new LocalFileSystem(directory, false), EngineConfig.small());
+    engine = StoredDatabase.create(new LocalFileSystem(directory, false), EngineConfig.small());
     createTable(engine);
   }
 
@@ -50,7 +50,7 @@ class PrimaryEngineTest {
   }
 
   private void reopen() throws Exception {
-    engine = PrimaryEngine.open(new LocalFileSystem(directory, false), EngineConfig.small());
+    engine = StoredDatabase.open(new LocalFileSystem(directory, false), EngineConfig.small());
   }
 
   @Test
@@ -217,7 +217,7 @@ class PrimaryEngineTest {
           assertThat(table.rowCountEstimate()).isEqualTo(3);
         });
     engine.diagnostics().purgeNow();
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
   }
 
   @Test
@@ -246,16 +246,16 @@ class PrimaryEngineTest {
     assertThat(getLong(old)).isEqualTo(length(0));
     old.commit();
     engine.diagnostics().purgeNow();
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
     Transaction open = begin(engine);
     putLong(open, 1, 5, true);
-    engine.kernel().waitDurable(engine.kernel().newestLsn());
+    engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
     engine.abandon();
     reopen();
     run(engine, t -> assertThat(getLong(t)).isEqualTo(length(12)));
-    engine.awaitRollbackOfLosers();
+    engine.diagnostics().awaitRollbackOfLosers();
     engine.diagnostics().purgeNow();
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
     assertThat(engine.transactions().segments().historyLength()).isZero();
   }
 
@@ -291,7 +291,7 @@ class PrimaryEngineTest {
     mtr.allocate(space, PageType.BTREE_LEAF);
     mtr.allocate(space, PageType.OVERFLOW);
     mtr.commit();
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
     assertThat(engine.diagnostics().unreachablePages())
         .containsExactly(Map.entry("/data/t" + space + ".pjt", 2));
   }
@@ -300,7 +300,7 @@ class PrimaryEngineTest {
   void rowWhoseIndexKeyIsTooLongIsRefusedAndLeavesNothing(@TempDir Path older) throws Exception {
     engine.close();
     engine =
-        PrimaryEngine.create(
+        StoredDatabase.create(
             new LocalFileSystem(older, false), EngineConfig.small(), FormatLevel.V0_2);
     createTable(engine);
     Transaction transaction = begin(engine);
@@ -311,6 +311,6 @@ class PrimaryEngineTest {
     transaction.commit();
     run(engine, t -> assertThat(n(engine, t, 950)).isNull());
     run(engine, t -> assertThat(n(engine, t, 951)).isEqualTo(1L));
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
   }
 }

@@ -42,13 +42,13 @@ class QueueTableTest {
   private ReplicaEngine replica;
 
   private void start(IndexStructure structure, int rows) throws IOException {
-    primary = PrimaryEngine.create(new LocalFileSystem(directory, false), CONFIG);
+    primary = StoredDatabase.create(new LocalFileSystem(directory, false), CONFIG);
     Fixture.createTable(primary, structure);
     insert(LongStream.range(0, rows));
     primary.diagnostics().compactLsmTrees();
-    primary.kernel().holdRedo(() -> 0);
+    primary.redo().hold(() -> 0);
     replica = ReplicaEngine.open(new LocalFileSystem(directory, true), CONFIG);
-    primary.kernel().takeCheckpoint();
+    primary.kernel().checkpointer().take();
     purgeAndCatchUp();
     replica.serve();
   }
@@ -74,8 +74,8 @@ class QueueTableTest {
 
   private void purgeAndCatchUp() {
     primary.diagnostics().purgeNow();
-    primary.kernel().waitDurable(primary.kernel().newestLsn());
-    replica.applyTo(primary.kernel().durableLsn());
+    primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
+    replica.applyTo(primary.redo().durableLsn());
   }
 
   @ParameterizedTest

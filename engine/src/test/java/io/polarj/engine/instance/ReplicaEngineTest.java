@@ -46,7 +46,7 @@ class ReplicaEngineTest {
 
   @BeforeEach
   void create() throws Exception {
-    primary = PrimaryEngine.create(new LocalFileSystem(directory, false), EngineConfig.small());
+    primary = StoredDatabase.create(new LocalFileSystem(directory, false), EngineConfig.small());
     Fixture.createTable(primary, structure());
     run(
         primary,
@@ -60,10 +60,10 @@ class ReplicaEngineTest {
 
   /** Sets the bounds, then applies, then serves, so that the replica never reads a future page. */
   private void join() throws Exception {
-    primary.kernel().holdRedo(() -> 0);
+    primary.redo().hold(() -> 0);
     replica = ReplicaEngine.open(new LocalFileSystem(directory, true), EngineConfig.small());
     primary.bounds().flushBound(replica::appliedLsn);
-    primary.kernel().takeCheckpoint();
+    primary.kernel().checkpointer().take();
     catchUp();
     replica.serve();
   }
@@ -76,8 +76,8 @@ class ReplicaEngineTest {
   }
 
   void catchUp() {
-    primary.kernel().waitDurable(primary.kernel().newestLsn());
-    replica.applyTo(primary.kernel().durableLsn());
+    primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
+    replica.applyTo(primary.redo().durableLsn());
   }
 
   @Test
@@ -209,9 +209,9 @@ class ReplicaEngineTest {
     // Other transactions write while the DDL waits for the replicas.
     whenDdlIsDurable(() -> {
       run(primary, t -> insert(primary, t, 4, 40L, "u4"));
-      primary.kernel().waitDurable(primary.kernel().newestLsn());
+      primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
       // The redo is applied, but the catalog is not updated yet.
-      replica.kernel().applyTo(primary.kernel().durableLsn());
+      replica.kernel().applyTo(primary.redo().durableLsn());
       run(replica, t -> assertThat(ids(replica, t, 1, KeyRange.ALL)).hasSize(3));
       run(replica, t -> assertThat(ids(replica, t, 0, KeyRange.ALL)).hasSize(3));
       catchUp();
@@ -231,8 +231,8 @@ class ReplicaEngineTest {
       run(
           primary,
           t -> primary.openTable(t, SCHEMA, "log").insert(t, Fixture.row(1, 1L, "emptied")));
-      primary.kernel().waitDurable(primary.kernel().newestLsn());
-      replica.kernel().applyTo(primary.kernel().durableLsn());
+      primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
+      replica.kernel().applyTo(primary.redo().durableLsn());
       run(
           replica,
           t -> {
@@ -254,7 +254,7 @@ class ReplicaEngineTest {
             .start(() -> {
               try {
                 while (!over.get()) {
-                  replica.applyTo(primary.kernel().durableLsn());
+                  replica.applyTo(primary.redo().durableLsn());
                 }
               } catch (Throwable e) {
                 failures.add(e);
@@ -277,7 +277,7 @@ class ReplicaEngineTest {
             .start(() -> {
               try {
                 while (!over.get()) {
-                  primary.kernel().takeCheckpoint();
+                  primary.kernel().checkpointer().take();
                 }
               } catch (Throwable e) {
                 failures.add(e);

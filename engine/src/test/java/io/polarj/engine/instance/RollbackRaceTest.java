@@ -40,7 +40,7 @@ class RollbackRaceTest {
 
   @BeforeEach
   void create() {
-    engine = PrimaryEngine.create(new FaultyFileSystem(), EngineConfig.small());
+    engine = StoredDatabase.create(new FaultyFileSystem(), EngineConfig.small());
     Fixture.createTable(engine);
     run(engine, t -> insert(engine, t, 1, 10L, "u1"));
   }
@@ -112,21 +112,21 @@ class RollbackRaceTest {
     assertThatThrownBy(() -> table.insert(inserter, row(2, 20L, "u1")))
         .isInstanceOf(EngineException.DuplicateKey.class);
     inserter.commit();
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
   }
 
   @Test
   void uniqueKeyOfARowWhoseInsertionIsRolledBackIsFree() {
     Table table = table(loserRollback(t -> insert(engine, t, 2, 20L, "u2")), () -> {});
     run(engine, t -> table.insert(t, row(3, 30L, "u2")));
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
   }
 
   @Test
   void primaryKeyOfARowWhoseInsertionIsRolledBackIsFree() {
     Table table = table(() -> {}, loserRollback(t -> insert(engine, t, 2, 20L, "u2")));
     run(engine, t -> table.insert(t, row(2, 30L, "u3")));
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
   }
 
   @Test

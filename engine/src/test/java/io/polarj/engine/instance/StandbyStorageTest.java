@@ -15,7 +15,7 @@ import io.polarj.engine.redo.RedoCursor;
 import io.polarj.engine.replay.BaseCopy;
 import io.polarj.engine.replay.CopyTarget;
 import io.polarj.engine.replay.DurableRedo;
-import io.polarj.engine.replay.StandbyKernel;
+import io.polarj.engine.replay.StandbyRedo;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.engine.storage.LogCluster;
 import io.polarj.engine.storage.TestStorage;
@@ -46,7 +46,7 @@ class StandbyStorageTest {
   private TestStorage standbySite;
   private PrimaryEngine source;
   private DatabaseStorage storage;
-  private StandbyKernel standby;
+  private StandbyRedo standby;
   private long rows;
   private long epoch;
 
@@ -65,8 +65,8 @@ class StandbyStorageTest {
 
   private void createSource(Mode mode) {
     sourceSite = mode.create();
-    source = PrimaryEngine.create(sourceSite.writer(), CONFIG, FormatLevel.NEWEST);
-    source.kernel().holdRedo(() -> 0);
+    source = StoredDatabase.create(sourceSite.writer(), CONFIG, FormatLevel.NEWEST);
+    source.redo().hold(() -> 0);
     Fixture.createTable(source);
     rows = 0;
   }
@@ -89,7 +89,7 @@ class StandbyStorageTest {
   /** Copies the source while it changes, so that the pages are from different times. */
   private void copy(Runnable afterListing) throws IOException {
     source.kernel().flushAndCheckpoint();
-    Checkpoint checkpoint = source.kernel().checkpoint();
+    Checkpoint checkpoint = source.redo().checkpoint();
     List<BaseCopy.DataFile> files = BaseCopy.list(sourceSite.volume());
     afterListing.run();
     stopStandby();
@@ -101,19 +101,19 @@ class StandbyStorageTest {
           long lsn = source.kernel().flushAndCheckpoint();
           long pageId = PageId.of(file.spaceId(), page);
           int count = (int) Math.min(PAGES_PER_COPY, file.pages() - page);
-          copy.write(pageId, source.kernel().storage().copyPages(pageId, count, lsn));
+          copy.write(pageId, source.redo().storage().copyPages(pageId, count, lsn));
         }
       }
-      standby = StandbyKernel.afterCopy(storage, copy, checkpoint, ++epoch, BACKLOG_BYTES);
+      standby = StandbyRedo.afterCopy(storage, copy, checkpoint, ++epoch, BACKLOG_BYTES);
     }
     standby.bounds(FlushBound.NONE, RedoRetention.NONE);
   }
 
   /** Ships the redo up to the LSN, unless the standby asks for a pause. */
   private boolean shipUpTo(long lsn) throws IOException {
-    DatabaseStorage from = source.kernel().storage();
+    DatabaseStorage from = source.redo().storage();
     try (RedoCursor cursor =
-        from.log(source.kernel().checkpoint()).read(standby.received().endLsn())) {
+        from.log(source.redo().checkpoint()).read(standby.received().endLsn())) {
       for (boolean complete = false; !complete; ) {
         if (standby.backlogged()) {
           return false;
@@ -128,8 +128,8 @@ class StandbyStorageTest {
   }
 
   private void ship() {
-    long lsn = source.kernel().newestLsn();
-    source.kernel().waitDurable(lsn);
+    long lsn = source.kernel().redo().newestLsn();
+    source.kernel().redo().waitDurable(lsn);
     await().pollInSameThread().pollDelay(Duration.ZERO).atMost(LIMIT).until(() -> shipUpTo(lsn));
   }
 
@@ -144,13 +144,13 @@ class StandbyStorageTest {
     stopStandby();
     standbySite.restart(random);
     storage = standbySite.writer();
-    standby = StandbyKernel.open(storage, BACKLOG_BYTES);
+    standby = StandbyRedo.open(storage, BACKLOG_BYTES);
     epoch = standby.checkpoint().epoch();
   }
 
   private void assertSamePages() throws IOException {
     source.close();
-    long lsn = source.kernel().newestLsn();
+    long lsn = source.kernel().redo().newestLsn();
     assertThat(shipUpTo(lsn)).isTrue();
     standby.bounds(FlushBound.NONE, RedoRetention.NONE);
     assertThat(standby.replayAll()).isEqualTo(lsn);
@@ -161,14 +161,14 @@ class StandbyStorageTest {
     for (BaseCopy.DataFile file : files) {
       long first = PageId.of(file.spaceId(), 0);
       assertThat(storage.copyPages(first, (int) file.pages(), lsn))
-          .isEqualTo(source.kernel().storage().copyPages(first, (int) file.pages(), lsn));
+          .isEqualTo(source.redo().storage().copyPages(first, (int) file.pages(), lsn));
     }
   }
 
   private void assertPromotionKeepsAllRows() throws IOException {
     stopStandby();
-    try (PrimaryEngine promoted = PrimaryEngine.open(standbySite.writer(), CONFIG)) {
-      assertThat(promoted.check()).isEmpty();
+    try (PrimaryEngine promoted = StoredDatabase.open(standbySite.writer(), CONFIG)) {
+      assertThat(promoted.diagnostics().check()).isEmpty();
       Transaction transaction = Fixture.begin(promoted);
       assertThat(Fixture.ids(Fixture.open(promoted, transaction), transaction, 0))
           .hasSize((int) rows);
@@ -233,7 +233,7 @@ class StandbyStorageTest {
               source
                   .openTable(transaction, Fixture.SCHEMA, "dropped")
                   .insert(transaction, Fixture.row(1, 1L, "u")));
-      changedLsn[0] = source.durableCommitLsn();
+      changedLsn[0] = source.bounds().durableCommitLsn();
       source.dropTable(Fixture.SCHEMA, "dropped", 5);
       await().atMost(LIMIT).until(() -> BaseCopy.list(sourceSite.volume()).size() == 3);
     });
@@ -249,7 +249,7 @@ class StandbyStorageTest {
     copy(() -> {});
     LogCluster.Host server = ((LogCluster) standbySite).pageServers().getLast();
     server.stop();
-    while (source.kernel().newestLsn() < LogCluster.RING_BYTES * 5 / 4) {
+    while (source.kernel().redo().newestLsn() < LogCluster.RING_BYTES * 5 / 4) {
       for (int i = 0; i < 50; i++) {
         Mtr mtr = source.kernel().begin();
         mtr.logical(LogicalType.FOREIGN, new byte[20_000]);
@@ -257,7 +257,7 @@ class StandbyStorageTest {
       }
       source.kernel().flushAndCheckpoint();
     }
-    assertThat(shipUpTo(source.kernel().durableLsn())).isFalse();
+    assertThat(shipUpTo(source.redo().durableLsn())).isFalse();
     assertThat(standby.error()).contains("log nodes");
     server.start();
     write(5);
@@ -282,7 +282,7 @@ class StandbyStorageTest {
       copy.write(first, pages);
     }
     copy.close();
-    assertThatThrownBy(() -> copy.finish(source.kernel().checkpointLsn(), 0))
+    assertThatThrownBy(() -> copy.finish(source.redo().checkpoint().lsn(), 0))
         .hasMessageContaining("the base copy was stopped");
     copy(() -> {});
     assertSamePages();

@@ -35,7 +35,7 @@ class StatisticsTest {
 
   @BeforeEach
   void create() throws Exception {
-    primary = PrimaryEngine.create(new LocalFileSystem(directory, false), EngineConfig.small());
+    primary = StoredDatabase.create(new LocalFileSystem(directory, false), EngineConfig.small());
     Fixture.createTable(primary);
   }
 
@@ -74,7 +74,7 @@ class StatisticsTest {
 
   private void refresh(long millisAfterSample) {
     long sampled = stored(primary) == null ? 0 : stored(primary).sampledMillis();
-    primary.statisticsRefresher().refresh(true, sampled + millisAfterSample);
+    primary.jobs().statisticsRefresher().refresh(true, sampled + millisAfterSample);
   }
 
   @Test
@@ -113,7 +113,7 @@ class StatisticsTest {
     assertThat(analyze().rows()).isNotEqualTo(rows);
     assertThat(estimate(Table::rowCountEstimate)).as("an exact count is kept").isEqualTo(rows);
     primary.close();
-    primary = PrimaryEngine.open(new LocalFileSystem(directory, false), EngineConfig.small());
+    primary = StoredDatabase.open(new LocalFileSystem(directory, false), EngineConfig.small());
     run(primary, t -> LongStream.range(0, 2500).forEach(id -> delete(primary, t, id)));
     assertThat(estimate(Table::rowCountEstimate)).isGreaterThan(500);
     primary.diagnostics().purgeNow();
@@ -154,7 +154,7 @@ class StatisticsTest {
     load(0, 100, 7, 0);
     TableStatistics statistics = analyze();
     primary.abandon();
-    primary = PrimaryEngine.open(new LocalFileSystem(directory, false), EngineConfig.small());
+    primary = StoredDatabase.open(new LocalFileSystem(directory, false), EngineConfig.small());
     assertThat(stored(primary)).isEqualTo(statistics);
     run(primary, t -> assertThat(primary.statistics().sample(open(primary, t))).hasSize(100));
   }
@@ -163,13 +163,13 @@ class StatisticsTest {
   void replicaFollowsWhileReadersAndWritersStayOpen() throws Exception {
     load(0, 100, 7, 0);
     TableStatistics first = analyze();
-    primary.kernel().holdRedo(() -> 0);
+    primary.redo().hold(() -> 0);
     try (ReplicaEngine replica =
         ReplicaEngine.open(new LocalFileSystem(directory, true), EngineConfig.small())) {
       primary.bounds().flushBound(replica::appliedLsn);
-      primary.kernel().takeCheckpoint();
-      primary.kernel().waitDurable(primary.kernel().newestLsn());
-      replica.applyTo(primary.kernel().durableLsn());
+      primary.kernel().checkpointer().take();
+      primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
+      replica.applyTo(primary.redo().durableLsn());
       replica.serve();
       assertThat(stored(replica)).isEqualTo(first);
 
@@ -180,7 +180,7 @@ class StatisticsTest {
       assertThat(replica.statistics().analyze(open(replica, reader))).isFalse();
       long catalogVersion = replica.catalog().version();
       TableStatistics second = analyze();
-      replica.applyTo(primary.kernel().durableLsn());
+      replica.applyTo(primary.redo().durableLsn());
       assertThat(second.rows()).isEqualTo(150);
       assertThat(stored(replica)).isEqualTo(second);
       assertThat(replica.statistics().sample(open(replica, reader))).hasSize(150);
@@ -243,7 +243,7 @@ class StatisticsTest {
         primary.createTable(Fixture.table("on").withOptions(Map.of("STATS_AUTO_RECALC", "1")));
     TableDef off =
         primary.createTable(Fixture.table("off").withOptions(Map.of("STATS_AUTO_RECALC", "0")));
-    primary.statisticsRefresher().refresh(false, 0);
+    primary.jobs().statisticsRefresher().refresh(false, 0);
     assertThat(primary.statistics().of(on)).isNotNull();
     assertThat(stored(primary)).isNull();
     refresh(0);
@@ -256,9 +256,9 @@ class StatisticsTest {
     analyze();
     TableDef dropped = table();
     primary.dropTable(SCHEMA, TABLE, 1);
-    primary.statisticsRefresher().refresh(false, 0);
+    primary.jobs().statisticsRefresher().refresh(false, 0);
     primary.close();
-    primary = PrimaryEngine.open(new LocalFileSystem(directory, false), EngineConfig.small());
+    primary = StoredDatabase.open(new LocalFileSystem(directory, false), EngineConfig.small());
     assertThat(primary.statistics().of(dropped)).isNull();
   }
 }

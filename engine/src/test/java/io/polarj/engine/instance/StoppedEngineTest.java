@@ -11,7 +11,7 @@ class StoppedEngineTest {
   /** Clients retry after a storage failure, but not after an internal error. */
   @Test
   void statementThatArrivesAfterACrashGetsAStorageFailure() {
-    PrimaryEngine engine = PrimaryEngine.create(new FaultyFileSystem(), EngineConfig.small());
+    PrimaryEngine engine = StoredDatabase.create(new FaultyFileSystem(), EngineConfig.small());
     engine.abandon();
     assertThatThrownBy(() -> engine.begin(IsolationLevel.REPEATABLE_READ, false))
         .isInstanceOf(EngineException.StorageFailure.class)

@@ -34,7 +34,7 @@ final class UndoShrinkTest {
   private Blobs table;
 
   private void create(FormatLevel level) {
-    engine = PrimaryEngine.create(files, CONFIG, level);
+    engine = StoredDatabase.create(files, CONFIG, level);
     table = Blobs.create(engine, "t");
   }
 
@@ -48,7 +48,7 @@ final class UndoShrinkTest {
   }
 
   private void assertConsistent() {
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
     assertThat(engine.diagnostics().unreachablePages()).isEmpty();
   }
 
@@ -95,11 +95,11 @@ final class UndoShrinkTest {
     table.fillUndo();
     long held = engine.kernel().flushAndCheckpoint();
     RedoRetention hold = () -> held;
-    engine.kernel().holdRedo(hold);
+    engine.redo().hold(hold);
     Blobs.shrinkUndo(engine);
     assertThat(undoBytes()).isGreaterThan(LARGE);
-    engine.kernel().releaseRedo(hold);
-    engine.kernel().maintainSpace();
+    engine.kernel().checkpointer().release(hold);
+    engine.kernel().spaceMaintenance().run();
     assertThat(undoBytes()).isLessThanOrEqualTo(SMALL);
   }
 
@@ -116,8 +116,8 @@ final class UndoShrinkTest {
       files = bloated.afterPowerLoss(random);
       completed = shrinksBeforePowerLoss(write);
       files = files.afterPowerLoss(random);
-      engine = PrimaryEngine.open(files, CONFIG);
-      engine.awaitRollbackOfLosers();
+      engine = StoredDatabase.open(files, CONFIG);
+      engine.diagnostics().awaitRollbackOfLosers();
       assertThat(table.on(engine).contents()).as("write %d", write).isEqualTo(rows);
       assertConsistent();
       Blobs.shrinkUndo(engine);
@@ -127,15 +127,15 @@ final class UndoShrinkTest {
   }
 
   private boolean shrinksBeforePowerLoss(int write) {
-    engine = PrimaryEngine.open(files, CONFIG);
+    engine = StoredDatabase.open(files, CONFIG);
     files.failAt(files.changes() + write);
     try {
       engine.diagnostics().purgeNow();
-      engine.kernel().maintainSpace();
+      engine.kernel().spaceMaintenance().run();
       Blobs loser = table.on(engine);
       loser.put(loser.begin(), 0, 10, 1);
       Blobs.shrinkUndo(engine);
-      return engine.kernel().healthy();
+      return engine.redo().healthy();
     } catch (EngineException.StorageFailure e) {
       return false;
     } finally {
@@ -151,14 +151,14 @@ final class UndoShrinkTest {
     try (ReplicaEngine replica = ReplicaEngine.open(files.readOnlyMount(), CONFIG)) {
       catchUp(replica);
       replica.serve();
-      engine.kernel().holdRedo(replica::appliedLsn);
+      engine.redo().hold(replica::appliedLsn);
       Blobs copy = table.on(replica);
       Transaction old = replica.begin(IsolationLevel.REPEATABLE_READ, true);
       copy.contents(old);
       table.putAll(1, 100, 1);
       Blobs.shrinkUndo(engine);
       catchUp(replica);
-      engine.kernel().maintainSpace();
+      engine.kernel().spaceMaintenance().run();
       assertThat(undoBytes()).isLessThanOrEqualTo(SMALL);
       assertThatThrownBy(() -> copy.contents(old))
           .isInstanceOf(EngineException.SnapshotTooOld.class);
@@ -175,8 +175,8 @@ final class UndoShrinkTest {
   }
 
   private void catchUp(ReplicaEngine replica) {
-    replica.applyTo(engine.kernel().durableLsn());
-    replica.releaseTo(engine.kernel().checkpointLsn());
+    replica.applyTo(engine.redo().durableLsn());
+    replica.releaseTo(engine.redo().checkpoint().lsn());
     Eviction.evictAll(replica.kernel().pool());
   }
 

@@ -38,7 +38,7 @@ class UndoneInsertTest {
 
   @BeforeEach
   void create() throws Exception {
-    engine = PrimaryEngine.create(new LocalFileSystem(directory, false), EngineConfig.small());
+    engine = StoredDatabase.create(new LocalFileSystem(directory, false), EngineConfig.small());
     Fixture.createTable(engine, structure());
     run(engine, t -> insert(engine, t, 0, 0L, "kept"));
     oldReader = begin(engine);
@@ -52,7 +52,7 @@ class UndoneInsertTest {
     }
     oldReader.commit();
     engine.diagnostics().purgeNow();
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
     assertThat(records()).containsOnly(records().getFirst());
     engine.close();
   }

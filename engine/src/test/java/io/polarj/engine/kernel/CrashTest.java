@@ -42,7 +42,7 @@ final class CrashTest {
     for (long seed = 1; seed <= Long.getLong("polarj.seeds", 30); seed++) {
       Random random = new Random(seed);
       FaultyFileSystem fs = new FaultyFileSystem();
-      Kernel.format(fs, SETTINGS, 1, 2);
+      KernelFormat.format(fs, SETTINGS, 1, 2);
       long acknowledged = 0;
       for (int run = 0; run < 3; run++) {
         acknowledged = runUntilPowerFails(fs, random, acknowledged);
@@ -60,20 +60,20 @@ final class CrashTest {
     try {
       kernel = Kernel.open(fs, SETTINGS, KEEP_REDO);
       kernel.start();
-      if (!kernel.spaceExists(SPACE)) {
-        long lsn = kernel.createSpace(SPACE);
-        kernel.waitDurable(lsn);
+      if (!kernel.spaces().exists(SPACE)) {
+        long lsn = kernel.spaces().create(SPACE);
+        kernel.redo().waitDurable(lsn);
         acknowledged = lsn;
       }
       RandomPages pages = new RandomPages(random, SPACE);
       for (int i = 0; i < 600; i++) {
         long lsn = pages.step(kernel);
         if (random.nextInt(6) == 0) {
-          kernel.waitDurable(lsn);
+          kernel.redo().waitDurable(lsn);
           acknowledged = Math.max(acknowledged, lsn);
         }
         if (random.nextInt(60) == 0) {
-          kernel.takeCheckpoint();
+          kernel.checkpointer().take();
         }
       }
     } catch (EngineException.StorageFailure | EngineException.Corruption e) {
@@ -94,8 +94,11 @@ final class CrashTest {
     FaultyFileSystem copy = fs.afterPowerLoss(new Random(0)); // Recovery may write, so use a copy.
     Kernel kernel = Kernel.open(copy, SETTINGS, KEEP_REDO);
     try (RedoModel model = new RedoModel(copy, SETTINGS.redoFileBytes())) {
-      assertThat(kernel.recoveredLsn()).as("seed %d", seed).isGreaterThanOrEqualTo(acknowledged);
-      assertThat(model.advance(kernel.recoveredLsn())).isEqualTo(kernel.recoveredLsn());
+      assertThat(kernel.redo().recoveredLsn())
+          .as("seed %d", seed)
+          .isGreaterThanOrEqualTo(acknowledged);
+      assertThat(model.advance(kernel.redo().recoveredLsn()))
+          .isEqualTo(kernel.redo().recoveredLsn());
       Map<Long, byte[]> found = new TreeMap<>();
       Map<Long, byte[]> expected = model.pages(SPACE);
       for (long pageId : expected.keySet()) {
@@ -107,7 +110,7 @@ final class CrashTest {
       }
       expected.forEach((id, bytes) ->
           assertThat(Arrays.equals(found.get(id), bytes))
-              .as("page %x, seed %d, LSN %d", id, seed, kernel.recoveredLsn())
+              .as("page %x, seed %d, LSN %d", id, seed, kernel.redo().recoveredLsn())
               .isTrue());
     } finally {
       kernel.abandon();

@@ -55,10 +55,10 @@ final class KernelGuaranteesTest {
 
   private static Kernel open(
       FaultyFileSystem fs, KernelSettings settings, FlushBound bound, RedoRetention retention) {
-    Kernel.format(fs, settings, 1, 2);
+    KernelFormat.format(fs, settings, 1, 2);
     Kernel kernel = Kernel.open(fs, settings, environment(bound, retention));
     kernel.start();
-    kernel.createSpace(SPACE);
+    kernel.spaces().create(SPACE);
     return kernel;
   }
 
@@ -81,7 +81,7 @@ final class KernelGuaranteesTest {
             path,
             bytes,
             lsn -> {
-              if (lsn > kernel.durableLsn()) {
+              if (lsn > kernel.redo().durableLsn()) {
                 early.add(lsn);
               }
             }));
@@ -90,7 +90,7 @@ final class KernelGuaranteesTest {
       pages.step(kernel);
     }
     kernel.close();
-    assertThat(kernel.pagesWritten()).isGreaterThan(100);
+    assertThat(kernel.cleaner().pagesWritten()).isGreaterThan(100);
     assertThat(early).isEmpty();
   }
 
@@ -110,10 +110,10 @@ final class KernelGuaranteesTest {
               }
             }));
     RandomPages pages = new RandomPages(new Random(4), SPACE);
-    for (int i = 0; i < 3000 || kernel.pagesWritten() < 200; i++) {
+    for (int i = 0; i < 3000 || kernel.cleaner().pagesWritten() < 200; i++) {
       pages.step(kernel);
       if (i % 100 == 50) {
-        bound.set(kernel.newestLsn());
+        bound.set(kernel.redo().newestLsn());
       }
     }
     bound.set(Long.MAX_VALUE);
@@ -137,7 +137,7 @@ final class KernelGuaranteesTest {
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(1))
         .until(() -> {
-          long behind = kernel.newestLsn();
+          long behind = kernel.redo().newestLsn();
           // Far less redo than would make a writer wait for the checkpoint. Only this thread moves
           // the bound.
           for (long pageId : hot) {
@@ -146,7 +146,7 @@ final class KernelGuaranteesTest {
             mtr.commit();
           }
           bound.set(behind);
-          return kernel.pagesWritten() > 3L * hot.length;
+          return kernel.cleaner().pagesWritten() > 3L * hot.length;
         });
     bound.set(Long.MAX_VALUE);
     kernel.close();
@@ -161,7 +161,7 @@ final class KernelGuaranteesTest {
       Mtr mtr = kernel.begin();
       long left = mtr.allocate(SPACE, PageType.UNDO).pageId();
       long right = mtr.allocate(SPACE, PageType.UNDO).pageId();
-      kernel.waitDurable(mtr.commit());
+      kernel.redo().waitDurable(mtr.commit());
       fs.failAt(fs.changes() + 1 + random.nextInt(60));
       try {
         while (true) {
@@ -174,7 +174,7 @@ final class KernelGuaranteesTest {
           both.putBytes(rightPage, 100, bytes, 0, bytes.length);
           long lsn = both.commit();
           if (random.nextInt(5) == 0) {
-            kernel.waitDurable(lsn);
+            kernel.redo().waitDurable(lsn);
           }
         }
       } catch (EngineException.StorageFailure e) {
@@ -201,25 +201,25 @@ final class KernelGuaranteesTest {
     FaultyFileSystem fs = new FaultyFileSystem();
     AtomicLong needed = new AtomicLong(Long.MAX_VALUE);
     Kernel kernel = open(fs, TINY, FlushBound.NONE, needed::get);
-    needed.set(kernel.newestLsn());
+    needed.set(kernel.redo().newestLsn());
     RandomPages pages = new RandomPages(new Random(5), SPACE);
-    while (kernel.newestLsn() < 6L * TINY.redoFileBytes()) {
+    while (kernel.redo().newestLsn() < 6L * TINY.redoFileBytes()) {
       pages.step(kernel);
     }
     kernel.flushAndCheckpoint();
-    assertThat(kernel.checkpointLsn()).isGreaterThan(5L * TINY.redoFileBytes());
+    assertThat(kernel.redo().checkpoint().lsn()).isGreaterThan(5L * TINY.redoFileBytes());
     try (RedoReader reader = new RedoReader(fs, TINY.redoFileBytes(), needed.get())) {
-      while (reader.nextBelowDurable(kernel.durableLsn()) != null) {
-        assertThat(reader.lsn()).isLessThanOrEqualTo(kernel.durableLsn());
+      while (reader.nextBelowDurable(kernel.redo().durableLsn()) != null) {
+        assertThat(reader.lsn()).isLessThanOrEqualTo(kernel.redo().durableLsn());
       }
-      assertThat(reader.lsn()).isEqualTo(kernel.durableLsn());
+      assertThat(reader.lsn()).isEqualTo(kernel.redo().durableLsn());
     }
     needed.set(3L * TINY.redoFileBytes() + 5000);
-    kernel.takeCheckpoint();
+    kernel.checkpointer().take();
     assertThat(RedoFiles.existing(fs).getFirst()).isEqualTo(3);
     needed.set(Long.MAX_VALUE);
-    kernel.takeCheckpoint();
-    long last = kernel.checkpointLsn() / TINY.redoFileBytes();
+    kernel.checkpointer().take();
+    long last = kernel.redo().checkpoint().lsn() / TINY.redoFileBytes();
     assertThat(RedoFiles.existing(fs).getFirst()).isEqualTo(last);
     kernel.close();
   }
@@ -237,8 +237,8 @@ final class KernelGuaranteesTest {
       }
     });
     for (int round = 0; round < 12; round++) {
-      long until = kernel.newestLsn() + TINY.redoFileBytes();
-      while (kernel.newestLsn() < until) {
+      long until = kernel.redo().newestLsn() + TINY.redoFileBytes();
+      while (kernel.redo().newestLsn() < until) {
         pages.step(kernel);
       }
       kernel.flushAndCheckpoint();
@@ -246,12 +246,12 @@ final class KernelGuaranteesTest {
     List<String> files = fs.readdir("/redo").stream().map(FileStat::name).toList();
     assertThat(files).anyMatch(name -> name.startsWith("spare-"));
     assertThat(zeroed.get()).isLessThan(6L * TINY.redoFileBytes());
-    kernel.waitDurable(pages.step(kernel));
-    long durable = kernel.durableLsn();
+    kernel.redo().waitDurable(pages.step(kernel));
+    long durable = kernel.redo().durableLsn();
     kernel.abandon();
     Kernel again =
         Kernel.open(fs.afterPowerLoss(new Random(9)), TINY, Kernel.Environment.STANDALONE);
-    assertThat(again.recoveredLsn()).isGreaterThanOrEqualTo(durable);
+    assertThat(again.redo().recoveredLsn()).isGreaterThanOrEqualTo(durable);
     again.abandon();
   }
 
@@ -260,10 +260,10 @@ final class KernelGuaranteesTest {
     FaultyFileSystem fs = new FaultyFileSystem();
     Kernel kernel = open(fs, KernelSettings.small(), FlushBound.NONE, RedoRetention.NONE);
     RandomPages pages = new RandomPages(new Random(6), SPACE);
-    kernel.waitDurable(pages.step(kernel));
+    kernel.redo().waitDurable(pages.step(kernel));
     fs.failAt(0);
     long lsn = pages.step(kernel);
-    assertThatThrownBy(() -> kernel.waitDurable(lsn))
+    assertThatThrownBy(() -> kernel.redo().waitDurable(lsn))
         .isInstanceOf(EngineException.StorageFailure.class)
         .hasCauseInstanceOf(IOException.class);
     assertThatThrownBy(kernel::begin).isInstanceOf(EngineException.StorageFailure.class);
@@ -278,11 +278,11 @@ final class KernelGuaranteesTest {
     long pageId = first.allocate(SPACE, PageType.UNDO).pageId();
     long other = first.allocate(SPACE, PageType.UNDO).pageId();
     first.putLong(first.fix(pageId, Latch.EXCLUSIVE), 200, 1);
-    kernel.waitDurable(first.commit());
+    kernel.redo().waitDurable(first.commit());
     Mtr unchanged = kernel.begin();
     unchanged.fix(pageId, Latch.EXCLUSIVE);
     unchanged.close();
-    assertThat(kernel.healthy()).isTrue();
+    assertThat(kernel.redo().healthy()).isTrue();
     Mtr half = kernel.begin();
     try {
       half.putLong(half.fix(pageId, Latch.EXCLUSIVE), 200, 2);
@@ -291,7 +291,7 @@ final class KernelGuaranteesTest {
     } finally {
       half.close();
     }
-    assertThat(kernel.healthy()).isFalse();
+    assertThat(kernel.redo().healthy()).isFalse();
     assertThatThrownBy(kernel::begin).isInstanceOf(EngineException.StorageFailure.class);
     Mtr read = kernel.read();
     assertThatThrownBy(() -> read.fix(pageId, Latch.SHARED))
@@ -321,7 +321,7 @@ final class KernelGuaranteesTest {
       huge.putBytes(page, 200, bytes, 0, bytes.length);
     }
     assertThatThrownBy(huge::commit).isInstanceOf(IllegalStateException.class);
-    assertThat(kernel.healthy()).isFalse();
+    assertThat(kernel.redo().healthy()).isFalse();
     Mtr read = kernel.read();
     assertThatThrownBy(() -> read.fix(pageId, Latch.SHARED))
         .isInstanceOf(EngineException.StorageFailure.class);
@@ -340,13 +340,13 @@ final class KernelGuaranteesTest {
     kernel.flushAndCheckpoint();
     Mtr changed = kernel.begin();
     changed.putLong(changed.fix(pageId, Latch.EXCLUSIVE), 200, 1);
-    kernel.waitDurable(changed.commit());
+    kernel.redo().waitDurable(changed.commit());
     kernel.abandon();
     fs.failReads(1);
     Kernel again = Kernel.open(fs, KernelSettings.small(), Kernel.Environment.STANDALONE);
     again.start();
     await().until(() -> again.pagesToRecover() == 0);
-    assertThat(again.flushAndCheckpoint()).isGreaterThanOrEqualTo(again.recoveredLsn());
+    assertThat(again.flushAndCheckpoint()).isGreaterThanOrEqualTo(again.redo().recoveredLsn());
     again.close();
   }
 
@@ -376,14 +376,14 @@ final class KernelGuaranteesTest {
   void droppedTablespacesLeaveTheirPagesUnwritten() throws IOException {
     FaultyFileSystem fs = new FaultyFileSystem();
     Kernel kernel = open(fs, KernelSettings.small(), FlushBound.NONE, RedoRetention.NONE);
-    kernel.createSpace(11);
+    kernel.spaces().create(11);
     List<RandomPages> both =
         List.of(new RandomPages(new Random(1), SPACE), new RandomPages(new Random(2), 11));
     for (int i = 0; i < 200; i++) {
       both.get(i % 2).step(kernel);
     }
-    kernel.dropSpace(11);
-    assertThat(kernel.spaceExists(11)).isFalse();
+    kernel.spaces().drop(11);
+    assertThat(kernel.spaces().exists(11)).isFalse();
     assertThat(fs.exists("/data/t11.pjt")).isFalse();
     kernel.flushAndCheckpoint();
     kernel.abandon();
@@ -401,7 +401,7 @@ final class KernelGuaranteesTest {
       dropped.forEach(pageId -> pool.unfix(pool.fixNew(pageId)));
       pool.unfix(pool.fixNew(PageId.of(12, 0)));
 
-      kernel.dropSpace(11);
+      kernel.spaces().drop(11);
 
       assertThat(dropped).noneMatch(pool::isCached);
       assertThat(pool.isCached(PageId.of(12, 0))).isTrue();
@@ -426,21 +426,21 @@ final class KernelGuaranteesTest {
             return new byte[0];
           }
         };
-    Kernel.format(fs, TINY, 1, 2);
+    KernelFormat.format(fs, TINY, 1, 2);
     Kernel kernel =
         Kernel.open(
             fs,
             TINY,
             new Kernel.Environment(
                 participant, LogicalListener.NONE, FlushBound.NONE, RedoRetention.NONE));
-    kernel.createSpace(SPACE);
+    kernel.spaces().create(SPACE);
     RandomPages pages = new RandomPages(new Random(5), SPACE);
     others.set(() -> {
-      while (kernel.newestLsn() < 2 * TINY.redoFileBytes()) {
+      while (kernel.redo().newestLsn() < 2 * TINY.redoFileBytes()) {
         pages.step(kernel);
       }
     });
-    kernel.takeCheckpoint();
+    kernel.checkpointer().take();
     kernel.flushAndCheckpoint();
     assertThat(RedoFiles.existing(fs)).first().isEqualTo(2L);
     kernel.close();
@@ -484,11 +484,11 @@ final class KernelGuaranteesTest {
   }
 
   private static long sectorsFlushedForChange(Kernel kernel, long pageId, int offset) {
-    long before = kernel.changedPageBytesWritten();
+    long before = kernel.cleaner().changedBytesWritten();
     Mtr mtr = kernel.begin();
     mtr.putLong(mtr.fix(pageId, Latch.EXCLUSIVE), offset, -1);
     mtr.commit();
     kernel.flushAndCheckpoint();
-    return (kernel.changedPageBytesWritten() - before) / 4096;
+    return (kernel.cleaner().changedBytesWritten() - before) / 4096;
   }
 }

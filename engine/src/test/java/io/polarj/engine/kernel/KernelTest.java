@@ -47,9 +47,9 @@ final class KernelTest {
     long seed = 7;
     try (LocalFileSystem fs = new LocalFileSystem(directory, false)) {
       KernelSettings settings = KernelSettings.small();
-      Kernel.format(fs, settings, 1, 2);
+      KernelFormat.format(fs, settings, 1, 2);
       Kernel kernel = Kernel.open(fs, settings, Kernel.Environment.STANDALONE);
-      kernel.createSpace(SPACE);
+      kernel.spaces().create(SPACE);
       RandomPages random = new RandomPages(new Random(seed), SPACE);
       long last = 0;
       for (int i = 0; i < 3000; i++) {
@@ -57,12 +57,12 @@ final class KernelTest {
       }
       int highWater = highWater(kernel);
       Map<Long, byte[]> before = contents(kernel, highWater);
-      kernel.waitDurable(kernel.newestLsn());
-      assertThat(kernel.durableLsn()).isGreaterThanOrEqualTo(last);
+      kernel.redo().waitDurable(kernel.redo().newestLsn());
+      assertThat(kernel.redo().durableLsn()).isGreaterThanOrEqualTo(last);
       kernel.abandon();
 
       Kernel again = Kernel.open(fs, settings, Kernel.Environment.STANDALONE);
-      assertThat(again.recoveredLsn()).isGreaterThanOrEqualTo(last);
+      assertThat(again.redo().recoveredLsn()).isGreaterThanOrEqualTo(last);
       again.start();
       Map<Long, byte[]> after = contents(again, highWater);
       assertThat(after.keySet()).isEqualTo(before.keySet());

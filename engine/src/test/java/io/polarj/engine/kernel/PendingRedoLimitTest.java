@@ -43,20 +43,20 @@ final class PendingRedoLimitTest {
   static void writeRedoWithoutFlushing(@TempDir Path unused) throws IOException {
     FaultyFileSystem fileSystem = new FaultyFileSystem();
     KernelSettings settings = settings(1024, unused);
-    Kernel.format(fileSystem, settings, 1, 2);
+    KernelFormat.format(fileSystem, settings, 1, 2);
     Kernel primary =
         Kernel.open(
             fileSystem,
             settings,
             new Kernel.Environment(
                 CheckpointParticipant.NONE, LogicalListener.NONE, () -> 0, () -> 0));
-    primary.createSpace(SPACE);
+    primary.spaces().create(SPACE);
     RandomPages pages = new RandomPages(new Random(1), SPACE);
     while (endLsn < 3 * LIMIT) {
       endLsn = pages.step(primary);
     }
-    primary.waitDurable(primary.newestLsn());
-    endLsn = primary.durableLsn();
+    primary.redo().waitDurable(primary.redo().newestLsn());
+    endLsn = primary.redo().durableLsn();
     primary.abandon();
     crashed = fileSystem;
     try (RedoModel model = new RedoModel(fileSystem, REDO_FILE)) {
@@ -131,7 +131,7 @@ final class PendingRedoLimitTest {
   }
 
   private static void assertRecovers(Kernel kernel) {
-    assertThat(kernel.recoveredLsn()).isEqualTo(endLsn);
+    assertThat(kernel.redo().recoveredLsn()).isEqualTo(endLsn);
     assertPages(kernel);
     kernel.start();
     await().until(() -> counter(kernel, "memory_bytes") + counter(kernel, "spilled_bytes") == 0);

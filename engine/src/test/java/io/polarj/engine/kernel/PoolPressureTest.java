@@ -36,10 +36,10 @@ final class PoolPressureTest {
     AtomicLongArray model = new AtomicLongArray(PAGES);
     List<Long> ids = new ArrayList<>();
     try (LocalFileSystem fs = new LocalFileSystem(directory, false)) {
-      Kernel.format(fs, settings, 1, 2);
+      KernelFormat.format(fs, settings, 1, 2);
       Kernel kernel = Kernel.open(fs, settings, Kernel.Environment.STANDALONE);
       kernel.start();
-      kernel.createSpace(SPACE);
+      kernel.spaces().create(SPACE);
       for (int i = 0; i < PAGES; i++) {
         Mtr mtr = kernel.begin();
         ids.add(mtr.allocate(SPACE, PageType.UNDO).pageId());
@@ -57,7 +57,7 @@ final class PoolPressureTest {
         }
       }
       check(kernel, ids, model);
-      kernel.waitDurable(kernel.newestLsn());
+      kernel.redo().waitDurable(kernel.redo().newestLsn());
       kernel.abandon();
       Kernel again = Kernel.open(fs, settings, Kernel.Environment.STANDALONE);
       check(again, ids, model);
@@ -70,9 +70,9 @@ final class PoolPressureTest {
   void aThreadThatNeedsAFrameWritesNoPage() throws IOException {
     KernelSettings settings = new KernelSettings(24L * 16384, 1 << 20, 4 << 20, 1 << 30, 95);
     FaultyFileSystem fs = new FaultyFileSystem();
-    Kernel.format(fs, settings, 1, 2);
+    KernelFormat.format(fs, settings, 1, 2);
     try (Kernel kernel = Kernel.open(fs, settings, Kernel.Environment.STANDALONE)) {
-      kernel.createSpace(SPACE);
+      kernel.spaces().create(SPACE);
       kernel.pages().tablespaces().of(SPACE).ensurePages(2 * PAGES);
       Set<String> writers = ConcurrentHashMap.newKeySet();
       fs.observe((path, _, _) -> {
@@ -120,8 +120,8 @@ final class PoolPressureTest {
       long lsn = mtr.commit();
       model.incrementAndGet(index);
       if (i % 50 == 0) {
-        kernel.waitDurable(lsn);
-        assertThat(kernel.durableLsn()).isGreaterThanOrEqualTo(lsn);
+        kernel.redo().waitDurable(lsn);
+        assertThat(kernel.redo().durableLsn()).isGreaterThanOrEqualTo(lsn);
       }
     }
     return null;

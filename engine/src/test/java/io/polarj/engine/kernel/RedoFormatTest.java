@@ -11,8 +11,8 @@ import io.polarj.engine.page.PageType;
 import io.polarj.engine.recovery.LogicalListener;
 import io.polarj.engine.redo.RedoFormat;
 import io.polarj.engine.redo.RedoGroup;
-import io.polarj.engine.replay.StandbyKernel;
 import io.polarj.engine.replay.StandbyMarker;
+import io.polarj.engine.replay.StandbyRedo;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.local.LocalFileSystem;
 import java.io.IOException;
@@ -41,7 +41,7 @@ class RedoFormatTest {
   @BeforeEach
   void open() throws IOException {
     files = new LocalFileSystem(directory, false);
-    Kernel.format(files, SETTINGS, 1, 2);
+    KernelFormat.format(files, SETTINGS, 1, 2);
     reopen();
   }
 
@@ -62,14 +62,14 @@ class RedoFormatTest {
         .putInt(999);
     RedoGroup.seal(group, group.length);
     kernel.abandon();
-    try (StandbyKernel standby = StandbyKernel.open(DatabaseStorage.onVolume(files), 1 << 20)) {
+    try (StandbyRedo standby = StandbyRedo.open(DatabaseStorage.onVolume(files), 1 << 20)) {
       assertThatThrownBy(() -> standby.append(group)).hasMessageContaining("unknown type 999");
     }
     reopen();
     kernel.log().publish(kernel.log().reserve(group.length), group, group.length);
-    kernel.waitDurable(kernel.newestLsn());
+    kernel.redo().waitDurable(kernel.redo().newestLsn());
     try (ReplicaKernel replica = ReplicaKernel.open(files, SETTINGS, LogicalListener.NONE)) {
-      assertThatThrownBy(() -> replica.applyTo(kernel.durableLsn()))
+      assertThatThrownBy(() -> replica.applyTo(kernel.redo().durableLsn()))
           .hasMessageContaining("unknown type 999");
     }
     assertThatThrownBy(this::reopen).hasMessageContaining("unknown type 999");
@@ -90,22 +90,22 @@ class RedoFormatTest {
 
   @Test
   void recoveryRebuildsAMissingFileButNotADroppedOne() throws IOException {
-    kernel.createSpace(SPACE);
-    kernel.createSpace(SPACE + 1);
-    kernel.dropSpace(SPACE + 1);
+    kernel.spaces().create(SPACE);
+    kernel.spaces().create(SPACE + 1);
+    kernel.spaces().drop(SPACE + 1);
     Mtr mtr = kernel.begin();
     PageRef page = mtr.allocate(SPACE, PageType.UNDO);
     long pageId = page.pageId();
     mtr.putLong(page, 200, 42);
-    kernel.waitDurable(mtr.commit());
+    kernel.redo().waitDurable(mtr.commit());
     kernel.abandon();
     files.unlink(Tablespaces.path(SPACE));
     reopen();
     Mtr read = kernel.read();
     assertThat(read.fix(pageId, Latch.SHARED).getLong(200)).isEqualTo(42);
     read.commit();
-    assertThat(kernel.spaceExists(SPACE)).isTrue();
-    assertThat(kernel.spaceExists(SPACE + 1)).isFalse();
+    assertThat(kernel.spaces().exists(SPACE)).isTrue();
+    assertThat(kernel.spaces().exists(SPACE + 1)).isFalse();
   }
 
   @Test
@@ -127,27 +127,27 @@ class RedoFormatTest {
   @Test
   void aLaterDropExplainsAMissingFile() throws IOException {
     changeAFileOlderThanTheCheckpoint();
-    long beforeDrop = kernel.newestLsn();
-    kernel.dropSpace(SPACE);
+    long beforeDrop = kernel.redo().newestLsn();
+    kernel.spaces().drop(SPACE);
     reopen();
     kernel.abandon();
     assertThat(replayUpTo(beforeDrop)).isEqualTo(beforeDrop);
   }
 
   private long changeAFileOlderThanTheCheckpoint() {
-    kernel.createSpace(SPACE);
+    kernel.spaces().create(SPACE);
     kernel.flushAndCheckpoint();
     Mtr mtr = kernel.begin();
     PageRef page = mtr.allocate(SPACE, PageType.UNDO);
     long pageId = page.pageId();
     mtr.putLong(page, 200, 42);
-    kernel.waitDurable(mtr.commit());
+    kernel.redo().waitDurable(mtr.commit());
     return pageId;
   }
 
   private long replayUpTo(long lsn) throws IOException {
     new StandbyMarker("source:1", true, 0).write(files);
-    try (StandbyKernel standby = StandbyKernel.open(DatabaseStorage.onVolume(files), 1 << 20)) {
+    try (StandbyRedo standby = StandbyRedo.open(DatabaseStorage.onVolume(files), 1 << 20)) {
       standby.bounds(() -> lsn, () -> 0);
       return standby.replayAll();
     } finally {
@@ -159,16 +159,16 @@ class RedoFormatTest {
   void aReplicaDistinguishesARestartFromARestore() throws IOException {
     byte[] earlierCheckpoint = Files.readAllBytes(directory.resolve("checkpoint"));
     byte[] earlierRedo = Files.readAllBytes(directory.resolve(REDO));
-    kernel.waitDurable(kernel.createSpace(SPACE));
+    kernel.redo().waitDurable(kernel.spaces().create(SPACE));
     try (ReplicaKernel replica = ReplicaKernel.open(files, SETTINGS, LogicalListener.NONE)) {
-      replica.applyTo(kernel.durableLsn());
+      replica.applyTo(kernel.redo().durableLsn());
       reopen();
       assertThat(replica.matchesVolume()).isTrue();
       kernel.abandon();
       Files.write(directory.resolve(REDO), earlierRedo);
       Files.write(directory.resolve("checkpoint"), earlierCheckpoint);
       reopen();
-      kernel.waitDurable(kernel.createSpace(SPACE + 1));
+      kernel.redo().waitDurable(kernel.spaces().create(SPACE + 1));
       assertThat(replica.matchesVolume()).isFalse();
     }
   }
@@ -178,6 +178,6 @@ class RedoFormatTest {
       kernel.abandon();
     }
     kernel = Kernel.open(files, SETTINGS, Kernel.Environment.STANDALONE);
-    kernel.waitDurable(kernel.newestLsn());
+    kernel.redo().waitDurable(kernel.redo().newestLsn());
   }
 }

@@ -39,7 +39,7 @@ final class ReplicaKernelTest {
       Random random = new Random(seed);
       FaultyFileSystem fs = new FaultyFileSystem();
       AtomicLong applied = new AtomicLong(Long.MAX_VALUE);
-      Kernel.format(fs, SETTINGS, 1, 2);
+      KernelFormat.format(fs, SETTINGS, 1, 2);
       Kernel primary =
           Kernel.open(
               fs,
@@ -47,7 +47,7 @@ final class ReplicaKernelTest {
               new Kernel.Environment(
                   CheckpointParticipant.NONE, LogicalListener.NONE, applied::get, () -> 0));
       primary.start();
-      primary.createSpace(SPACE);
+      primary.spaces().create(SPACE);
       RandomPages pages = new RandomPages(random, SPACE);
       for (int i = 0; i < 300; i++) {
         pages.step(primary);
@@ -58,7 +58,7 @@ final class ReplicaKernelTest {
       ReplicaKernel replica = ReplicaKernel.open(mount, SETTINGS, LogicalListener.NONE);
       try (RedoModel model = new RedoModel(fs, SETTINGS.redoFileBytes())) {
         for (int round = 0; round < 40; round++) {
-          long durable = primary.durableLsn();
+          long durable = primary.redo().durableLsn();
           long now = replica.applyTo(durable);
           assertThat(model.advance(durable)).isEqualTo(now);
           applied.set(now);
@@ -67,15 +67,15 @@ final class ReplicaKernelTest {
             pages.step(primary);
           }
           if (random.nextInt(4) == 0) {
-            replica.release(primary.checkpointLsn());
+            replica.release(primary.redo().checkpoint().lsn());
           }
-          primary.waitDurable(primary.newestLsn());
+          primary.redo().waitDurable(primary.redo().newestLsn());
         }
       }
       applied.set(Long.MAX_VALUE);
       primary.flushAndCheckpoint();
-      replica.applyTo(primary.durableLsn());
-      replica.release(primary.checkpointLsn());
+      replica.applyTo(primary.redo().durableLsn());
+      replica.release(primary.redo().checkpoint().lsn());
       assertThat(replica.pendingPages()).isZero();
       assertThat(mount.changes()).isZero();
       replica.close();
@@ -100,20 +100,20 @@ final class ReplicaKernelTest {
   @Test
   void aReaderUnderTheTreeLatchNeverSeesHalfAStructureChange() throws Exception {
     FaultyFileSystem fs = new FaultyFileSystem();
-    Kernel.format(fs, SETTINGS, 1, 2);
+    KernelFormat.format(fs, SETTINGS, 1, 2);
     Kernel primary = Kernel.open(fs, SETTINGS, Kernel.Environment.STANDALONE);
     primary.start();
-    primary.createSpace(SPACE);
+    primary.spaces().create(SPACE);
     Mtr mtr = primary.begin();
     List<Long> ids = new ArrayList<>();
     for (int i = 0; i < 6; i++) {
       ids.add(mtr.allocate(SPACE, PageType.BTREE_LEAF).pageId());
     }
-    primary.waitDurable(mtr.commit());
+    primary.redo().waitDurable(mtr.commit());
     List<Long> commits = new ArrayList<>();
     ReplicaKernel replica =
         ReplicaKernel.open(fs.readOnlyMount(), SETTINGS, (_, end, _, _) -> commits.add(end));
-    replica.applyTo(primary.durableLsn());
+    replica.applyTo(primary.redo().durableLsn());
     commits.clear();
     AtomicBoolean stop = new AtomicBoolean();
     try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
@@ -146,8 +146,8 @@ final class ReplicaKernelTest {
         change.logical(LogicalType.TRX_COMMIT, new byte[8]);
         ends.add(change.commit());
         if (value % 3 == 0) {
-          primary.waitDurable(ends.getLast());
-          assertThat(replica.applyTo(primary.durableLsn())).isEqualTo(ends.getLast());
+          primary.redo().waitDurable(ends.getLast());
+          assertThat(replica.applyTo(primary.redo().durableLsn())).isEqualTo(ends.getLast());
         }
       }
       stop.set(true);
@@ -164,13 +164,13 @@ final class ReplicaKernelTest {
   @Test
   void theAppliedLsnMovesOnlyWhenTheGroupsPagesAndRecordsAreApplied() throws Exception {
     FaultyFileSystem fs = new FaultyFileSystem();
-    Kernel.format(fs, SETTINGS, 1, 2);
+    KernelFormat.format(fs, SETTINGS, 1, 2);
     Kernel primary = Kernel.open(fs, SETTINGS, Kernel.Environment.STANDALONE);
     primary.start();
-    primary.createSpace(SPACE);
+    primary.spaces().create(SPACE);
     Mtr mtr = primary.begin();
     long pageId = mtr.allocate(SPACE, PageType.UNDO).pageId();
-    primary.waitDurable(mtr.commit());
+    primary.redo().waitDurable(mtr.commit());
     AtomicReference<ReplicaKernel> opened = new AtomicReference<>();
     List<Long> deliveredStarts = new ArrayList<>();
     List<Long> appliedThen = new ArrayList<>();
@@ -183,14 +183,14 @@ final class ReplicaKernelTest {
               appliedThen.add(opened.get().appliedLsn());
             });
     opened.set(replica);
-    long before = replica.applyTo(primary.durableLsn());
+    long before = replica.applyTo(primary.redo().durableLsn());
     deliveredStarts.clear();
     appliedThen.clear();
     Mtr change = primary.begin();
     change.putLong(change.fix(pageId, Latch.EXCLUSIVE), 200, 1);
     change.logical(LogicalType.TRX_COMMIT, new byte[8]);
     long end = change.commit();
-    primary.waitDurable(end);
+    primary.redo().waitDurable(end);
     Mtr reader = replica.read();
     assertThat(reader.fix(pageId, Latch.SHARED).getLong(200)).isZero();
     Thread applying = Thread.ofPlatform().start(() -> replica.applyTo(end));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.kernel.KernelFormat;
 import io.polarj.engine.kernel.KernelSettings;
 import io.polarj.engine.kernel.ReplicaKernel;
 import io.polarj.engine.lsm.ManifestEntry.State;
@@ -47,7 +48,7 @@ class LargeManifestTest {
   @BeforeEach
   void createTree() {
     FaultyFileSystem files = new FaultyFileSystem();
-    Kernel.format(files, SETTINGS, 1, 2);
+    KernelFormat.format(files, SETTINGS, 1, 2);
     kernel =
         Kernel.open(
             files,
@@ -55,7 +56,7 @@ class LargeManifestTest {
             new Kernel.Environment(
                 CheckpointParticipant.NONE, LogicalListener.NONE, () -> 0, () -> 0));
     replicaKernel = ReplicaKernel.open(files.readOnlyMount(), SETTINGS, LogicalListener.NONE);
-    kernel.createSpace(SPACE);
+    kernel.spaces().create(SPACE);
     Mtr mtr = kernel.begin();
     int root = Manifest.create(mtr, SPACE, INDEX, ManifestEntry.memtable(lastId, 0));
     mtr.commit();
@@ -99,8 +100,8 @@ class LargeManifestTest {
   }
 
   private List<Shape> shapes() {
-    kernel.waitDurable(kernel.newestLsn());
-    replicaKernel.applyTo(kernel.durableLsn());
+    kernel.redo().waitDurable(kernel.redo().newestLsn());
+    replicaKernel.applyTo(kernel.redo().durableLsn());
     primary.manifestChanged();
     replica.manifestChanged();
     return List.of(primary.shape(), replica.shape());

@@ -11,6 +11,7 @@ import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.PageRef;
@@ -60,7 +61,7 @@ class LsmModelTest {
 
   private final NavigableMap<byte[], byte[]> model = new TreeMap<>(Keys::compare);
   private FaultyFileSystem files = new FaultyFileSystem();
-  private PrimaryEngine engine = PrimaryEngine.create(files, CONFIG);
+  private PrimaryEngine engine = StoredDatabase.create(files, CONFIG);
   private Random random = new Random(1);
   private TableData table;
   private LsmTree tree;
@@ -97,7 +98,7 @@ class LsmModelTest {
       assertScan(null, null, false);
       assertThat(tree.leaves().size()).as("leaves without locks").isZero();
       assertThat(engine.status().backgroundErrors()).isEmpty();
-      assertThat(engine.check()).isEmpty();
+      assertThat(engine.diagnostics().check()).isEmpty();
       assertThat(engine.diagnostics().unreachablePages()).isEmpty();
     } finally {
       engine.close();
@@ -184,10 +185,10 @@ class LsmModelTest {
   }
 
   private void restart() {
-    engine.kernel().waitDurable(engine.kernel().newestLsn());
+    engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
     engine.abandon();
     files = files.afterPowerLoss(random);
-    engine = PrimaryEngine.open(files, CONFIG);
+    engine = StoredDatabase.open(files, CONFIG);
     openTree();
   }
 
@@ -309,10 +310,13 @@ class LsmModelTest {
         .withoutLsmMaintenance(() -> {
           put(1, 800 << 10);
           engine.kernel().flushAndCheckpoint();
-          AtomicLong durable = new AtomicLong(engine.kernel().durableLsn());
-          engine.kernel().onDurable(lsn -> longestWrite.accumulate(lsn - durable.getAndSet(lsn)));
+          AtomicLong durable = new AtomicLong(engine.redo().durableLsn());
+          engine
+              .kernel()
+              .redo()
+              .onDurable(lsn -> longestWrite.accumulate(lsn - durable.getAndSet(lsn)));
           engine.diagnostics().flushMemtables();
-          engine.kernel().waitDurable(engine.kernel().newestLsn());
+          engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
         });
     assertThat(longestWrite.get()).isBetween(1L, 10L * PageLayout.PAGE_BYTES);
   }
@@ -386,7 +390,8 @@ class LsmModelTest {
     engine.diagnostics().compactLsmTrees();
     long pageId = PageId.of(tree.spaceId(), shape().level2().extents().getFirst().pageNos()[0]);
     flipByte(pageId);
-    assertThat(engine.check()).anyMatch(finding -> finding.contains("block 0 of extent"));
+    assertThat(engine.diagnostics().check())
+        .anyMatch(finding -> finding.contains("block 0 of extent"));
     flipByte(pageId);
   }
 

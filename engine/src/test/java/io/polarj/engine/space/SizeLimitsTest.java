@@ -9,6 +9,7 @@ import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.kernel.KernelFormat;
 import io.polarj.engine.kernel.KernelSettings;
 import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.mtr.Latch;
@@ -38,9 +39,9 @@ class SizeLimitsTest {
   }
 
   private static Kernel create(DatabaseStorage storage) {
-    Kernel.format(storage, SETTINGS, 1, 2);
+    KernelFormat.format(storage, SETTINGS, 1, 2);
     Kernel kernel = open(storage);
-    kernel.createSpace(SPACE);
+    kernel.spaces().create(SPACE);
     return kernel;
   }
 
@@ -105,7 +106,7 @@ class SizeLimitsTest {
         .hasMessageContaining("32 TiB");
 
     assertThat(values).hasSizeGreaterThan(100);
-    kernel.waitDurable(kernel.newestLsn());
+    kernel.redo().waitDurable(kernel.redo().newestLsn());
     kernel.abandon();
     try (Kernel recovered = open(DatabaseStorage.onVolume(files.afterPowerLoss(random)))) {
       BTree tree = tree(recovered);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.kernel.KernelFormat;
 import io.polarj.engine.kernel.KernelSettings;
 import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.mtr.LogicalType;
@@ -48,7 +49,7 @@ class LogStoreContractTest {
 
   LogStoreContractTest(TestStorage.Mode mode) throws IOException {
     storage = mode.create();
-    Kernel.format(storage.writer(), KernelSettings.small(), 1, 2);
+    KernelFormat.format(storage.writer(), KernelSettings.small(), 1, 2);
     checkpoint = CheckpointFile.read(storage.volume());
   }
 
@@ -206,11 +207,11 @@ class LogStoreContractTest {
             Kernel.Environment.STANDALONE,
             WarmStart.cold())) {
       kernel.start();
-      while (kernel.newestLsn() < 2 * LogCluster.RING_BYTES) {
-        kernel.awaitSpace();
+      while (kernel.redo().newestLsn() < 2 * LogCluster.RING_BYTES) {
+        kernel.throttle().awaitSpaceToBegin();
         Mtr mtr = kernel.begin();
         mtr.logical(LogicalType.FOREIGN, new byte[100_000]);
-        kernel.waitDurable(mtr.commit());
+        kernel.redo().waitDurable(mtr.commit());
       }
       long checkpointLsn = kernel.flushAndCheckpoint();
       LogStore log = storage.reader().log(checkpoint);

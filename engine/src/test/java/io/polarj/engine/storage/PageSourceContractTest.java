@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.kernel.KernelFormat;
 import io.polarj.engine.kernel.KernelSettings;
 import io.polarj.engine.kernel.PageStore;
 import io.polarj.engine.kernel.ReplicaKernel;
@@ -49,9 +50,9 @@ class PageSourceContractTest {
 
   PageSourceContractTest(TestStorage.Mode mode) {
     storage = mode.create();
-    Kernel.format(storage.writer(), SETTINGS, 1, 2);
+    KernelFormat.format(storage.writer(), SETTINGS, 1, 2);
     open(WarmStart.cold());
-    kernel.createSpace(SPACE);
+    kernel.spaces().create(SPACE);
     for (int i = 0; i < PAGES; i++) {
       Mtr mtr = kernel.begin();
       values.put(mtr.allocate(SPACE, PageType.OVERFLOW).pageId(), 0L);
@@ -111,7 +112,7 @@ class PageSourceContractTest {
   @Test
   void durableChangesSurviveAPowerFailure() {
     for (int run = 0; run < 4; run++) {
-      kernel.waitDurable(change(200, PAGES));
+      kernel.redo().waitDurable(change(200, PAGES));
       kernel.abandon();
       storage.restart(random);
       open(WarmStart.cold());
@@ -126,11 +127,11 @@ class PageSourceContractTest {
       for (int round = 0; round < 3; round++) {
         long lsn = change(300, PAGES);
         kernel.flushAndCheckpoint();
-        flushBound = kernel.newestLsn();
-        replica.applyTo(Math.max(lsn, kernel.durableLsn()));
-        replica.release(kernel.checkpointLsn());
+        flushBound = kernel.redo().newestLsn();
+        replica.applyTo(Math.max(lsn, kernel.redo().durableLsn()));
+        replica.release(kernel.redo().checkpoint().lsn());
         Map<Long, Long> applied = new TreeMap<>(values);
-        kernel.waitDurable(change(100, 20));
+        kernel.redo().waitDurable(change(100, 20));
         assertThat(read(replica)).isEqualTo(applied);
         flushBound = Long.MAX_VALUE;
       }
@@ -151,7 +152,7 @@ class PageSourceContractTest {
             read(replica);
             return replica.futurePageReads() > 0;
           });
-      replica.applyTo(kernel.durableLsn());
+      replica.applyTo(kernel.redo().durableLsn());
       assertThat(read(replica)).isEqualTo(values);
     }
   }
@@ -161,13 +162,13 @@ class PageSourceContractTest {
     try (ReplicaKernel replica =
         ReplicaKernel.open(storage.reader(), SETTINGS, LogicalListener.NONE)) {
       flushBound = change(300, PAGES);
-      kernel.waitDurable(flushBound);
+      kernel.redo().waitDurable(flushBound);
       replica.applyTo(flushBound);
       read(replica);
       for (long pageNo = 1; pageNo <= 30; pageNo++) {
         replica.pool().unfix(replica.pool().fix(PageId.of(SPACE, (int) pageNo)));
       }
-      kernel.waitDurable(change(10, 30));
+      kernel.redo().waitDurable(change(10, 30));
       kernel.abandon();
       flushBound = Long.MAX_VALUE;
       open(replica.warmStart(() -> {}));
@@ -186,7 +187,7 @@ class PageSourceContractTest {
     assertThat(copy.get(PageBytes.LONG, PageLayout.BODY))
         .isEqualTo(values.get(PageId.of(SPACE, PAGES)));
     assertThat(copy.asSlice(PageLayout.PAGE_BYTES).toArray(PageBytes.BYTE)).containsOnly(0);
-    kernel.dropSpace(SPACE);
+    kernel.spaces().drop(SPACE);
     assertThat(storage.reader().copyPages(PageId.of(SPACE, 0), 1, checkpointLsn)).isEmpty();
   }
 }

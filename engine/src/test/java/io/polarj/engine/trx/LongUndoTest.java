@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.kernel.KernelFormat;
 import io.polarj.engine.kernel.KernelSettings;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.MtrSource;
@@ -50,11 +51,11 @@ final class LongUndoTest {
   @Test
   void purgeResumesAPartlyFreedBodyAfterACrash() {
     FaultyFileSystem disks = new FaultyFileSystem();
-    Kernel.format(disks, KernelSettings.small(), 1, 2);
+    KernelFormat.format(disks, KernelSettings.small(), 1, 2);
     try (Kernel kernel =
         Kernel.open(disks, KernelSettings.small(), Kernel.Environment.STANDALONE)) {
       kernel.start();
-      kernel.createSpace(SPACE);
+      kernel.spaces().create(SPACE);
       UndoLog log = new UndoLog(SPACE, kernel);
       UndoSegment segment =
           UndoSegments.open(log, UndoSegments.create(log), new ArrayList<>()).lease();

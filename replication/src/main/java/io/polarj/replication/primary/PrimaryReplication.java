@@ -2,8 +2,9 @@ package io.polarj.replication.primary;
 
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.DdlBarrier;
-import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.EngineBounds;
 import io.polarj.engine.recovery.Checkpoint;
+import io.polarj.engine.storage.RedoFeed;
 import io.polarj.platform.FormatLevel;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.net.Address;
@@ -39,7 +40,8 @@ public final class PrimaryReplication implements AutoCloseable {
   private volatile int waiters;
   private volatile boolean closed;
 
-  private record EngineLog(PrimaryEngine engine, Checkpoint opened) implements PrimaryLog {
+  private record EngineLog(RedoFeed redo, EngineBounds engineBounds, Checkpoint opened)
+      implements PrimaryLog {
     @Override
     public long epoch() {
       return opened.epoch();
@@ -57,19 +59,19 @@ public final class PrimaryReplication implements AutoCloseable {
 
     @Override
     public long durableLsn() {
-      return engine.kernel().durableLsn();
+      return redo.durableLsn();
     }
 
     @Override
     public byte[] recentRedo(long fromLsn, long toLsn) {
-      return engine.kernel().formatLevel().atLeast(FormatLevel.V0_3)
-          ? engine.kernel().recentRedo(fromLsn, toLsn)
+      return redo.formatLevel().atLeast(FormatLevel.V0_3)
+          ? redo.recentRedo(fromLsn, toLsn)
           : new byte[0];
     }
 
     @Override
     public long commitLsn() {
-      return Math.max(0, engine.durableCommitLsn());
+      return Math.max(0, engineBounds.durableCommitLsn());
     }
 
     @Override
@@ -79,18 +81,21 @@ public final class PrimaryReplication implements AutoCloseable {
 
     @Override
     public long checkpointLsn() {
-      return engine.kernel().checkpointLsn();
+      return redo.checkpoint().lsn();
     }
   }
 
   private PrimaryReplication(
-      PrimaryEngine engine, EventLoop loop, ReplicationSettings settings, String sqlAddress) {
+      RedoFeed redo,
+      EngineBounds engineBounds,
+      EventLoop loop,
+      ReplicationSettings settings,
+      String sqlAddress) {
     this.loop = loop;
-    engine.kernel().formatLevel(); // The first call reads a page, which the loop must not do.
     announcer =
         new Announcer(
             loop,
-            new EngineLog(engine, engine.kernel().checkpoint()),
+            new EngineLog(redo, engineBounds, redo.checkpoint()),
             settings,
             sqlAddress,
             this::publish);
@@ -99,8 +104,8 @@ public final class PrimaryReplication implements AutoCloseable {
   /**
    * Installs the bounds in the engine and starts to accept replicas.
    *
-   * @param engine opened with {@code openHeld} unless the volume is new, because replicas may still
-   *     be reading under the previous primary's leases
+   * @param engineBounds of an engine opened with {@code openHeld} unless the volume is new, because
+   *     replicas may still be reading under the previous primary's leases
    * @param network bound to {@code loop}
    * @param listen the address at which replicas attach
    * @param sqlAddress this primary's client address, which is passed on to the replicas
@@ -108,21 +113,23 @@ public final class PrimaryReplication implements AutoCloseable {
    *     until the previous primary's leases have expired
    */
   public static PrimaryReplication start(
-      PrimaryEngine engine,
+      RedoFeed redo,
+      EngineBounds engineBounds,
       Network network,
       EventLoop loop,
       Address listen,
       String sqlAddress,
       boolean replicasMayExist,
       ReplicationSettings settings) {
-    PrimaryReplication replication = new PrimaryReplication(engine, loop, settings, sqlAddress);
-    engine.bounds().flushBound(() -> replication.bounds.flushLsn());
-    engine.kernel().holdRedo(() -> replication.bounds.retainLsn());
-    engine.bounds().releaseStartupRedoHold();
-    engine.bounds().purgeHorizon().addRemoteHold(() -> replication.bounds.purgeHold());
-    engine.bounds().purgeHorizon(() -> replication.bounds.flushLsn());
-    engine.bounds().ddlBarrier(replication.new ReplicaDdlBarrier());
-    engine.kernel().onDurable(_ -> replication.scheduleAnnouncement());
+    PrimaryReplication replication =
+        new PrimaryReplication(redo, engineBounds, loop, settings, sqlAddress);
+    engineBounds.flushBound(() -> replication.bounds.flushLsn());
+    redo.hold(() -> replication.bounds.retainLsn());
+    engineBounds.releaseStartupRedoHold();
+    engineBounds.purgeHorizon().addRemoteHold(() -> replication.bounds.purgeHold());
+    engineBounds.purgeHorizon(() -> replication.bounds.flushLsn());
+    engineBounds.ddlBarrier(replication.new ReplicaDdlBarrier());
+    redo.onDurable(_ -> replication.scheduleAnnouncement());
     loop.execute(() -> replication.announcer.start(replicasMayExist));
     network.listen(listen, replication.announcer::onMessage);
     return replication;

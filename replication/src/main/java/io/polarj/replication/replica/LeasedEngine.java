@@ -226,13 +226,13 @@ final class LeasedEngine implements ReadOnlyEngine {
   public LogPosition visiblePosition() {
     ReplicaEngine engine = instance().engine();
     long lsn = engine.appliedLsn();
-    return engine.kernel().timelines().positionAt(lsn);
+    return engine.redo().timelines().positionAt(lsn);
   }
 
   @Override
   public void awaitPosition(LogPosition position, Duration timeout, Runnable cancelCheck) {
     consistentReads.awaitApplied(position.lsn(), timeout, cancelCheck);
-    if (!instance().engine().kernel().timelines().contains(position)) {
+    if (!instance().engine().redo().timelines().contains(position)) {
       throw new EngineException.UnknownPosition(position.toString());
     }
   }
@@ -246,7 +246,7 @@ final class LeasedEngine implements ReadOnlyEngine {
     ReplicaInstance now = current.get();
     return now != null
         && position.lsn() <= applier.appliedLsn()
-        && now.engine().kernel().timelines().contains(position);
+        && now.engine().redo().timelines().contains(position);
   }
 
   @Override

@@ -146,7 +146,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
   }
 
   private Optional<RecentRedo> received() {
-    return Optional.ofNullable(instance).map(now -> now.engine().kernel().received());
+    return Optional.ofNullable(instance).map(now -> now.engine().redo().received());
   }
 
   @Override
@@ -299,7 +299,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
     boolean usable =
         instance != null
             && (attachment.continuous() || applied.lsn() >= attachment.checkpointLsn())
-            && (!newWriter || instance.engine().kernel().matchesVolume());
+            && (!newWriter || instance.engine().redo().matchesVolume());
     if (!usable) {
       if (instance != null) {
         rejoins = rejoins + 1;
@@ -309,7 +309,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
         retire();
       }
       ReplicaEngine engine = ReplicaEngine.open(storage, config);
-      startCheckpoint = engine.kernel().startCheckpoint();
+      startCheckpoint = engine.redo().startCheckpoint();
       instance = new ReplicaInstance(engine);
       reachedLsn = 0;
       releasedLsn = 0;

@@ -143,10 +143,10 @@ public final class ReplicaNode implements AutoCloseable {
   /** Lends the cached pages and redo to a primary that starts on this node, after fencing. */
   public WarmStart warmStart() {
     ReplicaInstance instance = applier.instance();
-    if (instance == null || !instance.engine().kernel().matchesVolume() || !instance.acquire()) {
+    if (instance == null || !instance.engine().redo().matchesVolume() || !instance.acquire()) {
       return WarmStart.cold();
     }
-    return instance.engine().kernel().warmStart(instance::release);
+    return instance.engine().redo().warmStart(instance::release);
   }
 
   public long appliedLsn() {

@@ -1,13 +1,13 @@
 package io.polarj.replication.standby;
 
-import io.polarj.engine.replay.StandbyKernel;
+import io.polarj.engine.replay.StandbyRedo;
 import org.jspecify.annotations.NullMarked;
 
 /** For a volume that no node reads. The action runs once the volume is consistent. */
 @NullMarked
 public record NoReaders(Runnable onConsistent) implements StandbyReaders {
   @Override
-  public void start(StandbyKernel kernel) {
+  public void start(StandbyRedo redo) {
     onConsistent.run();
   }
 

@@ -1,11 +1,12 @@
 package io.polarj.replication.standby;
 
-import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.EngineBounds;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.redo.RemoteDurability;
 import io.polarj.engine.redo.Timelines;
-import io.polarj.engine.replay.StandbyKernel;
+import io.polarj.engine.replay.StandbyRedo;
 import io.polarj.engine.storage.DatabaseStorage;
+import io.polarj.engine.storage.RedoFeed;
 import io.polarj.engine.trx.PurgeHold;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.ThreadLoop;
@@ -44,7 +45,7 @@ public final class RedoSource implements AutoCloseable {
   private final Map<Thread, CompletableFuture<?>> calls = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
-  private record PrimarySource(PrimaryEngine engine) implements SourceLog {
+  private record PrimarySource(RedoFeed redo, EngineBounds engineBounds) implements SourceLog {
     @Override
     public boolean writable() {
       return true;
@@ -52,32 +53,32 @@ public final class RedoSource implements AutoCloseable {
 
     @Override
     public long durableLsn() {
-      return engine.kernel().log().durableLsn();
+      return redo.locallyDurableLsn();
     }
 
     @Override
     public long commitLsn() {
-      return engine.durableCommitLsn();
+      return engineBounds.durableCommitLsn();
     }
 
     @Override
     public Timelines timelines() {
-      return engine.kernel().timelines();
+      return redo.timelines();
     }
 
     @Override
     public Checkpoint checkpoint() {
-      return engine.kernel().checkpoint();
+      return redo.checkpoint();
     }
 
     @Override
     public RemoteDurability remote() {
-      return engine.kernel().log().remote();
+      return redo.remote();
     }
   }
 
   /** A standby commits nothing, so no caller waits at its gate. */
-  private record StandbySource(StandbyKernel kernel, RemoteDurability remote) implements SourceLog {
+  private record StandbySource(StandbyRedo redo, RemoteDurability remote) implements SourceLog {
     @Override
     public boolean writable() {
       return false;
@@ -85,7 +86,7 @@ public final class RedoSource implements AutoCloseable {
 
     @Override
     public long durableLsn() {
-      return kernel.received().endLsn();
+      return redo.received().endLsn();
     }
 
     @Override
@@ -95,12 +96,12 @@ public final class RedoSource implements AutoCloseable {
 
     @Override
     public Timelines timelines() {
-      return kernel.received().timelines();
+      return redo.received().timelines();
     }
 
     @Override
     public Checkpoint checkpoint() {
-      return kernel.checkpoint();
+      return redo.checkpoint();
     }
   }
 
@@ -113,21 +114,21 @@ public final class RedoSource implements AutoCloseable {
   }
 
   /** Call this while the engine is still held ({@code openHeld}) and before it accepts commits. */
-  public static RedoSource start(PrimaryEngine engine, ShippingSettings settings)
-      throws IOException {
+  public static RedoSource start(
+      RedoFeed redo, EngineBounds engineBounds, ShippingSettings settings) throws IOException {
     RedoSource source =
-        new RedoSource(new PrimarySource(engine), engine.kernel().storage(), settings);
-    engine.kernel().holdRedo(source::retainedLsn);
-    engine.bounds().purgeHorizon().addRemoteHold(source::purgeHold);
-    engine.kernel().log().addListener(_ -> source.wake());
+        new RedoSource(new PrimarySource(redo, engineBounds), redo.storage(), settings);
+    redo.hold(source::retainedLsn);
+    engineBounds.purgeHorizon().addRemoteHold(source::purgeHold);
+    redo.onLocallyDurable(_ -> source.wake());
     return source;
   }
 
-  static RedoSource start(StandbyKernel kernel, DatabaseStorage storage, ShippingSettings settings)
+  static RedoSource start(StandbyRedo redo, DatabaseStorage storage, ShippingSettings settings)
       throws IOException {
     RedoSource source =
-        new RedoSource(new StandbySource(kernel, new RemoteDurability(() -> 0)), storage, settings);
-    kernel.onDurable(source::wake);
+        new RedoSource(new StandbySource(redo, new RemoteDurability(() -> 0)), storage, settings);
+    redo.onDurable(source::wake);
     return source;
   }
 

@@ -1,7 +1,7 @@
 package io.polarj.replication.standby;
 
-import io.polarj.engine.replay.StandbyKernel;
 import io.polarj.engine.replay.StandbyMarker;
+import io.polarj.engine.replay.StandbyRedo;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.ThreadLoop;
@@ -76,10 +76,10 @@ public final class StandbyNode implements AutoCloseable {
 
   private void serveIfConsistent() throws IOException {
     if (downstream == null && volume.consistent()) {
-      StandbyKernel kernel = volume.kernel().orElseThrow();
-      RedoSource source = RedoSource.start(kernel, storage, settings);
-      kernel.bounds(readers::flushLsn, () -> Math.min(readers.retainLsn(), source.retainedLsn()));
-      readers.start(kernel);
+      StandbyRedo redo = volume.redo().orElseThrow();
+      RedoSource source = RedoSource.start(redo, storage, settings);
+      redo.bounds(readers::flushLsn, () -> Math.min(readers.retainLsn(), source.retainedLsn()));
+      readers.start(redo);
       downstream = source;
     }
   }
@@ -135,25 +135,22 @@ public final class StandbyNode implements AutoCloseable {
   }
 
   /** Empty until the pages of a base copy have arrived. */
-  public Optional<StandbyKernel> kernel() {
-    return volume.kernel();
+  public Optional<StandbyRedo> redo() {
+    return volume.redo();
   }
 
   /** The end of the received redo; NONE until the pages of a base copy have arrived. */
   public DatabasePosition position() {
-    return kernel().isPresent() ? volume.position() : DatabasePosition.NONE;
+    return redo().isPresent() ? volume.position() : DatabasePosition.NONE;
   }
 
   /** The reason why receiving or replay makes no progress, or empty. */
   public String error() {
-    return kernel()
-        .map(StandbyKernel::error)
-        .filter(error -> !error.isEmpty())
-        .orElse(status.error());
+    return redo().map(StandbyRedo::error).filter(error -> !error.isEmpty()).orElse(status.error());
   }
 
   public boolean healthy() {
-    return !halted && kernel().map(StandbyKernel::healthy).orElse(true);
+    return !halted && redo().map(StandbyRedo::healthy).orElse(true);
   }
 
   /** Stops receiving and replaying without waiting for either. */
@@ -161,7 +158,7 @@ public final class StandbyNode implements AutoCloseable {
     halted = true;
     link.close();
     volume.abandonCopy();
-    kernel().ifPresent(StandbyKernel::halt);
+    redo().ifPresent(StandbyRedo::halt);
     notifyAll();
   }
 
@@ -171,6 +168,6 @@ public final class StandbyNode implements AutoCloseable {
     loop.close();
     volume.abandonCopy(); // The loop may have begun one meanwhile.
     downstream().ifPresent(RedoSource::close);
-    kernel().ifPresent(StandbyKernel::close);
+    redo().ifPresent(StandbyRedo::close);
   }
 }

@@ -1,13 +1,13 @@
 package io.polarj.replication.standby;
 
-import io.polarj.engine.replay.StandbyKernel;
+import io.polarj.engine.replay.StandbyRedo;
 
 /**
  * The nodes that read a standby's volume, as its writer sees them. Thread-safe and non-blocking.
  */
 public interface StandbyReaders {
   /** Called once, as soon as the volume is consistent. */
-  void start(StandbyKernel kernel);
+  void start(StandbyRedo redo);
 
   /** Pages may be written up to this LSN (R3). */
   long flushLsn();

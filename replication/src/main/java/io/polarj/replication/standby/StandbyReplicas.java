@@ -1,7 +1,7 @@
 package io.polarj.replication.standby;
 
 import io.polarj.engine.replay.LogSummary;
-import io.polarj.engine.replay.StandbyKernel;
+import io.polarj.engine.replay.StandbyRedo;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Network;
@@ -33,26 +33,25 @@ public final class StandbyReplicas implements StandbyReaders, AutoCloseable {
 
   private record Arrival(long lsn, long nanos) {}
 
-  private record ReceivedRedo(StandbyKernel kernel, SourcePositions positions)
-      implements PrimaryLog {
+  private record ReceivedRedo(StandbyRedo redo, SourcePositions positions) implements PrimaryLog {
     @Override
     public long epoch() {
-      return kernel.checkpoint().epoch();
+      return redo.checkpoint().epoch();
     }
 
     @Override
     public long clusterIdHigh() {
-      return kernel.checkpoint().clusterIdHigh();
+      return redo.checkpoint().clusterIdHigh();
     }
 
     @Override
     public long clusterIdLow() {
-      return kernel.checkpoint().clusterIdLow();
+      return redo.checkpoint().clusterIdLow();
     }
 
     @Override
     public long durableLsn() {
-      return kernel.received().endLsn();
+      return redo.received().endLsn();
     }
 
     @Override
@@ -62,14 +61,14 @@ public final class StandbyReplicas implements StandbyReaders, AutoCloseable {
 
     @Override
     public void readPosition(LongConsumer reply) {
-      LogSummary end = kernel.received();
+      LogSummary end = redo.received();
       positions.request(
-          DatabasePosition.of(kernel.checkpoint(), end.timelines(), end.endLsn()), reply);
+          DatabasePosition.of(redo.checkpoint(), end.timelines(), end.endLsn()), reply);
     }
 
     @Override
     public long checkpointLsn() {
-      return kernel.checkpoint().lsn();
+      return redo.checkpoint().lsn();
     }
   }
 
@@ -98,23 +97,19 @@ public final class StandbyReplicas implements StandbyReaders, AutoCloseable {
   }
 
   @Override
-  public void start(StandbyKernel kernel) {
+  public void start(StandbyRedo redo) {
     loop.execute(() -> {
       announcer =
           new Announcer(
-              loop,
-              new ReceivedRedo(kernel, positions),
-              settings,
-              source.toString(),
-              this::publish);
+              loop, new ReceivedRedo(redo, positions), settings, source.toString(), this::publish);
       announcer.start(true);
       if (leaseHolders != null) {
         announcer.inheritLeases(leaseHolders);
       }
     });
-    kernel.onDurable(() ->
+    redo.onDurable(() ->
         loop.execute(() -> {
-          unapplied.add(new Arrival(kernel.received().endLsn(), loop.clock().nanoTime()));
+          unapplied.add(new Arrival(redo.received().endLsn(), loop.clock().nanoTime()));
           announcer.durableLsnAdvanced();
         }));
   }

@@ -1,6 +1,6 @@
 package io.polarj.replication.standby;
 
-import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;
 import io.polarj.engine.replay.ForkMarker;
@@ -82,7 +82,7 @@ public final class StandbyRoles {
   }
 
   private static boolean usable(FileSystem fileSystem) throws IOException {
-    return PrimaryEngine.exists(fileSystem)
+    return StoredDatabase.exists(fileSystem)
         && StandbyMarker.read(fileSystem).map(StandbyMarker::consistent).orElse(true);
   }
 

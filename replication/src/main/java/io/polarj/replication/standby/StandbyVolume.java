@@ -7,8 +7,8 @@ import io.polarj.engine.recovery.RedoRetention;
 import io.polarj.engine.redo.Timelines;
 import io.polarj.engine.replay.CopyTarget;
 import io.polarj.engine.replay.LogSummary;
-import io.polarj.engine.replay.StandbyKernel;
 import io.polarj.engine.replay.StandbyMarker;
+import io.polarj.engine.replay.StandbyRedo;
 import io.polarj.engine.replay.StandbyStorage;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.replication.shipping.DatabasePosition;
@@ -27,7 +27,7 @@ final class StandbyVolume implements StandbyStore {
   private final long epoch;
   private final LongSupplier purgeLsn;
   private final LongSupplier readerLagMillis;
-  private volatile StandbyKernel kernel;
+  private volatile StandbyRedo redo;
   private volatile CopyTarget copy;
   private volatile boolean consistent;
 
@@ -46,8 +46,8 @@ final class StandbyVolume implements StandbyStore {
     source = marker.source();
     consistent = marker.consistent();
     if (consistent) {
-      kernel = StandbyKernel.open(storage, maxBacklogBytes);
-      epoch = kernel.checkpoint().epoch();
+      redo = StandbyRedo.open(storage, maxBacklogBytes);
+      epoch = redo.checkpoint().epoch();
     } else {
       long previous =
           fileSystem.exists(CheckpointFile.PATH) ? CheckpointFile.read(fileSystem).epoch() : 0;
@@ -57,8 +57,8 @@ final class StandbyVolume implements StandbyStore {
   }
 
   /** Empty until the pages of a base copy have arrived. Thread-safe. */
-  Optional<StandbyKernel> kernel() {
-    return Optional.ofNullable(kernel);
+  Optional<StandbyRedo> redo() {
+    return Optional.ofNullable(redo);
   }
 
   /** Ends a base copy whose pages are still arriving. Thread-safe. */
@@ -90,8 +90,8 @@ final class StandbyVolume implements StandbyStore {
 
   @Override
   public void beginLog(Checkpoint checkpoint) throws IOException {
-    kernel = StandbyKernel.afterCopy(storage, copy, checkpoint, epoch, maxBacklogBytes);
-    kernel.bounds(FlushBound.NONE, RedoRetention.NONE);
+    redo = StandbyRedo.afterCopy(storage, copy, checkpoint, epoch, maxBacklogBytes);
+    redo.bounds(FlushBound.NONE, RedoRetention.NONE);
   }
 
   @Override
@@ -102,23 +102,23 @@ final class StandbyVolume implements StandbyStore {
 
   @Override
   public DatabasePosition position() {
-    LogSummary end = kernel.received();
-    return DatabasePosition.of(kernel.checkpoint(), end.timelines(), end.endLsn());
+    LogSummary end = redo.received();
+    return DatabasePosition.of(redo.checkpoint(), end.timelines(), end.endLsn());
   }
 
   @Override
   public Timelines timelines() {
-    return kernel.received().timelines();
+    return redo.received().timelines();
   }
 
   @Override
   public long append(byte[] groups) throws IOException {
-    return kernel.append(groups);
+    return redo.append(groups);
   }
 
   @Override
   public boolean backlogged() {
-    return kernel.backlogged();
+    return redo.backlogged();
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.clock.SystemClock;
@@ -35,9 +36,9 @@ class ReaderContinuityTest {
   @BeforeEach
   void openASnapshotAndCommitPastIt(@TempDir Path directory) throws Exception {
     files = new LocalFileSystem(directory, false);
-    primary = PrimaryEngine.create(files, EngineConfig.small());
+    primary = StoredDatabase.create(files, EngineConfig.small());
     primary.bounds().purgeHorizon(() -> 0);
-    primary.kernel().holdRedo(() -> 0);
+    primary.redo().hold(() -> 0);
     Accounts.create(primary, LAST, 1);
     primary.kernel().flushAndCheckpoint();
     applier =
@@ -113,8 +114,8 @@ class ReaderContinuityTest {
   }
 
   private void attach(long epoch) throws InterruptedException {
-    long lsn = primary.kernel().newestLsn();
-    primary.kernel().waitDurable(lsn);
+    long lsn = primary.kernel().redo().newestLsn();
+    primary.kernel().redo().waitDurable(lsn);
     long generation = gate.begin(SystemClock.INSTANCE.nanoTime() + LEASE_NANOS);
     applier.attached(new Attachment(epoch, 1, generation, false, lsn, 0));
     applier.announced(lsn, lsn, 0);

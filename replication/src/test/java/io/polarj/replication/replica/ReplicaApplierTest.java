@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.clock.Clock;
@@ -61,10 +62,10 @@ final class ReplicaApplierTest {
     long checkpointLsn;
     long durableLsn;
     try (LocalFileSystem files = new LocalFileSystem(directory, false)) {
-      PrimaryEngine primary = PrimaryEngine.create(files, EngineConfig.small());
+      PrimaryEngine primary = StoredDatabase.create(files, EngineConfig.small());
       primary.kernel().flushAndCheckpoint();
-      checkpointLsn = primary.kernel().checkpointLsn();
-      durableLsn = primary.kernel().durableLsn();
+      checkpointLsn = primary.redo().checkpoint().lsn();
+      durableLsn = primary.redo().durableLsn();
       primary.abandon();
     }
     assertThat(durableLsn).as("the record of the transactions").isGreaterThan(checkpointLsn);
@@ -97,9 +98,9 @@ final class ReplicaApplierTest {
   void attachmentDiscardsTheRedoThatThePreviousPrimarySent() throws Exception {
     long lsn;
     try (LocalFileSystem files = new LocalFileSystem(directory, false)) {
-      PrimaryEngine primary = PrimaryEngine.create(files, EngineConfig.small());
+      PrimaryEngine primary = StoredDatabase.create(files, EngineConfig.small());
       primary.kernel().flushAndCheckpoint(); // Logs the transactions after the checkpoint.
-      lsn = primary.kernel().durableLsn();
+      lsn = primary.redo().durableLsn();
       primary.abandon();
     }
     Clock clock = SystemClock.INSTANCE;
@@ -131,8 +132,8 @@ final class ReplicaApplierTest {
   void continuousAttachmentDoesNotHideAnUnprocessedDiscontinuousOne() throws Exception {
     long lsn;
     try (LocalFileSystem files = new LocalFileSystem(directory, false)) {
-      PrimaryEngine primary = PrimaryEngine.create(files, EngineConfig.small());
-      lsn = primary.kernel().durableLsn();
+      PrimaryEngine primary = StoredDatabase.create(files, EngineConfig.small());
+      lsn = primary.redo().durableLsn();
       primary.abandon();
     }
     Clock clock = SystemClock.INSTANCE;

@@ -4,7 +4,7 @@ import io.polarj.backup.KnownStores;
 import io.polarj.backup.RedoArchiver;
 import io.polarj.backup.StoreAccess;
 import io.polarj.backup.store.ObjectStore;
-import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.storage.RedoFeed;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
@@ -63,10 +63,10 @@ public final class BackupTargets {
 
   /** Starts archiving if it is configured. Call this while the engine still holds all redo. */
   public static Optional<RedoArchiver> startArchiver(
-      Kernel kernel, KnownStores known, long volumeBytes, Settings settings) {
+      RedoFeed redo, KnownStores known, long volumeBytes, Settings settings) {
     long maxHeldBytes = Math.min(settings.get(Keys.BACKUP_REDO_MAX), volumeBytes / 4);
     Duration interval = settings.get(Keys.BACKUP_ARCHIVE_INTERVAL);
     return archive(settings)
-        .map(store -> RedoArchiver.start(kernel, known, store, maxHeldBytes, interval));
+        .map(store -> RedoArchiver.start(redo, known, store, maxHeldBytes, interval));
   }
 }

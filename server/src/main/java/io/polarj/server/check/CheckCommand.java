@@ -2,6 +2,7 @@ package io.polarj.server.check;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.TableDef;
@@ -181,8 +182,9 @@ public final class CheckCommand implements Callable<Integer> {
   private static int checkRestored(Path path) {
     try (DataDirectory _ = DataDirectory.open(path);
         FileSystem files = new RestoredDatabase(path).open();
-        PrimaryEngine engine = PrimaryEngine.open(files, Settings.read(path).primaryEngine(path))) {
-      engine.awaitRollbackOfLosers();
+        PrimaryEngine engine =
+            StoredDatabase.open(files, Settings.read(path).primaryEngine(path))) {
+      engine.diagnostics().awaitRollbackOfLosers();
       int wrong = print(OfflineEngine.findings(engine));
       System.out.println(
           wrong == 0

@@ -5,12 +5,13 @@ import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.replay.BaseCopy;
-import io.polarj.engine.replay.StandbyKernel;
 import io.polarj.engine.replay.StandbyMarker;
+import io.polarj.engine.replay.StandbyRedo;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.platform.progress.Progress;
 import io.polarj.replication.standby.StandbyRoles;
@@ -110,10 +111,10 @@ public final class OfflineEngine {
             ? checkStandby(access.storage(settings), settings)
             : List.of("the standby's base copy is not complete; start the cluster to repeat it");
       }
-      if (!PrimaryEngine.exists(access.fileSystem())) {
+      if (!StoredDatabase.exists(access.fileSystem())) {
         return List.of();
       }
-      engine = PrimaryEngine.openHeld(access.storage(settings), config, WarmStart.cold());
+      engine = StoredDatabase.openHeld(access.storage(settings), config, WarmStart.cold());
 
       engine.bounds().flushBound(FlushBound.NONE);
       engine.bounds().purgeHorizon(() -> Long.MAX_VALUE);
@@ -122,7 +123,7 @@ public final class OfflineEngine {
           && !StandbyRoles.hasStandbys(access.fileSystem())) {
         engine.bounds().releaseStartupRedoHold();
       }
-      engine.awaitRollbackOfLosers();
+      engine.diagnostics().awaitRollbackOfLosers();
       inspection.accept(engine.catalog());
       return Stream.concat(findings(engine).stream(), access.comparePageServers().stream())
           .toList();
@@ -140,9 +141,9 @@ public final class OfflineEngine {
   private static List<String> checkStandby(DatabaseStorage storage, Settings settings)
       throws IOException {
 
-    try (StandbyKernel kernel = StandbyKernel.open(storage, settings.get(Keys.REDO_AGE_MAX))) {
-      kernel.bounds(FlushBound.NONE, () -> 0);
-      long lsn = kernel.replayAll();
+    try (StandbyRedo redo = StandbyRedo.open(storage, settings.get(Keys.REDO_AGE_MAX))) {
+      redo.bounds(FlushBound.NONE, () -> 0);
+      long lsn = redo.replayAll();
       List<BaseCopy.DataFile> files = BaseCopy.list(storage.volume());
       long pages = files.stream().mapToLong(BaseCopy.DataFile::pages).sum();
       try (Progress progress =

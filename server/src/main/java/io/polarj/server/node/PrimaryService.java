@@ -7,6 +7,7 @@ import io.polarj.engine.api.PurgeStatus;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.platform.FormatLevel;
 import io.polarj.polarctrl.protocol.ServiceInfo;
@@ -39,18 +40,18 @@ final class PrimaryService implements WriterService {
 
   PrimaryService(WriterContext context, ColdRegistration cold) throws IOException {
     NodeEnvironment node = context.node();
-    boolean fresh = !PrimaryEngine.exists(context.access().fileSystem());
+    boolean fresh = !StoredDatabase.exists(context.access().fileSystem());
     epoch = context.access().epoch();
     engine =
         openEngine(
             context, cold.writable(node.settings().primaryEngine(node.dataDirectory())), fresh);
     try {
-      shipper = RedoSource.start(engine, context.shipping());
+      shipper = RedoSource.start(engine.redo(), engine.bounds(), context.shipping());
       archiver =
           node.cluster().isBranch()
               ? Optional.empty()
               : BackupTargets.startArchiver(
-                  engine.kernel(),
+                  engine.redo(),
                   context.stores(),
                   context.access().volume().sizeBytes(),
                   node.settings());
@@ -69,7 +70,8 @@ final class PrimaryService implements WriterService {
     standbyRequests = StandbyRequests.ofPrimary(context, engine, shipper);
     replication =
         PrimaryReplication.start(
-            engine,
+            engine.redo(),
+            engine.bounds(),
             context.network(),
             node.loop(),
             node.replicationAddress(),
@@ -87,8 +89,8 @@ final class PrimaryService implements WriterService {
     DatabaseStorage storage = context.access().storage(context.node().settings());
     try {
       return fresh
-          ? PrimaryEngine.create(storage, config, FormatLevel.NEWEST)
-          : PrimaryEngine.openHeld(storage, config, context.replica().warmStart());
+          ? StoredDatabase.create(storage, config, FormatLevel.NEWEST)
+          : StoredDatabase.openHeld(storage, config, context.replica().warmStart());
     } catch (EngineException e) {
       throw new StartException("cannot open the database: " + e.getMessage(), e);
     }
@@ -106,7 +108,7 @@ final class PrimaryService implements WriterService {
 
   @Override
   public void abortCommitWaits() {
-    engine.kernel().log().remote().abort();
+    engine.redo().remote().abort();
   }
 
   @Override
@@ -116,7 +118,7 @@ final class PrimaryService implements WriterService {
 
   @Override
   public boolean healthy() {
-    return engine.kernel().healthy();
+    return engine.redo().healthy();
   }
 
   @Override
@@ -131,14 +133,14 @@ final class PrimaryService implements WriterService {
             "running",
             details(status));
     boolean stalled = stall.sample(status.newestLsn(), status.durableLsn(), System.nanoTime());
-    Optional<String> failure = engine.kernel().writeFailure();
+    Optional<String> failure = status.writeFailure();
     if (failure.isPresent()) {
       return report.notWritable("refusing writes", failure.get());
     }
     if (!stalled) {
       return report;
     }
-    return engine.kernel().log().remote().confirmedLsn() < engine.kernel().log().durableLsn()
+    return engine.redo().remote().confirmedLsn() < engine.redo().locallyDurableLsn()
         ? report.notWritable(
             "waiting for a standby", "a synchronous standby does not confirm commits")
         : report.waitingForStorage();
@@ -151,7 +153,7 @@ final class PrimaryService implements WriterService {
           "failing_threads", String.join(" ", new TreeMap<>(status.backgroundErrors()).keySet()));
     }
     details.put(NodeReport.FORMAT_LEVEL, String.valueOf(engine.formatLevel().code()));
-    if (engine.kernel().log().outOfSpaceState().refusesOverwrites()) {
+    if (engine.diagnostics().refusesOverwrites()) {
       details.put(ServiceInfo.OVERWRITES_REFUSED, "true");
     }
     PurgeStatus purge = engine.purgeStatus().orElseThrow();
@@ -188,7 +190,7 @@ final class PrimaryService implements WriterService {
 
   @Override
   public String stopProgress() {
-    int dirty = engine.kernel().pool().dirtyCount();
+    int dirty = engine.diagnostics().dirtyPages();
     return dirty == 0
         ? WriterService.super.stopProgress()
         : "flushing dirty pages: " + dirty + " left";
@@ -200,7 +202,7 @@ final class PrimaryService implements WriterService {
     try (shipper) {
       engine.close();
       // With the complete log, a standby can be promoted and this cluster can then follow it.
-      shipper.awaitShipped(engine.kernel().log().durableLsn(), FINAL_SHIPPING_LIMIT);
+      shipper.awaitShipped(engine.redo().locallyDurableLsn(), FINAL_SHIPPING_LIMIT);
       archiver.ifPresent(RedoArchiver::finish);
     } finally {
       archiver.ifPresent(RedoArchiver::stop);

@@ -2,6 +2,7 @@ package io.polarj.server.node;
 
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.disk.Directories;
 import io.polarj.sql.dispatch.WarmUp;
@@ -19,7 +20,7 @@ final class PromotionRehearsal {
   static void run(Path scratch) throws IOException {
     Directories.delete(scratch);
     try (LocalFileSystem files = new LocalFileSystem(Files.createDirectory(scratch), false);
-        PrimaryEngine engine = PrimaryEngine.create(files, EngineConfig.small())) {
+        PrimaryEngine engine = StoredDatabase.create(files, EngineConfig.small())) {
       WarmUp.run(engine);
     } finally {
       Directories.delete(scratch);

@@ -150,14 +150,17 @@ final class SqlFront {
     if (engine instanceof PrimaryEngine primary) {
       globals.follow(engine.catalog());
       primary.spillSpace(node.spillSpace());
-      primary.archiver().start();
-      primary.lsmShrinker().start();
+      primary.jobs().archiver().start();
+      primary.jobs().lsmShrinker().start();
       binlog.applyTo(primary);
       primary
           .bounds()
           .purgeHorizon()
           .waitLimit(() -> ReplicationVariables.purgeWaitLimit(globals.values()));
-      primary.statisticsRefresher().start(() -> Variables.refreshesStatistics(globals.values()));
+      primary
+          .jobs()
+          .statisticsRefresher()
+          .start(() -> Variables.refreshesStatistics(globals.values()));
     }
     ServerInfo info =
         new ServerInfo() {

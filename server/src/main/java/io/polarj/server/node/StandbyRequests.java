@@ -91,7 +91,7 @@ final class StandbyRequests implements StandbyEndpoint {
         context,
         () -> Optional.of(source),
         Optional.empty(),
-        changing -> SiteState.ofPrimary(engine.kernel().durableLsn(), changing),
+        changing -> SiteState.ofPrimary(engine.redo().durableLsn(), changing),
         level -> {
           engine.raiseFormatLevel(level);
           context.access().allowFormats(engine.formatLevel());

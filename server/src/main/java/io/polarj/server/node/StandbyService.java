@@ -114,8 +114,8 @@ final class StandbyService implements WriterService {
       details.put("lag_millis", String.valueOf(state.receiver().lagMillis()));
     }
     standby
-        .kernel()
-        .map(kernel -> kernel.received().commitMillis())
+        .redo()
+        .map(redo -> redo.received().commitMillis())
         .filter(millis -> millis != 0)
         .ifPresent(millis -> details.put("last_commit", Instant.ofEpochMilli(millis).toString()));
     return new NodeReport(

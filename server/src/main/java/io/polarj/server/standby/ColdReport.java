@@ -32,14 +32,14 @@ public record ColdReport(ColdUse use, DatabaseCopy database) {
         use,
         new DatabaseCopy(
             "an open snapshot on a replica or a standby",
-            engine.kernel().timelines(),
+            engine.redo().timelines(),
             Math.min(lsn, engine.diagnostics().remoteHorizon())));
   }
 
   /** The source accounts for a standby's open snapshots. */
   public static ColdReport ofStandby(StandbyNode node) throws IOException {
     LogSummary log =
-        node.kernel()
+        node.redo()
             .orElseThrow(() -> new IOException("this standby's base copy is not complete"))
             .received();
     return new ColdReport(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.backup.RestoredFiles;
 import io.polarj.engine.instance.EngineConfig;
-import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +21,7 @@ class RestoredDatabaseTest {
 
     Files.createDirectory(data.resolve(RestoredFiles.PARTIAL));
     try (FileSystem files = restored.open()) {
-      PrimaryEngine.create(files, EngineConfig.small()).close();
+      StoredDatabase.create(files, EngineConfig.small()).close();
     }
     assertThatThrownBy(restored::pending).hasMessageContaining("did not finish");
 

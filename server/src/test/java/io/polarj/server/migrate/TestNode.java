@@ -7,6 +7,7 @@ import io.polarj.engine.api.Engine;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.FormatLevel;
 import io.polarj.platform.clock.SystemClock;
@@ -54,7 +55,7 @@ final class TestNode implements AutoCloseable {
   TestNode(Path directory) throws IOException {
     this.directory = Files.createDirectories(directory);
     serve(
-        PrimaryEngine.create(new LocalFileSystem(directory, false), CONFIG, FormatLevel.NEWEST),
+        StoredDatabase.create(new LocalFileSystem(directory, false), CONFIG, FormatLevel.NEWEST),
         "original");
   }
 
@@ -140,7 +141,7 @@ final class TestNode implements AutoCloseable {
     engine.abandon();
     assertThat(follower.close(LIMIT)).isTrue();
     server.close();
-    serve(PrimaryEngine.open(new LocalFileSystem(directory, false), CONFIG), identity);
+    serve(StoredDatabase.open(new LocalFileSystem(directory, false), CONFIG), identity);
   }
 
   void restart() throws IOException {

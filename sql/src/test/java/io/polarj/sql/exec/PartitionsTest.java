@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.FormatLevel;
 import io.polarj.sql.admin.PartitionCheck;
@@ -29,7 +30,7 @@ class PartitionsTest {
 
   @BeforeAll
   static void start() throws IOException {
-    engine = PrimaryEngine.create(new LocalFileSystem(directory, false), EngineConfig.small());
+    engine = StoredDatabase.create(new LocalFileSystem(directory, false), EngineConfig.small());
     sql = new SqlFixture(engine);
     sql.runAll(
         """
@@ -113,7 +114,7 @@ class PartitionsTest {
     assertThat(sql.query("SELECT COUNT(*), SUM(n), SUM(id) FROM big"))
         .isEqualTo("25000|28000|312490500");
     assertThat(sql.query("SELECT COUNT(*) FROM big FORCE INDEX (n) WHERE n = 2")).isEqualTo("3000");
-    assertThat(engine.check()).isEmpty();
+    assertThat(engine.diagnostics().check()).isEmpty();
   }
 
   @Test
@@ -134,7 +135,7 @@ class PartitionsTest {
   @Test
   void partitionsNeedTheFormatLevelButTakeOlderTables(@TempDir Path other) throws IOException {
     try (PrimaryEngine old =
-        PrimaryEngine.create(
+        StoredDatabase.create(
             new LocalFileSystem(other, false), EngineConfig.small(), FormatLevel.V0_2)) {
       SqlFixture session = new SqlFixture(old);
       String create = "CREATE TABLE p (d DATE PRIMARY KEY) PARTITION BY HASH (DAY(d)) PARTITIONS 2";
@@ -148,7 +149,7 @@ class PartitionsTest {
           "ALTER TABLE p EXCHANGE PARTITION p0 WITH TABLE t");
       assertThat(session.query("SELECT DAY(d) FROM p WHERE d > '2019-12-31' ORDER BY d"))
           .isEqualTo("1 2 3");
-      assertThat(old.check()).isEmpty();
+      assertThat(old.diagnostics().check()).isEmpty();
     }
   }
 }

@@ -6,6 +6,7 @@ import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.pfs.local.LocalFileSystem;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ class PlanEstimatesTest {
 
   @BeforeAll
   static void create() throws IOException {
-    engine = PrimaryEngine.create(new LocalFileSystem(directory, false), EngineConfig.small());
+    engine = StoredDatabase.create(new LocalFileSystem(directory, false), EngineConfig.small());
     db = new SqlFixture(engine);
     db.runAll(
         "CREATE TABLE digit (n INT PRIMARY KEY)",

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.instance.EngineConfig;
-import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.pfs.local.LocalFileSystem;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -151,7 +151,7 @@ class RandomQueriesTest {
   @Test
   void sameRowsAsH2(@TempDir Path directory) throws Exception {
     try (Engine engine =
-            PrimaryEngine.create(new LocalFileSystem(directory, false), EngineConfig.small());
+            StoredDatabase.create(new LocalFileSystem(directory, false), EngineConfig.small());
         Connection h2 = DriverManager.getConnection("jdbc:h2:mem:random;MODE=MySQL");
         Statement statement = h2.createStatement()) {
       SqlFixture db = new SqlFixture(engine);

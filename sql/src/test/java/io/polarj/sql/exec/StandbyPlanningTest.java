@@ -6,6 +6,7 @@ import io.polarj.engine.api.Engine;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.instance.ReplicaEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.sql.session.TestSessions;
 import java.io.IOException;
@@ -27,17 +28,17 @@ class StandbyPlanningTest {
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
-    primary = PrimaryEngine.create(new LocalFileSystem(directory, false), EngineConfig.small());
+    primary = StoredDatabase.create(new LocalFileSystem(directory, false), EngineConfig.small());
     source = new SqlFixture(primary);
     source.runAll(
         "CREATE TABLE a (id INT PRIMARY KEY, note VARCHAR(9), k INT, n INT, KEY by_k (k))",
         "CREATE TABLE b (n INT, k INT, id INT PRIMARY KEY)",
         "INSERT INTO a VALUES (1, 'x', 1, 10), (2, 'y', 2, 20), (3, 'z', 3, 30)",
         "INSERT INTO b VALUES (7, 1, 1), (8, 2, 2), (9, 3, 3)");
-    primary.kernel().holdRedo(() -> 0);
+    primary.redo().hold(() -> 0);
     standby = ReplicaEngine.open(new LocalFileSystem(directory, true), EngineConfig.small());
     primary.bounds().flushBound(standby::appliedLsn);
-    primary.kernel().takeCheckpoint();
+    primary.kernel().checkpointer().take();
     catchUp();
     standby.serve();
   }
@@ -50,8 +51,8 @@ class StandbyPlanningTest {
   }
 
   private void catchUp() {
-    primary.kernel().waitDurable(primary.kernel().newestLsn());
-    standby.applyTo(primary.kernel().durableLsn());
+    primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
+    standby.applyTo(primary.redo().durableLsn());
   }
 
   /** A statement opens its table to lock it, then to estimate it, then to read it. */

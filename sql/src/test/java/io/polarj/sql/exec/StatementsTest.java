@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.instance.EngineConfig;
-import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.sql.error.SqlException;
 import java.io.IOException;
@@ -23,7 +23,7 @@ class StatementsTest {
 
   @BeforeAll
   static void start() throws IOException {
-    engine = PrimaryEngine.create(new LocalFileSystem(directory, false), EngineConfig.small());
+    engine = StoredDatabase.create(new LocalFileSystem(directory, false), EngineConfig.small());
   }
 
   @AfterEach

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.instance.EngineConfig;
-import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.pfs.local.LocalFileSystem;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ class SysbenchStatementsTest {
   @TempDir Path directory;
 
   private Engine engine() throws Exception {
-    return PrimaryEngine.create(new LocalFileSystem(directory, false), EngineConfig.small());
+    return StoredDatabase.create(new LocalFileSystem(directory, false), EngineConfig.small());
   }
 
   private static void load(SqlFixture db) {

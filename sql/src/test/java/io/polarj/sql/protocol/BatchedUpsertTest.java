@@ -58,7 +58,7 @@ class BatchedUpsertTest {
   @AfterEach
   void disconnect() throws SQLException {
     connection.close();
-    assertThat(server.engine.check()).isEmpty();
+    assertThat(server.engine.diagnostics().check()).isEmpty();
   }
 
   @ParameterizedTest

@@ -74,7 +74,7 @@ class ConnectionCharsetTest {
           .isEqualTo("636166e9");
       client.run("SET character_set_results = NULL");
       assertThat(received(client, "SELECT name FROM drink")).isEqualTo("636166c3a9");
-      assertThat(server.engine.check()).isEmpty();
+      assertThat(server.engine.diagnostics().check()).isEmpty();
     }
   }
 

@@ -140,7 +140,7 @@ class ExtendedKeysTest {
         }
       }
       client.run("COMMIT");
-      assertThat(server.engine.check()).isEmpty();
+      assertThat(server.engine.diagnostics().check()).isEmpty();
     }
   }
 
@@ -248,7 +248,7 @@ class ExtendedKeysTest {
       }
       assertThat(client.run("SELECT d FROM t WHERE d > 0 ORDER BY d").values())
           .containsExactly("2020-01-31", "2020-02-00", "2020-02-01");
-      assertThat(server.engine.check()).isEmpty();
+      assertThat(server.engine.diagnostics().check()).isEmpty();
     }
   }
 }

@@ -98,7 +98,7 @@ class MultiValuedIndexTest {
       compare(
           client,
           "SELECT p.id * 1000 + t.id FROM plain p LEFT JOIN (SELECT id, j FROM $table) t ON p.id MEMBER OF (t.j->'$.a') ORDER BY 1");
-      assertThat(server.engine.check()).isEmpty();
+      assertThat(server.engine.diagnostics().check()).isEmpty();
       client.run("FLUSH STATUS");
       client.run(
           "SELECT id FROM indexed WHERE 99 MEMBER OF (j->'$.a') OR JSON_OVERLAPS(j->'$.a', '[98]')");

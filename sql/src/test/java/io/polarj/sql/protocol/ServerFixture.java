@@ -3,6 +3,7 @@ package io.polarj.sql.protocol;
 import io.netty.handler.ssl.SslContext;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.FormatLevel;
@@ -59,7 +60,7 @@ public final class ServerFixture implements AutoCloseable {
       FormatLevel level)
       throws IOException {
     engine =
-        PrimaryEngine.create(
+        StoredDatabase.create(
             new LocalFileSystem(directory, false),
             new EngineConfig(32L << 20, 8L << 20, 16 << 20, 64L << 20, 75, 5),
             level);

@@ -56,7 +56,7 @@ class XengineTest {
   @AfterEach
   void disconnect() throws SQLException {
     connection.close();
-    assertThat(server.engine.check()).isEmpty();
+    assertThat(server.engine.diagnostics().check()).isEmpty();
   }
 
   private List<String> run(String sql) throws SQLException {
@@ -125,9 +125,11 @@ class XengineTest {
     long before = Long.parseLong(run(size).getFirst());
     run("START TRANSACTION WITH CONSISTENT SNAPSHOT");
 
-    assertThat(server.engine.lsmShrinker().runOnce()).as("it may still be written").isZero();
-    assertThat(server.engine.lsmShrinker().runOnce()).isOne();
-    assertThat(server.engine.lsmShrinker().runOnce() + server.engine.lsmShrinker().runOnce())
+    assertThat(server.engine.jobs().lsmShrinker().runOnce()).as("it may still be written").isZero();
+    assertThat(server.engine.jobs().lsmShrinker().runOnce()).isOne();
+    assertThat(
+            server.engine.jobs().lsmShrinker().runOnce()
+                + server.engine.jobs().lsmShrinker().runOnce())
         .isZero();
     assertThat(Long.parseLong(run(size).getFirst())).isLessThan(before / 4);
     assertThat(run("SELECT SUM(LENGTH(v)) FROM t")).containsExactly("1600000");
@@ -151,9 +153,9 @@ class XengineTest {
     try (Connection snapshot = DriverManager.getConnection(server.mariadbUrl(""))) {
       run(snapshot, "START TRANSACTION WITH CONSISTENT SNAPSHOT");
       fillAndCompact("");
-      server.engine.lsmShrinker().runOnce();
+      server.engine.jobs().lsmShrinker().runOnce();
       CompletableFuture<Integer> shrunk =
-          CompletableFuture.supplyAsync(server.engine.lsmShrinker()::runOnce);
+          CompletableFuture.supplyAsync(server.engine.jobs().lsmShrinker()::runOnce);
       Awaitility.await()
           .atMost(Duration.ofMinutes(1))
           .until(() ->
@@ -290,17 +292,17 @@ class XengineTest {
   void archiverKeepsTheLastPartitionsAsBtrees() throws SQLException {
     run("CREATE TABLE t (id INT PRIMARY KEY, k INT, KEY (k)) HOT_PARTITIONS = 2" + PARTITIONS);
     run("INSERT INTO t VALUES (1, 3), (11, 2), (21, 1)");
-    assertThat(server.engine.archiver().runOnce()).isTrue();
+    assertThat(server.engine.jobs().archiver().runOnce()).isTrue();
     assertThat(run(ARCHIVED)).containsExactly("p0");
 
     run("ALTER TABLE t ADD PARTITION (PARTITION p3 VALUES LESS THAN (40))");
     run("ALTER TABLE t ADD COLUMN v INT");
-    server.engine.archiver().runOnce();
+    server.engine.jobs().archiver().runOnce();
     assertThat(run(ARCHIVED)).containsExactly("p0", "p1");
     assertThat(definition("t")).contains("HOT_PARTITIONS=2");
 
     run("ALTER TABLE t HOT_PARTITIONS = 3");
-    server.engine.archiver().runOnce();
+    server.engine.jobs().archiver().runOnce();
     assertThat(run(ARCHIVED)).containsExactly("p0");
     assertThat(run("SELECT id FROM t ORDER BY k")).containsExactly("21", "11", "1");
   }
@@ -314,7 +316,7 @@ class XengineTest {
       run("BEGIN");
       run("SELECT id FROM t");
       CompletableFuture<Boolean> archived =
-          CompletableFuture.supplyAsync(server.engine.archiver()::runOnce);
+          CompletableFuture.supplyAsync(server.engine.jobs().archiver()::runOnce);
       Awaitility.await()
           .atMost(Duration.ofMinutes(1))
           .pollInterval(Duration.ofMillis(5))
@@ -340,7 +342,7 @@ class XengineTest {
       long written =
           Long.parseLong(run("SHOW GLOBAL STATUS LIKE 'Xengine_flushed_bytes'").getFirst());
       CompletableFuture<Boolean> archived =
-          CompletableFuture.supplyAsync(server.engine.archiver()::runOnce);
+          CompletableFuture.supplyAsync(server.engine.jobs().archiver()::runOnce);
       Awaitility.await()
           .atMost(Duration.ofMinutes(1))
           .until(() -> server.engine.status().counters().get("Xengine_flushed_bytes") > written);

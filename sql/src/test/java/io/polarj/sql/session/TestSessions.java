@@ -4,7 +4,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.instance.EngineConfig;
-import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.sql.variable.GlobalVariables;
@@ -49,7 +49,7 @@ public final class TestSessions {
       try {
         Path directory = Files.createTempDirectory("polarj-empty");
         Engine engine =
-            PrimaryEngine.create(new LocalFileSystem(directory, false), EngineConfig.small());
+            StoredDatabase.create(new LocalFileSystem(directory, false), EngineConfig.small());
         Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(engine, directory)));
         engine.createSchema("test");
         empty = engine;

@@ -4,14 +4,16 @@ import io.polarj.engine.alter.ObservedContents;
 import io.polarj.engine.alter.SortSpace;
 import io.polarj.engine.api.CatalogEdit;
 import io.polarj.engine.api.CatalogObjects;
+import io.polarj.engine.api.DdlEngine;
+import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.ObjectKey;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.TableChange.Verifier;
 import io.polarj.engine.api.TableRename;
 import io.polarj.engine.binlog.PrimaryBinlog;
+import io.polarj.engine.codec.RowLayout;
 import io.polarj.engine.dictionary.CatalogCache;
-import io.polarj.engine.dictionary.CatalogView;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.dictionary.StoredTable.StoredIndex;
@@ -30,23 +32,17 @@ import io.polarj.engine.table.TableContents;
 import io.polarj.engine.table.TableRegistry;
 import io.polarj.engine.trx.Purge;
 import io.polarj.engine.trx.Transactions;
-import io.polarj.pfs.file.FileStat;
-import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.FormatLevel;
 import io.polarj.platform.spill.SpillSpace;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
@@ -55,11 +51,9 @@ import java.util.stream.Stream;
  * after it. Startup removes those that a crash left without a row. Tables stay readable and
  * writable while they are copied or indexed. Thread-safe.
  */
-final class DataDefinition {
+public abstract sealed class PrimaryDdl implements DdlEngine permits PrimaryEngine {
   /** Keeps the key of a catalog object within the limit of the dictionary tree. */
   private static final int MAX_OBJECT_NAME_LENGTH = 300;
-
-  private static final int FILES_PER_REMOVAL = 1024;
 
   private final Kernel kernel;
   private final Transactions transactions;
@@ -74,38 +68,75 @@ final class DataDefinition {
   private final Object dictionaryLock = new Object();
   private volatile SortSpace sortSpace;
 
-  DataDefinition(
-      Kernel kernel,
-      Transactions transactions,
-      Dictionary dictionary,
-      CatalogCache catalog,
-      TableRegistry tables,
-      TableFiles files,
-      Purge purge,
-      PrimaryBinlog binlog,
-      DdlRunner statements,
-      SortSpace sortSpace) {
-    this.kernel = kernel;
-    this.transactions = transactions;
-    this.dictionary = dictionary;
-    this.catalog = catalog;
-    this.tables = tables;
-
-    this.files = files;
-    this.purge = purge;
-    this.binlog = binlog;
-    this.statements = statements;
-    this.sortSpace = sortSpace;
+  PrimaryDdl(PrimaryComponents components) {
+    kernel = components.kernel;
+    transactions = components.transactions;
+    dictionary = components.dictionary;
+    catalog = components.catalog;
+    tables = components.tables;
+    purge = components.purge;
+    binlog = components.binlog;
+    files = components.tableFiles;
+    statements = components.ddlStatements;
+    sortSpace = SortSpace.of(SpillSpace.inSystemDirectory(), components.config.bufferPoolBytes());
   }
 
-  void spillSpace(SpillSpace files) {
+  /** Durable on return. Older releases refuse the database from then on. Never lowers the level. */
+  public void raiseFormatLevel(FormatLevel level) {
+    FormatUpgrade.raise(kernel, dictionary, level);
+  }
+
+  @Override
+  public <T> T runDdl(DdlRequest request, Supplier<T> statement) {
+    return statements.call(request, _ -> statement.get());
+  }
+
+  @Override
+  public void blockWriters(List<ObjectName> names, int waitSeconds) {
+    statements.run(waitSeconds, statement -> statement.lock(names, MetadataMode.SHARED_NO_WRITE));
+  }
+
+  @Override
+  public void blockDdl(List<ObjectName> names, int waitSeconds) {
+    statements.run(waitSeconds, statement -> statement.lock(names, MetadataMode.SHARED_UPGRADABLE));
+  }
+
+  @Override
+  public void interruptDefinition(Thread thread) {
+    DdlStatement statement = statements.of(thread);
+    if (statement != null) {
+      statement.interrupt();
+    }
+  }
+
+  @Override
+  public boolean hasFreeRowVersion(TableDef table) {
+    return rowVersion(table) < RowLayout.MAX_VERSION;
+  }
+
+  @Override
+  public boolean hasRowVersions(TableDef table) {
+    return rowVersion(table) > 0;
+  }
+
+  /** The highest version among the table and its partitions. */
+  private int rowVersion(TableDef table) {
+    Map<Long, StoredTable> stored = catalog.view().byId();
+    return stored.get(table.id()).withLeafIds().stream()
+        .mapToInt(id -> stored.get(id).layout().version())
+        .max()
+        .orElseThrow();
+  }
+
+  /** Where index builds sort. The default is the JVM's temporary directory. */
+  public void spillSpace(SpillSpace files) {
     sortSpace = new SortSpace(files, sortSpace.memoryBytes());
   }
 
   /** Runs a change under exclusive metadata locks. */
-  private <T> T change(long waitMillis, Supplier<T> work, ObjectName... names) {
+  private <T> T change(int waitSeconds, Supplier<T> work, ObjectName... names) {
     return statements.call(
-        waitMillis,
+        waitSeconds,
         statement -> {
           statement.lock(List.of(names), MetadataMode.EXCLUSIVE);
           return commit(statement, work);
@@ -122,19 +153,20 @@ final class DataDefinition {
       } finally {
         dictionary.publishChanges(catalog, dictionary.version());
       }
-      lsn = kernel.newestLsn();
+      lsn = kernel.redo().newestLsn();
     }
     statement.markChanged();
-    kernel.waitDurable(lsn);
+    kernel.redo().waitDurable(lsn);
     transactions.advance(lsn);
     return result;
   }
 
-  void createSchema(String schema, Collation collation, long waitMillis) {
+  @Override
+  public void createSchema(String schema, Collation collation, int waitSeconds) {
     NewFeatures.in(collation).forEach(this::requireFormat);
-    kernel.awaitSpace();
+    kernel.throttle().awaitSpaceToBegin();
     change(
-        waitMillis,
+        waitSeconds,
         () -> {
           if (catalog.schemaExists(schema)) {
             throw new EngineException.AlreadyExists(schema);
@@ -144,11 +176,12 @@ final class DataDefinition {
         ObjectName.ofSchema(schema));
   }
 
-  void alterSchema(String schema, Collation collation, long waitMillis) {
+  @Override
+  public void alterSchema(String schema, Collation collation, int waitSeconds) {
     NewFeatures.in(collation).forEach(this::requireFormat);
-    kernel.awaitSpace();
+    kernel.throttle().awaitSpaceToBegin();
     change(
-        waitMillis,
+        waitSeconds,
         () -> {
           if (!catalog.schemaExists(schema)) {
             throw new EngineException.NoSuchSchema(schema);
@@ -158,10 +191,11 @@ final class DataDefinition {
         ObjectName.ofSchema(schema));
   }
 
-  void changeObjects(UnaryOperator<CatalogObjects> edit, long waitMillis) {
-    kernel.awaitSpace();
+  @Override
+  public void changeObjects(UnaryOperator<CatalogObjects> edit, int waitSeconds) {
+    kernel.throttle().awaitSpaceToBegin();
     change(
-        waitMillis,
+        waitSeconds,
         () -> {
           CatalogObjects changed = edit.apply(catalog.objects());
           List<ObjectKey> keys = changed.differences(catalog.objects());
@@ -189,27 +223,29 @@ final class DataDefinition {
     }
   }
 
-  void dropSchema(String schema, long waitMillis) {
-    statements.run(
-        waitMillis,
-        statement -> {
-          statement.lockSchemaAndTables(schema);
-          if (!catalog.schemaExists(schema)) {
-            throw new EngineException.NoSuchSchema(schema);
-          }
-          List<TableDef> dropped = catalog.tables(schema);
-          commit(
-              statement,
-              () -> {
-                dictionary.dropSchema(schema, catalog.view());
-                return null;
-              });
-          for (TableDef table : dropped) {
-            tables.discard(table.id());
-            Partitioning.tableIds(table).forEach(tables::discard);
-          }
-        });
+  @Override
+  public void dropSchema(String schema, int waitSeconds) {
+    SpaceReserve.use(
+        () -> statements.run(waitSeconds, statement -> removeSchema(statement, schema)));
     purge.wake();
+  }
+
+  private void removeSchema(DdlStatement statement, String schema) {
+    statement.lockSchemaAndTables(schema);
+    if (!catalog.schemaExists(schema)) {
+      throw new EngineException.NoSuchSchema(schema);
+    }
+    List<TableDef> dropped = catalog.tables(schema);
+    commit(
+        statement,
+        () -> {
+          dictionary.dropSchema(schema, catalog.view());
+          return null;
+        });
+    for (TableDef table : dropped) {
+      tables.discard(table.id());
+      Partitioning.tableIds(table).forEach(tables::discard);
+    }
   }
 
   private void requireFormat(TableDef def) {
@@ -217,9 +253,7 @@ final class DataDefinition {
   }
 
   private void requireFormat(String feature) {
-    if (!kernel.formatLevel().atLeast(FormatLevel.V0_3)) {
-      throw new EngineException.UpgradeRequired(feature, FormatLevel.V0_3);
-    }
+    requireFormat(FormatLevel.V0_3, feature);
   }
 
   /** Verifies the store for a table that begins to use it. The dictionary lock is not held. */
@@ -229,12 +263,13 @@ final class DataDefinition {
     }
   }
 
-  TableDef createTable(TableDef given, long waitMillis) {
+  @Override
+  public TableDef createTable(TableDef given, int waitSeconds) {
     requireFormat(given);
     prepareColdStore(given);
-    kernel.awaitSpace();
+    kernel.throttle().awaitSpaceToBegin();
     return statements.call(
-        waitMillis,
+        waitSeconds,
         statement -> {
           statement.lock(List.of(ObjectName.of(given)), MetadataMode.EXCLUSIVE);
           requireNewName(given);
@@ -263,8 +298,8 @@ final class DataDefinition {
             return table.def();
           });
     } catch (EngineException e) {
-      if (!stored.get() && kernel.healthy()) {
-        kernel.dropSpaces(rows.stream().map(StoredTable::spaceId).toList());
+      if (!stored.get() && kernel.redo().healthy()) {
+        kernel.spaces().dropAll(rows.stream().map(StoredTable::spaceId).toList());
       }
       throw e;
     }
@@ -327,21 +362,24 @@ final class DataDefinition {
     return stored;
   }
 
-  void dropTable(String schema, String table, long waitMillis) {
-    remove(schema, table, _ -> {}, waitMillis);
+  @Override
+  public void dropTable(String schema, String table, int waitSeconds) {
+    SpaceReserve.use(() -> remove(schema, table, _ -> {}, waitSeconds));
   }
 
-  void truncateTable(String schema, String table, long waitMillis) {
+  @Override
+  public void truncateTable(String schema, String table, int waitSeconds) {
     // The new rows are the commit point: of two tables with one name, the newer wins.
-    remove(schema, table, old -> dictionary.putTables(buildWithLeaves(old)), waitMillis);
+    SpaceReserve.use(() ->
+        remove(schema, table, old -> dictionary.putTables(buildWithLeaves(old)), waitSeconds));
   }
 
   /** Removes a table and then its leaves, which are unreachable without it. */
-  private void remove(String schema, String table, Consumer<TableDef> before, long waitMillis) {
+  private void remove(String schema, String table, Consumer<TableDef> before, int waitSeconds) {
     require(schema, table);
     List<Long> ids =
         change(
-            waitMillis,
+            waitSeconds,
             () -> {
               StoredTable stored = require(schema, table);
               before.accept(stored.def());
@@ -353,20 +391,21 @@ final class DataDefinition {
     purge.wake();
   }
 
-  void exchangePartition(
+  @Override
+  public void exchangePartition(
       ObjectName name,
       int leaf,
       ObjectName otherName,
       Consumer<TableChange.Contents> check,
-      long waitMillis) {
+      int waitSeconds) {
     statements.run(
-        waitMillis,
+        waitSeconds,
         statement -> {
           statement.lock(List.of(name), MetadataMode.SHARED_UPGRADABLE);
           statement.lock(List.of(otherName), MetadataMode.SHARED_NO_WRITE);
           StoredTable table = require(name.schema(), name.table());
           StoredTable other = require(otherName.schema(), otherName.table());
-          awaitBackgroundRollbacks(statement, waitMillis);
+          awaitBackgroundRollbacks(statement, waitSeconds);
           check.accept(new TableContents(tables.of(other).data()));
           statement.lock(List.of(name, otherName), MetadataMode.EXCLUSIVE);
           StoredTable stored =
@@ -377,15 +416,16 @@ final class DataDefinition {
               statement,
               () ->
                   dictionary.putTables(
-                      exchange.rows(dictionary.nextVersion(), kernel.newestLsn() + 1)));
+                      exchange.rows(dictionary.nextVersion(), kernel.redo().newestLsn() + 1)));
         });
   }
 
-  void renameTables(List<TableRename> steps, long waitMillis) {
+  @Override
+  public void renameTables(List<TableRename> steps, int waitSeconds) {
     List<ObjectName> names =
         steps.stream().flatMap(step -> Stream.of(step.from(), step.to())).toList();
     statements.run(
-        waitMillis,
+        waitSeconds,
         statement -> {
           statement.lock(names, MetadataMode.EXCLUSIVE);
           statement.lock(
@@ -393,15 +433,16 @@ final class DataDefinition {
               MetadataMode.SHARED_NO_WRITE);
           CatalogEdit edit = new CatalogEdit(catalog);
           steps.forEach(step -> edit.rename(step.from(), step.to()));
-          alterTables(edit.changes(), Verifier.NONE, waitMillis);
+          alterTables(edit.changes(), Verifier.NONE, waitSeconds);
         });
   }
 
-  void alterTables(List<TableChange> changes, Verifier verifier, long waitMillis) {
+  @Override
+  public void alterTables(List<TableChange> changes, Verifier verifier, int waitSeconds) {
     changes.forEach(change -> requireFormat(change.definition()));
     statements.run(
-        waitMillis,
-        statement -> complete(statement, prepare(statement, changes, verifier, waitMillis, null)));
+        waitSeconds,
+        statement -> complete(statement, prepare(statement, changes, verifier, waitSeconds, null)));
   }
 
   /** Makes a change in the thread's statement, without failing any other. */
@@ -423,7 +464,7 @@ final class DataDefinition {
       DdlStatement statement,
       List<TableChange> changes,
       Verifier verifier,
-      long waitMillis,
+      int waitSeconds,
       QuietChange quiet) {
     List<ObjectName> names =
         changes.stream()
@@ -442,17 +483,18 @@ final class DataDefinition {
           statement.lock(List.of(change.table()), MetadataMode.SHARED_NO_WRITE);
         }
         if (storage.touchesData()) {
-          awaitBackgroundRollbacks(statement, waitMillis);
+          awaitBackgroundRollbacks(statement, waitSeconds);
         }
         storage.load(builds);
       }
       builds.finish(names);
       if (prepared.values().stream().anyMatch(PreparedTable::touchesData)) {
-        awaitBackgroundRollbacks(statement, waitMillis); // A writer may have started one meanwhile.
+        awaitBackgroundRollbacks(
+            statement, waitSeconds); // A writer may have started one meanwhile.
       }
       verifier.verify(name -> {
         statement.lock(List.of(name), MetadataMode.SHARED_NO_WRITE);
-        awaitBackgroundRollbacks(statement, waitMillis);
+        awaitBackgroundRollbacks(statement, waitSeconds);
         TableChange.Contents contents =
             prepared.containsKey(name)
                 ? prepared.get(name).contents()
@@ -469,8 +511,8 @@ final class DataDefinition {
   }
 
   /** Background rollbacks hold no metadata locks, but need the indexes that they have changed. */
-  private void awaitBackgroundRollbacks(DdlStatement statement, long waitMillis) {
-    transactions.backgroundRollbacks().await(waitMillis, statement::checkInterrupted);
+  private void awaitBackgroundRollbacks(DdlStatement statement, int waitSeconds) {
+    transactions.backgroundRollbacks().await(waitSeconds * 1000L, statement::checkInterrupted);
   }
 
   /** Frees the pages of a tree that is no longer in use. */
@@ -517,67 +559,5 @@ final class DataDefinition {
       id = dictionary.reserveIds(1);
     }
     return new StoredIndex(id, files.createTree(table.def(), id), 0);
-  }
-
-  /** At startup: completes interrupted drops and removes the remains of interrupted creations. */
-  void cleanUp(FileSystem fileSystem) {
-    synchronized (dictionaryLock) {
-      dictionary.finishSchemaDrops();
-      dictionary.finishBatch();
-      dictionary.publishChanges(catalog, dictionary.version());
-      CatalogView view = catalog.view();
-      Set<Long> reachable = view.reachableIds();
-      for (Dictionary.Dropped dropped : dictionary.dropped()) {
-        StoredTable table = view.byId().get(dropped.tableId());
-        if (reachable.contains(dropped.tableId())) {
-          dictionary.forgetDropped(dropped.tableId(), false);
-        } else if (table == null && dropped.lsn() == Dictionary.Dropped.NOT_YET) {
-          dictionary.noteDropped(dropped.tableId(), kernel.newestLsn());
-        }
-      }
-      for (StoredTable table : view.byId().values()) {
-        if (!reachable.contains(table.id())) {
-          dictionary.removeTable(table.id());
-        }
-      }
-      removeOrphans(fileSystem, view);
-      // Publish again, in case a replica missed the record of the last change.
-      dictionary.publishChanges(catalog, dictionary.version());
-    }
-  }
-
-  private void removeOrphans(FileSystem fileSystem, CatalogView view) {
-    Set<Long> known = new HashSet<>(binlog.spaceIds());
-    dictionary.dropped().forEach(entry -> known.add(entry.tableId()));
-    try {
-      for (FileStat file : fileSystem.readdir("/data")) {
-        long id = TableDefinitions.tableIdOf(file.name());
-        if (id >= Dictionary.FIRST_ID && !view.byId().containsKey(id) && !known.contains(id)) {
-          dictionary.skipId(id);
-          kernel.dropSpace(Math.toIntExact(id));
-        }
-      }
-    } catch (IOException e) {
-      throw new EngineException.StorageFailure("the data directory cannot be read", e);
-    }
-  }
-
-  /**
-   * Removes the files of dropped tables that no snapshot on any node can need. Snapshots cover only
-   * durable redo, so a crash cannot bring back a table whose file is gone.
-   */
-  void removeDroppedFiles() {
-    dictionary.droppedBelow(purge.bound()).stream()
-        .map(Dictionary.Dropped::tableId)
-        .filter(id -> !catalog.view().byId().containsKey(id))
-        .gather(Gatherers.windowFixed(FILES_PER_REMOVAL))
-        .takeWhile(_ -> !kernel.closing())
-        .forEach(this::removeFiles);
-  }
-
-  private void removeFiles(List<Long> tableIds) {
-    tableIds.forEach(tables::discard);
-    kernel.dropSpaces(tableIds.stream().map(Math::toIntExact).filter(kernel::spaceExists).toList());
-    tableIds.forEach(id -> dictionary.forgetDropped(id, true));
   }
 }

@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicReference;
  *
  * <p>One thread appends. Replay has its own thread and starts when {@link #bounds} is called.
  */
-public final class StandbyKernel implements AutoCloseable {
+public final class StandbyRedo implements AutoCloseable {
 
   private static final long POLL_NANOS = 50_000_000L;
 
@@ -50,8 +50,7 @@ public final class StandbyKernel implements AutoCloseable {
   private long lastBatchNanos = System.nanoTime();
 
   /** Takes over the log of a consistent database, which may have been a primary's. */
-  public static StandbyKernel open(StandbyStorage storage, long maxBacklogBytes)
-      throws IOException {
+  public static StandbyRedo open(StandbyStorage storage, long maxBacklogBytes) throws IOException {
     Checkpoint last = CheckpointFile.read(storage.volume());
     AtomicReference<LogSummary> end = new AtomicReference<>(LogSummary.at(last));
     LogStore.Tail tail =
@@ -60,7 +59,7 @@ public final class StandbyKernel implements AutoCloseable {
       Checkpoint begun =
           CheckpointFile.beginEpoch(
               storage.volume(), last.withTimelines(end.get().timelines()), last.epoch() + 1);
-      return new StandbyKernel(storage, begun, end.get(), tail, maxBacklogBytes);
+      return new StandbyRedo(storage, begun, end.get(), tail, maxBacklogBytes);
     } catch (IOException | RuntimeException e) {
       tail.close();
       throw e;
@@ -70,7 +69,7 @@ public final class StandbyKernel implements AutoCloseable {
   /**
    * Finishes a base copy, and starts an empty log at the source checkpoint that it was taken from.
    */
-  public static StandbyKernel afterCopy(
+  public static StandbyRedo afterCopy(
       StandbyStorage storage, CopyTarget copy, Checkpoint source, long epoch, long maxBacklogBytes)
       throws IOException {
     Checkpoint first =
@@ -87,14 +86,14 @@ public final class StandbyKernel implements AutoCloseable {
     LogStore.Tail tail = copy.finish(first.lsn(), first.redoFileBytes());
     try {
       CheckpointFile.write(storage.volume(), first);
-      return new StandbyKernel(storage, first, LogSummary.at(first), tail, maxBacklogBytes);
+      return new StandbyRedo(storage, first, LogSummary.at(first), tail, maxBacklogBytes);
     } catch (IOException | RuntimeException e) {
       tail.close();
       throw e;
     }
   }
 
-  private StandbyKernel(
+  private StandbyRedo(
       StandbyStorage storage,
       Checkpoint checkpoint,
       LogSummary end,

@@ -5,6 +5,7 @@ import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.kernel.KernelFormat;
 import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.recovery.CheckpointFile;
@@ -21,27 +22,72 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Creates the files of a database. The marker {@code /creating} exists from before the first file
- * is created until the last is durable. It distinguishes an interrupted creation, which is removed
- * and repeated, from a damaged database, which must be left untouched.
+ * Creates and opens the database of a volume.
+ *
+ * <p>The marker {@code /creating} exists from before the first file is created until the last is
+ * durable. It distinguishes an interrupted creation, which is removed and repeated, from a damaged
+ * database, which must be left untouched.
  */
-final class NewDatabase {
+public final class StoredDatabase {
   private static final String MARKER = "/creating";
   private static final List<String> DIRECTORIES = List.of("/redo", "/data");
 
-  private NewDatabase() {}
+  private StoredDatabase() {}
 
-  /** Whether a crash interrupted the creation. No user data was ever stored in that case. */
-  static boolean unfinished(FileSystem fileSystem) {
+  /** Creates a database on an empty volume and opens it. */
+  public static PrimaryEngine create(FileSystem fileSystem, EngineConfig config) {
+    return create(fileSystem, config, FormatLevel.NEWEST);
+  }
+
+  /** Creates a database that releases from {@code level} on can read. */
+  public static PrimaryEngine create(
+      FileSystem fileSystem, EngineConfig config, FormatLevel level) {
+    return create(DatabaseStorage.onVolume(fileSystem), config, level);
+  }
+
+  public static PrimaryEngine create(
+      DatabaseStorage storage, EngineConfig config, FormatLevel level) {
+    format(storage, config, level);
+    return open(storage, config);
+  }
+
+  /** Opens and recovers the database of a volume without replicas. */
+  public static PrimaryEngine open(FileSystem fileSystem, EngineConfig config) {
+    return open(DatabaseStorage.onVolume(fileSystem), config);
+  }
+
+  public static PrimaryEngine open(DatabaseStorage storage, EngineConfig config) {
+    return new PrimaryEngine(
+        PrimaryComponents.open(storage, config, /* held= */ false, WarmStart.cold()));
+  }
+
+  /**
+   * Opens the database of a volume that may have replicas. No page is flushed, nothing is purged
+   * and no redo is removed until the caller has set the {@link PrimaryEngine#bounds}.
+   */
+  public static PrimaryEngine openHeld(FileSystem fileSystem, EngineConfig config) {
+    return openHeld(DatabaseStorage.onVolume(fileSystem), config, WarmStart.cold());
+  }
+
+  /**
+   * Opens the database on a promoted node. If this fails, the caller closes {@code warm.pages()}.
+   */
+  public static PrimaryEngine openHeld(
+      DatabaseStorage storage, EngineConfig config, WarmStart warm) {
+    return new PrimaryEngine(PrimaryComponents.open(storage, config, /* held= */ true, warm));
+  }
+
+  /** Whether the volume has a database whose creation was completed. */
+  public static boolean exists(FileSystem fileSystem) {
     try {
-      return fileSystem.exists(MARKER);
+      return fileSystem.exists(CheckpointFile.PATH) && !fileSystem.exists(MARKER);
     } catch (IOException e) {
       throw new EngineException.StorageFailure("the volume cannot be read", e);
     }
   }
 
   /** Durable on return. */
-  static void create(DatabaseStorage storage, EngineConfig config, FormatLevel level) {
+  private static void format(DatabaseStorage storage, EngineConfig config, FormatLevel level) {
     FileSystem fileSystem = storage.volume();
     try {
       if (fileSystem.exists(MARKER)) {
@@ -84,14 +130,14 @@ final class NewDatabase {
 
   private static void createFiles(DatabaseStorage storage, EngineConfig config, FormatLevel level) {
     UUID id = UUID.randomUUID();
-    Kernel.format(
+    KernelFormat.format(
         storage, config.kernel(), id.getMostSignificantBits(), id.getLeastSignificantBits());
     try (Kernel kernel =
         Kernel.open(storage, config.kernel(), Kernel.Environment.STANDALONE, WarmStart.cold())) {
       kernel.start();
-      kernel.createSpace(Tablespaces.UNDO);
+      kernel.spaces().create(Tablespaces.UNDO);
       UndoSegments.create(new UndoLog(Tablespaces.UNDO, kernel));
-      kernel.createSpace(Tablespaces.DICTIONARY);
+      kernel.spaces().create(Tablespaces.DICTIONARY);
       Mtr mtr = kernel.begin();
       try {
         BTree.create(mtr, Tablespaces.DICTIONARY, Dictionary.INDEX_ID);
@@ -101,7 +147,7 @@ final class NewDatabase {
       }
       Dictionary dictionary =
           new Dictionary(SystemPages.dictionaryTree(kernel, kernel.treeLatches()), 0);
-      kernel.waitDurable(dictionary.markComplete());
+      kernel.redo().waitDurable(dictionary.markComplete());
       FormatUpgrade.raise(kernel, dictionary, level);
     }
   }
