@@ -489,8 +489,8 @@ public abstract sealed class PrimaryDdl implements DdlEngine permits PrimaryEngi
       }
       builds.finish(names);
       if (prepared.values().stream().anyMatch(PreparedTable::touchesData)) {
-        awaitBackgroundRollbacks(
-            statement, waitSeconds); // A writer may have started one meanwhile.
+        // A writer may have started one meanwhile.
+        awaitBackgroundRollbacks(statement, waitSeconds);
       }
       verifier.verify(name -> {
         statement.lock(List.of(name), MetadataMode.SHARED_NO_WRITE);

@@ -2,21 +2,21 @@ package io.polarj.replication.replica;
 
 import io.polarj.engine.api.Binlog;
 import io.polarj.engine.api.BinlogFile;
-import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.api.TransactionEngine;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 
 /** The binary log of a replica, which is read under the lease like rows. Thread-safe. */
 final class LeasedBinlog implements Binlog {
-  private final Engine engine;
+  private final TransactionEngine engine;
   private final ServingGate gate;
   private volatile List<BinlogFile> knownFiles = List.of();
 
   /** {@code engine} begins {@link LeasedTransaction}s. */
-  LeasedBinlog(Engine engine, ServingGate gate) {
+  LeasedBinlog(TransactionEngine engine, ServingGate gate) {
     this.engine = engine;
     this.gate = gate;
   }

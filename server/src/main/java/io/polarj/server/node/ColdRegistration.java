@@ -1,7 +1,7 @@
 package io.polarj.server.node;
 
 import io.polarj.backup.ColdMember;
-import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.EngineInfo;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.lsm.ColdSettings;
 import io.polarj.server.backup.BackupTargets;
@@ -43,7 +43,7 @@ final class ColdRegistration implements AutoCloseable {
         .orElse(config);
   }
 
-  void start(Engine engine) {
+  void start(EngineInfo engine) {
     member.ifPresent(store -> {
       if (node.cluster().isBranch()) {
         store.beginAsBranch();

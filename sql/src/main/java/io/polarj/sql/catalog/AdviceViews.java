@@ -2,7 +2,7 @@ package io.polarj.sql.catalog;
 
 import static io.polarj.sql.catalog.SystemSchemas.SYS;
 
-import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.EngineInfo;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The tables of sys that review the definitions of the users' tables. */
-record AdviceViews(Engine engine) {
+record AdviceViews(EngineInfo engine) {
   /** The version of MySQL's sys schema whose columns the declarations have. */
   private static final String SYS_VERSION = "2.1.2";
 

@@ -1,7 +1,7 @@
 package io.polarj.sql.catalog;
 
 import io.polarj.engine.api.Catalog;
-import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.EngineAdmin;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
@@ -21,11 +21,11 @@ import java.util.TreeSet;
 final class CatalogViews {
   private static final String CATALOG = "def";
 
-  private final Engine engine;
+  private final EngineAdmin engine;
   private final Catalog catalog;
   private final StoredViews views;
 
-  CatalogViews(Engine engine, StoredViews views) {
+  CatalogViews(EngineAdmin engine, StoredViews views) {
     this.engine = engine;
     this.views = views;
     this.catalog = engine.catalog();

@@ -1,7 +1,7 @@
 package io.polarj.sql.catalog;
 
 import io.polarj.engine.api.Catalog;
-import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.EngineAdmin;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.monitor.TableActivity;
 import io.polarj.sql.operator.NameCondition;
@@ -23,7 +23,7 @@ public final class InformationSchema {
    * INFO.
    */
   public InformationSchema(
-      Engine engine,
+      EngineAdmin engine,
       TableActivity activity,
       Supplier<List<Object[]>> processes,
       Supplier<Map<String, Long>> sqlStatus,

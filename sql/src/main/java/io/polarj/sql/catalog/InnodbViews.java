@@ -2,7 +2,7 @@ package io.polarj.sql.catalog;
 
 import static io.polarj.sql.catalog.SystemSchemas.MYSQL;
 
-import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.EngineAdmin;
 import io.polarj.engine.api.TableStatistics;
 import io.polarj.engine.codec.Tokenizer;
 import io.polarj.engine.schema.ForeignKey;
@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** InnoDB's tables of definitions, statistics and counters, as far as PolarJ has the same facts. */
-record InnodbViews(Engine engine) {
+record InnodbViews(EngineAdmin engine) {
   private static final int PAGE_BYTES = 16 << 10;
 
   /** InnoDB counts the row id, the transaction id and the undo pointer among a table's columns. */

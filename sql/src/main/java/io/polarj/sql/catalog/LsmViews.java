@@ -1,12 +1,12 @@
 package io.polarj.sql.catalog;
 
-import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.EngineAdmin;
 import io.polarj.engine.api.LsmIndexStatus;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.schema.PartitionName;
 
 /** The rows of information_schema.XENGINE_INDEXES: one for each LSM tree. */
-record LsmViews(Engine engine) {
+record LsmViews(EngineAdmin engine) {
   VirtualTable table() {
     return VirtualTable.named("XENGINE_INDEXES")
         .namedRows(_ -> engine.lsmIndexes().stream().map(LsmViews::row));

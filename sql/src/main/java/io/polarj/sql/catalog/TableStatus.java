@@ -1,6 +1,6 @@
 package io.polarj.sql.catalog;
 
-import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.EngineAdmin;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.view.ViewDefinition;
 import java.util.stream.Stream;
@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 final class TableStatus {
   private static final long DEFINITION_VERSION = 10;
 
-  private final Engine engine;
+  private final EngineAdmin engine;
 
-  TableStatus(Engine engine) {
+  TableStatus(EngineAdmin engine) {
     this.engine = engine;
   }
 

@@ -1,6 +1,6 @@
 package io.polarj.sql.catalog;
 
-import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.EngineAdmin;
 import io.polarj.engine.api.TableFile;
 import io.polarj.engine.schema.PartitionName;
 import io.polarj.sql.account.Privilege;
@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The tables of information_schema that list the files of tables, of both engines. */
-record TablespaceRows(Engine engine) {
+record TablespaceRows(EngineAdmin engine) {
   private static final int PAGE_BYTES = 16 << 10;
 
   /** The unit in which FILES reports sizes. */

@@ -1,12 +1,12 @@
 package io.polarj.sql.follow;
 
-import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.api.TransactionEngine;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
@@ -81,7 +81,7 @@ final class ComputedValues {
   }
 
   /** {@code usedZone} is set if the source has logged its zone. */
-  void check(Engine engine, LoggedStatement statement, boolean usedZone) {
+  void check(TransactionEngine engine, LoggedStatement statement, boolean usedZone) {
     for (AlterAction action : actions) {
       if (action instanceof PutColumn put) {
         examine(put, statement.has("ORDER"));
@@ -355,7 +355,7 @@ final class ComputedValues {
     doubts.add(new Doubt(column.name(), cause, rows));
   }
 
-  private void scan(Engine engine) {
+  private void scan(TransactionEngine engine) {
     Transaction reader = engine.begin(IsolationLevel.REPEATABLE_READ, true);
     reader.beginStatement();
     try (RowCursor rows =

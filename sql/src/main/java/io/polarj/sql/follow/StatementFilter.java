@@ -1,7 +1,7 @@
 package io.polarj.sql.follow;
 
 import com.google.common.collect.Lists;
-import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.EngineInfo;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.ReplicationError;
@@ -15,13 +15,16 @@ import java.util.function.UnaryOperator;
 
 /** Decides which of the source's statements concern the followed databases. Used by one thread. */
 final class StatementFilter {
-  private final Engine engine;
+  private final EngineInfo engine;
   private final Channel channel;
   private final SourceConnection.Server source;
   private final SourceCatalog sourceCatalog;
 
   StatementFilter(
-      Engine engine, Channel channel, SourceConnection.Server source, SourceCatalog sourceCatalog) {
+      EngineInfo engine,
+      Channel channel,
+      SourceConnection.Server source,
+      SourceCatalog sourceCatalog) {
     this.engine = engine;
     this.channel = channel;
     this.source = source;

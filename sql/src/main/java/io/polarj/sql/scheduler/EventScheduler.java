@@ -1,6 +1,6 @@
 package io.polarj.sql.scheduler;
 
-import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.DdlEngine;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.error.EngineException;
 import io.polarj.platform.loop.PeriodicTask;
@@ -69,14 +69,14 @@ public final class EventScheduler implements AutoCloseable {
    * Turns event_scheduler off, as SET PERSIST does, in a database that is a copy of another. Its
    * events would otherwise change the data before the owner has looked at it.
    */
-  public static void switchOffInCopy(Engine engine) {
+  public static void switchOffInCopy(DdlEngine engine) {
     if (!Event.all(engine.catalog().objects()).isEmpty()) {
       engine.changeObjects(
           objects ->
               PersistedVariables.of(objects)
                   .with(Variables.EVENT_SCHEDULER, "OFF", false)
                   .storeIn(objects),
-          Engine.DEFAULT_LOCK_WAIT_SECONDS);
+          DdlEngine.DEFAULT_LOCK_WAIT_SECONDS);
       LOG.warn(
           "events do not run in this copy of a database until SET PERSIST event_scheduler = ON");
     }

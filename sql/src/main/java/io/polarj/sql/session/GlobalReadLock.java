@@ -1,9 +1,9 @@
 package io.polarj.sql.session;
 
 import io.polarj.engine.api.Client;
-import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.api.TransactionEngine;
 import io.polarj.engine.error.EngineException;
 
 /**
@@ -13,11 +13,11 @@ import io.polarj.engine.error.EngineException;
  */
 final class GlobalReadLock {
   private static final int PATIENCE_SECONDS = 1;
-  private final Engine engine;
+  private final TransactionEngine engine;
   private final Client client;
   private Transaction holder;
 
-  GlobalReadLock(Engine engine, Client client) {
+  GlobalReadLock(TransactionEngine engine, Client client) {
     this.client = client;
     this.engine = engine;
   }

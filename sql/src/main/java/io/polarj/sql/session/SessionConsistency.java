@@ -1,7 +1,7 @@
 package io.polarj.sql.session;
 
-import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.LogPosition;
+import io.polarj.engine.api.TransactionEngine;
 import io.polarj.sql.variable.ReplicationVariables;
 import io.polarj.sql.variable.ReplicationVariables.Consistency;
 import java.time.Duration;
@@ -13,12 +13,12 @@ import java.time.Duration;
  * thread only.
  */
 public final class SessionConsistency {
-  private final Engine engine;
+  private final TransactionEngine engine;
   private final Session session;
   private LogPosition position = LogPosition.NONE;
   private boolean waited;
 
-  SessionConsistency(Engine engine, Session session) {
+  SessionConsistency(TransactionEngine engine, Session session) {
     this.engine = engine;
     this.session = session;
   }

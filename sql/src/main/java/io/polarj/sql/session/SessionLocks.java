@@ -1,6 +1,6 @@
 package io.polarj.sql.session;
 
-import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.TransactionEngine;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.variable.Variables;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ public final class SessionLocks {
   private final TableLocks tableLocks;
   private final GlobalReadLock globalLock;
 
-  SessionLocks(Engine engine, Session session, TableLocks tableLocks) {
+  SessionLocks(TransactionEngine engine, Session session, TableLocks tableLocks) {
     this.session = session;
     this.tableLocks = tableLocks;
     this.globalLock = new GlobalReadLock(engine, session.client());

@@ -1,6 +1,6 @@
 package io.polarj.sql.session;
 
-import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.EngineInfo;
 import io.polarj.sql.account.Account;
 import io.polarj.sql.account.AccountCatalog;
 import io.polarj.sql.account.AccountName;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * until it logs in. Used by the connection's thread only, unless a method says otherwise.
  */
 public final class SessionSecurity {
-  private final Engine engine;
+  private final EngineInfo engine;
   private final SessionVariables variables;
   private Set<String> configuredUsers = Set.of();
   private Privileges privileges = Privileges.none(new AccountName("", ""));
@@ -37,7 +37,7 @@ public final class SessionSecurity {
   private boolean tlsOffered;
   private Function<String, Credentials> configuredCredentials = _ -> Credentials.NONE;
 
-  SessionSecurity(Engine engine, SessionVariables variables) {
+  SessionSecurity(EngineInfo engine, SessionVariables variables) {
     this.engine = engine;
     this.variables = variables;
   }

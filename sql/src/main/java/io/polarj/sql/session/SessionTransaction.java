@@ -1,10 +1,10 @@
 package io.polarj.sql.session;
 
 import io.polarj.engine.api.Client;
-import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.api.TransactionEngine;
 import io.polarj.engine.api.TransactionStatus;
 import io.polarj.engine.temporary.TemporaryTables;
 import io.polarj.sql.error.SqlError;
@@ -22,7 +22,7 @@ import java.util.List;
 public final class SessionTransaction {
   private record Named(String name, Savepoint savepoint, int temporarySavepoint) {}
 
-  private final Engine engine;
+  private final TransactionEngine engine;
   private final Client client;
   private final TableLocks tableLocks;
   private final SessionConsistency consistency;
@@ -52,7 +52,7 @@ public final class SessionTransaction {
   private VariableValues characteristics;
 
   SessionTransaction(
-      Engine engine,
+      TransactionEngine engine,
       Client client,
       TableLocks tableLocks,
       SessionConsistency consistency,

@@ -1,10 +1,10 @@
 package io.polarj.sql.session;
 
 import io.polarj.engine.api.Client;
-import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.api.TransactionEngine;
 import io.polarj.sql.error.SqlError;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,12 +21,12 @@ final class TableLocks {
   /** A requested table lock. */
   record Wanted(String schema, String table, boolean write) {}
 
-  private final Engine engine;
+  private final TransactionEngine engine;
   private final Client client;
   private final Map<ObjectName, Boolean> held = new LinkedHashMap<>();
   private volatile Transaction holder;
 
-  TableLocks(Engine engine, Client client) {
+  TableLocks(TransactionEngine engine, Client client) {
     this.client = client;
     this.engine = engine;
   }

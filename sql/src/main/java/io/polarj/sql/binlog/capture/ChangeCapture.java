@@ -1,7 +1,7 @@
 package io.polarj.sql.binlog.capture;
 
 import io.polarj.engine.api.BinlogEvent;
-import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.EngineAdmin;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.TableDef;
@@ -56,10 +56,10 @@ public final class ChangeCapture {
   /** The statement that this thread is logging. */
   private static final ScopedValue<PendingStatement> PENDING = ScopedValue.newInstance();
 
-  private final Engine engine;
+  private final EngineAdmin engine;
   private final Session session;
 
-  public ChangeCapture(Engine engine, Session session) {
+  public ChangeCapture(EngineAdmin engine, Session session) {
     this.engine = engine;
     this.session = session;
   }

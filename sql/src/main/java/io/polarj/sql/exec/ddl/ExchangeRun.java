@@ -1,6 +1,6 @@
 package io.polarj.sql.exec.ddl;
 
-import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.DdlEngine;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableChange;
 import io.polarj.engine.schema.Archiving;
@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Validates and runs EXCHANGE PARTITION. */
-record ExchangeRun(Engine engine, Session session, TableDef table, TableDef other) {
+record ExchangeRun(DdlEngine engine, Session session, TableDef table, TableDef other) {
 
   void run(PartitionAction.Exchange exchange, int waitSeconds) {
     Partitioning partitioning = PartitionCommands.partitioningOf(table);

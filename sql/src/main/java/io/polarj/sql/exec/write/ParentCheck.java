@@ -1,10 +1,10 @@
 package io.polarj.sql.exec.write;
 
-import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.Reference;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.api.TransactionEngine;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.IndexDef;
@@ -14,7 +14,7 @@ import java.util.Arrays;
 
 /** The child's side of one foreign key during a statement: finds and locks parent rows. */
 final class ParentCheck {
-  private final Engine engine;
+  private final TransactionEngine engine;
   private final Transaction transaction;
   private final Reference reference;
   private final KeyColumns childColumns;
@@ -22,7 +22,7 @@ final class ParentCheck {
   private Table parent;
   private KeyColumns parentColumns;
 
-  ParentCheck(Engine engine, Transaction transaction, Reference reference) {
+  ParentCheck(TransactionEngine engine, Transaction transaction, Reference reference) {
     this.engine = engine;
     this.transaction = transaction;
     this.reference = reference;
