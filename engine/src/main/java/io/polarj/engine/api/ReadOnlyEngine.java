@@ -71,13 +71,11 @@ public interface ReadOnlyEngine extends Engine {
     return statement.get();
   }
 
+  /** A replica has no writers. */
   @Override
-  default void blockWriters(List<ObjectName> tables, int waitSeconds) {
-    throw refused();
-  }
+  default void blockWriters(List<ObjectName> tables, int waitSeconds) {}
 
+  /** A replica runs no DDL on these tables. */
   @Override
-  default void blockDdl(List<ObjectName> tables, int waitSeconds) {
-    throw refused();
-  }
+  default void blockDdl(List<ObjectName> tables, int waitSeconds) {}
 }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +54,15 @@ class StandbyPlanningTest {
   private void catchUp() {
     primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
     standby.applyTo(primary.redo().durableLsn());
+  }
+
+  @Test
+  void temporaryTablesNeedNoMetadataLocks() {
+    SqlFixture reader = new SqlFixture(standby);
+    reader.runAll("CREATE TEMPORARY TABLE a (id INT)", "ALTER TABLE a ADD n INT");
+    assertThat(reader.query("SELECT COUNT(n) FROM a")).isEqualTo("0");
+    reader.run("DROP TEMPORARY TABLE a");
+    assertThat(reader.query("SELECT COUNT(n) FROM a")).isEqualTo("3");
   }
 
   /** A statement opens its table to lock it, then to estimate it, then to read it. */
