@@ -17,6 +17,7 @@
     <module>replication</module>
     <module>backup</module>
     <module>sql</module>
+    <module>binlog</module>
     <module>proxy</module>
     <module>sim</module>
     <module>bench</module>
@@ -100,6 +101,8 @@
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-replication</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-sql</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.polarj</groupId><artifactId>polarj-sql</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.polarj</groupId><artifactId>polarj-binlog</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-proxy</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-sim</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-bench</artifactId><version>${project.version}</version></dependency>

@@ -52,6 +52,7 @@ class ArchitectureTest {
     MODULES.put("replication", List.of("engine", "pfs", "polarctrl", "storage", "platform"));
     MODULES.put("backup", List.of("engine", "pfs", "platform"));
     MODULES.put("sql", List.of("replication", "engine", "pfs", "polarctrl", "storage", "platform"));
+    MODULES.put("binlog", List.of("sql", "engine", "platform"));
     MODULES.put("proxy", List.of("sql", "polarctrl", "platform"));
     MODULES.put("sim", List.of("pfs", "polarctrl", "storage", "platform"));
     MODULES.put(
@@ -61,6 +62,7 @@ class ArchitectureTest {
         "server",
         List.of(
             "proxy",
+            "binlog",
             "sql",
             "backup",
             "replication",

@@ -1,6 +1,8 @@
 package io.polarj.bench;
 
 import io.polarj.bench.jdbc.Endpoint;
+import io.polarj.binlog.MysqlBinlogFormat;
+import io.polarj.binlog.follow.BinlogFollower;
 import io.polarj.engine.api.BinlogSettings;
 import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.instance.EngineConfig;
@@ -12,7 +14,6 @@ import io.polarj.platform.FormatLevel;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.exec.SqlEngine;
-import io.polarj.sql.follow.Follower;
 import io.polarj.sql.protocol.Listener;
 import io.polarj.sql.protocol.MySqlServer;
 import io.polarj.sql.protocol.ServerContext;
@@ -35,7 +36,7 @@ public final class TestServer implements AutoCloseable {
   private final GlobalVariables globals = new GlobalVariables();
   private final int port;
   private final int readOnlyPort;
-  private Optional<Follower> follower = Optional.empty();
+  private Optional<BinlogFollower> follower = Optional.empty();
   private BackgroundThread flusher;
 
   public TestServer(Path directory) throws IOException {
@@ -44,7 +45,13 @@ public final class TestServer implements AutoCloseable {
             new LocalFileSystem(directory, false),
             new EngineConfig(32L << 20, 8L << 20, 16 << 20, 64L << 20, 75, 5));
     SessionServices services =
-        new SessionServices(engine, globals, new SessionRegistry(), SystemClock.INSTANCE, 0);
+        new SessionServices(
+            engine,
+            globals,
+            new SessionRegistry(),
+            SystemClock.INSTANCE,
+            0,
+            Optional.of(new MysqlBinlogFormat()));
     server =
         new MySqlServer(
             new ServerContext(
@@ -62,7 +69,8 @@ public final class TestServer implements AutoCloseable {
     engine.raiseFormatLevel(FormatLevel.NEWEST);
     engine.binlog().turnOn(() -> new BinlogSettings(0, 1L << 30, 1 << 20));
     follower =
-        Optional.of(Follower.open(server.context().services(), server.context().engine(), "test"));
+        Optional.of(
+            BinlogFollower.open(server.context().services(), server.context().engine(), "test"));
     return this;
   }
 

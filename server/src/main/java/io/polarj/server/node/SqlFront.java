@@ -1,6 +1,7 @@
 package io.polarj.server.node;
 
 import io.netty.handler.ssl.SslContext;
+import io.polarj.binlog.MysqlBinlogFormat;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
@@ -201,7 +202,13 @@ final class SqlFront {
         };
     return new MySqlServer(
         new ServerContext(
-            new SessionServices(engine, globals, sessions, SystemClock.INSTANCE, startedMillis),
+            new SessionServices(
+                engine,
+                globals,
+                sessions,
+                SystemClock.INSTANCE,
+                startedMillis,
+                Optional.of(new MysqlBinlogFormat())),
             new SqlEngine(engine, info, MemoryPool.HEAP, node.spillSpace()),
             accounts,
             node.settings().get(Keys.AUTHENTICATION),

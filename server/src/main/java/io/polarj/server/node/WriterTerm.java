@@ -1,5 +1,6 @@
 package io.polarj.server.node;
 
+import io.polarj.binlog.follow.BinlogFollower;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.pfs.device.VolumeDevice;
@@ -16,7 +17,6 @@ import io.polarj.server.config.StartException;
 import io.polarj.server.config.StopProgress;
 import io.polarj.server.role.VolumeAccess;
 import io.polarj.sql.exec.ReplicationSource;
-import io.polarj.sql.follow.Follower;
 import io.polarj.sql.protocol.MySqlServer;
 import io.polarj.sql.scheduler.EventScheduler;
 import io.polarj.sql.session.UserLocks;
@@ -49,7 +49,7 @@ final class WriterTerm {
   private final WriterService service;
   private final MySqlServer server;
   private final EventScheduler events;
-  private final Optional<Follower> follower;
+  private final Optional<BinlogFollower> follower;
   private final ColdRegistration coldRegistration;
   private final MemorySegment probeBlock =
       Arena.ofAuto().allocate(VolumeDevice.ALIGNMENT, VolumeDevice.ALIGNMENT);
@@ -78,7 +78,7 @@ final class WriterTerm {
         service.engine().readOnly()
             ? Optional.empty()
             : Optional.of(
-                Follower.open(
+                BinlogFollower.open(
                     server.context().services(),
                     server.context().engine(),
                     Long.toHexString(cluster.clusterId()) + "/" + cluster.volume()));
@@ -116,7 +116,7 @@ final class WriterTerm {
     if (!service.engine().readOnly()) {
       events.start();
     }
-    follower.ifPresent(Follower::resume);
+    follower.ifPresent(BinlogFollower::resume);
   }
 
   private UserLocks userLocks() {

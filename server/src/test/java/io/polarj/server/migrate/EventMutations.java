@@ -2,16 +2,16 @@ package io.polarj.server.migrate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.binlog.follow.event.Event;
+import io.polarj.binlog.follow.event.EventVerifier;
+import io.polarj.binlog.follow.event.GtidEvent;
+import io.polarj.binlog.follow.event.JsonDiffs;
+import io.polarj.binlog.follow.event.PayloadEvents;
+import io.polarj.binlog.follow.event.QueryEvent;
+import io.polarj.binlog.follow.event.RowsEvent;
+import io.polarj.binlog.follow.event.TableMap;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlException;
-import io.polarj.sql.follow.event.Event;
-import io.polarj.sql.follow.event.EventVerifier;
-import io.polarj.sql.follow.event.GtidEvent;
-import io.polarj.sql.follow.event.JsonDiffs;
-import io.polarj.sql.follow.event.PayloadEvents;
-import io.polarj.sql.follow.event.QueryEvent;
-import io.polarj.sql.follow.event.RowsEvent;
-import io.polarj.sql.follow.event.TableMap;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionServices;

@@ -2,6 +2,8 @@ package io.polarj.server.migrate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.binlog.MysqlBinlogFormat;
+import io.polarj.binlog.follow.BinlogFollower;
 import io.polarj.engine.api.BinlogSettings;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.error.EngineException;
@@ -13,7 +15,6 @@ import io.polarj.platform.FormatLevel;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.exec.SqlEngine;
-import io.polarj.sql.follow.Follower;
 import io.polarj.sql.protocol.Listener;
 import io.polarj.sql.protocol.MySqlServer;
 import io.polarj.sql.protocol.ServerContext;
@@ -32,6 +33,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -46,7 +48,7 @@ final class TestNode implements AutoCloseable {
   private PrimaryEngine engine;
   private SessionServices services;
   private MySqlServer server;
-  private Follower follower;
+  private BinlogFollower follower;
   private int port;
 
   /** Runs in place of each DDL statement, which it gets as its argument. */
@@ -73,7 +75,12 @@ final class TestNode implements AutoCloseable {
     Engine observed = observe(opened);
     services =
         new SessionServices(
-            observed, new GlobalVariables(), new SessionRegistry(), SystemClock.INSTANCE, 0);
+            observed,
+            new GlobalVariables(),
+            new SessionRegistry(),
+            SystemClock.INSTANCE,
+            0,
+            Optional.of(new MysqlBinlogFormat()));
     services.globals().define("server_id", 100L + Math.floorMod(directory.hashCode(), 1_000_000));
     services.globals().define("server_uuid", new UUID(1, directory.hashCode()).toString());
     SqlEngine sql = new SqlEngine(observed, ServerInfo.NONE);
@@ -81,7 +88,7 @@ final class TestNode implements AutoCloseable {
         new MySqlServer(
             new ServerContext(
                 services, sql, Accounts.of(Map.of("root", "")), AuthPlugin.NATIVE, null));
-    follower = Follower.open(services, sql, identity);
+    follower = BinlogFollower.open(services, sql, identity);
     port = server.listen(new Listener("127.0.0.1", port, false));
     follower.resume();
   }

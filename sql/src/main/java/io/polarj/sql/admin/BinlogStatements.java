@@ -8,13 +8,13 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.sql.ast.BinlogCommand;
 import io.polarj.sql.ast.Expression;
 import io.polarj.sql.binlog.GtidSet;
-import io.polarj.sql.binlog.dump.EventSummary;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.session.BinlogFormat;
 import io.polarj.sql.session.Session;
 import java.util.List;
 import java.util.Optional;
@@ -134,7 +134,8 @@ public final class BinlogStatements {
     for (long count = -show.skipped(); event != null && count < show.limit(); count++) {
       session.checkInterrupted();
       if (count >= 0) {
-        EventSummary summary = EventSummary.of(file, event);
+        BinlogFormat.Summary summary =
+            session.services().requireBinlogFormat().summarize(file, event);
         sink.row(
             new Object[] {
               file.name(),

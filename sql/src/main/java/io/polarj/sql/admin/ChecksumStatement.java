@@ -10,7 +10,6 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.ast.TableName;
-import io.polarj.sql.binlog.encode.RowChecksum;
 import io.polarj.sql.catalog.SystemTables;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
@@ -20,6 +19,7 @@ import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Store;
 import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.session.Warnings;
+import java.util.function.ToLongFunction;
 
 /** CHECKSUM TABLE: the sum of the rows' checksums in the session's snapshot, modulo 2^32. */
 final class ChecksumStatement {
@@ -69,15 +69,18 @@ final class ChecksumStatement {
     }
     Transaction transaction = session.transactions().beginStatement();
     Table table = Store.of(named).open(session, named);
-    RowChecksum checksum =
-        new RowChecksum(table.def(), column -> engine.literalDefault(column, session));
+    ToLongFunction<Object[]> checksum =
+        session
+            .services()
+            .requireBinlogFormat()
+            .rowChecksum(table.def(), column -> engine.literalDefault(column, session));
     long sum = 0;
     try (RowCursor rows =
         table.scan(
             transaction, table.def().primary(), KeyRange.ALL, false, false, ReadMode.SNAPSHOT)) {
       for (Row row = rows.next(); row != null; row = rows.next()) {
         session.checkInterrupted();
-        sum += checksum.of(row.toArray());
+        sum += checksum.applyAsLong(row.toArray());
       }
     }
     return sum & 0xffff_ffffL;

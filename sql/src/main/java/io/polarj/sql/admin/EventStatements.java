@@ -5,7 +5,7 @@ import io.polarj.platform.FormatLevel;
 import io.polarj.sql.ast.Expression;
 import io.polarj.sql.ast.ProgramDdl;
 import io.polarj.sql.ast.TableName;
-import io.polarj.sql.binlog.capture.ChangeCapture;
+import io.polarj.sql.binlog.ChangeCapture;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.event.Event;
 import io.polarj.sql.event.Recurrence;
@@ -137,7 +137,7 @@ final class EventStatements {
   /** {@code schedule} is null if the statement has none. */
   private void change(Schedule schedule, UnaryOperator<CatalogObjects> edit) {
     if (schedule != null) {
-      ChangeCapture.describeSchedule(schedule.toSql());
+      session.binlog().capture().describe(new ChangeCapture.EventSchedule(schedule.toSql()));
     }
     programs.changeObjects(edit);
   }

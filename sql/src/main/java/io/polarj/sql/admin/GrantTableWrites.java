@@ -11,7 +11,6 @@ import io.polarj.sql.account.AccountCatalog;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Credentials;
 import io.polarj.sql.account.Privilege;
-import io.polarj.sql.binlog.capture.ChangeCapture;
 import io.polarj.sql.catalog.GrantTable;
 import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.error.SqlError;
@@ -69,7 +68,7 @@ final class GrantTableWrites {
       throw SqlError.COMMIT_NOT_ALLOWED_IN_SF_OR_TRG.with();
     }
     engine.ddl().begin(session);
-    new ChangeCapture(engine.engine(), session).requireUnlogged("writes to the grant tables");
+    session.binlog().requireUnlogged("writes to the grant tables");
   }
 
   void beginReload(GrantTable table) {

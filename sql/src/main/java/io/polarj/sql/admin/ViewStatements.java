@@ -12,7 +12,7 @@ import io.polarj.sql.ast.TableReference;
 import io.polarj.sql.ast.Trees;
 import io.polarj.sql.ast.ViewCommand;
 import io.polarj.sql.bind.ViewQuery;
-import io.polarj.sql.binlog.capture.ChangeCapture;
+import io.polarj.sql.binlog.ChangeCapture;
 import io.polarj.sql.catalog.QueryText;
 import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.error.SqlError;
@@ -104,7 +104,9 @@ public final class ViewStatements {
         && !query.updatable(view.algorithm())) {
       throw SqlError.VIEW_NONUPD_CHECK.with(name.schema(), name.name());
     }
-    ChangeCapture.describeView(query.validator().extensions().used());
+    session
+        .binlog().capture()
+        .describe(new ChangeCapture.ViewExtensions(query.validator().extensions().used()));
     // A text that cannot be read back must not be stored.
     engine.bindView(ViewExpansion.parse(view), session);
     boolean readsItself =

@@ -1,2 +1,2 @@
-/** Global transaction identifiers, which both directions of binlog replication use. */
+/** The types that statements share with the binlog module: GTID sets, requests and changes. */
 package io.polarj.sql.binlog;

@@ -26,7 +26,6 @@ import io.polarj.sql.ast.Show;
 import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.ViewCommand;
 import io.polarj.sql.bind.VirtualTableWrite;
-import io.polarj.sql.binlog.capture.ChangeCapture;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
@@ -221,7 +220,8 @@ public final class StatementExecutor {
           .checkOptions()
           .forEach(each -> session.warnings().warn(each.error(), each.arguments().toArray()));
     }
-    new ChangeCapture(engine.engine(), session)
+    session
+        .binlog().capture()
         .statement(statement, outline, () -> dispatch(sql, statement, outline, parameters, sink));
   }
 

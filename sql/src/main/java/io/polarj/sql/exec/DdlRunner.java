@@ -10,7 +10,6 @@ import io.polarj.sql.ast.Statement;
 import io.polarj.sql.ast.TableName;
 import io.polarj.sql.bind.Binder;
 import io.polarj.sql.bind.BoundQuery;
-import io.polarj.sql.binlog.capture.ChangeCapture;
 import io.polarj.sql.catalog.CatalogTables;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
@@ -164,8 +163,7 @@ public final class DdlRunner {
     } catch (RuntimeException e) {
       commit.run();
       String name = create.name().name();
-      new ChangeCapture(engine, session)
-          .dropTable(schema, name, () -> store.dropTable(schema, name, 1));
+      session.binlog().capture().dropTable(schema, name, () -> store.dropTable(schema, name, 1));
       throw e;
     }
   }

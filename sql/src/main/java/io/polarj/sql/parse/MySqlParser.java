@@ -7,6 +7,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.DigestedStatement;
 import io.polarj.sql.lex.StatementSplitter;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlNode;
 
 /**
@@ -72,5 +73,10 @@ public final class MySqlParser {
    */
   public static String nextStatement(StatementSplitter script, ParserOptions options) {
     return script.next(options.lexer(), rest -> ProgramDdlParser.length(rest, options));
+  }
+
+  /** The name of the operator or function that gives an expression its value, or empty. */
+  public static String outermostOperator(String expression) {
+    return parseExpression(expression) instanceof SqlCall call ? call.getOperator().getName() : "";
   }
 }

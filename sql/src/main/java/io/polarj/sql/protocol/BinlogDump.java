@@ -6,9 +6,8 @@ import io.polarj.engine.api.BinlogFile;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.error.EngineException;
 import io.polarj.sql.account.Privilege;
+import io.polarj.sql.binlog.DumpRequest;
 import io.polarj.sql.binlog.GtidSet;
-import io.polarj.sql.binlog.dump.DumpRequest;
-import io.polarj.sql.binlog.dump.DumpStream;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlException;
@@ -17,6 +16,7 @@ import io.polarj.sql.expr.Values;
 import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.packet.PacketReader;
 import io.polarj.sql.protocol.reply.ReplyWriter;
+import io.polarj.sql.session.BinlogFormat;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionBinlog;
 import io.polarj.sql.variable.ReplicationVariables;
@@ -116,7 +116,7 @@ final class BinlogDump {
     reply.error(session, error.code(), error.sqlState(), error.getMessage());
   }
 
-  private DumpStream open() throws PacketChannel.Closed {
+  private BinlogFormat.EventStream open() throws PacketChannel.Closed {
     Engine engine = session.services().engine();
     List<BinlogFile> files = files();
     String checksum =
@@ -135,7 +135,10 @@ final class BinlogDump {
         files = files()) {
       channel.pause(MAX_POLL_NANOS);
     }
-    return new DumpStream(engine.binlog(), files, request, checksum.equalsIgnoreCase("CRC32"));
+    return session
+        .services()
+        .requireBinlogFormat()
+        .dump(engine.binlog(), files, request, checksum.equalsIgnoreCase("CRC32"));
   }
 
   private List<BinlogFile> files() {
@@ -147,7 +150,7 @@ final class BinlogDump {
     return files;
   }
 
-  private void send(DumpStream stream, ServerInfo server, BooleanSupplier leaving)
+  private void send(BinlogFormat.EventStream stream, ServerInfo server, BooleanSupplier leaving)
       throws PacketChannel.Closed {
     long heartbeatNanos =
         setting(session, "source_heartbeat_period", "master_heartbeat_period")

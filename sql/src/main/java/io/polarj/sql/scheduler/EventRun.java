@@ -4,7 +4,6 @@ import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.sql.account.AccountName;
-import io.polarj.sql.binlog.capture.ChangeCapture;
 import io.polarj.sql.dispatch.StatementExecutor;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
@@ -87,7 +86,8 @@ final class EventRun implements ServedConnection, Runnable {
         "DROP EVENT IF EXISTS `%s`.`%s`"
             .formatted(event.schema().replace("`", "``"), event.name().replace("`", "``"));
     MySqlParser.Parsed parsed = MySqlParser.parse(drop, ParserOptions.DEFAULT);
-    new ChangeCapture(engine, new Session(0, services, false))
+    new Session(0, services, false)
+        .binlog().capture()
         .statement(parsed.statement(), parsed.outline(), change);
   }
 

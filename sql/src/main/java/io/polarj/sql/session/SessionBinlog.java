@@ -4,6 +4,7 @@ import io.polarj.engine.api.Binlog;
 import io.polarj.engine.api.BinlogFile;
 import io.polarj.engine.api.Transaction;
 import io.polarj.sql.account.Privilege;
+import io.polarj.sql.binlog.ChangeCapture;
 import io.polarj.sql.binlog.GtidSet;
 import io.polarj.sql.binlog.ReplicationTable;
 import io.polarj.sql.error.ReplicationError;
@@ -27,6 +28,7 @@ public final class SessionBinlog {
   private final Session session;
   private volatile Replica replica;
   private volatile String dumpCommand;
+  private ChangeCapture capture;
 
   SessionBinlog(Session session) {
     this.session = session;
@@ -48,6 +50,32 @@ public final class SessionBinlog {
     }
     Duration timeout = Duration.ofSeconds(session.variable(Variables.INNODB_LOCK_WAIT_TIMEOUT));
     return log().awaitPosition(snapshot, timeout, session::checkInterrupted);
+  }
+
+  private boolean logsChanges() {
+    return !session.services().engine().readOnly()
+        && log().enabled()
+        && session.variable(BinlogVariables.SQL_LOG_BIN);
+  }
+
+  /** The receiver of the running statement's changes. */
+  public ChangeCapture capture() {
+    if (!logsChanges()) {
+      return ChangeCapture.OFF;
+    }
+    if (capture == null) {
+      capture =
+          session.services().requireBinlogFormat().capture(session);
+    }
+    return capture;
+  }
+
+  /** Refuses a change that has no events, unless the session is not being logged. */
+  public void requireUnlogged(String change) {
+    if (logsChanges()) {
+      throw ReplicationError.BINLOG_LOGGING_IMPOSSIBLE.with(
+          change + " have no events. Run them after SET sql_log_bin = 0");
+    }
   }
 
   /**

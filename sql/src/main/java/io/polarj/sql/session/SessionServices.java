@@ -8,9 +8,11 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.platform.clock.Clock;
 import io.polarj.sql.error.EngineErrors;
+import io.polarj.sql.error.SqlError;
 import io.polarj.sql.variable.GlobalVariables;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -20,9 +22,25 @@ public record SessionServices(
     GlobalVariables globals,
     SessionRegistry sessions,
     Clock clock,
-    long startedMillis) {
+    long startedMillis,
+    Optional<BinlogFormat> binlogFormat) {
   private static final Set<String> VIRTUAL_SCHEMAS =
       Set.of("information_schema", "mysql", "performance_schema", "sys");
+
+  /** Without the binlog module. Statements fail while the binary log is on. */
+  public SessionServices(
+      Engine engine,
+      GlobalVariables globals,
+      SessionRegistry sessions,
+      Clock clock,
+      long startedMillis) {
+    this(engine, globals, sessions, clock, startedMillis, Optional.empty());
+  }
+
+  public BinlogFormat requireBinlogFormat() {
+    return binlogFormat.orElseThrow(
+        () -> SqlError.NOT_SUPPORTED_YET.with("this statement without the binlog module"));
+  }
 
   public long uptimeSeconds() {
     return Math.max(0, (clock.wallMillis() - startedMillis) / 1000);

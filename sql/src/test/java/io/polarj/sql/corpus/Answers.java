@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  * generated key, or the error, followed by the warnings. Each named session has one connection, and
  * all use a newly created database.
  */
-final class Answers implements AutoCloseable {
+public final class Answers implements AutoCloseable {
   /** A comment with the bytes to send for LOAD DATA LOCAL. */
   private static final Pattern FILE = Pattern.compile("/\\* file:(.*)\\*/");
 
@@ -56,7 +56,7 @@ final class Answers implements AutoCloseable {
     return known;
   }
 
-  List<String> to(Example example) throws SQLException {
+  public List<String> to(Example example) throws SQLException {
     Connection connection = session(example.session());
     List<String> lines = new ArrayList<>();
     try (Statement statement = run(connection, example.sql(), lines)) {

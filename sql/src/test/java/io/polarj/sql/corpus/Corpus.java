@@ -2,7 +2,6 @@ package io.polarj.sql.corpus;
 
 import io.polarj.sql.reference.PrivateMysql;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -17,15 +16,18 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The files of the statement corpus. {@link Example} describes their format. */
-final class Corpus {
+public final class Corpus {
   /** The only named time zone that the corpus can use. */
   private static final ZoneId NAMED_ZONE = ZoneId.of("Europe/Berlin");
+
+  /** Relative to the directory of any module. */
+  private static final Path DIRECTORY = Path.of("../sql/src/test/resources/statements");
 
   private Corpus() {}
 
   /** The files whose names match the regular expression in {@code polarj.corpus}, or all. */
-  static List<Path> files() throws IOException, URISyntaxException {
-    try (Stream<Path> all = Files.list(Path.of(Corpus.class.getResource("/statements").toURI()))) {
+  public static List<Path> files() throws IOException {
+    try (Stream<Path> all = Files.list(DIRECTORY)) {
       String pattern = "(" + System.getProperty("polarj.corpus", ".*") + ")\\.sql";
       List<Path> files =
           all.filter(file -> file.getFileName().toString().matches(pattern)).sorted().toList();
@@ -37,13 +39,13 @@ final class Corpus {
   }
 
   /** Connects as root to the server on loopback, and gives the file an empty database. */
-  static Answers connect(int port, Path file, boolean prepared) throws SQLException {
+  public static Answers connect(int port, Path file, boolean prepared) throws SQLException {
     String database = file.getFileName().toString().replaceFirst("\\.sql$", "").replace('-', '_');
     return new Answers("jdbc:mariadb://127.0.0.1:" + port + "/", "user=root", database, prepared);
   }
 
   /** Starts the server whose answers the corpus holds. */
-  static PrivateMysql startMysql() throws IOException, SQLException {
+  public static PrivateMysql startMysql() throws IOException, SQLException {
     PrivateMysql mysql =
         PrivateMysql.start(
             "--local-infile=ON", "--performance-schema=ON", "--default-time-zone=+00:00");
@@ -63,7 +65,7 @@ final class Corpus {
   }
 
   /** A new MySQL server knows no named zone. This copies the JDK's rules from 1970 to 2037. */
-  static void loadTimeZone(PrivateMysql mysql) throws SQLException {
+  public static void loadTimeZone(PrivateMysql mysql) throws SQLException {
     try (Connection connection = DriverManager.getConnection(mysql.url("mariadb"));
         Statement statement = connection.createStatement()) {
       loadTimeZone(statement);

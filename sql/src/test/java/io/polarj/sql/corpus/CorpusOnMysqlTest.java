@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.sql.reference.PrivateMysql;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -36,8 +35,7 @@ class CorpusOnMysqlTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> mysqlGivesEveryAnswerThatIsNotMarked()
-      throws IOException, URISyntaxException {
+  Stream<DynamicTest> mysqlGivesEveryAnswerThatIsNotMarked() throws IOException {
     return Corpus.files().stream()
         .map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> replay(file)));
   }

@@ -12,7 +12,7 @@ import java.util.List;
  * @param types whether the answer includes the types of the columns
  * @param end the index of the first line of the answer
  */
-record Example(
+public record Example(
     int line,
     String session,
     boolean types,
@@ -28,7 +28,7 @@ record Example(
    * by its answer on lines that begin with {@code =}. {@code session NAME} and {@code types on} or
    * {@code off} apply to the statements after them.
    */
-  static List<Example> read(List<String> lines) {
+  public static List<Example> read(List<String> lines) {
     List<Example> examples = new ArrayList<>();
     String session = "a";
     boolean types = false;

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  * Compares an answer with MySQL's. Two differences hold throughout and need no marker: PolarJ does
  * not warn of deprecated syntax, and it has its own text for some errors.
  */
-final class ReferenceRules {
+public final class ReferenceRules {
   private static final Pattern DEPRECATION =
       Pattern.compile(
           "warning \\d+: .*(deprecated|in a future release|alias for the character set).*");
@@ -18,7 +18,7 @@ final class ReferenceRules {
 
   private ReferenceRules() {}
 
-  static boolean agree(List<String> expected, List<String> ofMysql) {
+  public static boolean agree(List<String> expected, List<String> ofMysql) {
     return comparable(expected).equals(comparable(ofMysql));
   }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.sql.protocol.ServerFixture;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,7 +46,7 @@ class StatementCorpusTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> statementsAreAnsweredAsWritten() throws IOException, URISyntaxException {
+  Stream<DynamicTest> statementsAreAnsweredAsWritten() throws IOException {
     return Corpus.files().stream()
         .flatMap(file ->
             Stream.of(false, true)
@@ -65,8 +64,7 @@ class StatementCorpusTest {
   /** Outside a campaign, and without a selection of files, only those that are about storage. */
   @Tag("system")
   @TestFactory
-  Stream<DynamicTest> lsmTablesGiveTheSameAnswers(@TempDir Path other)
-      throws IOException, URISyntaxException {
+  Stream<DynamicTest> lsmTablesGiveTheSameAnswers(@TempDir Path other) throws IOException {
     boolean all =
         Boolean.getBoolean("polarj.campaign") || System.getProperty("polarj.corpus") != null;
     ServerFixture lsm = ServerFixture.start(other).using(IndexStructure.LSM);
@@ -82,7 +80,7 @@ class StatementCorpusTest {
   /** For a new cluster in any storage mode, whose primary listens on that port of this host. */
   @EnabledIfSystemProperty(named = "polarj.corpus.port", matches = "\\d+")
   @TestFactory
-  Stream<DynamicTest> aRunningClusterGivesTheSameAnswers() throws IOException, URISyntaxException {
+  Stream<DynamicTest> aRunningClusterGivesTheSameAnswers() throws IOException {
     int port = Integer.getInteger("polarj.corpus.port");
     return Corpus.files().stream()
         .map(file ->

@@ -79,7 +79,6 @@ class EventSchedulerTest {
   @BeforeAll
   static void startDatabase() throws IOException {
     fixture = ServerFixture.start(directory);
-    fixture.turnOnBinlog();
   }
 
   @AfterAll
@@ -231,14 +230,6 @@ class EventSchedulerTest {
       node.pollAfter(1);
     }
     assertThat(log()).containsExactly("2", "4", "6", "8");
-  }
-
-  @Test
-  void theBinaryLogDropsAnEventThatHasCompleted() throws SQLException {
-    root.run("RESET MASTER");
-    createLogger("AT NOW()", "1");
-    node.pollAfter(1);
-    assertThat(root.rows("SHOW BINLOG EVENTS").getLast()).contains("DROP EVENT").contains("`e`");
   }
 
   @Test

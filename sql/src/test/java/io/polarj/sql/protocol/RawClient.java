@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A minimal MySQL client for tests that need control over single packets. */
-final class RawClient implements AutoCloseable {
+public final class RawClient implements AutoCloseable {
   static final int QUERY = 0x03;
   static final int CLOSE = 0x19;
   static final int PREPARE = 0x16;
@@ -28,7 +28,7 @@ final class RawClient implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = 120_000;
 
   /** {@code error} is 0 on success. {@code values} has the first column of a text result. */
-  record Reply(int error, String message, int status, List<String> values) {}
+  public record Reply(int error, String message, int status, List<String> values) {}
 
   private final Socket socket;
   private final InputStream in;
@@ -41,12 +41,12 @@ final class RawClient implements AutoCloseable {
   }
 
   /** Logs in as root, to the database "test". */
-  static RawClient connect(int port) throws IOException {
+  public static RawClient connect(int port) throws IOException {
     return connect(port, "root", "test");
   }
 
   /** Logs in without a password. */
-  static RawClient connect(int port, String user, String schema) throws IOException {
+  public static RawClient connect(int port, String user, String schema) throws IOException {
     RawClient client = new RawClient(new Socket(InetAddress.getLoopbackAddress(), port));
     client.read();
     client.send(1, login(0, user, schema));
@@ -73,7 +73,7 @@ final class RawClient implements AutoCloseable {
         .writeBytes((user + "\0\0" + schema + "\0").getBytes(UTF_8));
   }
 
-  static ByteBuf command(int command) {
+  public static ByteBuf command(int command) {
     return Unpooled.buffer().writeByte(command);
   }
 
@@ -82,7 +82,7 @@ final class RawClient implements AutoCloseable {
         Unpooled.buffer().writeMediumLE(part.readableBytes()).writeByte(sequence).writeBytes(part));
   }
 
-  void send(int firstSequence, ByteBuf payload) throws IOException {
+  public void send(int firstSequence, ByteBuf payload) throws IOException {
     int length = MAX_PAYLOAD;
     for (int sequence = firstSequence; length == MAX_PAYLOAD; sequence++) {
       length = Math.min(MAX_PAYLOAD, payload.readableBytes());
@@ -94,7 +94,7 @@ final class RawClient implements AutoCloseable {
     socket.getOutputStream().write(bytes);
   }
 
-  ByteBuf read() throws IOException {
+  public ByteBuf read() throws IOException {
     ByteBuf header = Unpooled.wrappedBuffer(in.readNBytes(4));
     if (header.readableBytes() < 4) {
       throw new EOFException("the server closed the connection");
@@ -104,17 +104,17 @@ final class RawClient implements AutoCloseable {
     return length == MAX_PAYLOAD ? Unpooled.wrappedBuffer(part, read()) : part;
   }
 
-  Reply call(ByteBuf payload) throws IOException {
+  public Reply call(ByteBuf payload) throws IOException {
     send(0, payload);
     return reply();
   }
 
-  Reply query(String sql) throws IOException {
+  public Reply query(String sql) throws IOException {
     return call(command(QUERY).writeBytes(sql.getBytes(UTF_8)));
   }
 
   /** Runs a statement that must succeed. */
-  Reply run(String sql) throws IOException {
+  public Reply run(String sql) throws IOException {
     Reply reply = query(sql);
     assertThat(reply.error()).as("%.100s: %s", sql, reply.message()).isZero();
     return reply;

@@ -13,6 +13,7 @@ import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.protocol.auth.Accounts;
 import io.polarj.sql.protocol.auth.AuthPlugin;
+import io.polarj.sql.session.BinlogFormat;
 import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.SessionRegistry;
 import io.polarj.sql.session.SessionServices;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A whole server on loopback over a real engine on local files: a read-write port and a read-only
@@ -31,9 +33,9 @@ import java.util.Map;
 public final class ServerFixture implements AutoCloseable {
   static final String PASSWORD = "secret of ann";
 
-  final PrimaryEngine engine;
-  final SessionServices services;
-  private final MySqlServer server;
+  public final PrimaryEngine engine;
+  public final SessionServices services;
+  public final MySqlServer server;
   final int port;
   final int readOnlyPort;
   private Reshaper reshaper;
@@ -47,7 +49,8 @@ public final class ServerFixture implements AutoCloseable {
         port,
         MemoryPool.HEAP,
         SpillSpace.inSystemDirectory(),
-        FormatLevel.NEWEST);
+        FormatLevel.NEWEST,
+        Optional.empty());
   }
 
   private ServerFixture(
@@ -57,7 +60,8 @@ public final class ServerFixture implements AutoCloseable {
       int port,
       MemoryPool pool,
       SpillSpace space,
-      FormatLevel level)
+      FormatLevel level,
+      Optional<BinlogFormat> binlog)
       throws IOException {
     engine =
         StoredDatabase.create(
@@ -71,7 +75,8 @@ public final class ServerFixture implements AutoCloseable {
             new GlobalVariables(),
             sessions,
             SystemClock.INSTANCE,
-            SystemClock.INSTANCE.wallMillis());
+            SystemClock.INSTANCE.wallMillis(),
+            binlog);
     server =
         new MySqlServer(
             new ServerContext(
@@ -92,7 +97,19 @@ public final class ServerFixture implements AutoCloseable {
   public static ServerFixture start(Path directory, MemoryPool pool, SpillSpace space)
       throws IOException {
     return new ServerFixture(
-        directory, AuthPlugin.NATIVE, null, 0, pool, space, FormatLevel.NEWEST);
+        directory, AuthPlugin.NATIVE, null, 0, pool, space, FormatLevel.NEWEST, Optional.empty());
+  }
+
+  public static ServerFixture start(Path directory, BinlogFormat binlog) throws IOException {
+    return new ServerFixture(
+        directory,
+        AuthPlugin.NATIVE,
+        null,
+        0,
+        MemoryPool.HEAP,
+        SpillSpace.inSystemDirectory(),
+        FormatLevel.NEWEST,
+        Optional.of(binlog));
   }
 
   static ServerFixture start(Path directory, FormatLevel level) throws IOException {
@@ -103,7 +120,8 @@ public final class ServerFixture implements AutoCloseable {
         0,
         MemoryPool.HEAP,
         SpillSpace.inSystemDirectory(),
-        level);
+        level,
+        Optional.empty());
   }
 
   static ServerFixture start(Path directory, AuthPlugin plugin, SslContext tls) throws IOException {

@@ -11,15 +11,15 @@ import java.util.StringJoiner;
 import java.util.concurrent.locks.LockSupport;
 
 /** A JDBC session on a {@link ServerFixture}. */
-final class SqlClient implements AutoCloseable {
+public final class SqlClient implements AutoCloseable {
   private final Connection connection;
 
-  SqlClient(int port, String user) throws SQLException {
+  public SqlClient(int port, String user) throws SQLException {
     connection =
         DriverManager.getConnection("jdbc:mariadb://127.0.0.1:" + port + "/test?user=" + user);
   }
 
-  void run(String... statements) throws SQLException {
+  public void run(String... statements) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       for (String sql : statements) {
         statement.execute(sql);
@@ -28,7 +28,7 @@ final class SqlClient implements AutoCloseable {
   }
 
   /** The statement's error code, or 0 if it succeeds. */
-  int error(String sql) {
+  public int error(String sql) {
     try {
       run(sql);
       return 0;
@@ -38,7 +38,7 @@ final class SqlClient implements AutoCloseable {
   }
 
   /** Each row as its values, separated by spaces. */
-  List<String> rows(String query) throws SQLException {
+  public List<String> rows(String query) throws SQLException {
     List<String> rows = new ArrayList<>();
     try (Statement statement = connection.createStatement();
         ResultSet result = statement.executeQuery(query)) {
@@ -53,12 +53,12 @@ final class SqlClient implements AutoCloseable {
     return rows;
   }
 
-  String row(String query) throws SQLException {
+  public String row(String query) throws SQLException {
     return rows(query).getFirst();
   }
 
   /** Waits until the query returns a row. */
-  void await(String query) throws SQLException {
+  public void await(String query) throws SQLException {
     while (rows(query).isEmpty()) {
       LockSupport.parkNanos(2_000_000);
     }

@@ -12,7 +12,7 @@ import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.ast.AlterMethod;
 import io.polarj.sql.ast.Statement.AlterAction;
-import io.polarj.sql.binlog.capture.ChangeCapture;
+import io.polarj.sql.binlog.ChangeCapture;
 import io.polarj.sql.catalog.ForeignKeyText;
 import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.SqlError;
@@ -80,9 +80,12 @@ final class AlterTableRun {
             method,
             old.schema() + "/" + old.name());
     redefine(columns, partitions, plan, counter(alteration, columns));
-    ChangeCapture.describeTable(() ->
-        new ReplicaEffects(definitions.catalog(), session)
-            .ofAlteration(columns, partitions.definition(), actions, plan));
+    session
+        .binlog().capture()
+        .describe(
+            new ChangeCapture.TableChange(() ->
+                new ReplicaEffects(definitions.catalog(), session)
+                    .ofAlteration(columns, partitions.definition(), actions, plan)));
     if (plan.blocksWriters()) {
       definitions.blockWriters(affected, waitSeconds);
     }

@@ -26,7 +26,6 @@ import io.polarj.sql.ast.Statement.DropTable;
 import io.polarj.sql.ast.Statement.RenameTable;
 import io.polarj.sql.ast.Statement.Truncate;
 import io.polarj.sql.ast.TableName;
-import io.polarj.sql.binlog.capture.ChangeCapture;
 import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.catalog.SystemTables;
 import io.polarj.sql.catalog.TableOptions;
@@ -229,15 +228,12 @@ public final class DdlExecutor {
     rules(store).validate(definition, constraints);
     StorageOptions.requireArchivable(definition);
     TableDef stamped = TableOptions.createdAt(definition, session.statementTime());
-    capture()
+    session
+        .binlog().capture()
         .createTable(
             () ->
                 new ReplicaEffects(store.tables(session).catalog(), session).ofCreation(definition),
             () -> store.tables(session).createTable(stamped, waitSeconds));
-  }
-
-  private ChangeCapture capture() {
-    return new ChangeCapture(engine, session);
   }
 
   private ConstraintRules rules(Store store) {
@@ -296,7 +292,8 @@ public final class DdlExecutor {
     }
     unknown.forEach(name -> session.warnings().note(SqlError.BAD_TABLE, name));
     for (TableDef t : tables) {
-      capture()
+      session
+          .binlog().capture()
           .dropTable(
               t.schema(),
               t.name(),

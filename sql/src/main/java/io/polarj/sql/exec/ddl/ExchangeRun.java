@@ -13,7 +13,7 @@ import io.polarj.engine.schema.TableExtension;
 import io.polarj.engine.schema.TableStorage;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.PartitionAction;
-import io.polarj.sql.binlog.capture.ChangeCapture;
+import io.polarj.sql.binlog.ChangeCapture;
 import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.expr.EvalContext;
@@ -47,9 +47,12 @@ record ExchangeRun(DdlEngine engine, Session session, TableDef table, TableDef o
     if (!TableOptions.rowFormat(table).equals(TableOptions.rowFormat(other))) {
       throw PartitionError.PARTITION_EXCHANGE_DIFFERENT_OPTION.with("ROW_FORMAT");
     }
-    ChangeCapture.describeTable(() ->
-        ReplicaEffects.ofExchange(
-            table, engine.hasRowVersions(table) || engine.hasRowVersions(other)));
+    session
+        .binlog().capture()
+        .describe(
+            new ChangeCapture.TableChange(() ->
+                ReplicaEffects.ofExchange(
+                    table, engine.hasRowVersions(table) || engine.hasRowVersions(other))));
     engine.exchangePartition(
         ObjectName.of(table),
         leaf,

@@ -12,7 +12,7 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.bind.TableExpressions;
-import io.polarj.sql.binlog.capture.MysqlNames;
+import io.polarj.sql.binlog.MysqlNames;
 import io.polarj.sql.geometry.GeometryType;
 import io.polarj.sql.geometry.ReferenceSystems;
 import io.polarj.sql.lex.ExpressionCalls;

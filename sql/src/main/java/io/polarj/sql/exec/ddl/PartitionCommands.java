@@ -15,8 +15,8 @@ import io.polarj.sql.ast.AlterMethod;
 import io.polarj.sql.ast.PartitionAction;
 import io.polarj.sql.ast.PartitionClause.Definition;
 import io.polarj.sql.ast.TableName;
-import io.polarj.sql.binlog.capture.ChangeCapture;
-import io.polarj.sql.binlog.capture.TableEffect;
+import io.polarj.sql.binlog.ChangeCapture;
+import io.polarj.sql.binlog.TableEffect;
 import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.Session;
@@ -281,7 +281,9 @@ final class PartitionCommands {
     if (method.lock() == AlterMethod.Lock.SHARED) {
       store.blockWriters(List.of(name), waitSeconds);
     }
-    ChangeCapture.describeTable(() -> new TableEffect(changed, List.of()));
+    session
+        .binlog().capture()
+        .describe(new ChangeCapture.TableChange(() -> new TableEffect(changed, List.of())));
     store.alterTables(
         List.of(new TableChange(name, changed, null).withPartitions(partitions)),
         TableChange.Verifier.NONE,

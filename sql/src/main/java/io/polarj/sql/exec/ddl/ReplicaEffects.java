@@ -8,7 +8,7 @@ import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.ast.Statement.AlterAction;
-import io.polarj.sql.binlog.capture.TableEffect;
+import io.polarj.sql.binlog.TableEffect;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.Token;

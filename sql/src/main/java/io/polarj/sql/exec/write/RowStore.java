@@ -16,8 +16,7 @@ import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.ForeignKey.Action;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.binlog.capture.ChangeCapture;
-import io.polarj.sql.binlog.encode.RowEvents;
+import io.polarj.sql.binlog.ChangeCapture;
 import io.polarj.sql.catalog.ForeignKeyText;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.ValueText;
@@ -60,7 +59,7 @@ final class RowStore {
   private final int depth;
 
   /** Null if the changes are not for the binary log. */
-  private final RowEvents logged;
+  private final ChangeCapture.Rows logged;
 
   private List<Children> children;
 
@@ -88,7 +87,7 @@ final class RowStore {
     transaction = execution.transaction();
     activity = execution.activity(table.def());
     batch = RowBatch.immediate(table, transaction);
-    logged = new ChangeCapture(engine, execution.session()).rows(table.def(), transaction);
+    logged = execution.session().binlog().capture().rows(table.def(), transaction);
     enforced =
         Store.of(table.def()).has(Capability.FOREIGN_KEYS)
             && execution.session().variable(Variables.FOREIGN_KEY_CHECKS);

@@ -1,0 +1,138 @@
+package io.polarj.binlog.capture;
+
+import io.polarj.engine.schema.Collation;
+import io.polarj.sql.ast.Outline;
+import io.polarj.sql.ast.Statement;
+import io.polarj.sql.binlog.MysqlNames;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.lex.Token;
+import io.polarj.sql.lex.TokenKind;
+import io.polarj.sql.type.Collations;
+import io.polarj.sql.validate.SyntaxCheck;
+import io.polarj.sql.variable.VariableReference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the names and syntax for which MySQL 8.4 refuses to create a view or stored program. Single
+ * use.
+ */
+final class BodyObstacles {
+  /** The first words of the statements that MySQL lacks, or refuses in a program. */
+  private static final Pattern OWN_STATEMENT =
+      Pattern.compile(
+          "(SHOW MASTER|(SHOW|START|STOP|RESET) SLAVE|(RESET|CHANGE|PURGE) MASTER|FLUSH HOSTS|ALTER VIEW|CHECK TABLE|MIGRATION)\\b");
+
+  private final StatementText text;
+  private final List<String> obstacles = new ArrayList<>();
+
+  private BodyObstacles(Outline outline) {
+    text = new StatementText(outline);
+  }
+
+  static List<String> of(Outline outline) {
+    BodyObstacles body = new BodyObstacles(outline);
+    for (int i = 0; i < body.text.size(); i++) {
+      body.checkToken(i);
+    }
+    outline
+        .clauses(Outline.Kind.SYSTEM_VARIABLE)
+        .forEach(assigned -> body.checkVariable(assigned.name()));
+    outline.nested().forEach(body::checkStatement);
+    outline.trees().forEach(tree -> body.check(() -> SyntaxCheck.run(tree)));
+    return body.obstacles;
+  }
+
+  private void check(Runnable validation) {
+    try {
+      validation.run();
+    } catch (SqlException mistake) {
+      refuse("a program with this error: " + mistake.getMessage());
+    }
+  }
+
+  private void checkToken(int position) {
+    Token token = text.at(position);
+    if (token.kind() == TokenKind.SYSTEM_VARIABLE) {
+      checkVariable(token.text().substring(token.text().indexOf('.') + 1));
+      checkScope(token.text());
+    } else if (token.is("ARRAY") && text.at(position + 1).isOperator(")")) {
+      refuse("a cast to an array");
+    } else if (text.isAny(position, "DATE", "TIMESTAMP")
+        && text.at(position + 1).value() instanceof String date) {
+      checkDate(date, text.at(position - 1).is("DEFAULT"));
+    } else if (token.is("NAMES") && text.at(position + 2).is("COLLATE")) {
+      check(() ->
+          Collations.of(
+              StatementText.string(text.at(position + 1)),
+              StatementText.string(text.at(position + 3)),
+              Collation.DEFAULT));
+    } else if (token.kind() == TokenKind.QUOTED_IDENTIFIER && token.text().endsWith(" ")) {
+      refuse("the name '" + token.text() + "'");
+    } else if (token.is("GROUP") && text.at(position + 1).is("BY") && hasDirection(position)) {
+      refuse("ASC and DESC in GROUP BY");
+    } else if (token.is("VALUES")
+        && text.at(position + 1).isOperator("(")
+        && beginsQuery(position)) {
+      refuse("a VALUES query without ROW");
+    }
+  }
+
+  private boolean hasDirection(int group) {
+    int depth = text.depth(group);
+    for (int i = group;
+        !text.isEnd(i) && !text.at(i).isOperator(";") && text.depth(i) >= depth;
+        i++) {
+      if (text.depth(i) == depth && text.isAny(i, "ORDER", "ASC", "DESC")) {
+        return !text.at(i).is("ORDER");
+      }
+    }
+    return false;
+  }
+
+  private boolean beginsQuery(int position) {
+    return text.isAny(position - 1, "AS", "UNION", "ALL", "EXCEPT", "INTERSECT")
+        || (text.at(position - 1).isOperator("(")
+            && text.isAny(position - 2, "AS", "FROM", "JOIN"));
+  }
+
+  private void checkDate(String literal, boolean isDefault) {
+    if (isDefault || literal.contains("-00")) {
+      obstacles.add("MySQL may refuse the date literal '" + literal + "'");
+    }
+  }
+
+  private void checkScope(String written) {
+    if (written.matches("(?i)(global|session|local)\\..*")) {
+      check(() -> VariableReference.parse(written).requireScope());
+    }
+  }
+
+  private void checkVariable(String name) {
+    if (!MysqlNames.isVariable(name)) {
+      obstacles.add("MySQL may lack the variable '" + name + "'");
+    }
+  }
+
+  private void checkStatement(Outline.Nested nested) {
+    int first = text.first(nested.span());
+    Matcher own = OWN_STATEMENT.matcher(text.at(first).upper() + " " + text.at(first + 1).upper());
+    if (own.lookingAt()) {
+      refuse(own.group());
+    } else if (nested.statement() instanceof Statement.Ddl && isUnchecked(nested)) {
+      obstacles.add(
+          "MySQL checks the expressions and partitions of a program's DDL at once, and PolarJ only when it runs");
+    }
+  }
+
+  private boolean isUnchecked(Outline.Nested ddl) {
+    return !ddl.outline().clauses(Outline.Kind.EXPRESSION).isEmpty()
+        || text.at(text.find(text.first(ddl.span()), "PARTITION") + 1).is("BY");
+  }
+
+  private void refuse(String subject) {
+    obstacles.add("MySQL refuses " + subject);
+  }
+}

@@ -1,0 +1,115 @@
+package io.polarj.binlog.follow.event;
+
+import io.polarj.sql.binlog.GtidSet;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.UUID;
+
+/**
+ * The event that begins a source transaction.
+ *
+ * @param source null unless the transaction has a GTID of MySQL's kind
+ * @param commitMillis the commit time on the source's clock
+ * @param begins whether the event also stands for BEGIN, as it can in MariaDB
+ * @param xid the name of the XA transaction that it stands for the start of, or null
+ * @param effective false for MariaDB's announcement or withdrawal of a two-phase ALTER TABLE
+ */
+public record GtidEvent(
+    GtidSet.Source source,
+    long number,
+    long commitMillis,
+    boolean begins,
+    String xid,
+    boolean effective) {
+  private static final int ANONYMOUS = 34;
+  private static final int TAGGED = 42;
+  private static final int MARIADB = 162;
+
+  private static final int STANDALONE = 1;
+  private static final int HAS_COMMIT_ID = 2;
+  private static final int PREPARED_XA = 64;
+  private static final int COMPLETED_XA = 128;
+  private static final int START_OR_ROLLBACK_ALTER = 2 | 8;
+
+  public static GtidEvent of(Event event) {
+    EventReader in = event.body();
+    long millis = event.timestampSeconds() * 1000;
+    if (event.type() == MARIADB) {
+      return ofMariadb(in, millis);
+    }
+    if (event.type() == TAGGED) {
+      return tagged(in, millis);
+    }
+    in.skip(1); // flags
+    UUID uuid = new UUID(in.bigEndian(8), in.bigEndian(8));
+    long number = in.unsigned(8);
+    if (in.remaining() >= 24) {
+      in.skip(17); // the logical clock
+      millis = (in.unsigned(7) & ~(1L << 55)) / 1000;
+    }
+    return event.type() == ANONYMOUS
+        ? new GtidEvent(null, 0, millis, false, null, true)
+        : numbered(new GtidSet.Source(uuid), number, millis);
+  }
+
+  private static GtidEvent numbered(GtidSet.Source source, long number, long millis) {
+    if (number < 1 || number > GtidSet.MAX_NUMBER) {
+      throw EventReader.invalid("a GTID has the number " + number);
+    }
+    return new GtidEvent(source, number, millis, false, null, true);
+  }
+
+  /** Each field follows its number: 0 flags, 1 UUID, 2 transaction number and 3 tag. */
+  private static GtidEvent tagged(EventReader in, long millis) {
+    in.variable(); // format version
+    in.variable(); // size
+    in.variable(); // the last field that a reader must know
+    field(in, 0).variable();
+    field(in, 1);
+    ByteBuffer uuid = ByteBuffer.allocate(16);
+    while (uuid.hasRemaining()) {
+      uuid.put((byte) in.variable());
+    }
+    long number = field(in, 2).variable() >>> 1; // the lowest bit is the sign
+    String tag = in.text(field(in, 3).variable());
+    if (!tag.matches("([a-z_][a-z0-9_]{0,31})?")) {
+      throw EventReader.invalid("a GTID has an invalid tag");
+    }
+    return numbered(
+        new GtidSet.Source(new UUID(uuid.getLong(0), uuid.getLong(8)), tag), number, millis);
+  }
+
+  private static EventReader field(EventReader in, int number) {
+    if (in.variable() != number) {
+      throw EventReader.invalid("a tagged GTID lacks field " + number);
+    }
+    return in;
+  }
+
+  private static GtidEvent ofMariadb(EventReader in, long millis) {
+    in.skip(12); // sequence number and domain
+    int flags = in.u8();
+    in.skip((flags & HAS_COMMIT_ID) != 0 ? 8 : 0);
+    String xid = null;
+    if ((flags & (PREPARED_XA | COMPLETED_XA)) != 0) {
+      int format = (int) in.unsigned(4);
+      int globalLength = in.u8();
+      int branchLength = in.u8();
+      HexFormat hex = HexFormat.of();
+      xid =
+          "X'%s',X'%s',%d"
+              .formatted(
+                  hex.formatHex(in.bytes(globalLength)),
+                  hex.formatHex(in.bytes(branchLength)),
+                  format);
+    }
+    int extraFlags = in.remaining() > 0 ? in.u8() : 0;
+    return new GtidEvent(
+        null,
+        0,
+        millis,
+        (flags & STANDALONE) == 0,
+        (flags & PREPARED_XA) != 0 ? xid : null,
+        (extraFlags & START_OR_ROLLBACK_ALTER) == 0);
+  }
+}

@@ -1,0 +1,2 @@
+/** Writes and serves MySQL's binary log, and follows that of another server. */
+package io.polarj.binlog;

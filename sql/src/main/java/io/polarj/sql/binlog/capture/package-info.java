@@ -1,2 +1,0 @@
-/** Decides which changes the binary log gets, and writes DDL so that MySQL can repeat it. */
-package io.polarj.sql.binlog.capture;

@@ -1,2 +1,0 @@
-/** Turns a consumer's request into the stream of events that it receives. */
-package io.polarj.sql.binlog.dump;
