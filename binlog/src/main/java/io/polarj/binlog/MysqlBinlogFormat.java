@@ -1,12 +1,11 @@
 package io.polarj.binlog;
 
 import io.polarj.binlog.capture.SessionCapture;
+import io.polarj.binlog.codec.RowChecksum;
 import io.polarj.binlog.dump.DumpStream;
 import io.polarj.binlog.dump.EventSummary;
-import io.polarj.binlog.encode.RowChecksum;
 import io.polarj.engine.api.Binlog;
 import io.polarj.engine.api.BinlogFile;
-import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.StoredEvent;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;

@@ -1,6 +1,6 @@
 package io.polarj.binlog.capture;
 
-import io.polarj.binlog.encode.QueryEvent;
+import io.polarj.binlog.codec.QueryEvent;
 import io.polarj.engine.api.BinlogEvent;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.TableDef;
@@ -78,7 +78,7 @@ final class PendingStatement {
     // PolarJ has checked the foreign keys. MySQL would not copy the table with its checks on.
     boolean checks = foreignKeyChecks && !(effect != null && effect.retypesForeignKey());
     StatementText text = statement instanceof Statement.Ddl ? ddl(effect, zone) : command();
-    return new QueryEvent(
+    return new QueryEvent.Ddl(
             text.toString(),
             database != null ? database : schema,
             database != null,
@@ -86,7 +86,7 @@ final class PendingStatement {
             modes(effect),
             zone,
             checks)
-        .encode(session);
+        .write(session);
   }
 
   private StatementText ddl(TableEffect effect, ZoneId zone) {

@@ -1,6 +1,5 @@
 package io.polarj.binlog.capture;
 
-import io.polarj.binlog.encode.RowEvents;
 import io.polarj.engine.api.BinlogEvent;
 import io.polarj.engine.api.EngineAdmin;
 import io.polarj.engine.api.Transaction;
@@ -78,7 +77,7 @@ public final class SessionCapture implements ChangeCapture {
     if (session.variable(BinlogVariables.FORMAT).equals("STATEMENT")) {
       throw ReplicationError.BINLOG_STMT_MODE_AND_ROW_ENGINE.with();
     }
-    return new RowEvents(table, transaction);
+    return new RowCapture(table, transaction);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.polarj.binlog.dump;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.polarj.binlog.codec.LogEvent;
 import io.polarj.engine.api.Binlog;
 import io.polarj.engine.api.BinlogEvent;
 import io.polarj.engine.api.BinlogFile;
@@ -10,10 +11,7 @@ import io.polarj.engine.api.StoredEvent;
 import io.polarj.sql.binlog.DumpRequest;
 import io.polarj.sql.binlog.GtidSet;
 import io.polarj.sql.session.BinlogFormat;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 
@@ -23,7 +21,6 @@ import java.util.Queue;
  */
 public final class DumpStream implements BinlogFormat.EventStream {
   private static final int ARTIFICIAL_FLAG = 0x20;
-  private static final int LENGTH_FIELD = 9;
 
   private final Binlog binlog;
   private final GtidSet executed;
@@ -45,19 +42,13 @@ public final class DumpStream implements BinlogFormat.EventStream {
   private void open(BinlogFile file, long start, boolean withChecksum) {
     byte[] rotate =
         BinlogEvent.rotate(file.name(), start, ARTIFICIAL_FLAG).encode(file.serverId(), 0, 0);
-    pending.add(withChecksum ? rotate : withoutChecksum(rotate));
+    pending.add(withChecksum ? rotate : LogEvent.withoutChecksum(rotate));
     if (start > BinlogFile.FIRST_EVENT) {
       // Position 0 keeps the consumer from taking this event's position for its own.
       StoredEvent format = new EventReader(file, BinlogFile.FIRST_EVENT, binlog::read).next();
       pending.add(format.unpositioned().encode(file.serverId(), 0, 0));
     }
     seek(file, start);
-  }
-
-  private static byte[] withoutChecksum(byte[] event) {
-    byte[] shorter = Arrays.copyOf(event, event.length - BinlogEvent.CHECKSUM_BYTES);
-    ByteBuffer.wrap(shorter).order(ByteOrder.LITTLE_ENDIAN).putInt(LENGTH_FIELD, shorter.length);
-    return shorter;
   }
 
   private void seek(BinlogFile file, long start) {
@@ -83,9 +74,9 @@ public final class DumpStream implements BinlogFormat.EventStream {
   private byte[] deliver(StoredEvent event) {
     offset = event.end();
     if (event.type() == BinlogEvent.ROTATE) {
-      ByteBuffer body = event.body();
-      offset = body.getLong();
-      fileName = US_ASCII.decode(body).toString();
+      LogEvent rotate = LogEvent.of(event);
+      offset = rotate.nextOffset();
+      fileName = rotate.nextFile();
     }
     return event.bytes();
   }

@@ -1,11 +1,11 @@
 package io.polarj.binlog.follow;
 
-import io.polarj.binlog.follow.event.Event;
-import io.polarj.binlog.follow.event.GtidEvent;
-import io.polarj.binlog.follow.event.PayloadEvents;
-import io.polarj.binlog.follow.event.QueryEvent;
-import io.polarj.binlog.follow.event.RowsEvent;
-import io.polarj.binlog.follow.event.TableMap;
+import io.polarj.binlog.codec.GtidEvent;
+import io.polarj.binlog.codec.LogEvent;
+import io.polarj.binlog.codec.PayloadEvents;
+import io.polarj.binlog.codec.QueryEvent;
+import io.polarj.binlog.codec.RowsEvent;
+import io.polarj.binlog.codec.TableMap;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.sql.account.Passwords;
@@ -128,9 +128,9 @@ final class Applier {
         + ")";
   }
 
-  private void receive(Event event) {
+  private void receive(LogEvent event) {
     stream.advance(event);
-    if (event.kind() == Event.Kind.ROTATE) {
+    if (event.kind() == LogEvent.Kind.ROTATE) {
       // A source that has crashed can leave a transaction unfinished at the end of a file.
       abandonGroup();
     } else {
@@ -141,7 +141,7 @@ final class Applier {
     }
   }
 
-  private void handle(Event event) {
+  private void handle(LogEvent event) {
     switch (event.kind()) {
       case GTID -> begin(GtidEvent.of(event));
       case PAYLOAD -> PayloadEvents.forEach(event, this::handle);
@@ -204,13 +204,13 @@ final class Applier {
     tables.clear();
   }
 
-  private void change(Event event) {
+  private void change(LogEvent event) {
     if (group().alreadyApplied) {
       return;
     }
     if (group.xid != null) {
       store.addPrepared(batch.transaction(), group.xid, ++group.storedEvents, event);
-    } else if (event.kind() == Event.Kind.TABLE_MAP) {
+    } else if (event.kind() == LogEvent.Kind.TABLE_MAP) {
       TableMap map = new TableMap(event);
       tables.put(map.id(), map);
     } else {
@@ -230,7 +230,7 @@ final class Applier {
     }
   }
 
-  private void query(Event event) {
+  private void query(LogEvent event) {
     QueryEvent query = new QueryEvent(event);
     if (query.sql().equals("BEGIN")) {
       group().explicit = true;
@@ -296,7 +296,7 @@ final class Applier {
     }
   }
 
-  private void xa(String verb, String xid, Event event) {
+  private void xa(String verb, String xid, LogEvent event) {
     switch (verb) {
       case "START" -> beginXa(xid);
       case "END" -> {

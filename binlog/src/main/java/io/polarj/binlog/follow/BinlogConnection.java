@@ -10,8 +10,8 @@ import com.github.shyiko.mysql.binlog.network.protocol.PacketChannel;
 import com.github.shyiko.mysql.binlog.network.protocol.ResultSetRowPacket;
 import com.github.shyiko.mysql.binlog.network.protocol.command.QueryCommand;
 import com.github.shyiko.mysql.binlog.network.protocol.command.SSLRequestCommand;
-import io.polarj.binlog.follow.event.Event;
-import io.polarj.binlog.follow.event.EventVerifier;
+import io.polarj.binlog.codec.EventVerifier;
+import io.polarj.binlog.codec.LogEvent;
 import io.polarj.platform.clock.Clock;
 import io.polarj.sql.ast.ReplicaCommand.Option;
 import io.polarj.sql.error.ReplicationError;
@@ -193,8 +193,8 @@ final class BinlogConnection implements AutoCloseable {
     return ByteBuffer.allocate(1 + length).order(ByteOrder.LITTLE_ENDIAN).put(code);
   }
 
-  Event next() throws IOException {
-    Event event = nextOrEnd();
+  LogEvent next() throws IOException {
+    LogEvent event = nextOrEnd();
     if (event == null) {
       throw new EOFException("the source has ended the stream");
     }
@@ -202,12 +202,12 @@ final class BinlogConnection implements AutoCloseable {
   }
 
   /** Returns null at the end of a finite dump. */
-  Event nextOrEnd() throws IOException {
+  LogEvent nextOrEnd() throws IOException {
     byte[] packet = readFrame();
     if (packet.length == Packet.MAX_LENGTH) {
       ByteArrayOutputStream joined = new ByteArrayOutputStream();
       for (joined.write(packet); packet.length == Packet.MAX_LENGTH; joined.write(packet)) {
-        if (joined.size() > Event.MAX_BYTES) {
+        if (joined.size() > LogEvent.MAX_BYTES) {
           throw ReplicationError.CORRUPT_EVENT.with("an event is larger than 1 GiB");
         }
         packet = readFrame();

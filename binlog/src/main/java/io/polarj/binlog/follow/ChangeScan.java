@@ -1,12 +1,12 @@
 package io.polarj.binlog.follow;
 
 import com.google.common.primitives.UnsignedLong;
-import io.polarj.binlog.follow.event.Event;
-import io.polarj.binlog.follow.event.GtidEvent;
-import io.polarj.binlog.follow.event.PayloadEvents;
-import io.polarj.binlog.follow.event.QueryEvent;
-import io.polarj.binlog.follow.event.RowsEvent;
-import io.polarj.binlog.follow.event.TableMap;
+import io.polarj.binlog.codec.GtidEvent;
+import io.polarj.binlog.codec.LogEvent;
+import io.polarj.binlog.codec.PayloadEvents;
+import io.polarj.binlog.codec.QueryEvent;
+import io.polarj.binlog.codec.RowsEvent;
+import io.polarj.binlog.codec.TableMap;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Reference;
@@ -67,7 +67,7 @@ final class ChangeScan {
     connection.requestDump(from, session, true);
     StreamPosition stream = new StreamPosition(from);
     gtids = from.gtids();
-    for (Event event = connection.nextOrEnd(); event != null; event = connection.nextOrEnd()) {
+    for (LogEvent event = connection.nextOrEnd(); event != null; event = connection.nextOrEnd()) {
       session.checkInterrupted();
       stream.advance(event);
       handle(event);
@@ -78,7 +78,7 @@ final class ChangeScan {
     return changed;
   }
 
-  private void handle(Event event) {
+  private void handle(LogEvent event) {
     switch (event.kind()) {
       case GTID -> begin(GtidEvent.of(event));
       case PAYLOAD -> PayloadEvents.forEach(event, this::handle);

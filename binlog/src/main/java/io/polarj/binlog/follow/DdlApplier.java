@@ -1,7 +1,7 @@
 package io.polarj.binlog.follow;
 
 import com.google.common.collect.Lists;
-import io.polarj.binlog.follow.event.QueryEvent;
+import io.polarj.binlog.codec.QueryEvent;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;

@@ -1,6 +1,6 @@
 package io.polarj.binlog.follow;
 
-import io.polarj.binlog.follow.event.Event;
+import io.polarj.binlog.codec.LogEvent;
 import io.polarj.sql.error.SqlError;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -13,13 +13,13 @@ final class EventQueue {
   private static final int CAPACITY_BYTES = 4 << 20;
   private static final int EVENT_OVERHEAD_BYTES = 64;
 
-  private final Deque<Event> events = new ArrayDeque<>();
+  private final Deque<LogEvent> events = new ArrayDeque<>();
   private long bytes;
   private RuntimeException end;
   private boolean abandoned;
 
   /** Returns false if the applier takes no more events. */
-  synchronized boolean put(Event event) {
+  synchronized boolean put(LogEvent event) {
     while (bytes > CAPACITY_BYTES && !abandoned) {
       await();
     }
@@ -51,14 +51,14 @@ final class EventQueue {
     return events.isEmpty();
   }
 
-  synchronized Event take() {
+  synchronized LogEvent take() {
     while (events.isEmpty()) {
       if (end != null) {
         throw end;
       }
       await();
     }
-    Event event = events.remove();
+    LogEvent event = events.remove();
     boolean wasFull = bytes > CAPACITY_BYTES / 2;
     bytes -= event.size() + EVENT_OVERHEAD_BYTES;
     if (wasFull && bytes <= CAPACITY_BYTES / 2) {

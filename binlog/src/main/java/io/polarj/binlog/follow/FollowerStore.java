@@ -1,6 +1,6 @@
 package io.polarj.binlog.follow;
 
-import io.polarj.binlog.follow.event.Event;
+import io.polarj.binlog.codec.LogEvent;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.ReadMode;
@@ -72,13 +72,13 @@ final class FollowerStore {
   }
 
   /** Adds an event to a prepared XA transaction. Numbers begin with 1. */
-  void addPrepared(Transaction transaction, String xid, long number, Event event) {
+  void addPrepared(Transaction transaction, String xid, long number, LogEvent event) {
     Object[] key = ReplicationTable.key("xa " + xid, number);
     state.open(transaction).insert(transaction, new Object[] {key[0], key[1], event.toBytes()});
   }
 
   /** Removes the events of a prepared XA transaction in order. Returns whether there were any. */
-  boolean takePrepared(Transaction transaction, String xid, Consumer<Event> action) {
+  boolean takePrepared(Transaction transaction, String xid, Consumer<LogEvent> action) {
     Table table = state.open(transaction);
     for (long number = 1; ; number++) {
       Row row =
@@ -90,7 +90,7 @@ final class FollowerStore {
       if (row == null) {
         return number > 1;
       }
-      action.accept(Event.of(row.getBytes(ReplicationTable.VALUE)));
+      action.accept(LogEvent.of(row.getBytes(ReplicationTable.VALUE)));
       table.delete(transaction, row);
     }
   }

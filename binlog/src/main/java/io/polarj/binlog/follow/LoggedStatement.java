@@ -1,6 +1,6 @@
 package io.polarj.binlog.follow;
 
-import io.polarj.binlog.follow.event.QueryEvent;
+import io.polarj.binlog.codec.QueryEvent;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.sql.charset.ConnectionCharsets;
 import io.polarj.sql.error.SqlError;

@@ -1,8 +1,8 @@
 package io.polarj.binlog.follow;
 
-import io.polarj.binlog.follow.event.JsonDiffs;
-import io.polarj.binlog.follow.event.RowsEvent;
-import io.polarj.binlog.follow.event.TableMap;
+import io.polarj.binlog.codec.JsonDiffs;
+import io.polarj.binlog.codec.RowsEvent;
+import io.polarj.binlog.codec.TableMap;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;

@@ -1,6 +1,6 @@
 package io.polarj.binlog.follow;
 
-import io.polarj.binlog.follow.event.RowsEvent;
+import io.polarj.binlog.codec.RowsEvent;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;

@@ -21,7 +21,10 @@ final class StatementFilter {
   private final SourceCatalog sourceCatalog;
 
   StatementFilter(
-      EngineInfo engine, Channel channel, BinlogConnection.Server source, SourceCatalog sourceCatalog) {
+      EngineInfo engine,
+      Channel channel,
+      BinlogConnection.Server source,
+      SourceCatalog sourceCatalog) {
     this.engine = engine;
     this.channel = channel;
     this.source = source;

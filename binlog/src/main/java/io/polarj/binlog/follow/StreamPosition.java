@@ -1,6 +1,6 @@
 package io.polarj.binlog.follow;
 
-import io.polarj.binlog.follow.event.Event;
+import io.polarj.binlog.codec.LogEvent;
 
 /** The place in the source's files at which the last received event ends. Not thread-safe. */
 final class StreamPosition {
@@ -20,8 +20,8 @@ final class StreamPosition {
     return offset;
   }
 
-  void advance(Event event) {
-    if (event.kind() == Event.Kind.ROTATE) {
+  void advance(LogEvent event) {
+    if (event.kind() == LogEvent.Kind.ROTATE) {
       file = event.nextFile();
       offset = event.nextOffset();
     } else if (event.endOffset() != 0) {

@@ -2,14 +2,14 @@ package io.polarj.server.migrate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.polarj.binlog.follow.event.Event;
-import io.polarj.binlog.follow.event.EventVerifier;
-import io.polarj.binlog.follow.event.GtidEvent;
-import io.polarj.binlog.follow.event.JsonDiffs;
-import io.polarj.binlog.follow.event.PayloadEvents;
-import io.polarj.binlog.follow.event.QueryEvent;
-import io.polarj.binlog.follow.event.RowsEvent;
-import io.polarj.binlog.follow.event.TableMap;
+import io.polarj.binlog.codec.EventVerifier;
+import io.polarj.binlog.codec.GtidEvent;
+import io.polarj.binlog.codec.JsonDiffs;
+import io.polarj.binlog.codec.LogEvent;
+import io.polarj.binlog.codec.PayloadEvents;
+import io.polarj.binlog.codec.QueryEvent;
+import io.polarj.binlog.codec.RowsEvent;
+import io.polarj.binlog.codec.TableMap;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.operator.Execution;
@@ -37,7 +37,7 @@ final class EventMutations {
     TableMap map =
         events.stream()
             .map(EventMutations::verified)
-            .filter(event -> event.kind() == Event.Kind.TABLE_MAP)
+            .filter(event -> event.kind() == LogEvent.Kind.TABLE_MAP)
             .map(TableMap::new)
             .findFirst()
             .orElseThrow();
@@ -64,11 +64,11 @@ final class EventMutations {
     assertThat(refused).isBetween(ROUNDS / 20, ROUNDS - ROUNDS / 20);
   }
 
-  private static Event verified(byte[] bytes) {
+  private static LogEvent verified(byte[] bytes) {
     return new EventVerifier(true).verify(bytes, 0);
   }
 
-  private void decode(Event event, TableMap map) {
+  private void decode(LogEvent event, TableMap map) {
     switch (event.kind()) {
       case GTID -> GtidEvent.of(event);
       case QUERY -> new QueryEvent(event).sql();

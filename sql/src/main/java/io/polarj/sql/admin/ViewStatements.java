@@ -105,7 +105,8 @@ public final class ViewStatements {
       throw SqlError.VIEW_NONUPD_CHECK.with(name.schema(), name.name());
     }
     session
-        .binlog().capture()
+        .binlog()
+        .capture()
         .describe(new ChangeCapture.ViewExtensions(query.validator().extensions().used()));
     // A text that cannot be read back must not be stored.
     engine.bindView(ViewExpansion.parse(view), session);

@@ -221,7 +221,8 @@ public final class StatementExecutor {
           .forEach(each -> session.warnings().warn(each.error(), each.arguments().toArray()));
     }
     session
-        .binlog().capture()
+        .binlog()
+        .capture()
         .statement(statement, outline, () -> dispatch(sql, statement, outline, parameters, sink));
   }
 

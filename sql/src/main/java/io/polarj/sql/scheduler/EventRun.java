@@ -87,7 +87,8 @@ final class EventRun implements ServedConnection, Runnable {
             .formatted(event.schema().replace("`", "``"), event.name().replace("`", "``"));
     MySqlParser.Parsed parsed = MySqlParser.parse(drop, ParserOptions.DEFAULT);
     new Session(0, services, false)
-        .binlog().capture()
+        .binlog()
+        .capture()
         .statement(parsed.statement(), parsed.outline(), change);
   }
 

@@ -2,7 +2,6 @@ package io.polarj.sql.session;
 
 import io.polarj.engine.api.Binlog;
 import io.polarj.engine.api.BinlogFile;
-import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.StoredEvent;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;

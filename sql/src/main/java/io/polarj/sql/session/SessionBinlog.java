@@ -64,8 +64,7 @@ public final class SessionBinlog {
       return ChangeCapture.OFF;
     }
     if (capture == null) {
-      capture =
-          session.services().requireBinlogFormat().capture(session);
+      capture = session.services().requireBinlogFormat().capture(session);
     }
     return capture;
   }

@@ -81,7 +81,8 @@ final class AlterTableRun {
             old.schema() + "/" + old.name());
     redefine(columns, partitions, plan, counter(alteration, columns));
     session
-        .binlog().capture()
+        .binlog()
+        .capture()
         .describe(
             new ChangeCapture.TableChange(() ->
                 new ReplicaEffects(definitions.catalog(), session)

@@ -229,7 +229,8 @@ public final class DdlExecutor {
     StorageOptions.requireArchivable(definition);
     TableDef stamped = TableOptions.createdAt(definition, session.statementTime());
     session
-        .binlog().capture()
+        .binlog()
+        .capture()
         .createTable(
             () ->
                 new ReplicaEffects(store.tables(session).catalog(), session).ofCreation(definition),
@@ -293,7 +294,8 @@ public final class DdlExecutor {
     unknown.forEach(name -> session.warnings().note(SqlError.BAD_TABLE, name));
     for (TableDef t : tables) {
       session
-          .binlog().capture()
+          .binlog()
+          .capture()
           .dropTable(
               t.schema(),
               t.name(),

@@ -48,7 +48,8 @@ record ExchangeRun(DdlEngine engine, Session session, TableDef table, TableDef o
       throw PartitionError.PARTITION_EXCHANGE_DIFFERENT_OPTION.with("ROW_FORMAT");
     }
     session
-        .binlog().capture()
+        .binlog()
+        .capture()
         .describe(
             new ChangeCapture.TableChange(() ->
                 ReplicaEffects.ofExchange(

@@ -282,7 +282,8 @@ final class PartitionCommands {
       store.blockWriters(List.of(name), waitSeconds);
     }
     session
-        .binlog().capture()
+        .binlog()
+        .capture()
         .describe(new ChangeCapture.TableChange(() -> new TableEffect(changed, List.of())));
     store.alterTables(
         List.of(new TableChange(name, changed, null).withPartitions(partitions)),

@@ -6,7 +6,7 @@ import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.type.NumericTypes;
 
-/** The protocol's column type codes. */
+/** The column type codes of the protocol and the binary log. */
 public final class FieldType {
   public static final int DECIMAL = 0;
   public static final int TINY = 1;
@@ -24,6 +24,9 @@ public final class FieldType {
   public static final int YEAR = 13;
   public static final int VARCHAR = 15;
   public static final int BIT = 16;
+  public static final int TIMESTAMP2 = 17;
+  public static final int DATETIME2 = 18;
+  public static final int TIME2 = 19;
   public static final int JSON = 245;
   public static final int NEWDECIMAL = 246;
   public static final int ENUM = 247;
@@ -34,7 +37,7 @@ public final class FieldType {
   public static final int BLOB = 252;
   public static final int VAR_STRING = 253;
   public static final int STRING = 254;
-  static final int GEOMETRY = 255;
+  public static final int GEOMETRY = 255;
 
   private FieldType() {}
 

@@ -1,12 +1,14 @@
-package io.polarj.binlog.follow.event;
+package io.polarj.binlog.codec;
+
+import static io.polarj.engine.api.BinlogEvent.CHECKSUM_BYTES;
+import static io.polarj.engine.api.BinlogEvent.FORMAT_DESCRIPTION;
+import static io.polarj.engine.api.BinlogEvent.HEADER_BYTES;
 
 import java.util.zip.CRC32;
 
 /** Checks the length and the checksum of each event of one stream. Not thread-safe. */
 public final class EventVerifier {
-  private static final int FORMAT_DESCRIPTION = 15;
   private static final int BINLOG_VERSION = 4;
-  private static final int CHECKSUM_BYTES = 4;
 
   private final CRC32 crc = new CRC32();
   private boolean checksums;
@@ -17,16 +19,17 @@ public final class EventVerifier {
   }
 
   /** Returns the event that fills the packet from {@code start} on. */
-  public Event verify(byte[] packet, int start) {
+  public LogEvent verify(byte[] packet, int start) {
     int size = packet.length - start;
-    if (size < Event.HEADER_BYTES) {
-      throw EventReader.invalid("an event of " + size + " bytes has no complete header");
+    if (size < HEADER_BYTES) {
+      throw FieldReader.invalid("an event of " + size + " bytes has no complete header");
     }
-    long declared = new EventReader(packet, start + Event.LENGTH_OFFSET, packet.length).unsigned(4);
+    long declared =
+        new FieldReader(packet, start + LogEvent.LENGTH_OFFSET, packet.length).unsigned(4);
     if (declared != size) {
-      throw EventReader.invalid("an event declares " + declared + " bytes, but has " + size);
+      throw FieldReader.invalid("an event declares " + declared + " bytes, but has " + size);
     }
-    Event whole = new Event(packet, start, packet.length);
+    LogEvent whole = new LogEvent(packet, start, packet.length);
     if (whole.type() == FORMAT_DESCRIPTION) {
       describeFormat(whole.body());
     }
@@ -36,20 +39,20 @@ public final class EventVerifier {
     int end = packet.length - CHECKSUM_BYTES;
     crc.reset();
     crc.update(packet, start, end - start);
-    if (size < Event.HEADER_BYTES + CHECKSUM_BYTES
-        || crc.getValue() != new EventReader(packet, end, packet.length).unsigned(CHECKSUM_BYTES)) {
-      throw EventReader.invalid(
+    if (size < HEADER_BYTES + CHECKSUM_BYTES
+        || crc.getValue() != new FieldReader(packet, end, packet.length).unsigned(CHECKSUM_BYTES)) {
+      throw FieldReader.invalid(
           "the event that ends at " + whole.endOffset() + " has a wrong checksum");
     }
-    return new Event(packet, start, end);
+    return new LogEvent(packet, start, end);
   }
 
-  private void describeFormat(EventReader in) {
+  private void describeFormat(FieldReader in) {
     int version = in.u16();
     in.skip(in.remaining() - 1L - CHECKSUM_BYTES);
     int algorithm = in.u8();
     if (version != BINLOG_VERSION || algorithm > 1) {
-      throw EventReader.invalid(
+      throw FieldReader.invalid(
           "binlog version " + version + " with checksum algorithm " + algorithm + " is unknown");
     }
     checksums = algorithm == 1;

@@ -1,8 +1,7 @@
-package io.polarj.binlog.encode;
+package io.polarj.binlog.codec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.polarj.engine.api.BinlogEvent;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.TableDef;
@@ -16,13 +15,10 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Builds a table's Table_map event, with what MySQL adds for binlog_row_metadata = FULL. Single
- * use.
+ * Writes what MySQL adds to a table map for binlog_row_metadata = FULL. It has no reader, because a
+ * follower takes these facts from its own table. Single use.
  */
-final class TableMapEvent {
-  static final int TABLE_ID_BYTES = 6;
-
-  private static final int EXACT_BIT_LENGTHS = 1;
+final class OptionalMetadata {
   private static final int SIGNEDNESS = 1;
   private static final int DEFAULT_CHARSET = 2;
   private static final int COLUMN_NAME = 4;
@@ -37,32 +33,16 @@ final class TableMapEvent {
   private final TableDef table;
   private final List<ColumnDef> columns;
   private final List<ColumnFormat> formats;
-  private final EventBody out = new EventBody();
+  private final FieldWriter out = new FieldWriter();
 
   /** {@code formats} are those of the declared columns. */
-  TableMapEvent(TableDef table, List<ColumnFormat> formats) {
+  OptionalMetadata(TableDef table, List<ColumnFormat> formats) {
     this.table = table;
     this.columns = table.declaredColumns();
     this.formats = formats;
   }
 
-  BinlogEvent build() {
-    out.littleEndian(tableId(table), TABLE_ID_BYTES).littleEndian(EXACT_BIT_LENGTHS, 2);
-    out.shortText(table.schema()).u8(0).shortText(table.name()).u8(0).packed(columns.size());
-    EventBody metadata = new EventBody();
-    for (ColumnFormat format : formats) {
-      out.u8(format.type());
-      metadata.littleEndian(format.metadata(), format.metadataBytes());
-    }
-    int nullable = out.counted(metadata.toBytes()).skip(Math.ceilDiv(columns.size(), Byte.SIZE));
-    IntStream.range(0, columns.size())
-        .filter(i -> columns.get(i).nullable())
-        .forEach(i -> out.setBit(nullable, i));
-    optionalFields();
-    return new BinlogEvent(BinlogEvent.TABLE_MAP, out.toBytes());
-  }
-
-  private void optionalFields() {
+  byte[] toBytes() {
     flags(
         SIGNEDNESS,
         having(ColumnFormat::numeric),
@@ -74,8 +54,8 @@ final class TableMapEvent {
         (field, column) -> field.packed(column.type().length()));
     field(COLUMN_NAME, columns, (field, column) -> field.counted(column.name().getBytes(UTF_8)));
     collations(MEMBER_DEFAULT_CHARSET, having(ColumnFormat::hasMembers));
-    field(SET_MEMBERS, ofKind(TypeKind.SET), TableMapEvent::members);
-    field(ENUM_MEMBERS, ofKind(TypeKind.ENUM), TableMapEvent::members);
+    field(SET_MEMBERS, ofKind(TypeKind.SET), OptionalMetadata::members);
+    field(ENUM_MEMBERS, ofKind(TypeKind.ENUM), OptionalMetadata::members);
     List<IndexColumn> key = table.primary().columns();
     if (key.stream().anyMatch(part -> part.prefixLength() > 0)) {
       field(
@@ -86,6 +66,7 @@ final class TableMapEvent {
       field(SIMPLE_PRIMARY_KEY, key, (field, part) -> field.packed(part.column()));
     }
     flags(COLUMN_VISIBILITY, columns, column -> !column.invisible());
+    return out.toBytes();
   }
 
   private List<ColumnDef> having(Predicate<ColumnFormat> test) {
@@ -99,13 +80,13 @@ final class TableMapEvent {
     return columns.stream().filter(column -> column.type().kind() == kind).toList();
   }
 
-  private <T> void field(int type, List<T> items, BiConsumer<EventBody, T> writer) {
-    EventBody field = new EventBody();
+  private <T> void field(int type, List<T> items, BiConsumer<FieldWriter, T> writer) {
+    FieldWriter field = new FieldWriter();
     items.forEach(item -> writer.accept(field, item));
     field(type, field);
   }
 
-  private void field(int type, EventBody field) {
+  private void field(int type, FieldWriter field) {
     if (field.length() > 0) {
       out.u8(type).counted(field.toBytes());
     }
@@ -113,7 +94,7 @@ final class TableMapEvent {
 
   /** These bitmaps begin with the highest bit. */
   private void flags(int type, List<ColumnDef> flagged, Predicate<ColumnDef> test) {
-    EventBody field = new EventBody();
+    FieldWriter field = new FieldWriter();
     field.skip(Math.ceilDiv(flagged.size(), Byte.SIZE));
     IntStream.range(0, flagged.size())
         .filter(i -> test.test(flagged.get(i)))
@@ -134,8 +115,8 @@ final class TableMapEvent {
             .sorted()
             .max(Comparator.comparingInt(id -> Collections.frequency(ids, id)))
             .orElse(0);
-    EventBody all = new EventBody();
-    EventBody exceptions = new EventBody().packed(common);
+    FieldWriter all = new FieldWriter();
+    FieldWriter exceptions = new FieldWriter().packed(common);
     for (int i = 0; i < ids.size(); i++) {
       all.packed(ids.get(i));
       if (ids.get(i) != common) {
@@ -149,14 +130,9 @@ final class TableMapEvent {
     }
   }
 
-  private static void members(EventBody field, ColumnDef column) {
+  private static void members(FieldWriter field, ColumnDef column) {
     TextCodec codec = TextCodec.of(column.type().collation());
     field.packed(column.type().members().size());
     column.type().members().forEach(member -> field.counted(codec.encode(member)));
-  }
-
-  /** Changes with the definition, because consumers cache a table's columns under this number. */
-  static long tableId(TableDef table) {
-    return table.id() + (table.version() << Integer.SIZE);
   }
 }

@@ -1,9 +1,13 @@
-package io.polarj.binlog.follow.event;
+package io.polarj.binlog.codec;
 
+import io.polarj.engine.api.BinlogEvent;
+import io.polarj.engine.api.StoredEvent;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /** One binlog event, whose length and checksum are verified. Immutable. */
-public final class Event {
+public final class LogEvent {
   /** What an event means to an applier. */
   public enum Kind {
     GTID,
@@ -24,7 +28,6 @@ public final class Event {
     UNKNOWN
   }
 
-  static final int HEADER_BYTES = 19;
   static final int LENGTH_OFFSET = 9;
   static final int FLAGS_OFFSET = 17;
 
@@ -37,15 +40,25 @@ public final class Event {
   private final int start;
   private final int end;
 
-  Event(byte[] bytes, int start, int end) {
+  LogEvent(byte[] bytes, int start, int end) {
     this.bytes = bytes;
     this.start = start;
     this.end = end;
   }
 
   /** Reads the result of {@link #toBytes}. */
-  public static Event of(byte[] bytes) {
-    return new Event(bytes, 0, bytes.length);
+  public static LogEvent of(byte[] bytes) {
+    return new LogEvent(bytes, 0, bytes.length);
+  }
+
+  public static LogEvent of(StoredEvent stored) {
+    return new LogEvent(stored.bytes(), 0, stored.bytes().length - BinlogEvent.CHECKSUM_BYTES);
+  }
+
+  public static byte[] withoutChecksum(byte[] event) {
+    byte[] shorter = Arrays.copyOf(event, event.length - BinlogEvent.CHECKSUM_BYTES);
+    ByteBuffer.wrap(shorter).order(ByteOrder.LITTLE_ENDIAN).putInt(LENGTH_OFFSET, shorter.length);
+    return shorter;
   }
 
   public byte[] toBytes() {
@@ -53,7 +66,7 @@ public final class Event {
   }
 
   private long header(int offset, int width) {
-    return new EventReader(bytes, start + offset, end).unsigned(width);
+    return new FieldReader(bytes, start + offset, end).unsigned(width);
   }
 
   public long timestampSeconds() {
@@ -73,26 +86,32 @@ public final class Event {
     return header(13, 4);
   }
 
-  EventReader body() {
-    return new EventReader(bytes, start + HEADER_BYTES, end);
+  long flags() {
+    return header(FLAGS_OFFSET, 2);
+  }
+
+  FieldReader body() {
+    return new FieldReader(bytes, start + BinlogEvent.HEADER_BYTES, end);
   }
 
   /** The types from 160 on are MariaDB's. */
   public Kind kind() {
     return switch (type()) {
-      case 33, 34, 42, 162 -> Kind.GTID;
-      case 2, 18, 165 -> Kind.QUERY;
-      case 19 -> Kind.TABLE_MAP;
-      case 23, 24, 25, 30, 31, 32, 39, 166, 167, 168, 169, 170, 171 -> Kind.ROWS;
-      case 16 -> Kind.COMMIT;
+      case BinlogEvent.GTID, 34, 42, 162 -> Kind.GTID;
+      case BinlogEvent.QUERY, 18, 165 -> Kind.QUERY;
+      case BinlogEvent.TABLE_MAP -> Kind.TABLE_MAP;
+      case BinlogEvent.WRITE_ROWS, BinlogEvent.UPDATE_ROWS, BinlogEvent.DELETE_ROWS -> Kind.ROWS;
+      case 23, 24, 25, 39, 166, 167, 168, 169, 170, 171 -> Kind.ROWS;
+      case BinlogEvent.XID -> Kind.COMMIT;
       case 38 -> Kind.XA_PREPARE;
       case 40 -> Kind.PAYLOAD;
-      case 4 -> Kind.ROTATE;
-      case 27 -> Kind.HEARTBEAT;
-      case 26 -> Kind.INCIDENT;
+      case BinlogEvent.ROTATE -> Kind.ROTATE;
+      case BinlogEvent.HEARTBEAT -> Kind.HEARTBEAT;
+      case BinlogEvent.INCIDENT -> Kind.INCIDENT;
       case 5, 9, 11, 13, 14, 17 -> Kind.STATEMENT_CONTEXT;
-      case 3, 15, 28, 29, 35, 36, 37, 160, 161, 163, 164 -> Kind.INFORMATION;
-      default -> (header(FLAGS_OFFSET, 2) & IGNORABLE) != 0 ? Kind.INFORMATION : Kind.UNKNOWN;
+      case BinlogEvent.FORMAT_DESCRIPTION, BinlogEvent.PREVIOUS_GTIDS -> Kind.INFORMATION;
+      case 3, 28, 29, 36, 37, 160, 161, 163, 164 -> Kind.INFORMATION;
+      default -> (flags() & IGNORABLE) != 0 ? Kind.INFORMATION : Kind.UNKNOWN;
     };
   }
 
@@ -103,7 +122,7 @@ public final class Event {
 
   /** Of a ROTATE event: the file in which the stream continues. */
   public String nextFile() {
-    EventReader in = body();
+    FieldReader in = body();
     in.skip(8);
     return in.text(in.remaining());
   }

@@ -1,4 +1,6 @@
-package io.polarj.binlog.follow.event;
+package io.polarj.binlog.codec;
+
+import static io.polarj.engine.api.BinlogEvent.HEADER_BYTES;
 
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import java.io.EOFException;
@@ -16,43 +18,43 @@ public final class PayloadEvents {
 
   private PayloadEvents() {}
 
-  public static void forEach(Event payload, Consumer<Event> action) {
-    EventReader in = payload.body();
+  public static void forEach(LogEvent payload, Consumer<LogEvent> action) {
+    FieldReader in = payload.body();
     long compression = UNCOMPRESSED;
     for (long field = in.packed(); field != END_OF_HEADER; field = in.packed()) {
-      EventReader value = in.slice(in.packed());
+      FieldReader value = in.slice(in.packed());
       compression = field == COMPRESSION_FIELD ? value.packed() : compression;
     }
     if (compression != ZSTD && compression != UNCOMPRESSED) {
-      throw EventReader.invalid("compression algorithm " + compression + " is unknown");
+      throw FieldReader.invalid("compression algorithm " + compression + " is unknown");
     }
     try (InputStream events =
         compression == ZSTD ? new ZstdInputStreamNoFinalizer(in.stream()) : in.stream()) {
-      for (Event event = next(events); event != null; event = next(events)) {
+      for (LogEvent event = next(events); event != null; event = next(events)) {
         action.accept(event);
       }
     } catch (IOException e) {
-      throw EventReader.invalid("a compressed transaction is damaged: " + e.getMessage());
+      throw FieldReader.invalid("a compressed transaction is damaged: " + e.getMessage());
     }
   }
 
-  private static Event next(InputStream events) throws IOException {
-    byte[] header = events.readNBytes(Event.HEADER_BYTES);
+  private static LogEvent next(InputStream events) throws IOException {
+    byte[] header = events.readNBytes(HEADER_BYTES);
     if (header.length == 0) {
       return null;
     }
-    EventReader fields = new EventReader(header);
-    fields.skip(Event.LENGTH_OFFSET);
+    FieldReader fields = new FieldReader(header);
+    fields.skip(LogEvent.LENGTH_OFFSET);
     long size = fields.unsigned(4);
-    if (size < Event.HEADER_BYTES || size > Event.MAX_BYTES) {
+    if (size < HEADER_BYTES || size > LogEvent.MAX_BYTES) {
       throw new IOException("an event declares " + size + " bytes");
     }
-    byte[] body = events.readNBytes((int) size - Event.HEADER_BYTES);
+    byte[] body = events.readNBytes((int) size - HEADER_BYTES);
     if (header.length + body.length != size) {
       throw new EOFException("its last event is truncated");
     }
-    Event event = Event.of(ByteBuffer.allocate((int) size).put(header).put(body).array());
-    if (event.kind() == Event.Kind.PAYLOAD) {
+    LogEvent event = LogEvent.of(ByteBuffer.allocate((int) size).put(header).put(body).array());
+    if (event.kind() == LogEvent.Kind.PAYLOAD) {
       throw new IOException("it contains another one");
     }
     return event;

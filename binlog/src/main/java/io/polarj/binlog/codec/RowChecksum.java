@@ -1,4 +1,4 @@
-package io.polarj.binlog.encode;
+package io.polarj.binlog.codec;
 
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
@@ -27,7 +27,7 @@ public final class RowChecksum {
   private final List<Integer> nullable;
 
   private final int nullBits;
-  private final EventBody record = new EventBody();
+  private final FieldWriter record = new FieldWriter();
   private final CRC32 crc = new CRC32();
 
   /** {@code defaults} gives a column's literal default, or null. A NULL field holds that value. */

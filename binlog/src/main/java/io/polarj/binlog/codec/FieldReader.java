@@ -1,4 +1,4 @@
-package io.polarj.binlog.follow.event;
+package io.polarj.binlog.codec;
 
 import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlException;
@@ -11,16 +11,16 @@ import java.util.BitSet;
 import java.util.zip.InflaterInputStream;
 
 /** Reads the fields of an event and checks their bounds. Integers are little-endian. */
-final class EventReader {
+final class FieldReader {
   private final byte[] bytes;
   private final int end;
   private int position;
 
-  EventReader(byte[] bytes) {
+  FieldReader(byte[] bytes) {
     this(bytes, 0, bytes.length);
   }
 
-  EventReader(byte[] bytes, int from, int end) {
+  FieldReader(byte[] bytes, int from, int end) {
     this.bytes = bytes;
     this.position = from;
     this.end = end;
@@ -106,9 +106,9 @@ final class EventReader {
     return bits;
   }
 
-  EventReader slice(long count) {
+  FieldReader slice(long count) {
     int start = skip(count);
-    return new EventReader(bytes, start, position);
+    return new FieldReader(bytes, start, position);
   }
 
   InputStream stream() {
@@ -116,14 +116,14 @@ final class EventReader {
   }
 
   /** Inflates the rest of an event that MariaDB has written with log_bin_compress. */
-  EventReader inflated() {
+  FieldReader inflated() {
     long length = bigEndian(u8() & 7);
     try (InputStream in = new InflaterInputStream(stream())) {
-      byte[] plain = in.readNBytes((int) Math.min(length, Event.MAX_BYTES));
+      byte[] plain = in.readNBytes((int) Math.min(length, LogEvent.MAX_BYTES));
       if (plain.length != length) {
         throw invalid("the compressed data is shorter than its header says");
       }
-      return new EventReader(plain);
+      return new FieldReader(plain);
     } catch (IOException e) {
       throw invalid("the compressed data is damaged: " + e.getMessage());
     }

@@ -1,4 +1,4 @@
-package io.polarj.binlog.encode;
+package io.polarj.binlog.capture;
 
 import io.polarj.engine.api.BinlogEvent;
 import io.polarj.engine.schema.IndexDef;

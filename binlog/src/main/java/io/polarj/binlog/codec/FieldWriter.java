@@ -1,4 +1,4 @@
-package io.polarj.binlog.encode;
+package io.polarj.binlog.codec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -6,15 +6,15 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /** A growing buffer with the field types of events. Not thread-safe. */
-final class EventBody {
+public final class FieldWriter {
   private byte[] bytes = new byte[512];
   private int length;
 
-  int length() {
+  public int length() {
     return length;
   }
 
-  void clear() {
+  public void clear() {
     length = 0;
   }
 
@@ -30,11 +30,11 @@ final class EventBody {
     bytes[bitmap + bit / Byte.SIZE] |= (byte) (1 << (bit % Byte.SIZE));
   }
 
-  EventBody u8(int value) {
+  FieldWriter u8(int value) {
     return littleEndian(value, 1);
   }
 
-  EventBody littleEndian(long value, int width) {
+  FieldWriter littleEndian(long value, int width) {
     int start = grow(width);
     for (int i = 0; i < width; i++) {
       bytes[start + i] = (byte) (value >> (Byte.SIZE * i));
@@ -42,14 +42,14 @@ final class EventBody {
     return this;
   }
 
-  EventBody bigEndian(long value, int width) {
+  FieldWriter bigEndian(long value, int width) {
     return width == 0
         ? this
         : littleEndian(Long.reverseBytes(value << (Long.SIZE - Byte.SIZE * width)), width);
   }
 
   /** The length-encoded integer of the client protocol. */
-  EventBody packed(int value) {
+  FieldWriter packed(int value) {
     if (value < 251) {
       return u8(value);
     }
@@ -59,29 +59,29 @@ final class EventBody {
     return value < 1 << 24 ? u8(0xfd).littleEndian(value, 3) : u8(0xfe).littleEndian(value, 8);
   }
 
-  EventBody bytes(byte[] value) {
+  FieldWriter bytes(byte[] value) {
     return bytes(value, value.length);
   }
 
-  EventBody bytes(byte[] value, int count) {
+  FieldWriter bytes(byte[] value, int count) {
     int start = grow(count);
     System.arraycopy(value, 0, bytes, start, count);
     return this;
   }
 
   /** The bytes after their length as a {@link #packed} integer. */
-  EventBody counted(byte[] value) {
+  FieldWriter counted(byte[] value) {
     return packed(value.length).bytes(value);
   }
 
   /** UTF-8 after a length of one byte. */
-  EventBody shortText(String text) {
+  FieldWriter shortText(String text) {
     byte[] value = text.getBytes(UTF_8);
     return u8(value.length).bytes(value);
   }
 
   /** Valid until the next change. */
-  ByteBuffer view() {
+  public ByteBuffer view() {
     return ByteBuffer.wrap(bytes, 0, length);
   }
 

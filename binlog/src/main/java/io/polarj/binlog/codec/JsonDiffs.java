@@ -1,4 +1,4 @@
-package io.polarj.binlog.follow.event;
+package io.polarj.binlog.codec;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.sql.error.ReplicationError;
@@ -23,7 +23,7 @@ public final class JsonDiffs {
       throw ReplicationError.CANT_APPLY_JSON_DIFF.with("$");
     }
     JsonNode document = JsonText.parsePrinted(stored);
-    for (EventReader in = new EventReader(encoded); in.remaining() > 0; ) {
+    for (FieldReader in = new FieldReader(encoded); in.remaining() > 0; ) {
       int operation = in.u8();
       String text = in.text(in.packed());
       JsonPath path = JsonPath.parse(text);
@@ -35,7 +35,7 @@ public final class JsonDiffs {
             case REPLACE -> path.change(document, value(in), JsonPath.Change.REPLACE);
             case INSERT -> insert(document, path, value(in));
             case REMOVE -> path.remove(document);
-            default -> throw EventReader.invalid("JSON operation " + operation + " is unknown");
+            default -> throw FieldReader.invalid("JSON operation " + operation + " is unknown");
           };
     }
     return JsonText.print(document);
@@ -53,7 +53,7 @@ public final class JsonDiffs {
     return after;
   }
 
-  private static JsonNode value(EventReader in) {
-    return BinaryJson.parse(in.bytes(in.packed()));
+  private static JsonNode value(FieldReader in) {
+    return PackedJson.read(in.bytes(in.packed()));
   }
 }

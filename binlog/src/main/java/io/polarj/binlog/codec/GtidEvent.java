@@ -1,4 +1,4 @@
-package io.polarj.binlog.follow.event;
+package io.polarj.binlog.codec;
 
 import io.polarj.sql.binlog.GtidSet;
 import java.nio.ByteBuffer;
@@ -31,8 +31,8 @@ public record GtidEvent(
   private static final int COMPLETED_XA = 128;
   private static final int START_OR_ROLLBACK_ALTER = 2 | 8;
 
-  public static GtidEvent of(Event event) {
-    EventReader in = event.body();
+  public static GtidEvent of(LogEvent event) {
+    FieldReader in = event.body();
     long millis = event.timestampSeconds() * 1000;
     if (event.type() == MARIADB) {
       return ofMariadb(in, millis);
@@ -54,13 +54,13 @@ public record GtidEvent(
 
   private static GtidEvent numbered(GtidSet.Source source, long number, long millis) {
     if (number < 1 || number > GtidSet.MAX_NUMBER) {
-      throw EventReader.invalid("a GTID has the number " + number);
+      throw FieldReader.invalid("a GTID has the number " + number);
     }
     return new GtidEvent(source, number, millis, false, null, true);
   }
 
   /** Each field follows its number: 0 flags, 1 UUID, 2 transaction number and 3 tag. */
-  private static GtidEvent tagged(EventReader in, long millis) {
+  private static GtidEvent tagged(FieldReader in, long millis) {
     in.variable(); // format version
     in.variable(); // size
     in.variable(); // the last field that a reader must know
@@ -73,20 +73,20 @@ public record GtidEvent(
     long number = field(in, 2).variable() >>> 1; // the lowest bit is the sign
     String tag = in.text(field(in, 3).variable());
     if (!tag.matches("([a-z_][a-z0-9_]{0,31})?")) {
-      throw EventReader.invalid("a GTID has an invalid tag");
+      throw FieldReader.invalid("a GTID has an invalid tag");
     }
     return numbered(
         new GtidSet.Source(new UUID(uuid.getLong(0), uuid.getLong(8)), tag), number, millis);
   }
 
-  private static EventReader field(EventReader in, int number) {
+  private static FieldReader field(FieldReader in, int number) {
     if (in.variable() != number) {
-      throw EventReader.invalid("a tagged GTID lacks field " + number);
+      throw FieldReader.invalid("a tagged GTID lacks field " + number);
     }
     return in;
   }
 
-  private static GtidEvent ofMariadb(EventReader in, long millis) {
+  private static GtidEvent ofMariadb(FieldReader in, long millis) {
     in.skip(12); // sequence number and domain
     int flags = in.u8();
     in.skip((flags & HAS_COMMIT_ID) != 0 ? 8 : 0);
