@@ -41,46 +41,4 @@ public record MoveSettings(
       throw new IllegalArgumentException("PolarCtrl settings for moves out of range");
     }
   }
-
-  public MoveSettings withMaxMoves(int limit) {
-    return new MoveSettings(
-        lossMillis,
-        limit,
-        maxMovesPerDisk,
-        rebalance,
-        rebuildDivergent,
-        sharedHosts,
-        overcommit,
-        reservePercent,
-        stepRetryMillis,
-        longestRetryMillis);
-  }
-
-  public MoveSettings withRebalance(boolean on) {
-    return new MoveSettings(
-        lossMillis,
-        maxMoves,
-        maxMovesPerDisk,
-        on,
-        rebuildDivergent,
-        sharedHosts,
-        overcommit,
-        reservePercent,
-        stepRetryMillis,
-        longestRetryMillis);
-  }
-
-  public MoveSettings withRebuildDivergent(boolean on) {
-    return new MoveSettings(
-        lossMillis,
-        maxMoves,
-        maxMovesPerDisk,
-        rebalance,
-        on,
-        sharedHosts,
-        overcommit,
-        reservePercent,
-        stepRetryMillis,
-        longestRetryMillis);
-  }
 }

@@ -22,7 +22,7 @@ final class DiskEvacuationTest {
   private void begin() {
     bench.servers.replicaBlocks = 20;
     bench.volume("db", CHUNKS);
-    bench.with(bench.moves.withRebalance(true));
+    bench.withRebalance(true);
   }
 
   /** Why replicas left the node, oldest plan first. */
@@ -134,7 +134,7 @@ final class DiskEvacuationTest {
   @Test
   void slowDiskComesLastAndStopsSheddingWhenItRecovers() {
     begin();
-    bench.with(bench.moves.withMaxMoves(1));
+    bench.withMaxMoves(1);
     node(1).disk = DiskState.SLOW;
     node(2).disk = DiskState.FAILING;
     bench.runSeconds(40);

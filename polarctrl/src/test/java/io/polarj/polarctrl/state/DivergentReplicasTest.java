@@ -53,7 +53,7 @@ final class DivergentReplicasTest {
     differ(chunk, 0);
     bench.runSeconds(120);
     assertThat(bench.all()).isEmpty();
-    bench.with(bench.moves.withRebuildDivergent(false));
+    bench.withRebuildDivergent(false);
     differ(chunk, 2);
     bench.runSeconds(120);
     assertThat(bench.all()).isEmpty();

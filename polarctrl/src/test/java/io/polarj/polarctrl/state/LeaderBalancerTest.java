@@ -16,7 +16,7 @@ final class LeaderBalancerTest {
 
   /** Node 1 leads all chunks, as after a restart in which it started first. */
   private void begin() {
-    bench.with(bench.moves.withRebalance(true));
+    bench.withRebalance(true);
     bench.volume("db", CHUNKS);
     allLedBy(1);
   }
@@ -54,7 +54,7 @@ final class LeaderBalancerTest {
 
   @Test
   void differenceOfOneIsBalanced() {
-    bench.with(bench.moves.withRebalance(true));
+    bench.withRebalance(true);
     bench.volume("db", 1);
     bench.runSeconds(600);
     assertThat(bench.servers.handOvers).isZero();

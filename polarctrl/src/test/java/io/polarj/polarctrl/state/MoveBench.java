@@ -20,7 +20,7 @@ import java.util.List;
 final class MoveBench {
   final ManualClock clock = new ManualClock();
   final FakeChunkServers servers;
-  MoveSettings moves = MoveSettings.DEFAULT.withRebalance(false);
+  MoveSettings moves = changed(MoveSettings.DEFAULT, MoveSettings.DEFAULT.maxMoves(), false, true);
   CtrlStore store = new MemoryCtrlStore();
   ControlPlane plane;
   final List<CtrlReply> replies = new ArrayList<>();
@@ -44,6 +44,33 @@ final class MoveBench {
   void with(MoveSettings changed) {
     moves = changed;
     start();
+  }
+
+  void withMaxMoves(int limit) {
+    with(changed(moves, limit, moves.rebalance(), moves.rebuildDivergent()));
+  }
+
+  void withRebalance(boolean on) {
+    with(changed(moves, moves.maxMoves(), on, moves.rebuildDivergent()));
+  }
+
+  void withRebuildDivergent(boolean on) {
+    with(changed(moves, moves.maxMoves(), moves.rebalance(), on));
+  }
+
+  private static MoveSettings changed(
+      MoveSettings old, int maxMoves, boolean rebalance, boolean rebuildDivergent) {
+    return new MoveSettings(
+        old.lossMillis(),
+        maxMoves,
+        old.maxMovesPerDisk(),
+        rebalance,
+        rebuildDivergent,
+        old.sharedHosts(),
+        old.overcommit(),
+        old.reservePercent(),
+        old.stepRetryMillis(),
+        old.longestRetryMillis());
   }
 
   /** Restarts PolarCtrl on the same store. */

@@ -168,7 +168,7 @@ final class MoveTest {
     for (int node = 5; node <= 9; node++) {
       servers().add(node);
     }
-    bench.with(bench.moves.withMaxMoves(1));
+    bench.withMaxMoves(1);
     long volume = bench.volume("db", 18, 5);
     servers().node(1).up = false;
     servers().node(2).up = false;
@@ -223,7 +223,7 @@ final class MoveTest {
   @Test
   void runningPlansNeverExceedTheLimit() {
     servers().add(5);
-    bench.with(bench.moves.withMaxMoves(2));
+    bench.withMaxMoves(2);
     bench.volume("db", 12);
     servers().learnersCatchUp = false;
     bench.loseByOrder(1);
@@ -263,7 +263,7 @@ final class MoveTest {
   private void loseOneOfSix() {
     servers().add(5);
     servers().add(6);
-    bench.with(bench.moves.withMaxMoves(40));
+    bench.withMaxMoves(40);
     bench.volume("db", 90);
     servers().learnersCatchUp = false;
     bench.loseByOrder(1);
@@ -405,7 +405,7 @@ final class MoveTest {
   @Test
   void newNodeGetsItsShareAndThenNothingMovesAnyMore() {
     long volume = bench.volume("db", 20);
-    bench.with(bench.moves.withRebalance(true));
+    bench.withRebalance(true);
     servers().add(5);
     bench.runSeconds(600);
     TreeMap<Integer, Integer> replicas = new TreeMap<>();

@@ -65,7 +65,7 @@ final class SpreadTest {
   @Test
   void replicasLeaveTheRackTheyShareWhenTheirOwnIsBack() {
     places("a/", "b/", "c/");
-    bench.with(bench.moves.withRebalance(true));
+    bench.withRebalance(true);
     volume = bench.volume("db", CHUNKS);
     loseDomainOfNodes(5, 6);
     comesBack(5, 6);
@@ -85,7 +85,7 @@ final class SpreadTest {
   @Test
   void nothingIsSpreadWhileAReplicaIsDown() {
     places("a/", "b/", "c/");
-    bench.with(bench.moves.withRebalance(true));
+    bench.withRebalance(true);
     volume = bench.volume("db", CHUNKS);
     loseDomainOfNodes(5, 6);
     int before = bench.all().size();

@@ -19,7 +19,7 @@ final class WaitingPlansTest {
 
   /** The repairs of node 1's replicas occupy all slots, and their learners stall. */
   private List<PlanView> beginRepairs() {
-    bench.with(bench.moves.withMaxMoves(SLOTS));
+    bench.withMaxMoves(SLOTS);
     volume = bench.volume("db", 24);
     bench.servers.learnersCatchUp = false;
     bench.loseByOrder(1);

@@ -48,10 +48,6 @@ final class RoleProcess implements Role {
   private volatile boolean serving;
   private volatile String lastLine = "";
 
-  RoleProcess(String name, List<String> command, Path logDirectory) {
-    this(name, command, logDirectory, null);
-  }
-
   /** For a database node: {@code onExit} gets the pid of each process that exits unexpectedly. */
   RoleProcess(String name, List<String> command, Path logDirectory, LongConsumer onExit) {
     this.onExit = onExit;

@@ -47,22 +47,18 @@ final class BindSession {
   /** The user variables that the statement assigns, in lower case. Their reads are volatile. */
   final Set<String> assignedVariables = new HashSet<>();
 
-  private final List<ParameterType> parameterTypes;
   private final List<PolarTable> lockedTables = new ArrayList<>();
-  private int parameterCount;
   private boolean cacheable = true;
 
   BindSession(TableLookup lookup, Session session, List<ParameterType> parameterTypes) {
     this.validator = new MySqlValidator(lookup, session, types, parameterTypes);
     this.session = session;
-    this.parameterTypes = parameterTypes;
     // RelOptCluster requires a planner, but this one is unused: planning creates its own.
     RelOptPlanner planner = new HepPlanner(HepProgram.builder().build());
     this.cluster = RelOptCluster.create(planner, rex);
   }
 
   RexNode parameter(int index) {
-    parameterCount = Math.max(parameterCount, index + 1);
     ParameterType given = validator.parameter(index);
     if (given != null && given.malformed()) {
       RelDataType text = MySqlTypes.of(MySqlTypes.ofClass(String.class), false);
@@ -73,10 +69,6 @@ final class BindSession {
 
   ColumnType typeOf(SqlNode expression) {
     return MySqlTypes.columnType(validator.typeOf(expression));
-  }
-
-  int parameterCount() {
-    return Math.max(parameterCount, parameterTypes.size());
   }
 
   /** The table as a name in FROM refers to it. */

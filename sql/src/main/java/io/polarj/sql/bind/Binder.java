@@ -145,7 +145,6 @@ public final class Binder {
         hasHint(query, MySqlOperators::isCalcFoundRows),
         statement.targets(),
         bind.rex.narrowedConstants(),
-        bind.parameterCount(),
         bind.tables(),
         bind.cacheable());
   }

@@ -6,10 +6,5 @@ import org.apache.calcite.rel.RelNode;
 
 /** A single-table DELETE. {@code source} produces the rows as in {@link BoundUpdate}. */
 public record BoundDelete(
-    boolean ignore,
-    PolarTable table,
-    RelNode source,
-    int parameterCount,
-    List<PolarTable> tables,
-    boolean cacheable)
+    boolean ignore, PolarTable table, RelNode source, List<PolarTable> tables, boolean cacheable)
     implements BoundStatement {}

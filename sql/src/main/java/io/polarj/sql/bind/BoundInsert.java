@@ -22,7 +22,6 @@ public record BoundInsert(
     boolean buffersResult,
     List<RexNode> defaults,
     List<BoundAssignment> onDuplicate,
-    int parameterCount,
     List<PolarTable> tables,
     boolean cacheable)
     implements BoundStatement {}

@@ -10,7 +10,6 @@ public record BoundJoinChange(
     boolean ignore,
     RelNode source,
     List<Target> targets,
-    int parameterCount,
     List<PolarTable> tables,
     boolean cacheable)
     implements BoundStatement {

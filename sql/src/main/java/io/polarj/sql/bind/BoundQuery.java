@@ -20,7 +20,6 @@ public record BoundQuery(
     boolean calcFoundRows,
     List<VariableTarget> targets,
     List<RexNode> narrowedConstants,
-    int parameterCount,
     List<PolarTable> tables,
     boolean cacheable)
     implements BoundStatement {}

@@ -12,7 +12,6 @@ import org.apache.calcite.rex.RexNode;
  */
 public sealed interface BoundStatement
     permits BoundQuery, BoundInsert, BoundUpdate, BoundDelete, BoundJoinChange {
-  int parameterCount();
 
   /** Tables that are read or written, virtual ones included. */
   List<PolarTable> tables();

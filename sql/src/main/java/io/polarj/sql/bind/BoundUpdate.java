@@ -16,7 +16,6 @@ public record BoundUpdate(
     RelNode source,
     List<BoundAssignment> assignments,
     List<RexNode> defaults,
-    int parameterCount,
     List<PolarTable> tables,
     boolean cacheable)
     implements BoundStatement {}

@@ -103,7 +103,6 @@ final class DmlBinder {
         Binder.buffersResult(statement.getSource(), bind),
         defaults(def),
         onDuplicate,
-        bind.parameterCount(),
         bind.tables(),
         bind.cacheable());
   }
@@ -400,7 +399,6 @@ final class DmlBinder {
         source,
         assignments,
         usedDefaults(def, assignments),
-        bind.parameterCount(),
         bind.tables(),
         bind.cacheable());
   }
@@ -423,12 +421,7 @@ final class DmlBinder {
     route.requireDelete();
     RelNode source = rows(target, feed);
     return new BoundDelete(
-        statement.ignore(),
-        target.table(),
-        source,
-        bind.parameterCount(),
-        bind.tables(),
-        bind.cacheable());
+        statement.ignore(), target.table(), source, bind.tables(), bind.cacheable());
   }
 
   private record Target(PolarTable table, FromResult from) {}

@@ -62,8 +62,7 @@ final class JoinChangeBinder {
   }
 
   private BoundJoinChange bound(boolean ignore, List<BoundJoinChange.Target> targets) {
-    return new BoundJoinChange(
-        ignore, rows(), targets, bind.parameterCount(), bind.tables(), bind.cacheable());
+    return new BoundJoinChange(ignore, rows(), targets, bind.tables(), bind.cacheable());
   }
 
   BoundJoinChange update(MySqlUpdate statement) {

@@ -113,10 +113,6 @@ public final class PrivateMysql implements AutoCloseable {
     return "jdbc:" + driver + "://" + HOST + ":" + port + "/?user=root";
   }
 
-  public boolean isAlive() {
-    return process.isAlive();
-  }
-
   /** Returns the error log since the last start. After a crash, it names the statement. */
   public String log() {
     try {

@@ -1,6 +1,5 @@
 package io.polarj.sql.validate;
 
-import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.account.Privileges;
@@ -60,26 +59,6 @@ public interface TableLookup {
       @Override
       public TableDef table(String schema, String name) {
         return schemaExists(schema) && name.equals(table.name()) ? table : null;
-      }
-
-      @Override
-      public boolean virtual(String schema) {
-        return false;
-      }
-    };
-  }
-
-  /** The engine's catalog without virtual tables. */
-  static TableLookup of(Catalog catalog) {
-    return new TableLookup() {
-      @Override
-      public boolean schemaExists(String schema) {
-        return catalog.schemaExists(schema);
-      }
-
-      @Override
-      public TableDef table(String schema, String name) {
-        return catalog.table(schema, name);
       }
 
       @Override

@@ -13,9 +13,4 @@ public record DeleteChunk(long requestId, ChunkId chunk, long upToGeneration)
   public DeleteChunk {
     Objects.requireNonNull(chunk, "chunk");
   }
-
-  /** Deletes the replica of any generation. */
-  public DeleteChunk(long requestId, ChunkId chunk) {
-    this(requestId, chunk, Long.MAX_VALUE);
-  }
 }

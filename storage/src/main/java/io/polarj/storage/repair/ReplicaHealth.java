@@ -28,7 +28,6 @@ final class ReplicaHealth {
   /** Repaired sectors that are in memory only. They count as open until they are durable. */
   int unsynced;
 
-  long refused;
   long scrubbed;
   long passes;
 

@@ -139,7 +139,7 @@ final class SectorRepair {
             donor);
       }
       case NOT_NEEDED -> sectors &= ~(1 << sector);
-      case OTHER_BYTES -> replica.refused++;
+      case OTHER_BYTES -> {} // The sector stays damaged.
     }
   }
 

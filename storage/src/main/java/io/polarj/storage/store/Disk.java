@@ -231,31 +231,9 @@ public final class Disk {
     failureWatcher = watcher;
   }
 
-  /** Creates a replica, and completes when it is durable. */
-  public void create(
-      ChunkId chunk,
-      long chunkBytes,
-      long epoch,
-      List<GroupMember> members,
-      Outcome<DiskReplica> done) {
-    create(chunk, chunkBytes, epoch, members, VolumeLabel.UNKNOWN, 0, done);
-  }
-
-  /** Creates a replica with a volume label and a generation. */
-  public void create(
-      ChunkId chunk,
-      long chunkBytes,
-      long epoch,
-      List<GroupMember> members,
-      VolumeLabel volume,
-      long generation,
-      Outcome<DiskReplica> done) {
-    create(chunk, chunkBytes, epoch, members, volume, generation, null, 0, done);
-  }
-
   /**
-   * Creates a clone of another replica's snapshot. It reads the parent's blocks until it has its
-   * own.
+   * Creates a replica, and completes when it is durable. A clone reads its parent's blocks until it
+   * has its own.
    *
    * @param origin the parent, or null for an empty replica
    */

@@ -70,10 +70,6 @@ public final class DiskCheck {
     }
   }
 
-  public DiskCheck(BlockDevice device, EventLoop loop) {
-    this(device, null, loop);
-  }
-
   /**
    * Creates a check.
    *
@@ -85,12 +81,10 @@ public final class DiskCheck {
     this.loop = loop;
   }
 
-  /** Runs the check. It yields an error instead of a report if the disk cannot be opened. */
-  public void run(Outcome<Report> outcome) {
-    run(Progress.silent(), outcome);
-  }
-
-  /** Also adds the used blocks to the total of {@code bytesRead}, and reports each. */
+  /**
+   * Yields an error instead of a report if the disk cannot be opened. Adds the used blocks to the
+   * total of {@code bytesRead}, and reports each.
+   */
   public void run(Progress bytesRead, Outcome<Report> outcome) {
     progress = bytesRead;
     done = outcome;

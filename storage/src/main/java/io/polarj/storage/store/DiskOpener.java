@@ -40,10 +40,6 @@ public final class DiskOpener {
   private IOException replayError;
   private boolean serves;
 
-  public DiskOpener(BlockDevice device, EventLoop loop, DiskOptions options) {
-    this(device, null, loop, options);
-  }
-
   /**
    * Creates an opener.
    *

@@ -160,7 +160,7 @@ class ChunkServerTest {
     Address moved = new Address("elsewhere", 1);
     assertThat(create(1, CHUNK_BYTES, moved).status()).isEqualTo(Status.OK);
     for (int i = 0; i < 2; i++) {
-      links[1].send(new DeleteChunk(9, CHUNK));
+      links[1].send(new DeleteChunk(9, CHUNK, Long.MAX_VALUE));
       loop.advance(SECOND / 10);
       assertThat(((ControlReply) answers.getLast()).status()).isEqualTo(Status.OK);
     }

@@ -79,7 +79,7 @@ class StorageCodecTest {
           new ReadReply(CHUNK, 13, Status.OK, 0, new byte[] {9}, ""),
           new CreateChunk(14, CHUNK, 1 << 26, 1, List.of(MEMBER)),
           new CreateChunk(18, CHUNK, 1 << 26, 1, List.of(), new VolumeLabel("db", 3), 8),
-          new DeleteChunk(15, CHUNK),
+          new DeleteChunk(15, CHUNK, Long.MAX_VALUE),
           new DeleteChunk(19, CHUNK, 7),
           new FenceEpoch(16, CHUNK, 6),
           new AcceptLoss(20, CHUNK),

@@ -175,11 +175,10 @@ class CrashPointTest {
     Disk disk = bench.disk;
     DiskReplica[] replica = {disk.replica(DiskBench.CHUNK)};
     if (replica[0] == null) {
-      disk.create(
+      DiskBench.create(
+          disk,
           DiskBench.CHUNK,
           DiskBench.CHUNK_BYTES,
-          1,
-          DiskBench.MEMBERS,
           (made, error) -> {
             replica[0] = made;
             model.created = error == null;

@@ -4,10 +4,12 @@ import io.polarj.platform.Hashes;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.random.RandomStream;
 import io.polarj.storage.disk.DiskGeometry;
+import io.polarj.storage.disk.Outcome;
 import io.polarj.storage.fixture.MemoryDevice;
 import io.polarj.storage.fixture.StepLoop;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.GroupMember;
+import io.polarj.storage.protocol.VolumeLabel;
 import io.polarj.storage.raft.RequestId;
 import io.polarj.storage.raft.log.EntryHeader;
 import io.polarj.storage.raft.log.EntryKind;
@@ -85,7 +87,7 @@ final class DiskBench {
 
   DiskReplica create() {
     DiskReplica[] made = new DiskReplica[1];
-    disk.create(CHUNK, CHUNK_BYTES, 1, MEMBERS, (replica, error) -> made[0] = replica);
+    create(disk, CHUNK, CHUNK_BYTES, (replica, error) -> made[0] = replica);
     loop.run();
     return made[0];
   }
@@ -158,5 +160,9 @@ final class DiskBench {
       throw new java.io.UncheckedIOException(failed[0]);
     }
     return result[0];
+  }
+
+  static void create(Disk disk, ChunkId chunk, long bytes, Outcome<DiskReplica> done) {
+    disk.create(chunk, bytes, 1, MEMBERS, VolumeLabel.UNKNOWN, 0, null, 0, done);
   }
 }

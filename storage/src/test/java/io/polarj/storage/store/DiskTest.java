@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.platform.disk.IoCallback;
+import io.polarj.platform.progress.Progress;
 import io.polarj.platform.random.RandomStream;
 import io.polarj.storage.block.ChunkSectors;
 import io.polarj.storage.block.CorruptSectorException;
@@ -377,7 +378,7 @@ class DiskTest {
     bench.crash(new RandomStream(4));
     assertThat(bench.open(DiskOptions.DEFAULT)).isNull();
     IOException[] refused = new IOException[2];
-    new DiskOpener(bench.device, bench.loop, DiskOptions.DEFAULT)
+    new DiskOpener(bench.device, null, bench.loop, DiskOptions.DEFAULT)
         .open(DiskBench.CLUSTER + 1, DiskBench.NODE, (disk, error) -> refused[0] = error);
     bench.loop.run();
     assertThat(refused[0]).hasMessageContaining("belongs to node 3 of cluster 77");
@@ -417,14 +418,15 @@ class DiskTest {
 
   private DiskCheck.Report check() {
     DiskCheck.Report[] report = new DiskCheck.Report[1];
-    new DiskCheck(bench.device, bench.loop).run((found, error) -> report[0] = found);
+    new DiskCheck(bench.device, null, bench.loop)
+        .run(Progress.silent(), (found, error) -> report[0] = found);
     bench.loop.run();
     return report[0];
   }
 
   private DiskReplica create(ChunkId chunk, long bytes) {
     DiskReplica[] made = new DiskReplica[1];
-    bench.disk.create(chunk, bytes, 1, DiskBench.MEMBERS, (created, error) -> made[0] = created);
+    DiskBench.create(bench.disk, chunk, bytes, (created, error) -> made[0] = created);
     bench.loop.run();
     return made[0];
   }

@@ -168,7 +168,7 @@ final class LargeDiskTest {
   }
 
   private void open() {
-    new DiskOpener(device, loop, DiskOptions.DEFAULT)
+    new DiskOpener(device, null, loop, DiskOptions.DEFAULT)
         .open(
             DiskBench.CLUSTER,
             DiskBench.NODE,
@@ -211,12 +211,8 @@ final class LargeDiskTest {
   private ChunkBlocks chunk(int index) {
     ChunkId id = new ChunkId(1, index);
     if (disk.replica(id) == null) {
-      disk.create(
-          id,
-          (long) CHUNK_BLOCKS * BLOCK,
-          1,
-          DiskBench.MEMBERS,
-          (_, error) -> SUCCEEDS.completed(error));
+      DiskBench.create(
+          disk, id, (long) CHUNK_BLOCKS * BLOCK, (_, error) -> SUCCEEDS.completed(error));
     }
     return disk.replica(id).blocks();
   }

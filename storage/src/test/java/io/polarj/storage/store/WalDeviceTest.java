@@ -2,6 +2,7 @@ package io.polarj.storage.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.platform.progress.Progress;
 import io.polarj.platform.random.RandomStream;
 import io.polarj.storage.disk.DiskFormatException;
 import io.polarj.storage.disk.DiskGeometry;
@@ -38,7 +39,8 @@ class WalDeviceTest {
     assertThat(bench.disk.replica(DiskBench.CHUNK).recovered().entries())
         .containsExactly(entry.header());
     DiskCheck.Report[] report = new DiskCheck.Report[1];
-    new DiskCheck(bench.device, bench.wal, bench.loop).run((found, error) -> report[0] = found);
+    new DiskCheck(bench.device, bench.wal, bench.loop)
+        .run(Progress.silent(), (found, error) -> report[0] = found);
     bench.loop.run();
     assertThat(report[0].findings()).isEmpty();
     assertThat(report[0].logEntries()).isEqualTo(1);
