@@ -5,20 +5,12 @@ import io.polarj.pfs.polarswitch.PolarSwitch;
 import io.polarj.pfs.polarswitch.SwitchSettings;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
-import io.polarj.platform.net.Link;
 import io.polarj.platform.net.Message;
 import io.polarj.platform.net.Network;
 import io.polarj.platform.sim.InterceptedNetwork;
-import io.polarj.polarctrl.protocol.ChunkRoute;
-import io.polarj.polarctrl.protocol.RouteReply;
-import io.polarj.polarctrl.protocol.VolumeInfo;
-import io.polarj.storage.protocol.ChunkId;
-import io.polarj.storage.protocol.ControlReply;
-import io.polarj.storage.protocol.CreateChunk;
 import io.polarj.storage.protocol.GroupMember;
 import io.polarj.storage.protocol.ReadReply;
 import io.polarj.storage.protocol.ReadRequest;
-import io.polarj.storage.protocol.Status;
 import io.polarj.storage.protocol.WriteReply;
 import io.polarj.storage.protocol.WriteRequest;
 import java.io.BufferedInputStream;
@@ -33,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -85,14 +76,14 @@ final class StageCluster implements AutoCloseable {
     }
     network = watch(StageNode.network(loop, connections));
     for (GroupMember member : members) {
-      createChunks(member);
+      routes().createChunks(member, loop, network);
     }
     volume =
         PolarSwitch.open(
                 loop,
                 network,
-                this::routes,
-                info(),
+                routes()::routes,
+                routes().info(),
                 1,
                 System.nanoTime() | 1,
                 SwitchSettings.DEFAULT)
@@ -236,39 +227,8 @@ final class StageCluster implements AutoCloseable {
     };
   }
 
-  private void createChunks(GroupMember member) throws Exception {
-    CompletableFuture<Void> all = new CompletableFuture<>();
-    int[] open = {chunks};
-    loop.execute(() -> {
-      Link link =
-          network.connect(
-              member.address(),
-              (from, message) -> {
-                if (message instanceof ControlReply reply && reply.status() != Status.OK) {
-                  all.completeExceptionally(new IOException("create: " + reply));
-                } else if (--open[0] == 0) {
-                  all.complete(null);
-                }
-              });
-      for (int chunk = 0; chunk < chunks; chunk++) {
-        link.send(
-            new CreateChunk(chunk, new ChunkId(VOLUME, chunk), StageNode.CHUNK_BYTES, 1, members));
-      }
-    });
-    all.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-  }
-
-  private VolumeInfo info() {
-    return new VolumeInfo(
-        VOLUME, "bench", bytes(), bytes(), StageNode.CHUNK_BYTES, NODES, 1, "bench");
-  }
-
-  private CompletableFuture<RouteReply> routes(long id, int first, int count) {
-    List<ChunkRoute> routes = new ArrayList<>();
-    for (int chunk = first; chunk < Math.min(chunks, first + count); chunk++) {
-      routes.add(new ChunkRoute(chunk, 0, members));
-    }
-    return CompletableFuture.completedFuture(new RouteReply(0, info(), routes));
+  private FixedRoutes routes() {
+    return new FixedRoutes(VOLUME, members, chunks, StageNode.CHUNK_BYTES);
   }
 
   @Override

@@ -9,7 +9,6 @@ import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.InProcessHub;
 import io.polarj.platform.net.InProcessNetwork;
-import io.polarj.platform.net.Link;
 import io.polarj.platform.net.Network;
 import io.polarj.platform.random.RandomStream;
 import io.polarj.storage.chunkserver.ChunkServer;
@@ -18,10 +17,7 @@ import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.disk.Outcome;
 import io.polarj.storage.disk.Superblock;
 import io.polarj.storage.protocol.ChunkId;
-import io.polarj.storage.protocol.ControlReply;
-import io.polarj.storage.protocol.CreateChunk;
 import io.polarj.storage.protocol.GroupMember;
-import io.polarj.storage.protocol.Status;
 import io.polarj.storage.raft.RaftSettings;
 import io.polarj.storage.store.DiskFormatter;
 import java.io.IOException;
@@ -142,7 +138,7 @@ final class StorageStack implements AutoCloseable {
   FixedRoutes newVolume(long number) throws Exception {
     FixedRoutes layout = new FixedRoutes(number, List.copyOf(members), chunks, CHUNK_BYTES);
     for (GroupMember member : members) {
-      createChunks(member, layout);
+      layout.createChunks(member, clientLoop, client);
     }
     return layout;
   }
@@ -227,27 +223,6 @@ final class StorageStack implements AutoCloseable {
 
   ChunkId chunk(int index) {
     return routes.chunk(index);
-  }
-
-  private void createChunks(GroupMember member, FixedRoutes layout) throws Exception {
-    CompletableFuture<Void> all = new CompletableFuture<>();
-    int[] open = {chunks};
-    clientLoop.execute(() -> {
-      Link link =
-          client.connect(
-              member.address(),
-              (from, message) -> {
-                if (message instanceof ControlReply reply && reply.status() != Status.OK) {
-                  all.completeExceptionally(new IOException("create: " + reply));
-                } else if (--open[0] == 0) {
-                  all.complete(null);
-                }
-              });
-      for (int chunk = 0; chunk < chunks; chunk++) {
-        link.send(new CreateChunk(chunk, layout.chunk(chunk), CHUNK_BYTES, 1, members));
-      }
-    });
-    all.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   private static <T> void await(ThreadLoop loop, Start<T> start) throws Exception {

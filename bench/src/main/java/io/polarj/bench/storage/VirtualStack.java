@@ -3,6 +3,7 @@ package io.polarj.bench.storage;
 import io.polarj.bench.storage.DisturbedNetwork.Disturbance;
 import io.polarj.pfs.polarswitch.PolarSwitch;
 import io.polarj.pfs.polarswitch.SwitchSettings;
+import io.polarj.platform.disk.IoCallback;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Network;
 import io.polarj.platform.random.RandomStream;
@@ -69,7 +70,7 @@ final class VirtualStack {
             PolarSwitch.open(
                 clientLoop, client, routes::routes, routes.info(), 1, 77, SwitchSettings.DEFAULT));
     CompletableFuture<Void> led = new CompletableFuture<>();
-    volume.write(0, Arena.ofAuto().allocate(SIZE, SIZE), error -> end(led, error));
+    volume.write(0, Arena.ofAuto().allocate(SIZE, SIZE), IoCallback.completing(led));
     await(led);
   }
 
@@ -103,8 +104,9 @@ final class VirtualStack {
                 geometry,
                 false,
                 (formatted, failure) ->
-                    server.start(
-                        (self, error) -> end(started, failure == null ? error : failure))));
+                    server.start((self, error) ->
+                        IoCallback.completing(started)
+                            .completed(failure == null ? error : failure))));
     await(started);
   }
 
@@ -116,18 +118,11 @@ final class VirtualStack {
                 member.address(),
                 (from, message) -> {
                   boolean ok = message instanceof ControlReply reply && reply.status() == Status.OK;
-                  end(created, ok ? null : new IOException("create: " + message));
+                  IoCallback.completing(created)
+                      .completed(ok ? null : new IOException("create: " + message));
                 })
             .send(new CreateChunk(1, routes.chunk(0), CHUNK_BYTES, 1, routes.members())));
     await(created);
-  }
-
-  private static void end(CompletableFuture<Void> future, IOException error) {
-    if (error == null) {
-      future.complete(null);
-    } else {
-      future.completeExceptionally(error);
-    }
   }
 
   private <T> T await(CompletableFuture<T> future) {

@@ -16,6 +16,7 @@ import io.polarj.pfs.volume.lock.LockRequest;
 import io.polarj.pfs.volume.lock.LockSettings;
 import io.polarj.pfs.volume.lock.VolumeLock;
 import io.polarj.platform.clock.SystemClock;
+import io.polarj.platform.disk.IoCallback;
 import io.polarj.platform.random.RandomStream;
 import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.polarctrl.client.WriterLease;
@@ -26,7 +27,6 @@ import io.polarj.polarctrl.view.NodeView;
 import io.polarj.polarctrl.view.SnapshotView;
 import io.polarj.polarctrl.view.VolumeView;
 import io.polarj.storage.protocol.StorageLimits;
-import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -215,27 +215,19 @@ final class VolumeClusterTest {
   private static void write(PolarSwitch device, long offset, int value) throws Exception {
     MemorySegment source = Arena.ofAuto().allocate(16_384, 4096).fill((byte) value);
     CompletableFuture<Void> done = new CompletableFuture<>();
-    device.write(offset, source, error -> complete(done, error));
+    device.write(offset, source, IoCallback.completing(done));
     await(done);
   }
 
   private static int read(PolarSwitch device, long offset) throws Exception {
     MemorySegment target = Arena.ofAuto().allocate(16_384, 4096);
     CompletableFuture<Void> done = new CompletableFuture<>();
-    device.read(offset, target, error -> complete(done, error));
+    device.read(offset, target, IoCallback.completing(done));
     await(done);
     byte value = target.get(ValueLayout.JAVA_BYTE, 0);
     for (long i = 0; i < target.byteSize(); i++) {
       assertThat(target.get(ValueLayout.JAVA_BYTE, i)).isEqualTo(value);
     }
     return value;
-  }
-
-  private static void complete(CompletableFuture<Void> done, IOException error) {
-    if (error == null) {
-      done.complete(null);
-    } else {
-      done.completeExceptionally(error);
-    }
   }
 }

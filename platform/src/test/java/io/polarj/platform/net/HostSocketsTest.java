@@ -36,12 +36,6 @@ final class HostSocketsTest extends NetworkContract {
     return new TcpNetwork(loop, codecs, SETTINGS.withHostSockets(false));
   }
 
-  @Override
-  protected Address listen(Network network, Address again, MessageHandler handler) {
-    network.listen(again == null ? new Address("127.0.0.1", 0) : again, handler);
-    return ((TcpNetwork) network).localAddress();
-  }
-
   /** The address under which a server sees its client. */
   private Address caller(boolean serverUses, boolean clientUses) throws Exception {
     try (TcpNetwork server =

@@ -25,7 +25,10 @@ public abstract class NetworkContract {
   protected abstract Network network(ThreadLoop loop);
 
   /** Listens on a free address, or on one that an earlier call returned. */
-  protected abstract Address listen(Network network, Address again, MessageHandler handler);
+  protected Address listen(Network network, Address again, MessageHandler handler) {
+    network.listen(again == null ? new Address("127.0.0.1", 0) : again, handler);
+    return ((TcpNetwork) network).localAddress();
+  }
 
   @BeforeEach
   void startLoops() {

@@ -10,10 +10,4 @@ final class NioNetworkTest extends NetworkContract {
   protected Network network(ThreadLoop loop) {
     return new TcpNetwork(loop, codecs, TcpSettings.forCluster(77), false);
   }
-
-  @Override
-  protected Address listen(Network network, Address again, MessageHandler handler) {
-    network.listen(again == null ? new Address("127.0.0.1", 0) : again, handler);
-    return ((TcpNetwork) network).localAddress();
-  }
 }

@@ -25,12 +25,6 @@ final class TcpMultiLinkTest extends NetworkContract {
     return new TcpNetwork(loop, codecs, TcpSettings.forCluster(77).withConnections(CONNECTIONS));
   }
 
-  @Override
-  protected Address listen(Network network, Address again, MessageHandler handler) {
-    network.listen(again == null ? new Address("127.0.0.1", 0) : again, handler);
-    return ((TcpNetwork) network).localAddress();
-  }
-
   @Test
   void largeMessagesArriveOnceEachWhateverTheirOrder() throws Exception {
     Address address = listen(open(serverLoop), null, NetworkContract::echo);

@@ -29,12 +29,6 @@ final class TcpNetworkTest extends NetworkContract {
     return new TcpNetwork(loop, codecs, TcpSettings.forCluster(CLUSTER));
   }
 
-  @Override
-  protected Address listen(Network network, Address again, MessageHandler handler) {
-    network.listen(again == null ? new Address("127.0.0.1", 0) : again, handler);
-    return ((TcpNetwork) network).localAddress();
-  }
-
   @Test
   void validFrameOverARawSocketIsDelivered() throws Exception {
     byte[] answer = talk(hello(CLUSTER), frame());

@@ -4,8 +4,7 @@ import io.polarj.engine.api.Engine;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.exec.SqlEngine;
-import io.polarj.sql.result.ResultColumn;
-import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.result.RowSink;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionRegistry;
 import io.polarj.sql.session.SessionServices;
@@ -46,23 +45,9 @@ public final class WarmUp {
     try {
       StatementExecutor runner =
           new StatementExecutor(new SqlEngine(scratch, ServerInfo.NONE), session);
-      STATEMENTS.forEach(sql -> runner.execute(sql, new Discard()));
+      STATEMENTS.forEach(sql -> runner.execute(sql, (RowSink) _ -> {}));
     } finally {
       session.close();
     }
-  }
-
-  private static final class Discard implements ResultSink {
-    @Override
-    public void columns(List<ResultColumn> columns) {}
-
-    @Override
-    public void row(Object[] values) {}
-
-    @Override
-    public void end() {}
-
-    @Override
-    public void ok(long affectedRows, long lastInsertId, String info) {}
   }
 }

@@ -8,6 +8,7 @@ import io.polarj.sql.operator.Execution;
 import io.polarj.sql.program.OutputFile;
 import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.result.RowSink;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.TableVariables;
 import java.io.BufferedOutputStream;
@@ -18,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 
 /** SELECT ... INTO OUTFILE or DUMPFILE. A statement that fails leaves no file. */
 record IntoFilePlan(QueryPlan query, OutputFile file) implements StatementPlan.Read {
@@ -30,12 +30,6 @@ record IntoFilePlan(QueryPlan query, OutputFile file) implements StatementPlan.R
   @Override
   public boolean writes() {
     return query.writes();
-  }
-
-  /** Empty, because the client receives no rows. */
-  @Override
-  public List<ResultColumn> columns() {
-    return List.of();
   }
 
   @Override
@@ -79,7 +73,7 @@ record IntoFilePlan(QueryPlan query, OutputFile file) implements StatementPlan.R
     }
   }
 
-  private static final class Rows implements ResultSink {
+  private static final class Rows implements RowSink {
     private final FieldWriter writer;
     private final OutputStream out;
     private long count;
@@ -90,9 +84,6 @@ record IntoFilePlan(QueryPlan query, OutputFile file) implements StatementPlan.R
     }
 
     @Override
-    public void columns(List<ResultColumn> columns) {}
-
-    @Override
     public void row(Object[] values) {
       try {
         writer.write(values, out);
@@ -101,11 +92,5 @@ record IntoFilePlan(QueryPlan query, OutputFile file) implements StatementPlan.R
       }
       count++;
     }
-
-    @Override
-    public void end() {}
-
-    @Override
-    public void ok(long affectedRows, long lastInsertId, String info) {}
   }
 }

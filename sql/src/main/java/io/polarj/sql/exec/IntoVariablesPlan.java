@@ -3,8 +3,8 @@ package io.polarj.sql.exec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.program.VariableTarget;
-import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.result.RowSink;
 import java.util.List;
 
 /** SELECT ... INTO @a, @b, which stores the single row of a query in variables. */
@@ -26,35 +26,17 @@ record IntoVariablesPlan(QueryPlan query, List<VariableTarget> variables)
     return query.writes();
   }
 
-  /** Empty, because the client receives no rows. */
-  @Override
-  public List<ResultColumn> columns() {
-    return List.of();
-  }
-
   @Override
   public void run(Execution execution, ResultSink sink) {
     Object[][] found = new Object[1][];
-    query.run(
-        execution,
-        new ResultSink() {
-          @Override
-          public void columns(List<ResultColumn> columns) {}
-
-          @Override
-          public void row(Object[] values) {
-            if (found[0] != null) {
-              throw SqlError.TOO_MANY_ROWS.with();
-            }
-            found[0] = values.clone();
+    RowSink single =
+        values -> {
+          if (found[0] != null) {
+            throw SqlError.TOO_MANY_ROWS.with();
           }
-
-          @Override
-          public void end() {}
-
-          @Override
-          public void ok(long affectedRows, long lastInsertId, String info) {}
-        });
+          found[0] = values.clone();
+        };
+    query.run(execution, single);
     if (found[0] == null) {
       execution.session().warnings().warn(SqlError.NO_DATA);
       sink.ok(0, 0, "");

@@ -55,7 +55,9 @@ interface StatementPlan extends Explainable {
   boolean stores();
 
   /** The result columns; empty for a statement without a result set. */
-  List<ResultColumn> columns();
+  default List<ResultColumn> columns() {
+    return List.of();
+  }
 
   @Override
   default String explain() {

@@ -2,9 +2,7 @@ package io.polarj.sql.exec;
 
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.result.ResultSink;
-import java.util.List;
 
 /**
  * One expression of a stored program. Its only row has the value unrounded, as {@code
@@ -12,11 +10,6 @@ import java.util.List;
  */
 record ValuePlan(Basis basis, Expr value, boolean writes, boolean stores)
     implements StatementPlan.Read {
-
-  @Override
-  public List<ResultColumn> columns() {
-    return List.of();
-  }
 
   @Override
   public void run(Execution execution, ResultSink sink) {

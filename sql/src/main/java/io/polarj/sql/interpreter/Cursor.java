@@ -4,13 +4,13 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.ResultValues;
 import io.polarj.sql.program.ProgramVariable;
 import io.polarj.sql.result.ResultColumn;
-import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.result.RowSink;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.spill.RowQueue;
 import java.util.List;
 
 /** An open cursor. It holds all of its rows, in memory or in a temporary file. */
-final class Cursor implements ResultSink, AutoCloseable {
+final class Cursor implements RowSink, AutoCloseable {
   private final RowQueue rows;
   private List<ResultColumn> columns = List.of();
 
@@ -40,9 +40,6 @@ final class Cursor implements ResultSink, AutoCloseable {
   public void row(Object[] values) {
     rows.add(values.clone());
   }
-
-  @Override
-  public void end() {}
 
   @Override
   public void ok(long affectedRows, long lastInsertId, String info) {

@@ -125,12 +125,7 @@ class DetachTest {
   }
 
   private void restartAll() {
-    for (int node = 1; node <= NODES; node++) {
-      cluster.stop(node);
-    }
-    for (int node = 1; node <= NODES; node++) {
-      cluster.start(node);
-    }
+    cluster.restartAll();
     cluster.loop.advance(10 * SECOND);
   }
 

@@ -45,12 +45,7 @@ class DiscardTest {
     cluster.settle();
     assertThat(cluster.discard(0, 65536).status()).isEqualTo(Status.OK);
     cluster.loop.advance(SECOND); // followers learn that it is committed
-    for (int node = 1; node <= NODES; node++) {
-      cluster.stop(node);
-    }
-    for (int node = 1; node <= NODES; node++) {
-      cluster.start(node);
-    }
+    cluster.restartAll();
     cluster.loop.advance(20 * SECOND);
     assertThat(cluster.read(0, 65536, SECOND).payload()).containsOnly(0);
     assertThat(cluster.servers[1].disk().replica(CHUNK).blocks().isAllocated(0)).isFalse();

@@ -71,12 +71,7 @@ class SnapshotTest {
     cluster.write(0, page(3, 4096));
     for (int round = 0; round < 2; round++) {
       cluster.loop.advance(SECOND);
-      for (int node = 1; node <= NODES; node++) {
-        cluster.stop(node);
-      }
-      for (int node = 1; node <= NODES; node++) {
-        cluster.start(node);
-      }
+      cluster.restartAll();
       cluster.loop.advance(20 * SECOND);
       byte[] second = page(1, 65536);
       System.arraycopy(page(2, 4096), 0, second, 0, 4096);
@@ -179,12 +174,7 @@ class SnapshotTest {
     }
     assertThat(change(Action.RESTORE, 1, 2)).isEqualTo(Status.OK);
     assertThat(change(Action.DELETE, 1)).isEqualTo(Status.OK);
-    for (int node = 1; node <= NODES; node++) {
-      cluster.stop(node);
-    }
-    for (int node = 1; node <= NODES; node++) {
-      cluster.start(node);
-    }
+    cluster.restartAll();
     cluster.loop.advance(20 * SECOND);
     for (int block = 0; block < 6; block++) {
       same(cluster.read(block * 65536L, 65536, SECOND / 10).payload(), page(block, 65536));

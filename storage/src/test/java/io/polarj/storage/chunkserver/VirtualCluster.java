@@ -263,4 +263,14 @@ final class VirtualCluster {
   static Address address(int node) {
     return new Address("virtual", node);
   }
+
+  /** Stops all nodes before it starts any. */
+  void restartAll() {
+    for (int node = 1; node <= NODES; node++) {
+      stop(node);
+    }
+    for (int node = 1; node <= NODES; node++) {
+      start(node);
+    }
+  }
 }

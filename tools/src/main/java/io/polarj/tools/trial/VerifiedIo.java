@@ -1,7 +1,7 @@
 package io.polarj.tools.trial;
 
 import io.polarj.pfs.device.VolumeDevice;
-import java.io.IOException;
+import io.polarj.platform.disk.IoCallback;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
@@ -121,7 +121,7 @@ final class VerifiedIo {
         Page.fill(memory, address(page), version);
         CompletableFuture<Void> done = new CompletableFuture<>();
         writes.begin(lane);
-        device.write(address(page), memory, error -> complete(done, error));
+        device.write(address(page), memory, IoCallback.completing(done));
         boolean succeeded = await(done);
         if (succeeded) {
           versions.acknowledged(page, version);
@@ -152,7 +152,7 @@ final class VerifiedIo {
   private boolean readAndVerify(int page, MemorySegment memory) {
     long floor = versions.floor(page);
     CompletableFuture<Void> done = new CompletableFuture<>();
-    device.read(address(page), memory, error -> complete(done, error));
+    device.read(address(page), memory, IoCallback.completing(done));
     if (!await(done)) {
       return false;
     }
@@ -181,14 +181,6 @@ final class VerifiedIo {
       }
     }
     return unread;
-  }
-
-  private static void complete(CompletableFuture<Void> done, IOException error) {
-    if (error == null) {
-      done.complete(null);
-    } else {
-      done.completeExceptionally(error);
-    }
   }
 
   private boolean await(CompletableFuture<Void> done) {

@@ -8,6 +8,7 @@ import io.polarj.pfs.polarswitch.FencedDevice;
 import io.polarj.pfs.polarswitch.FencedDeviceContract;
 import io.polarj.pfs.polarswitch.SwitchSettings;
 import io.polarj.pfs.polarswitch.VolumeOpener;
+import io.polarj.platform.disk.IoCallback;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.shm.Doorbell;
 import io.polarj.platform.shm.DoorbellPoller;
@@ -232,7 +233,7 @@ class DaemonDeviceTest extends FencedDeviceContract {
       write(device, 0, bytes(4096, 0)); // discovers the leader
       host.network.hold();
       CompletableFuture<Void> first = new CompletableFuture<>();
-      device.write(0, bytes(4096, 1), error -> complete(first, error));
+      device.write(0, bytes(4096, 1), IoCallback.completing(first));
       Awaitility.await().atMost(TIMEOUT).until(() -> !host.network.held().isEmpty());
       HeldWrites.Held late = host.network.held().element();
       host.close();
@@ -246,14 +247,6 @@ class DaemonDeviceTest extends FencedDeviceContract {
           .send(late.write());
       assertThat(await(answer)).isEqualTo(Status.STALE_SEQUENCE);
       expect(device, 0, bytes(4096, 2));
-    }
-  }
-
-  private static void complete(CompletableFuture<Void> future, IOException error) {
-    if (error == null) {
-      future.complete(null);
-    } else {
-      future.completeExceptionally(error);
     }
   }
 
@@ -271,7 +264,7 @@ class DaemonDeviceTest extends FencedDeviceContract {
       });
       asleep.await();
       CompletableFuture<Void> second = new CompletableFuture<>();
-      device.write(0, bytes(4096, 2), error -> complete(second, error));
+      device.write(0, bytes(4096, 2), IoCallback.completing(second));
       host = new Host(); // detects that the old daemon is unresponsive
       await(second);
       write(device, 0, bytes(4096, 3));
