@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,7 +51,7 @@ class BackupTest {
   @TempDir Path root;
   private Path target;
   private Repository repository;
-  private LocalDatabase database;
+  @AutoClose private LocalDatabase database;
 
   /** A target that fails after a number of writes. */
   private record FailingStore(ObjectStore store, AtomicInteger writesLeft) implements ObjectStore {
@@ -90,11 +90,6 @@ class BackupTest {
     repository =
         new Repository(ObjectStore.open(target.toString(), S3Settings.NONE, Duration.ZERO));
     database = new LocalDatabase(root.resolve("source"));
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    database.close();
   }
 
   @Test

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,7 @@ class ChangedExtentsTest {
 
   private Mounts mounts;
   private String target;
-  private LocalCluster cluster;
+  @AutoClose private LocalCluster cluster;
   private byte version;
 
   @BeforeEach
@@ -64,11 +64,6 @@ class ChangedExtentsTest {
     write(0, ROWS);
     cluster.checkpoint();
     cluster.archive();
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    cluster.close();
   }
 
   @Test

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ColdBackupTest {
   private Mounts mounts;
   private String target;
-  private LocalCluster cluster;
+  @AutoClose private LocalCluster cluster;
 
   @BeforeEach
   void create(@TempDir(factory = Mounts.InMemory.class) Path root) throws IOException {
@@ -44,11 +44,6 @@ class ColdBackupTest {
     cluster = LocalCluster.create(mounts, FormatLevel.V0_3, Optional.empty());
     cluster.run(
         (tables, engine) -> tables.create(engine, "t").insert(engine, "t", List.of(1L, 2L)));
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    cluster.close();
   }
 
   @ParameterizedTest

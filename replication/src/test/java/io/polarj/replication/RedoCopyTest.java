@@ -7,7 +7,7 @@ import io.polarj.platform.FormatLevel;
 import io.polarj.replication.Cluster.Replica;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,7 +22,7 @@ final class RedoCopyTest {
   @TempDir Path directory;
 
   private final AtomicInteger redoReads = new AtomicInteger();
-  private Cluster cluster;
+  @AutoClose private Cluster cluster;
   private Replica replica;
   private long balance;
 
@@ -36,11 +36,6 @@ final class RedoCopyTest {
     if (path.contains("redo-")) {
       redoReads.incrementAndGet();
     }
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    cluster.close();
   }
 
   @Test

@@ -35,7 +35,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -63,7 +63,7 @@ final class FailoverTest {
   private final boolean processes;
   @TempDir Path data;
   private int port;
-  private Cluster cluster;
+  @AutoClose private Cluster cluster;
 
   FailoverTest(boolean processes) {
     this.processes = processes;
@@ -79,13 +79,6 @@ final class FailoverTest {
     cluster = new ClusterStart(data, readers, port, processes).run(_ -> {});
     query(port, "CREATE DATABASE shop");
     query(port, "CREATE TABLE shop.t (id INT PRIMARY KEY AUTO_INCREMENT)");
-  }
-
-  @AfterEach
-  void stop() {
-    if (cluster != null) {
-      cluster.close();
-    }
   }
 
   @Test

@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.polarj.server.embedded.EmbeddedPolarJ;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -22,17 +21,12 @@ class FullTextSearchTest {
       "SELECT GROUP_CONCAT(id ORDER BY id) FROM post WHERE MATCH (body) AGAINST ('rose')";
 
   @TempDir static Path directory;
-  private static EmbeddedPolarJ cluster;
-  private SqlSession writer;
+  @AutoClose private static EmbeddedPolarJ cluster;
+  @AutoClose private SqlSession writer;
 
   @BeforeAll
   static void start() throws Exception {
     cluster = EmbeddedPolarJ.start(directory, 1);
-  }
-
-  @AfterAll
-  static void stop() {
-    cluster.close();
   }
 
   @BeforeEach
@@ -43,11 +37,6 @@ class FullTextSearchTest {
         "CREATE TABLE post (id INT PRIMARY KEY, body TEXT, likes INT)",
         "INSERT INTO post (id, body) VALUES (1, 'red rose'), (2, 'white rose'), (3, 'tulip')",
         "CREATE FULLTEXT INDEX words ON post (body)");
-  }
-
-  @AfterEach
-  void disconnect() throws SQLException {
-    writer.close();
   }
 
   @Test

@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,7 @@ final class ProxyTest {
   private static final String NODE = "SELECT @@server_id";
 
   @TempDir static Path data;
-  private static ProxiedCluster cluster;
+  @AutoClose private static ProxiedCluster cluster;
   private static String primary;
 
   @BeforeAll
@@ -69,11 +69,6 @@ final class ProxyTest {
           "INSERT INTO digits VALUES (0), (1), (2), (3), (4), (5), (6), (7), (8), (9)",
           "CREATE FUNCTION logged(x INT) RETURNS INT BEGIN INSERT INTO t (v) VALUES ('log'); RETURN x; END");
     }
-  }
-
-  @AfterAll
-  static void stop() {
-    cluster.close();
   }
 
   static List<String> drivers() {

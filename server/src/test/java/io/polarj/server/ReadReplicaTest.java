@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +34,7 @@ class ReadReplicaTest {
   private static final String READ_A = "SELECT v FROM a";
 
   @TempDir static Path directory;
-  private static EmbeddedPolarJ cluster;
+  @AutoClose private static EmbeddedPolarJ cluster;
 
   private final List<SqlSession> sessions = new ArrayList<>();
   private SqlSession primary;
@@ -43,11 +43,6 @@ class ReadReplicaTest {
   @BeforeAll
   static void start() throws Exception {
     cluster = EmbeddedPolarJ.start(directory, 1);
-  }
-
-  @AfterAll
-  static void stop() {
-    cluster.close();
   }
 
   @BeforeEach

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,18 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class S3BackupTest {
   private static final String BUCKET = "s3://" + SeaweedServer.BUCKET;
-  private static SeaweedServer server;
+  @AutoClose private static SeaweedServer server;
 
   @BeforeAll
   static void start(@TempDir Path directory) throws IOException {
     server = new SeaweedServer(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    if (server != null) {
-      server.close();
-    }
   }
 
   @Test

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,17 +16,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code polarj sql} against a cluster whose root has a password. */
 final class SqlToolTest {
   @TempDir static Path data;
-  private static EmbeddedPolarJ cluster;
+  @AutoClose private static EmbeddedPolarJ cluster;
 
   @BeforeAll
   static void start() throws IOException {
     Files.writeString(data.resolve(Settings.FILE), Tool.SMALL + "user.root.password = a&b\n");
     cluster = EmbeddedPolarJ.start(data);
-  }
-
-  @AfterAll
-  static void stop() {
-    cluster.close();
   }
 
   private static Tool sql(String... arguments) {

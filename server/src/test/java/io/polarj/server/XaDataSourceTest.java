@@ -16,7 +16,7 @@ import javax.sql.XADataSource;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,16 +30,11 @@ class XaDataSourceTest {
   private static final int LOCK_NOWAIT = 3572;
 
   @TempDir static Path directory;
-  private static EmbeddedPolarJ cluster;
+  @AutoClose private static EmbeddedPolarJ cluster;
 
   @BeforeAll
   static void start() throws Exception {
     cluster = EmbeddedPolarJ.start(directory, 1);
-  }
-
-  @AfterAll
-  static void stop() {
-    cluster.close();
   }
 
   private static XADataSource dataSource(String driver) throws SQLException {

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class CampaignTest {
       """;
 
   @TempDir static Path directory;
-  private static TestServer server;
+  @AutoClose private static TestServer server;
   private static String url;
   private static String withoutForeignKeys;
 
@@ -54,11 +54,6 @@ class CampaignTest {
     server = new TestServer(directory);
     url = server.endpoint("").url() + "?user=root";
     withoutForeignKeys = url + "&sessionVariables=foreign_key_checks=0";
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   private Totals run(String subject, List<History> histories) throws Exception {

@@ -29,24 +29,19 @@ import io.polarj.platform.FormatLevel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PrimaryEngineTest {
   @TempDir Path directory;
-  private PrimaryEngine engine;
+  @AutoClose private PrimaryEngine engine;
 
   @BeforeEach
   void create() throws Exception {
     engine = StoredDatabase.create(new LocalFileSystem(directory, false), EngineConfig.small());
     createTable(engine);
-  }
-
-  @AfterEach
-  void close() {
-    engine.close();
   }
 
   private void reopen() throws Exception {

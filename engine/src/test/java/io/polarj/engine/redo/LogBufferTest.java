@@ -6,7 +6,7 @@ import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** The log buffer when it is full. */
@@ -14,13 +14,8 @@ class LogBufferTest {
   private static final int CAPACITY = 2 * RedoFormat.MAX_GROUP_BYTES;
   private static final int GROUP_BYTES = 64;
 
-  private final Arena arena = Arena.ofShared();
+  @AutoClose private final Arena arena = Arena.ofShared();
   private final LogBuffer buffer = new LogBuffer(arena, CAPACITY, 0);
-
-  @AfterEach
-  void close() {
-    arena.close();
-  }
 
   private static byte[] group(int filling) {
     byte[] bytes = new byte[GROUP_BYTES];

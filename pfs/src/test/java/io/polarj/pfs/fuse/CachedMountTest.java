@@ -21,7 +21,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Random;
 import java.util.Set;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,20 +32,13 @@ final class CachedMountTest {
   private static final int PIECES = 1_000;
 
   @TempDir Path directory;
-  private TestMount mounted;
+  @AutoClose private TestMount mounted;
   private TestVolume volume;
 
   @BeforeEach
   void mount() throws IOException {
     mounted = TestMount.on(directory, true);
     volume = mounted.volume();
-  }
-
-  @AfterEach
-  void unmount() throws IOException {
-    if (mounted != null) {
-      mounted.close();
-    }
   }
 
   @Test

@@ -39,7 +39,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,20 +60,13 @@ final class FuseMountTest {
 
   @Parameter boolean cached;
   @TempDir Path directory;
-  private TestMount mounted;
+  @AutoClose private TestMount mounted;
   private TestVolume volume;
 
   @BeforeEach
   void mount() throws IOException {
     mounted = TestMount.on(directory, cached);
     volume = mounted.volume();
-  }
-
-  @AfterEach
-  void unmount() throws IOException {
-    if (mounted != null) {
-      mounted.close();
-    }
   }
 
   @Test

@@ -13,23 +13,18 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class LocalFileSystemTest implements FileSystemContract {
   @TempDir Path directory;
-  private FileSystem fileSystem;
+  @AutoClose private FileSystem fileSystem;
 
   @BeforeEach
   void open() throws IOException {
     fileSystem = new LocalFileSystem(directory, false);
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    fileSystem.close();
   }
 
   @Override

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,7 @@ final class RemoteVolumeTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
   @TempDir Path directory;
-  private VolumeCluster cluster;
+  @AutoClose private VolumeCluster cluster;
 
   @BeforeEach
   void start() throws Exception {
@@ -44,11 +44,6 @@ final class RemoteVolumeTest {
     cluster.startWithNodes(3);
     RemoteVolume.NewVolume size = new RemoteVolume.NewVolume(8 << 20, 4 << 20, 3, 0, 0);
     RemoteVolume.make("v", cluster.clusterAddress(), cluster::network, "test", size);
-  }
-
-  @AfterEach
-  void stop() {
-    cluster.close();
   }
 
   private RemoteVolume readWrite(String volume, String owner) throws IOException {

@@ -38,7 +38,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Random;
 import java.util.TreeSet;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,16 +46,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Compares files, directories, channels and paths using {@link BothProviders}. */
 final class NioContractTest {
   @TempDir Path local;
-  private BothProviders both;
+  @AutoClose private BothProviders both;
 
   @BeforeEach
   void mount() throws IOException {
     both = new BothProviders(local);
-  }
-
-  @AfterEach
-  void unmount() throws IOException {
-    both.close();
   }
 
   @Test

@@ -17,7 +17,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,16 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Compares copies, moves and links using {@link BothProviders}. */
 final class NioCopyAndLinkTest {
   @TempDir Path local;
-  private BothProviders both;
+  @AutoClose private BothProviders both;
 
   @BeforeEach
   void mount() throws IOException {
     both = new BothProviders(local);
-  }
-
-  @AfterEach
-  void unmount() throws IOException {
-    both.close();
   }
 
   @Test

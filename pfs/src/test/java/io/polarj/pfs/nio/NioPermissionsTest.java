@@ -17,7 +17,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,16 +31,11 @@ final class NioPermissionsTest {
       PosixFilePermissions.asFileAttribute(of("rwx------"));
 
   @TempDir Path local;
-  private BothProviders both;
+  @AutoClose private BothProviders both;
 
   @BeforeEach
   void mount() throws IOException {
     both = new BothProviders(local);
-  }
-
-  @AfterEach
-  void unmount() throws IOException {
-    both.close();
   }
 
   private static Set<PosixFilePermission> of(String text) {

@@ -34,8 +34,7 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -51,20 +50,15 @@ final class PfsVolumeTest implements FileSystemContract {
   private static final MkfsOptions OPTIONS = new MkfsOptions(16384, 256 << 10, 1024, false);
   private static final Set<OpenMode> NEW = Set.of(READ, WRITE, CREATE);
 
-  private static ThreadLoop loop;
+  @AutoClose private static ThreadLoop loop;
   private MemoryVolumeDevice device;
-  private PfsVolume volume;
+  @AutoClose private PfsVolume volume;
 
   @BeforeEach
   void format() throws IOException {
     device = new MemoryVolumeDevice(SIZE);
     Mkfs.run(device, OPTIONS, 7, 1000);
     volume = mountWriter(device);
-  }
-
-  @AfterEach
-  void unmount() throws IOException {
-    volume.close();
   }
 
   /** Mounts under a new epoch, fencing all previous writers. */
@@ -186,11 +180,6 @@ final class PfsVolumeTest implements FileSystemContract {
     device = device.reopen(false);
     volume = mountWriter(device);
     assertThat(read(volume, "/kept")).hasSize(300_000).containsOnly(5);
-  }
-
-  @AfterAll
-  static void stopLoop() {
-    loop.close();
   }
 
   @Override

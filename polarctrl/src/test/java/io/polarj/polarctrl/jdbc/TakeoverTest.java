@@ -19,7 +19,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ final class TakeoverTest {
   private static final StoredNode NODE = new StoredNode(1, new Address("h", 1), "r");
 
   private final String url = "jdbc:h2:mem:" + UUID.randomUUID();
-  private Connection admin;
+  @AutoClose private Connection admin;
 
   private final class Instance implements StoreCandidate {
     private final String name;
@@ -72,11 +72,6 @@ final class TakeoverTest {
   @BeforeEach
   void createDatabase() throws SQLException {
     admin = DriverManager.getConnection(url);
-  }
-
-  @AfterEach
-  void dropDatabase() throws SQLException {
-    admin.close();
   }
 
   @Test

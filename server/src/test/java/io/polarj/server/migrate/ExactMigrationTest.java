@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -93,7 +93,7 @@ class ExactMigrationTest {
   private static PrivateMysql mysql;
   private static PrivateMariadb mariadb;
 
-  private TestNode node;
+  @AutoClose private TestNode node;
   private int port;
 
   @BeforeAll
@@ -119,11 +119,6 @@ class ExactMigrationTest {
     for (Product product : Product.values()) {
       run(product.port(), "DROP DATABASE IF EXISTS d", "CREATE DATABASE d CHARSET utf8mb4");
     }
-  }
-
-  @AfterEach
-  void stop() {
-    node.close();
   }
 
   private Servers.Result copy(int source) {

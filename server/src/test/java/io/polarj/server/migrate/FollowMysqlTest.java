@@ -29,8 +29,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -45,7 +45,7 @@ class FollowMysqlTest {
   private static final int WRITE_ROWS = 30;
   private static final int XID = 16;
 
-  private static PrivateMysql mysql;
+  @AutoClose private static PrivateMysql mysql;
   private static int source;
 
   @TempDir Path directory;
@@ -57,11 +57,6 @@ class FollowMysqlTest {
   static void startSource() throws IOException {
     mysql = PrivateMysql.startWithBinlog(1);
     source = mysql.port();
-  }
-
-  @AfterAll
-  static void stopSource() {
-    mysql.close();
   }
 
   @BeforeEach

@@ -20,8 +20,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -31,11 +30,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code polarj migrate} from real servers. */
 @Tag("system")
 class MigrateTest {
-  private static PrivateMysql mysql;
+  @AutoClose private static PrivateMysql mysql;
   private static int source;
 
   @TempDir Path directory;
-  private TestNode node;
+  @AutoClose private TestNode node;
   private int port;
   private String passwordOption;
 
@@ -62,11 +61,6 @@ class MigrateTest {
         .isEqualTo("200000");
   }
 
-  @AfterAll
-  static void stopSource() {
-    mysql.close();
-  }
-
   @BeforeEach
   void start() throws IOException {
     node = new TestNode(directory.resolve("node"));
@@ -74,11 +68,6 @@ class MigrateTest {
     passwordOption =
         "--source-password-file="
             + Files.writeString(directory.resolve("password"), Servers.PASSWORD + "\n");
-  }
-
-  @AfterEach
-  void stop() {
-    node.close();
   }
 
   private String[] from(int sourcePort, String databases, String... more) {

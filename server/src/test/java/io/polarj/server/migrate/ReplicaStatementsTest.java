@@ -15,7 +15,7 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,18 +23,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** The replication statements and the arguments of {@code polarj migrate}, without a source. */
 class ReplicaStatementsTest {
   @TempDir Path directory;
-  private TestNode node;
+  @AutoClose private TestNode node;
   private int port;
 
   @BeforeEach
   void start() throws IOException {
     node = new TestNode(directory);
     port = node.port();
-  }
-
-  @AfterEach
-  void stop() {
-    node.close();
   }
 
   @Test

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +30,7 @@ class ParallelScanTest {
   private static final MemoryPool POOL = new MemoryPool(200 << 20);
 
   @TempDir static Path directory;
-  private static ServerFixture server;
+  @AutoClose private static ServerFixture server;
   private SqlClient client;
 
   /** 22,500 rows of 600 bytes, which make several parts. */
@@ -50,11 +50,6 @@ class ParallelScanTest {
               + " FROM (SELECT a.n * 150 + b.n id FROM d a, d b) x ORDER BY id");
       setup.run("CREATE FUNCTION twice(n INT) RETURNS INT DETERMINISTIC RETURN 2 * n");
     }
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @BeforeEach

@@ -13,7 +13,7 @@ import io.polarj.sql.admin.PartitionCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class PartitionsTest {
   @TempDir static Path directory;
-  private static PrimaryEngine engine;
+  @AutoClose private static PrimaryEngine engine;
   private static SqlFixture sql;
 
   @BeforeAll
@@ -53,11 +53,6 @@ class PartitionsTest {
         (PARTITION a VALUES IN (1, 5, NULL), PARTITION b VALUES IN (2, 9), PARTITION c VALUES IN (3))\
         """,
         "CREATE TABLE hashed (id INT PRIMARY KEY, n INT, KEY (n)) PARTITION BY HASH (id) PARTITIONS 8");
-  }
-
-  @AfterAll
-  static void stop() {
-    engine.close();
   }
 
   @ParameterizedTest

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** How the planner uses stored statistics, equal columns and the branches of an OR. */
 class PlanEstimatesTest {
   @TempDir static Path directory;
-  private static PrimaryEngine engine;
+  @AutoClose private static PrimaryEngine engine;
   private static SqlFixture db;
 
   @BeforeAll
@@ -40,11 +40,6 @@ class PlanEstimatesTest {
             + " NULLIF(CONCAT(IF(y.n % 2, 'k', 'K'), y.n), 'k5') FROM digit x, digit y WHERE x.n < 6");
     analyze("item");
     analyze("small");
-  }
-
-  @AfterAll
-  static void close() {
-    engine.close();
   }
 
   private static void analyze(String table) {

@@ -21,8 +21,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -86,7 +86,7 @@ class SpillTest {
 
   @TempDir static Path directory;
   private static SpillSpace space;
-  private static ServerFixture server;
+  @AutoClose private static ServerFixture server;
   private SqlClient client;
 
   @BeforeAll
@@ -112,11 +112,6 @@ class SpillTest {
           """
               .formatted(ROWS, values));
     }
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @BeforeEach

@@ -10,15 +10,15 @@ import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.sql.error.SqlException;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class StatementsTest {
   @TempDir static Path directory;
-  private static Engine engine;
+  @AutoClose private static Engine engine;
   private SqlFixture db = new SqlFixture(engine);
 
   @BeforeAll
@@ -29,11 +29,6 @@ class StatementsTest {
   @AfterEach
   void dropTables() {
     new SqlFixture(engine).run("DROP DATABASE test");
-  }
-
-  @AfterAll
-  static void stop() {
-    engine.close();
   }
 
   private long rowsExamined() {

@@ -11,8 +11,8 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Logins, roles, SHOW GRANTS and the hiding of objects, as clients see them. */
 class AccountsTest {
   @TempDir static Path directory;
-  private static ServerFixture server;
+  @AutoClose private static ServerFixture server;
   private RawClient root;
   private RawClient app;
 
@@ -39,11 +39,6 @@ class AccountsTest {
       setup.run(
           "CREATE TABLE hidden_table (hidden_id INT PRIMARY KEY, CHECK (hidden_id > 0), FOREIGN KEY (hidden_id) REFERENCES staff (id))");
     }
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @BeforeEach

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -36,17 +36,12 @@ class BatchedUpsertTest {
           "INSERT IGNORE INTO %s VALUES %s ON DUPLICATE KEY UPDATE k = k + VALUES(k), c = VALUES(c)",
           "INSERT IGNORE INTO %s VALUES %s ON DUPLICATE KEY UPDATE id = id + (VALUES(k) < 3), u = VALUES(u)");
 
-  private static ServerFixture server;
+  @AutoClose private static ServerFixture server;
   private Connection connection;
 
   @BeforeAll
   static void start(@TempDir Path directory) throws IOException {
     server = ServerFixture.start(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @BeforeEach

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,16 +20,11 @@ class IndexVariantsTest {
   private static final int ROUNDS = Boolean.getBoolean("polarj.campaign") ? 2000 : 120;
   private static final List<String> INDEXES = List.of("PRIMARY", "ab", "ba", "sa", "sums");
   @TempDir static Path directory;
-  private static ServerFixture server;
+  @AutoClose private static ServerFixture server;
 
   @BeforeAll
   static void start() throws IOException {
     server = ServerFixture.start(Files.createDirectory(directory.resolve("data")));
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @ParameterizedTest

@@ -8,8 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -22,22 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class LargeStatementsTest {
   @TempDir static Path directory;
-  private static ServerFixture server;
-  private RawClient client;
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
+  @AutoClose private static ServerFixture server;
+  @AutoClose private RawClient client;
 
   @BeforeEach
   void connect() throws IOException {
     client = RawClient.connect(server.port);
-  }
-
-  @AfterEach
-  void disconnect() throws IOException {
-    client.close();
   }
 
   @BeforeAll

@@ -17,8 +17,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,30 +28,20 @@ class LoadDataTest {
   private static final String LOAD =
       "LOAD DATA LOCAL INFILE 'f' REPLACE INTO TABLE t FIELDS TERMINATED BY '::' ENCLOSED BY '\"' LINES TERMINATED BY '\\r\\n'";
   @TempDir static Path directory;
-  private static ServerFixture server;
+  @AutoClose private static ServerFixture server;
 
   @BeforeAll
   static void start() throws IOException {
     server = ServerFixture.start(Files.createDirectory(directory.resolve("data")));
   }
 
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
-
-  private RawClient root;
+  @AutoClose private RawClient root;
 
   @BeforeEach
   void createTable() throws IOException {
     root = RawClient.connect(server.port);
     root.run("DROP TABLE IF EXISTS t");
     root.run("CREATE TABLE t (id INT PRIMARY KEY, s TEXT)");
-  }
-
-  @AfterEach
-  void disconnect() throws IOException {
-    root.close();
   }
 
   private static RawClient uploader() throws IOException {

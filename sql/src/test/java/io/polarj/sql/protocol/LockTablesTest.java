@@ -10,7 +10,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -25,16 +25,11 @@ class LockTablesTest {
   private static final int NOT_LOCKED = 1100;
 
   @TempDir static Path directory;
-  private static ServerFixture server;
+  @AutoClose private static ServerFixture server;
 
   @BeforeAll
   static void start() throws Exception {
     server = ServerFixture.start(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   /** A session with short lock wait timeouts. */

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,7 +46,7 @@ class MariadbClientTest {
       """;
 
   @TempDir static Path directory;
-  private static ServerFixture server;
+  @AutoClose private static ServerFixture server;
 
   @BeforeAll
   static void start() throws Exception {
@@ -58,13 +58,6 @@ class MariadbClientTest {
     server = ServerFixture.start(Files.createDirectory(directory.resolve("data")));
     sql("", "CREATE DATABASE shop");
     sql("shop", TABLES);
-  }
-
-  @AfterAll
-  static void stop() {
-    if (server != null) {
-      server.close();
-    }
   }
 
   private static boolean installed(String program) {

@@ -18,7 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The metadata requests of tools and connection pools. */
 class MetadataTest {
   @TempDir static Path directory;
-  private static ServerFixture server;
+  @AutoClose private static ServerFixture server;
 
   @BeforeAll
   static void start() throws Exception {
@@ -41,11 +41,6 @@ class MetadataTest {
       statement.execute("CREATE TABLE counter(id INT PRIMARY KEY, n INT NOT NULL)");
       statement.execute("INSERT INTO counter VALUES (1, 0)");
     }
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   private static String url(String driver) {

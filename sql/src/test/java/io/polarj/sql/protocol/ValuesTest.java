@@ -19,7 +19,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.Random;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,16 +32,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class ValuesTest {
   @TempDir static Path directory;
-  private static ServerFixture server;
+  @AutoClose private static ServerFixture server;
 
   @BeforeAll
   static void start() throws Exception {
     server = ServerFixture.start(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   private static Connection connect(String driver, String options) throws SQLException {

@@ -9,7 +9,7 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The privileges of views, and the plans of views, windows and lateral tables. */
 class ViewsAndPlansTest {
   @TempDir static Path directory;
-  private static ServerFixture server;
+  @AutoClose private static ServerFixture server;
 
   @BeforeAll
   static void start() throws IOException {
@@ -25,11 +25,6 @@ class ViewsAndPlansTest {
     asRoot(
         "CREATE TABLE t (id INT PRIMARY KEY, n INT, secret INT)",
         "INSERT INTO t WITH RECURSIVE c (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM c WHERE i < 500) SELECT i, i, i FROM c");
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   private static void asRoot(String... statements) throws IOException {

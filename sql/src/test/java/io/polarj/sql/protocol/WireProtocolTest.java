@@ -23,8 +23,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import javax.net.ssl.SSLContext;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,22 +32,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** Protocol behavior that drivers rely on, checked packet by packet. */
 class WireProtocolTest {
   @TempDir static Path directory;
-  private static ServerFixture server;
-  private RawClient client;
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
+  @AutoClose private static ServerFixture server;
+  @AutoClose private RawClient client;
 
   @BeforeEach
   void connect() throws IOException {
     client = RawClient.connect(server.port);
-  }
-
-  @AfterEach
-  void disconnect() throws IOException {
-    client.close();
   }
 
   @BeforeAll

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -34,17 +34,12 @@ class XengineTest {
   private static final String ARCHIVED =
       "SELECT DISTINCT PARTITION_NAME FROM information_schema.XENGINE_INDEXES WHERE TABLE_NAME = 't' ORDER BY 1";
 
-  private static ServerFixture server;
+  @AutoClose private static ServerFixture server;
   private Connection connection;
 
   @BeforeAll
   static void start(@TempDir Path directory) throws IOException {
     server = ServerFixture.start(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @BeforeEach

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,16 +46,11 @@ class AccountDumpTest {
           Level.FUNCTION, "%s ON FUNCTION test.p");
 
   @TempDir Path directory;
-  private ServerFixture server;
+  @AutoClose private ServerFixture server;
 
   @BeforeEach
   void start() throws IOException {
     server = ServerFixture.start(Files.createDirectory(directory.resolve("source")));
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   private String sql(String script) throws Exception {

@@ -19,25 +19,20 @@ import java.util.Map;
 import liquibase.command.CommandScope;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Flyway and Liquibase migrate, inspect and clean a database with their MySQL support. */
 class MigrationToolsTest {
-  private ServerFixture server;
+  @AutoClose private ServerFixture server;
   private String url;
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
     server = ServerFixture.start(directory);
     url = "jdbc:mysql://127.0.0.1:" + server.port() + "/test?user=root";
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   @Test

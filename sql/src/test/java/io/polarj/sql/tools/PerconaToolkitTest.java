@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.polarj.sql.protocol.ServerFixture;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,16 +24,11 @@ class PerconaToolkitTest {
       """;
 
   @TempDir static Path directory;
-  private static ServerFixture server;
+  @AutoClose private static ServerFixture server;
 
   @BeforeAll
   static void start() throws Exception {
     server = ServerFixture.start(Files.createDirectory(directory.resolve("data")));
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   private static String sql(String script) throws Exception {
