@@ -71,11 +71,13 @@ public interface ReadOnlyEngine extends Engine {
     return statement.get();
   }
 
-  /** A replica has no writers. */
   @Override
-  default void blockWriters(List<ObjectName> tables, int waitSeconds) {}
+  default void blockWriters(List<ObjectName> tables, int waitSeconds) {
+    throw refused();
+  }
 
-  /** A replica runs no DDL on these tables. */
   @Override
-  default void blockDdl(List<ObjectName> tables, int waitSeconds) {}
+  default void blockDdl(List<ObjectName> tables, int waitSeconds) {
+    throw refused();
+  }
 }
