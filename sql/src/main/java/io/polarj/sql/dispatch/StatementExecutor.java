@@ -88,7 +88,7 @@ public final class StatementExecutor {
     this.clientFiles = clientFiles;
     this.engine = engine;
     this.session = session;
-    this.stranded = new StrandedWriter(engine.server(), session);
+    this.stranded = new StrandedWriter(engine.server()::primaryChangedSince, session);
     this.sessionStatements = new SessionStatements(engine, session);
     this.views = new ViewStatements(engine, session);
     this.named = new NamedStatements(this, session);

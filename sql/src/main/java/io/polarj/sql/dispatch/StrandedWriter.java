@@ -2,9 +2,9 @@ package io.polarj.sql.dispatch;
 
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
-import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.variable.Variables;
+import java.util.function.LongPredicate;
 
 /**
  * Sends a writer that a failover has left on a replica back to the primary.
@@ -16,12 +16,12 @@ import io.polarj.sql.variable.Variables;
 final class StrandedWriter {
   private static final long WINDOW_MILLIS = 120_000;
 
-  private final ServerInfo server;
+  private final LongPredicate primaryChangedSince;
   private final Session session;
   private final long connectedMillis;
 
-  StrandedWriter(ServerInfo server, Session session) {
-    this.server = server;
+  StrandedWriter(LongPredicate primaryChangedSince, Session session) {
+    this.primaryChangedSince = primaryChangedSince;
     this.session = session;
     connectedMillis = session.services().clock().wallMillis();
   }
@@ -32,7 +32,7 @@ final class StrandedWriter {
         error.error() == SqlError.OPTION_PREVENTS_STATEMENT
             && session.writes().readOnlyEndpoint()
             && !session.variable(Variables.TRANSACTION_READ_ONLY)
-            && server.primaryChangedSince(connectedMillis - WINDOW_MILLIS);
+            && primaryChangedSince.test(connectedMillis - WINDOW_MILLIS);
     return stranded ? new SqlException(error.error(), "08004", error.getMessage(), error) : error;
   }
 }

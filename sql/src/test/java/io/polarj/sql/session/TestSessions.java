@@ -44,7 +44,7 @@ public final class TestSessions {
   }
 
   /** An engine with the empty database "test". Tests share it, and must not change it. */
-  static synchronized Engine emptyEngine() {
+  public static synchronized Engine emptyEngine() {
     if (empty == null) {
       try {
         Path directory = Files.createTempDirectory("polarj-empty");
