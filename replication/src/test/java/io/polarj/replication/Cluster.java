@@ -222,7 +222,7 @@ final class Cluster implements AutoCloseable {
 
   /** Waits until the replica has applied all current commits. */
   void catchUp(Replica replica) throws InterruptedException {
-    engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
+    engine.kernel().redo().flush();
     long lsn = engine.redo().durableLsn();
     assertThat(replica.node().awaitApplied(lsn, LONG_NANOS))
         .as("%s waits for %s", replica.node().status(), lsn)

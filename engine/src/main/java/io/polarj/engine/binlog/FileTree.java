@@ -54,13 +54,10 @@ final class FileTree {
 
   /** Creates the tree in an empty tablespace. */
   static void create(Kernel kernel, int spaceId) {
-    Mtr mtr = kernel.begin();
-    try {
+    try (Mtr mtr = kernel.begin()) {
       Invariant.check(
           BTree.create(mtr, spaceId, spaceId) == ROOT_PAGE, "FileTree", "the tablespace is in use");
       mtr.commit();
-    } finally {
-      mtr.close();
     }
   }
 

@@ -104,12 +104,9 @@ final class OverflowChain {
 
   /** Frees the page that {@link #replaceHead} has replaced. */
   void freeHead(byte[] reference) {
-    Mtr mtr = tree.mtrs().begin();
-    try {
+    try (Mtr mtr = tree.mtrs().begin()) {
       mtr.free(mtr.fix(tree.page(first(reference)), Latch.EXCLUSIVE));
       mtr.commit();
-    } finally {
-      mtr.close();
     }
   }
 
@@ -209,8 +206,7 @@ final class OverflowChain {
   private void freeFrom(int first) {
     int pageNo = first;
     while (pageNo != NO_PAGE) {
-      Mtr mtr = tree.mtrs().begin();
-      try {
+      try (Mtr mtr = tree.mtrs().begin()) {
         List<PageRef> pages = new ArrayList<>();
         // Latch all pages before the tablespace header.
         for (int i = 0; i < PAGES_PER_MTR && pageNo != NO_PAGE; i++) {
@@ -222,8 +218,6 @@ final class OverflowChain {
           mtr.free(page);
         }
         mtr.commit();
-      } finally {
-        mtr.close();
       }
     }
   }

@@ -83,8 +83,7 @@ final class TreeBatch {
 
   /** Returns false if it stopped at a change that does not fit into the leaf. */
   private boolean modifyLeaf(List<? extends KeyChange> changes) {
-    Mtr mtr = tree.mtrs().begin();
-    try {
+    try (Mtr mtr = tree.mtrs().begin()) {
       Leaf leaf = nextLeaf(mtr, Latch.EXCLUSIVE);
       int end = Math.min(changes.size(), next + MAX_CHANGES_PER_MTR);
       boolean fits;
@@ -93,8 +92,6 @@ final class TreeBatch {
       } while (fits && !changes.get(next++).endsBatch() && next < end && nextIsIn(leaf));
       mtr.commit();
       return fits;
-    } finally {
-      mtr.close();
     }
   }
 
@@ -146,8 +143,7 @@ final class TreeBatch {
 
   /** Returns whether the leaf should be merged. */
   private boolean removeFromLeaf(IndexStore.RemovalTest test, List<Integer> withChains) {
-    Mtr mtr = tree.mtrs().begin();
-    try {
+    try (Mtr mtr = tree.mtrs().begin()) {
       Leaf leaf = nextLeaf(mtr, Latch.EXCLUSIVE);
       PageRef page = leaf.page();
       BitSet slots = new BitSet();
@@ -172,8 +168,6 @@ final class TreeBatch {
           page.pageId() != tree.root() && TreeMerge.crossed(before, NodeLayout.used(page));
       mtr.commit();
       return merge;
-    } finally {
-      mtr.close();
     }
   }
 }

@@ -98,8 +98,7 @@ final class TreeWrite {
   }
 
   private Result tryLeaf() {
-    Mtr mtr = tree.mtrs().begin();
-    try {
+    try (Mtr mtr = tree.mtrs().begin()) {
       PageRef leaf = search.leaf(mtr, key, Latch.EXCLUSIVE);
       Result result = change(mtr, leaf, null);
       int next = leaf.getInt(PageLayout.NEXT);
@@ -112,8 +111,6 @@ final class TreeWrite {
       }
       finish(mtr, result);
       return result;
-    } finally {
-      mtr.close();
     }
   }
 

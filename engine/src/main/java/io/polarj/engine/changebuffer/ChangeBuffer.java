@@ -73,15 +73,12 @@ public final class ChangeBuffer {
   }
 
   private int createTree() {
-    Mtr mtr = kernel.nested().begin();
-    try {
+    try (Mtr mtr = kernel.nested().begin()) {
       int root = ChangeTree.create(mtr);
       DatabaseHeader.CHANGE_BUFFER_ROOT.write(mtr, root);
       mtr.logical(LogicalType.CHANGE_BUFFER, LogicalPayload.of(root));
       mtr.commit();
       return root;
-    } finally {
-      mtr.close();
     }
   }
 
@@ -163,11 +160,8 @@ public final class ChangeBuffer {
         .unlessDropped(
             PageId.space(pageId),
             () -> {
-              Mtr mtr = kernel.begin();
-              try {
+              try (Mtr mtr = kernel.begin()) {
                 lsn[0] = mtr.fix(pageId, Latch.EXCLUSIVE).lsn();
-              } finally {
-                mtr.close();
               }
             });
     leaves.removeBelow(pageId, lsn[0]);

@@ -51,8 +51,7 @@ final class DdlLockLog {
 
   private void update(Consumer<Map<Long, DdlLock>> change) {
     // Outside the monitor: this may wait for a checkpoint, which needs the monitor.
-    Mtr mtr = kernel.begin();
-    try {
+    try (Mtr mtr = kernel.begin()) {
       synchronized (this) {
         Map<Long, DdlLock> next = new TreeMap<>(held);
         change.accept(next);
@@ -64,8 +63,6 @@ final class DdlLockLog {
         mtr.commit();
         held = next;
       }
-    } finally {
-      mtr.close();
     }
   }
 

@@ -120,7 +120,7 @@ public final class EngineDiagnostics {
   /** Runs a round of purge on this thread. Returns the number of transactions purged. */
   public int purgeNow() {
     // Snapshots, and therefore purge, never pass the durable LSN.
-    components.kernel.redo().waitDurable(components.kernel.redo().newestLsn());
+    components.kernel.redo().flush();
     return components.purge.runOnce();
   }
 

@@ -138,12 +138,9 @@ public final class StoredDatabase {
       kernel.spaces().create(Tablespaces.UNDO);
       UndoSegments.create(new UndoLog(Tablespaces.UNDO, kernel));
       kernel.spaces().create(Tablespaces.DICTIONARY);
-      Mtr mtr = kernel.begin();
-      try {
+      try (Mtr mtr = kernel.begin()) {
         BTree.create(mtr, Tablespaces.DICTIONARY, Dictionary.INDEX_ID);
         mtr.commit();
-      } finally {
-        mtr.close();
       }
       Dictionary dictionary =
           new Dictionary(SystemPages.dictionaryTree(kernel, kernel.treeLatches()), 0);

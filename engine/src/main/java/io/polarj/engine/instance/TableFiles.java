@@ -94,13 +94,10 @@ final class TableFiles {
     if (IndexStructure.of(table) == IndexStructure.LSM) {
       return lsm.createTree(spaceId, indexId);
     }
-    Mtr mtr = kernel.begin();
-    try {
+    try (Mtr mtr = kernel.begin()) {
       int root = BTree.create(mtr, spaceId, indexId);
       mtr.commit();
       return root;
-    } finally {
-      mtr.close();
     }
   }
 }

@@ -241,12 +241,9 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
 
   /** Takes effect once it is durable. */
   public void writeFormatLevel(FormatLevel level) {
-    Mtr mtr = begin();
-    try {
+    try (Mtr mtr = begin()) {
       DatabaseHeader.FORMAT_LEVEL.write(mtr, level.code());
       log.waitDurable(mtr.commit());
-    } finally {
-      mtr.close();
     }
     formatLevel.set(level);
   }

@@ -60,6 +60,11 @@ public final class RedoLog implements RedoFeed {
     log.remote().await(lsn, cancelled);
   }
 
+  /** Returns when all redo that has been logged is durable. */
+  public void flush() {
+    waitDurable(newestLsn());
+  }
+
   /** The end of all reserved redo, durable or not. */
   public long newestLsn() {
     return log.newestLsn();

@@ -31,8 +31,7 @@ final class ExtentPages implements BlockSource {
 
   /** Writes the page at that position of an extent's bytes, and returns its number. */
   static int writePage(TreeLocation tree, long extentId, byte[] bytes, int position) {
-    Mtr mtr = tree.mtrs().begin();
-    try {
+    try (Mtr mtr = tree.mtrs().begin()) {
       PageRef page = mtr.allocate(tree.spaceId(), PageType.LSM_EXTENT);
       mtr.putLong(page, INDEX_ID, tree.indexId());
       mtr.putLong(page, EXTENT_ID, extentId);
@@ -42,8 +41,6 @@ final class ExtentPages implements BlockSource {
           page, PageLayout.BODY, bytes, offset, Math.min(PAGE_DATA, bytes.length - offset));
       mtr.commit();
       return PageId.pageNo(page.pageId());
-    } finally {
-      mtr.close();
     }
   }
 

@@ -96,13 +96,10 @@ final class TreeMaintenance {
   }
 
   private static ManifestEntry createMemtable(Kernel kernel, int spaceId, long indexId, long id) {
-    Mtr mtr = kernel.begin();
-    try {
+    try (Mtr mtr = kernel.begin()) {
       int root = BTree.create(mtr, spaceId, Memtable.treeId(indexId, id));
       mtr.commit();
       return ManifestEntry.memtable(id, root);
-    } finally {
-      mtr.close();
     }
   }
 

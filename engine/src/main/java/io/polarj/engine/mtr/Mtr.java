@@ -11,7 +11,7 @@ import java.util.function.LongConsumer;
  * engine if there are any, so validate first. While it is open, the thread must not wait for a
  * lock, for another thread's I/O or for a durable LSN.
  */
-public interface Mtr {
+public interface Mtr extends AutoCloseable {
   /**
    * Fixes and latches a page, reading it if needed. A page that is already held is returned as it
    * is. A shared latch cannot be upgraded.
@@ -96,9 +96,10 @@ public interface Mtr {
   }
 
   /**
-   * Releases the pages if {@link #commit} was not called; use it in a {@code finally} block.
-   * Uncommitted changes can be neither kept nor undone, so they fail the engine. Nothing more is
-   * then logged or written, and any access to those pages throws.
+   * Releases the pages if {@link #commit} was not called. Uncommitted changes can be neither kept
+   * nor undone, so they fail the engine. Nothing more is then logged or written, and any access to
+   * those pages throws.
    */
+  @Override
   void close();
 }

@@ -56,12 +56,9 @@ public final class PageReclaimer {
   }
 
   private void storeNoLeaks(int value) {
-    Mtr mtr = kernel.nested().begin();
-    try {
+    try (Mtr mtr = kernel.nested().begin()) {
       DatabaseHeader.NO_LEAKS.write(mtr, value);
       mtr.commit();
-    } finally {
-      mtr.close();
     }
   }
 

@@ -83,8 +83,7 @@ public final class UnusedPages {
       remove(pageId);
       return;
     }
-    Mtr mtr = kernel.begin();
-    try {
+    try (Mtr mtr = kernel.begin()) {
       PageRef page = mtr.fix(pageId, Latch.EXCLUSIVE);
       if (kind == Kind.TREE) {
         addReferences(page);
@@ -92,8 +91,6 @@ public final class UnusedPages {
       mtr.free(page);
       remove(pageId);
       mtr.commit();
-    } finally {
-      mtr.close();
     }
   }
 

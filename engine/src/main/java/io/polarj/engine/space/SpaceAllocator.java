@@ -67,8 +67,7 @@ public final class SpaceAllocator implements PageAllocator {
   }
 
   private long allocateStored(int spaceId) {
-    PageMtr mtr = mtrs.get();
-    try {
+    try (PageMtr mtr = mtrs.get()) {
       PageRef header = header(mtr, spaceId, Latch.EXCLUSIVE);
       int head = header.getInt(FIRST_FREE);
       if (head == PageLayout.NO_PAGE) {
@@ -87,8 +86,6 @@ public final class SpaceAllocator implements PageAllocator {
       unlink(mtr, header, 1, next);
       mtr.commit();
       return pageId;
-    } finally {
-      mtr.close();
     }
   }
 
@@ -131,37 +128,28 @@ public final class SpaceAllocator implements PageAllocator {
     if (withheld.offer(pageId)) {
       return;
     }
-    PageMtr mtr = mtrs.get();
-    try {
+    try (PageMtr mtr = mtrs.get()) {
       PageRef header = header(mtr, PageId.space(pageId), Latch.EXCLUSIVE);
       link(mtr, header, mtr.fix(pageId, Latch.EXCLUSIVE));
       mtr.commit();
-    } finally {
-      mtr.close();
     }
   }
 
   /** Frees a leaked page without reading it: it may never have been written. */
   public void reclaim(long pageId) {
-    PageMtr mtr = mtrs.get();
-    try {
+    try (PageMtr mtr = mtrs.get()) {
       PageRef header = header(mtr, PageId.space(pageId), Latch.EXCLUSIVE);
       link(mtr, header, mtr.initialize(pageId, PageType.FREE));
       mtr.commit();
-    } finally {
-      mtr.close();
     }
   }
 
   /** Truncates the file if {@link FileTail} allows it, and returns that tail. */
   public FileTail truncateIfUnused(Tablespace space, long retainedLsn) throws IOException {
-    PageMtr mtr = mtrs.get();
-    try {
+    try (PageMtr mtr = mtrs.get()) {
       FileTail tail = FileTail.of(header(mtr, space.id(), Latch.SHARED));
       tail.truncateIfUnused(space, retainedLsn); // The latch keeps the high-water mark in place.
       return tail;
-    } finally {
-      mtr.close();
     }
   }
 

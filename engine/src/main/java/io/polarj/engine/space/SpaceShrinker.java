@@ -80,8 +80,7 @@ public final class SpaceShrinker {
   private boolean withholdFreePages() {
     LongStream.Builder taken = LongStream.builder();
     int count = 0;
-    Mtr mtr = mtrs.begin();
-    try {
+    try (Mtr mtr = mtrs.begin()) {
       PageRef header = SpaceAllocator.header(mtr, spaceId, Latch.EXCLUSIVE);
       int next = SpaceMap.firstFree(header);
       for (; next != PageLayout.NO_PAGE && count < PAGES_PER_MTR; count++) {
@@ -92,16 +91,13 @@ public final class SpaceShrinker {
         SpaceAllocator.unlink(mtr, header, count, next);
       }
       mtr.commit();
-    } finally {
-      mtr.close();
     }
     taken.build().forEach(allocator::free); // Only now: their reuse must follow in the log.
     return count > 0;
   }
 
   private void lowerHighWater() {
-    Mtr mtr = mtrs.begin();
-    try {
+    try (Mtr mtr = mtrs.begin()) {
       PageRef header = SpaceAllocator.header(mtr, spaceId, Latch.EXCLUSIVE);
       int highWater = SpaceMap.highWater(header);
       int lowered = withheld.cutTail(highWater, KEPT_PAGES);
@@ -110,8 +106,6 @@ public final class SpaceShrinker {
         mtr.stampLsn(header, SpaceAllocator.LOWERED_LSN);
       }
       mtr.commit();
-    } finally {
-      mtr.close();
     }
   }
 

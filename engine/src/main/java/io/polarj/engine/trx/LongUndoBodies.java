@@ -54,14 +54,11 @@ final class LongUndoBodies {
   private void freeChain(int firstPage) {
     int next = firstPage;
     while (next != PageLayout.NO_PAGE) {
-      Mtr mtr = log.begin();
-      try {
+      try (Mtr mtr = log.begin()) {
         PageRef page = log.fix(mtr, next, PageType.OVERFLOW, Latch.EXCLUSIVE);
         next = page.getInt(PageLayout.NEXT);
         mtr.free(page);
         mtr.commit();
-      } finally {
-        mtr.close();
       }
     }
   }
@@ -103,8 +100,7 @@ final class LongUndoBodies {
   void free(long position, int firstPage) {
     int next = firstPage;
     while (next != PageLayout.NO_PAGE) {
-      Mtr mtr = log.begin();
-      try {
+      try (Mtr mtr = log.begin()) {
         PageRef record = log.fix(mtr, UndoLayout.page(position), PageType.UNDO, Latch.EXCLUSIVE);
         PageRef page = log.fix(mtr, next, PageType.OVERFLOW, Latch.EXCLUSIVE);
         int following = page.getInt(PageLayout.NEXT);
@@ -112,8 +108,6 @@ final class LongUndoBodies {
         mtr.free(page);
         mtr.commit();
         next = following;
-      } finally {
-        mtr.close();
       }
     }
   }

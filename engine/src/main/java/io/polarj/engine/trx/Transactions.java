@@ -248,8 +248,7 @@ public final class Transactions {
     UndoSegment segment = lease.segment();
     boolean undone = rolledBack || lease.undone();
     long lsn;
-    Mtr mtr = undoLog.begin();
-    try {
+    try (Mtr mtr = undoLog.begin()) {
       undoLog.appendEnd(mtr, segment, trxId, rolledBack, undone);
       mtr.logical(
           rolledBack ? LogicalType.TRX_ROLLBACK : LogicalType.TRX_COMMIT,
@@ -261,8 +260,6 @@ public final class Transactions {
                 endOrder, endLsn -> publishEnd(trxId, endLsn, rolledBack ? 0 : lease.firstEvent()));
         segment.ended(new UndoEnds.End(trxId, lsn, undone, segment.end()), lease.records());
       }
-    } finally {
-      mtr.close();
     }
     segments.release(segment);
     (rolledBack ? rollbacks : commits).increment();

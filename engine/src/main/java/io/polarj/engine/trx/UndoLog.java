@@ -78,13 +78,10 @@ public final class UndoLog {
       body = longBodies.write(body);
       flags = UndoLayout.FLAG_LONG;
     }
-    Mtr mtr = begin();
-    try {
+    try (Mtr mtr = begin()) {
       long position = append(mtr, segment, kind, flags, trxId, body);
       mtr.commit();
       return position;
-    } finally {
-      mtr.close();
     }
   }
 
@@ -112,15 +109,12 @@ public final class UndoLog {
     if (length == 0) {
       return;
     }
-    Mtr mtr = begin();
-    try {
+    try (Mtr mtr = begin()) {
       PageRef page = fix(mtr, segment.lastPage, PageType.UNDO, Latch.EXCLUSIVE);
       mtr.putBytes(page, start, run.array(), 0, length);
       mtr.putShort(page, UndoLayout.USED, start + length);
       segment.used = start + length;
       mtr.commit();
-    } finally {
-      mtr.close();
     }
     for (int at = 0; at < length; at += run.getShort(at)) {
       positions.accept(position(segment.lastPage, start + at));
@@ -136,12 +130,9 @@ public final class UndoLog {
 
   /** Changes the kind of a record in place, which needs no free space. */
   void changeKind(long position, int kind) {
-    Mtr mtr = begin();
-    try {
+    try (Mtr mtr = begin()) {
       changeKind(mtr, position, kind);
       mtr.commit();
-    } finally {
-      mtr.close();
     }
   }
 
@@ -173,12 +164,9 @@ public final class UndoLog {
 
   /** The next record of the segment goes to a new page. No transaction may be writing to it. */
   void startNewPage(UndoSegment segment) {
-    Mtr mtr = begin();
-    try {
+    try (Mtr mtr = begin()) {
       appendPage(mtr, segment, fix(mtr, segment.lastPage, PageType.UNDO, Latch.EXCLUSIVE));
       mtr.commit();
-    } finally {
-      mtr.close();
     }
   }
 
@@ -436,8 +424,7 @@ public final class UndoLog {
    */
   void freeBefore(UndoSegment segment, long position) {
     while (segment.headPage() != page(position)) {
-      Mtr mtr = begin();
-      try {
+      try (Mtr mtr = begin()) {
         PageRef page = fix(mtr, segment.headPage(), PageType.UNDO, Latch.EXCLUSIVE);
         int next = page.getInt(PageLayout.NEXT);
         PageRef following = fix(mtr, next, PageType.UNDO, Latch.EXCLUSIVE);
@@ -448,8 +435,6 @@ public final class UndoLog {
         mtr.putLong(directory, segment.entryOffset + UndoLayout.ENTRY_HEAD, head);
         mtr.commit();
         segment.headPageFreed(head);
-      } finally {
-        mtr.close();
       }
     }
     segment.head = position;

@@ -41,13 +41,10 @@ public final class UndoSegments {
 
   /** Creates the directory in a new undo tablespace and returns its page number. */
   public static int create(UndoLog log) {
-    Mtr mtr = log.begin();
-    try {
+    try (Mtr mtr = log.begin()) {
       int page = newDirectoryPage(log, mtr);
       mtr.commit();
       return page;
-    } finally {
-      mtr.close();
     }
   }
 
@@ -185,8 +182,7 @@ public final class UndoSegments {
   private UndoSegment grow() {
     int number = segments.size();
     int within = number % UndoLayout.ENTRIES_PER_PAGE;
-    Mtr mtr = log.begin();
-    try {
+    try (Mtr mtr = log.begin()) {
       PageRef page = mtr.allocate(log.spaceId(), PageType.UNDO);
       UndoLog.initUndoPage(mtr, page, number, PageLayout.NO_PAGE);
       int pageNo = PageId.pageNo(page.pageId());
@@ -209,8 +205,6 @@ public final class UndoSegments {
       mtr.commit();
       segments.add(segment);
       return segment;
-    } finally {
-      mtr.close();
     }
   }
 

@@ -82,7 +82,7 @@ class BTreeRecoveryTest {
         if (round == 0) {
           tree = create(kernel);
           root = tree.rootPageNo();
-          kernel.redo().waitDurable(kernel.redo().newestLsn());
+          kernel.redo().flush();
         } else {
           tree = new BTree(kernel, kernel.treeLatches(), SPACE, root, INDEX);
         }

@@ -198,7 +198,7 @@ class ReadAheadTest {
     try (ReplicaKernel replica =
         ReplicaKernel.open(volume.readOnlyMount(), SETTINGS, LogicalListener.NONE)) {
       IntStream.range(0, KEYS).forEach(i -> tree.put(key(i), value(i + 1)));
-      kernel.redo().waitDurable(kernel.redo().newestLsn());
+      kernel.redo().flush();
       replica.applyTo(kernel.redo().durableLsn());
       TreeCursor cursor =
           new BTree(replica, replica.treeLatches(), SPACE, root, INDEX).ascending(null, null);

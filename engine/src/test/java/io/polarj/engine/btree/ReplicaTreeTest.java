@@ -110,7 +110,7 @@ class ReplicaTreeTest {
       reader.join();
     }
     assertThat(failures).as("seed %d", seed).isEmpty();
-    primary.redo().waitDurable(primary.redo().newestLsn());
+    primary.redo().flush();
     replica.applyTo(primary.redo().durableLsn());
     assertThat(copy.check().findings()).isEmpty();
     assertThat(copy.check().records()).isEqualTo(tree.check().records());

@@ -55,7 +55,7 @@ class AtomicDdlTest {
   }
 
   private long flushLog() {
-    primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
+    primary.kernel().redo().flush();
     return primary.redo().durableLsn();
   }
 

@@ -63,7 +63,7 @@ class BinlogTest {
   }
 
   private long flushLog() {
-    primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
+    primary.kernel().redo().flush();
     return primary.redo().durableLsn();
   }
 

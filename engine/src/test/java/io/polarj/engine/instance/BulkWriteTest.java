@@ -133,7 +133,7 @@ class BulkWriteTest {
   }
 
   private void restart(Random powerLoss) {
-    engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
+    engine.kernel().redo().flush();
     engine.abandon();
     volume = volume.afterPowerLoss(powerLoss);
     engine = StoredDatabase.open(volume, EngineConfig.small());

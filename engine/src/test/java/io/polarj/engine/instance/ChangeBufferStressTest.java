@@ -118,7 +118,7 @@ final class ChangeBufferStressTest {
   }
 
   private void follow(ReplicaEngine replica) {
-    primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
+    primary.kernel().redo().flush();
     replica.applyTo(primary.redo().durableLsn());
     replica.releaseTo(primary.redo().checkpoint().lsn());
   }

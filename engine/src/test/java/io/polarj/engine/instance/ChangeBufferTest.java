@@ -346,7 +346,7 @@ final class ChangeBufferTest {
     cold(() -> {
       changeRows(0);
       insert(engine, begin(engine), ROWS + 1, 1_500_500L, "loser");
-      engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
+      engine.kernel().redo().flush();
       engine.kernel().log().fail(new IllegalStateException("power loss"));
     });
     engine.abandon();
@@ -368,7 +368,7 @@ final class ChangeBufferTest {
   }
 
   private void follow(ReplicaEngine replica) {
-    engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
+    engine.kernel().redo().flush();
     replica.applyTo(engine.redo().durableLsn());
   }
 

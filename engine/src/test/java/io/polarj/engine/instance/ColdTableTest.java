@@ -203,7 +203,7 @@ class ColdTableTest {
   }
 
   private void crash() {
-    engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
+    engine.kernel().redo().flush();
     engine.abandon();
     files = files.afterPowerLoss(new Random(1));
     engine = StoredDatabase.open(files, config);

@@ -147,7 +147,7 @@ final class FullVolumeTest {
     setN(engine, first, 1, 2L);
     Transaction second = begin(engine);
     setN(engine, second, 2, 2L);
-    engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
+    engine.kernel().redo().flush();
     List<Write> refused = new CopyOnWriteArrayList<>();
     disks.observe((path, offset, bytes) -> {
       if (path.startsWith("/redo/")) {

@@ -53,7 +53,7 @@ class IncrementalCatalogTest {
   }
 
   private long flushLog() {
-    primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
+    primary.kernel().redo().flush();
     return primary.redo().durableLsn();
   }
 

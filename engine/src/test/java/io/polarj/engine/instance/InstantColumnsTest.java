@@ -185,7 +185,7 @@ class InstantColumnsTest {
         Transaction undone = Fixture.begin(engine);
         writeSome(undone, new TreeMap<>(rows));
         undone.rollback();
-        engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
+        engine.kernel().redo().flush();
         replica.applyTo(engine.redo().durableLsn());
         Fixture.run(replica, t -> assertRows(replica, t, rows));
       }
@@ -205,7 +205,7 @@ class InstantColumnsTest {
       Fixture.run(engine, t -> writeSome(t, rows));
       alter(this::editRandomly);
       writeSome(Fixture.begin(engine), new TreeMap<>(rows));
-      engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
+      engine.kernel().redo().flush();
       engine.abandon();
       files = files.afterPowerLoss(random);
       engine = StoredDatabase.open(files, EngineConfig.small());

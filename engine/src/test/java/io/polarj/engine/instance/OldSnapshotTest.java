@@ -71,7 +71,7 @@ final class OldSnapshotTest {
   }
 
   private void catchUp() {
-    primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
+    primary.kernel().redo().flush();
     replica.applyTo(primary.redo().durableLsn());
   }
 

@@ -322,7 +322,7 @@ class OnlineDdlTest {
   }
 
   private void follow(ReplicaEngine replica) {
-    engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
+    engine.kernel().redo().flush();
     replica.applyTo(engine.redo().durableLsn());
   }
 

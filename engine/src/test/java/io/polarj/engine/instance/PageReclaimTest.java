@@ -161,7 +161,7 @@ final class PageReclaimTest {
     engine = StoredDatabase.open(fileSystem, CONFIG);
     assertThat(engine.diagnostics().unreachablePages()).hasSize(1);
     assertThat(DatabaseHeader.NO_LEAKS.read(engine.kernel())).isZero();
-    engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
+    engine.kernel().redo().flush();
     restart();
     assertThat(reclaimed()).isEqualTo(1);
   }

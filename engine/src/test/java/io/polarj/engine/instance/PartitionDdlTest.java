@@ -206,7 +206,7 @@ class PartitionDdlTest {
   }
 
   private static long flushLog(PrimaryEngine engine) {
-    engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
+    engine.kernel().redo().flush();
     return engine.redo().durableLsn();
   }
 

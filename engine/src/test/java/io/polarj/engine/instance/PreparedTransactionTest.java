@@ -113,7 +113,7 @@ class PreparedTransactionTest {
             new RowChanges() {
               @Override
               public void undo(List<Change> changes, Inserts inserts, Runnable beforeStep) {
-                engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
+                engine.kernel().redo().flush();
                 throw new EngineException.StorageFailure("power loss", null);
               }
 

@@ -244,7 +244,7 @@ class PrimaryEngineTest {
     assertThat(engine.diagnostics().check()).isEmpty();
     Transaction open = begin(engine);
     putLong(open, 1, 5, true);
-    engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
+    engine.kernel().redo().flush();
     engine.abandon();
     reopen();
     run(engine, t -> assertThat(getLong(t)).isEqualTo(length(12)));

@@ -74,7 +74,7 @@ class QueueTableTest {
 
   private void purgeAndCatchUp() {
     primary.diagnostics().purgeNow();
-    primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
+    primary.kernel().redo().flush();
     replica.applyTo(primary.redo().durableLsn());
   }
 

@@ -76,7 +76,7 @@ class ReplicaEngineTest {
   }
 
   void catchUp() {
-    primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
+    primary.kernel().redo().flush();
     replica.applyTo(primary.redo().durableLsn());
   }
 
@@ -209,7 +209,7 @@ class ReplicaEngineTest {
     // Other transactions write while the DDL waits for the replicas.
     whenDdlIsDurable(() -> {
       run(primary, t -> insert(primary, t, 4, 40L, "u4"));
-      primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
+      primary.kernel().redo().flush();
       // The redo is applied, but the catalog is not updated yet.
       replica.kernel().applyTo(primary.redo().durableLsn());
       run(replica, t -> assertThat(ids(replica, t, 1, KeyRange.ALL)).hasSize(3));
@@ -231,7 +231,7 @@ class ReplicaEngineTest {
       run(
           primary,
           t -> primary.openTable(t, SCHEMA, "log").insert(t, Fixture.row(1, 1L, "emptied")));
-      primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
+      primary.kernel().redo().flush();
       replica.kernel().applyTo(primary.redo().durableLsn());
       run(
           replica,

@@ -168,7 +168,7 @@ class StatisticsTest {
         ReplicaEngine.open(new LocalFileSystem(directory, true), EngineConfig.small())) {
       primary.bounds().flushBound(replica::appliedLsn);
       primary.kernel().checkpointer().take();
-      primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
+      primary.kernel().redo().flush();
       replica.applyTo(primary.redo().durableLsn());
       replica.serve();
       assertThat(stored(replica)).isEqualTo(first);

@@ -57,7 +57,7 @@ final class KernelTest {
       }
       int highWater = highWater(kernel);
       Map<Long, byte[]> before = contents(kernel, highWater);
-      kernel.redo().waitDurable(kernel.redo().newestLsn());
+      kernel.redo().flush();
       assertThat(kernel.redo().durableLsn()).isGreaterThanOrEqualTo(last);
       kernel.abandon();
 

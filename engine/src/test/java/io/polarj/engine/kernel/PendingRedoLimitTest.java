@@ -55,7 +55,7 @@ final class PendingRedoLimitTest {
     while (endLsn < 3 * LIMIT) {
       endLsn = pages.step(primary);
     }
-    primary.redo().waitDurable(primary.redo().newestLsn());
+    primary.redo().flush();
     endLsn = primary.redo().durableLsn();
     primary.abandon();
     crashed = fileSystem;

@@ -57,7 +57,7 @@ final class PoolPressureTest {
         }
       }
       check(kernel, ids, model);
-      kernel.redo().waitDurable(kernel.redo().newestLsn());
+      kernel.redo().flush();
       kernel.abandon();
       Kernel again = Kernel.open(fs, settings, Kernel.Environment.STANDALONE);
       check(again, ids, model);

@@ -67,7 +67,7 @@ class RedoFormatTest {
     }
     reopen();
     kernel.log().publish(kernel.log().reserve(group.length), group, group.length);
-    kernel.redo().waitDurable(kernel.redo().newestLsn());
+    kernel.redo().flush();
     try (ReplicaKernel replica = ReplicaKernel.open(files, SETTINGS, LogicalListener.NONE)) {
       assertThatThrownBy(() -> replica.applyTo(kernel.redo().durableLsn()))
           .hasMessageContaining("unknown type 999");
@@ -178,6 +178,6 @@ class RedoFormatTest {
       kernel.abandon();
     }
     kernel = Kernel.open(files, SETTINGS, Kernel.Environment.STANDALONE);
-    kernel.redo().waitDurable(kernel.redo().newestLsn());
+    kernel.redo().flush();
   }
 }

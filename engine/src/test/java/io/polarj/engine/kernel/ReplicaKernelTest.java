@@ -69,7 +69,7 @@ final class ReplicaKernelTest {
           if (random.nextInt(4) == 0) {
             replica.release(primary.redo().checkpoint().lsn());
           }
-          primary.redo().waitDurable(primary.redo().newestLsn());
+          primary.redo().flush();
         }
       }
       applied.set(Long.MAX_VALUE);

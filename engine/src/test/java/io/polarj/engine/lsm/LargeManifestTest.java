@@ -100,7 +100,7 @@ class LargeManifestTest {
   }
 
   private List<Shape> shapes() {
-    kernel.redo().waitDurable(kernel.redo().newestLsn());
+    kernel.redo().flush();
     replicaKernel.applyTo(kernel.redo().durableLsn());
     primary.manifestChanged();
     replica.manifestChanged();

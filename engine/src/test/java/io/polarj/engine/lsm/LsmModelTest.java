@@ -185,7 +185,7 @@ class LsmModelTest {
   }
 
   private void restart() {
-    engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
+    engine.kernel().redo().flush();
     engine.abandon();
     files = files.afterPowerLoss(random);
     engine = StoredDatabase.open(files, CONFIG);
@@ -316,7 +316,7 @@ class LsmModelTest {
               .redo()
               .onDurable(lsn -> longestWrite.accumulate(lsn - durable.getAndSet(lsn)));
           engine.diagnostics().flushMemtables();
-          engine.kernel().redo().waitDurable(engine.kernel().redo().newestLsn());
+          engine.kernel().redo().flush();
         });
     assertThat(longestWrite.get()).isBetween(1L, 10L * PageLayout.PAGE_BYTES);
   }

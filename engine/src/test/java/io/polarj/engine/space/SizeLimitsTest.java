@@ -106,7 +106,7 @@ class SizeLimitsTest {
         .hasMessageContaining("32 TiB");
 
     assertThat(values).hasSizeGreaterThan(100);
-    kernel.redo().waitDurable(kernel.redo().newestLsn());
+    kernel.redo().flush();
     kernel.abandon();
     try (Kernel recovered = open(DatabaseStorage.onVolume(files.afterPowerLoss(random)))) {
       BTree tree = tree(recovered);

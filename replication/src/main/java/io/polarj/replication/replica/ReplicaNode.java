@@ -153,11 +153,6 @@ public final class ReplicaNode implements AutoCloseable {
     return applier.appliedLsn();
   }
 
-  /** The LSN of the newest commit that the primary has announced. */
-  public long announcedCommitLsn() {
-    return applier.commitLsn();
-  }
-
   /** Waits until redo up to the LSN has been applied. Returns false on timeout. */
   public boolean awaitApplied(long lsn, long timeoutNanos) throws InterruptedException {
     return applier.awaitApplied(lsn, timeoutNanos);

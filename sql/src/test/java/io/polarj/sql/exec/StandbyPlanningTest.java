@@ -52,7 +52,7 @@ class StandbyPlanningTest {
   }
 
   private void catchUp() {
-    primary.kernel().redo().waitDurable(primary.kernel().redo().newestLsn());
+    primary.kernel().redo().flush();
     standby.applyTo(primary.redo().durableLsn());
   }
 
