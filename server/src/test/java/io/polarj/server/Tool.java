@@ -25,6 +25,9 @@ record Tool(int code, String out, String err) {
       redo.age.max = 32M
       """;
 
+  /** Any step reports its progress if the machine is slow enough. */
+  private static final String PROGRESS = ".+: \\d.*(\\(\\d+%\\), .+ left| in( \\d+ (h|min|s))+)";
+
   static {
     // The test's cluster logs from this process too. Keep its warnings out of the captured output.
     Logger root = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
@@ -63,9 +66,9 @@ record Tool(int code, String out, String err) {
     return run(all);
   }
 
-  /** Asserts that the command succeeded and printed nothing to standard error. */
+  /** Asserts that the command succeeded and printed only progress to standard error. */
   Tool done() {
-    assertThat(err).isEmpty();
+    assertThat(err.lines()).allMatch(line -> line.matches(PROGRESS));
     assertThat(code).isZero();
     return this;
   }
