@@ -128,10 +128,6 @@ final class StageCluster implements AutoCloseable {
     return clock;
   }
 
-  long bytes() {
-    return chunks * StageNode.CHUNK_BYTES;
-  }
-
   void beginTraces() throws IOException {
     for (int i = 0; i < NODES; i++) {
       sendCommand(i, "begin");

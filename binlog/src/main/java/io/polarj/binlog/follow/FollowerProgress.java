@@ -39,10 +39,6 @@ final class FollowerProgress {
     server = value;
   }
 
-  boolean connected() {
-    return connected;
-  }
-
   /** The source has begun to send. That ends a problem of the receiver. */
   void receiving() {
     connected = true;

@@ -92,7 +92,6 @@ public final class BTree implements IndexStore {
     return PageId.pageNo(NodeEdit.create(mtr, spaceId, indexId, 0).pageId());
   }
 
-  @Override
   public long indexId() {
     return tree.indexId();
   }

@@ -30,8 +30,6 @@ public interface IndexStore {
     }
   }
 
-  long indexId();
-
   int spaceId();
 
   /** Returns a copy of the value, or null if the key is absent. */

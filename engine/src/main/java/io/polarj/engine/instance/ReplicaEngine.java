@@ -81,7 +81,6 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   /** The tables whose statistics have changed and are not reloaded yet. */
   private final Set<Long> analyzedTables = new HashSet<>();
 
-  private final EngineConfig config;
   private final FileSystem fileSystem;
   private final ReplicaMetadataLocks locks;
   private volatile boolean stateKnown;
@@ -115,7 +114,6 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   }
 
   private ReplicaEngine(DatabaseStorage storage, EngineConfig config) {
-    this.config = config;
     this.fileSystem = storage.volume();
     table = new TransactionTable(1, List.of(), 0);
     kernel = ReplicaKernel.open(storage, config.kernel(), this::logical);
@@ -459,10 +457,6 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     counters.put("Innodb_rows_deleted", 0L);
     long applied = kernel.appliedLsn();
     return new EngineStatus(applied, applied, startLsn(), applied, counters);
-  }
-
-  public EngineConfig config() {
-    return config;
   }
 
   @Override

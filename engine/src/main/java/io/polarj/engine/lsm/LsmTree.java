@@ -52,11 +52,6 @@ public final class LsmTree implements IndexStore {
   }
 
   @Override
-  public long indexId() {
-    return levels.location().indexId();
-  }
-
-  @Override
   public int spaceId() {
     return levels.location().spaceId();
   }

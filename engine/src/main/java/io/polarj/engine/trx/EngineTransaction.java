@@ -138,11 +138,6 @@ public final class EngineTransaction implements Transaction {
     return snapshot;
   }
 
-  /** Whether this transaction's consistent reads see that transaction's changes. */
-  public boolean sees(long trxId) {
-    return visible(trxId, snapshot());
-  }
-
   public boolean visible(long trxId, long snapshotLsn) {
     return readsUncommitted || ownOrEndedBy(trxId, snapshotLsn);
   }

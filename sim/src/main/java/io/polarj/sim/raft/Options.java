@@ -64,10 +64,6 @@ public record Options(
         targetsElections);
   }
 
-  public Options withInjectedBugs(InjectedBug bug) {
-    return withInjectedBugs(Set.of(bug));
-  }
-
   public Options withInjectedBugs(Set<InjectedBug> bugs) {
     return new Options(
         chaosMillis,
