@@ -3,6 +3,7 @@ package io.polarj.binlog.capture;
 import io.polarj.sql.ast.Outline;
 import io.polarj.sql.ast.Outline.Option;
 import io.polarj.sql.ast.SqlOption;
+import io.polarj.sql.lex.Identifiers;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -77,7 +78,7 @@ record OptionClauses(StatementText text, Outline outline) {
       }
       case COMMENT, COMPRESSION, CONNECTION, ENCRYPTION ->
           text.limitString(value, MAX_COMMENT_LENGTH);
-      case TABLESPACE -> text.replace(value, value, "`" + option.value().replace("`", "``") + "`");
+      case TABLESPACE -> text.replace(value, value, Identifiers.quote(option.value()));
       case ENGINE -> {
         if (!matches(option, "InnoDB|MyISAM|MEMORY|HEAP|CSV|ARCHIVE|BLACKHOLE|MERGE|MRG_MYISAM")) {
           text.replace(value, value, "InnoDB");

@@ -7,6 +7,7 @@ import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.Collation;
 import io.polarj.sql.account.AccountName;
 import io.polarj.sql.charset.TextCodec;
+import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.temporal.TimeNames;
 import io.polarj.sql.type.Collations;
@@ -200,8 +201,7 @@ public final class QueryEvent {
 
   /** The statement as SHOW BINLOG EVENTS prints it, without a conversion of its character set. */
   public String summary() {
-    return (usesSchema ? "use `" + schema.replace("`", "``") + "`; " : "")
-        + new String(text, UTF_8);
+    return (usesSchema ? "use " + Identifiers.quote(schema) + "; " : "") + new String(text, UTF_8);
   }
 
   /** The error with which the statement ended on the source, or 0. */

@@ -12,6 +12,7 @@ import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.lex.EncryptionOption;
+import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.parse.MySqlParser;
@@ -220,9 +221,9 @@ final class DdlApplier {
         depth++;
       } else if (token.isOperator(")") && --depth == 0) {
         return sql.substring(0, token.end())
-            + " ENGINE = `"
-            + name.replace("`", "``")
-            + "` "
+            + " ENGINE = "
+            + Identifiers.quote(name)
+            + " "
             + sql.substring(token.end());
       }
     }

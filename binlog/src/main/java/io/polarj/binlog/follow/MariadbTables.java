@@ -5,6 +5,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.expr.function.FunctionDef;
 import io.polarj.sql.expr.function.FunctionRegistry;
+import io.polarj.sql.lex.Identifiers;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -136,7 +137,7 @@ final class MariadbTables {
                   + check.condition()
                   + " belongs to one of its columns in MariaDB, and the log does not say to which");
         }
-        append(column.from() - 1, " DROP CHECK `" + check.name().replace("`", "``") + "`,");
+        append(column.from() - 1, " DROP CHECK " + Identifiers.quote(check.name()) + ",");
       }
     }
   }

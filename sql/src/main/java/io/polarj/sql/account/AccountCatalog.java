@@ -6,6 +6,7 @@ import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.ObjectKey;
 import io.polarj.engine.api.TableIndex;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.object.ObjectIndex;
 import io.polarj.sql.object.ObjectType;
 import java.net.InetAddress;
@@ -65,7 +66,7 @@ public final class AccountCatalog {
 
   /** The user's account whose host pattern matches the client most specifically, or null. */
   public Account match(String user, InetAddress client) {
-    return TYPE.startingWith(objects, "", AccountName.identifier(user) + "@").stream()
+    return TYPE.startingWith(objects, "", Identifiers.quote(user) + "@").stream()
         .map(CONVERTED::get)
         .filter(account ->
             account.name().user().equals(user)

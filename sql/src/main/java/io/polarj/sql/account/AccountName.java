@@ -1,5 +1,6 @@
 package io.polarj.sql.account;
 
+import io.polarj.sql.lex.Identifiers;
 import java.util.Locale;
 
 /** The name of a user or role. The user part is case-sensitive; the host pattern is not. */
@@ -10,7 +11,7 @@ public record AccountName(String user, String host) implements Comparable<Accoun
 
   /** The form used in SQL that the server prints. */
   public String toSql() {
-    return identifier(user) + "@" + identifier(host);
+    return Identifiers.quote(user) + "@" + Identifiers.quote(host);
   }
 
   /** A key for an index. It is not a prefix of any other account's key. */
@@ -21,10 +22,6 @@ public record AccountName(String user, String host) implements Comparable<Accoun
   /** The form used in error messages and information_schema. */
   public String quoted() {
     return "'" + user + "'@'" + host + "'";
-  }
-
-  static String identifier(String name) {
-    return "`" + name.replace("`", "``") + "`";
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.polarj.sql.account;
 
 import io.polarj.sql.account.Resource.Level;
+import io.polarj.sql.lex.Identifiers;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -60,7 +61,7 @@ public final class AccountText {
       List<String> columns =
           held.stream()
               .filter(grant -> grant.privilege() == privilege && grant.on().level() == Level.COLUMN)
-              .map(grant -> AccountName.identifier(grant.on().column()))
+              .map(grant -> Identifiers.quote(grant.on().column()))
               .sorted()
               .toList();
       if (!columns.isEmpty()) {

@@ -1,5 +1,7 @@
 package io.polarj.sql.account;
 
+import io.polarj.sql.lex.Identifiers;
+
 /**
  * Something that privileges apply to. Unused parts are empty. Column and routine names are
  * case-insensitive and kept in lower case. In a grant at the database level, the schema is a LIKE
@@ -69,10 +71,10 @@ public record Resource(Level level, String schema, String name, String column) {
 
   /** The ON clause of GRANT. */
   String toSql() {
-    String qualified = AccountName.identifier(schema) + "." + AccountName.identifier(name);
+    String qualified = Identifiers.quote(schema) + "." + Identifiers.quote(name);
     return switch (level) {
       case GLOBAL -> "*.*";
-      case DATABASE -> AccountName.identifier(schema) + ".*";
+      case DATABASE -> Identifiers.quote(schema) + ".*";
       case TABLE, COLUMN -> qualified;
       case PROCEDURE, FUNCTION -> level + " " + qualified;
     };

@@ -4,6 +4,7 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.sql.ast.Show;
 import io.polarj.sql.exec.PreparedPlan;
 import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.operator.NameCondition;
 import io.polarj.sql.result.RowCollector;
 import io.polarj.sql.session.Session;
@@ -41,7 +42,7 @@ final class ShowFilter {
     // The values are parameters, so that stored text is never parsed as SQL.
     String columns =
         table.columns().stream()
-            .map(column -> "? AS `" + column.name().replace("`", "``") + "`")
+            .map(column -> "? AS " + Identifiers.quote(column.name()))
             .collect(Collectors.joining(", "));
     PreparedPlan condition =
         engine.prepare(

@@ -10,6 +10,7 @@ import io.polarj.sql.catalog.TypeText;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.event.Event;
 import io.polarj.sql.event.Schedule;
+import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.parse.Programs;
 import io.polarj.sql.program.CreationContext;
 import io.polarj.sql.program.Routine;
@@ -129,11 +130,12 @@ final class ShowPrograms {
   }
 
   private static String header(CreationContext context, String kind, String name) {
-    return "CREATE DEFINER=" + context.definer().toSql() + " " + kind + " " + quoted(name);
-  }
-
-  private static String quoted(String name) {
-    return "`" + name.replace("`", "``") + "`";
+    return "CREATE DEFINER="
+        + context.definer().toSql()
+        + " "
+        + kind
+        + " "
+        + Identifiers.quote(name);
   }
 
   ShowTable triggers(List<TableDef> tables) {
@@ -187,7 +189,7 @@ final class ShowPrograms {
             trigger.point().timing(),
             trigger.point().event(),
             "ON",
-            quoted(table.name()),
+            Identifiers.quote(table.name()),
             "FOR EACH ROW",
             trigger.body());
     return new ShowTable()

@@ -10,6 +10,7 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.expr.Values;
+import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.variable.Variables;
 import java.util.List;
@@ -117,9 +118,9 @@ record AdviceViews(EngineInfo engine) {
             "sql_drop_index",
             "ALTER TABLE %s.%s DROP INDEX %s"
                 .formatted(
-                    QueryText.name(table.schema()),
-                    QueryText.name(table.name()),
-                    QueryText.name(redundant.name())));
+                    Identifiers.quote(table.schema()),
+                    Identifiers.quote(table.name()),
+                    Identifiers.quote(redundant.name())));
   }
 
   private static String columns(TableDef table, IndexDef index) {

@@ -11,6 +11,7 @@ import io.polarj.sql.ast.WindowFrame;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.MatchFunction;
 import io.polarj.sql.expr.function.MySqlFunction;
+import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.type.MySqlTypes;
 import io.polarj.sql.validate.ColumnName;
@@ -88,7 +89,7 @@ final class ExpressionText {
     return select.getSelectList().stream()
         .map(SqlCall.class::cast)
         .filter(item -> item.operand(0).equals(node))
-        .map(item -> QueryText.name(item.<SqlIdentifier>operand(1).getSimple()))
+        .map(item -> Identifiers.quote(item.<SqlIdentifier>operand(1).getSimple()))
         .findFirst()
         .orElse(null);
   }

@@ -2,6 +2,7 @@ package io.polarj.sql.catalog;
 
 import io.polarj.engine.api.Reference;
 import io.polarj.engine.schema.ForeignKey;
+import io.polarj.sql.lex.Identifiers;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -11,12 +12,13 @@ public final class ForeignKeyText {
 
   /** The clause in the CREATE TABLE statement of a child in {@code schema}. */
   static String definition(ForeignKey key, String schema) {
-    String qualifier = key.parentSchema().equals(schema) ? "" : quoted(key.parentSchema()) + ".";
+    String qualifier =
+        key.parentSchema().equals(schema) ? "" : Identifiers.quote(key.parentSchema()) + ".";
     return "CONSTRAINT %s FOREIGN KEY %s REFERENCES %s %s"
             .formatted(
-                quoted(key.name()),
+                Identifiers.quote(key.name()),
                 list(key.columns()),
-                qualifier + quoted(key.parentTable()),
+                qualifier + Identifiers.quote(key.parentTable()),
                 list(key.parentColumns()))
         + action("DELETE", key.onDelete())
         + action("UPDATE", key.onUpdate());
@@ -27,7 +29,9 @@ public final class ForeignKeyText {
     String schema = reference.child().schema();
     return "%s.%s, %s"
         .formatted(
-            quoted(schema), quoted(reference.child().name()), definition(reference.key(), schema));
+            Identifiers.quote(schema),
+            Identifiers.quote(reference.child().name()),
+            definition(reference.key(), schema));
   }
 
   private static String action(String event, ForeignKey.Action action) {
@@ -35,10 +39,6 @@ public final class ForeignKeyText {
   }
 
   private static String list(List<String> names) {
-    return names.stream().map(ForeignKeyText::quoted).collect(Collectors.joining(", ", "(", ")"));
-  }
-
-  private static String quoted(String name) {
-    return "`" + name.replace("`", "``") + "`";
+    return names.stream().map(Identifiers::quote).collect(Collectors.joining(", ", "(", ")"));
   }
 }

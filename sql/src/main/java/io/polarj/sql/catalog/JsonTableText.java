@@ -4,6 +4,7 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.sql.json.JsonColumn;
 import io.polarj.sql.json.JsonTable;
+import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.type.MySqlTypes;
 import java.util.stream.Collectors;
 
@@ -21,7 +22,7 @@ final class JsonTableText {
   private static String column(JsonColumn column) {
     return switch (column) {
       case JsonColumn.Ordinality ordinality ->
-          QueryText.name(ordinality.column().name()) + " for ordinality";
+          Identifiers.quote(ordinality.column().name()) + " for ordinality";
       case JsonColumn.Exists exists ->
           typed(exists.column()) + " exists path " + TypeText.quote(exists.path().toString());
       case JsonColumn.Value value ->
@@ -36,7 +37,7 @@ final class JsonTableText {
 
   private static String typed(ColumnDef column) {
     Collation collation = column.type().collation();
-    String type = QueryText.name(column.name()) + " " + TypeText.full(column.type());
+    String type = Identifiers.quote(column.name()) + " " + TypeText.full(column.type());
     return MySqlTypes.isText(column.type().kind())
         ? type
             + " character set "

@@ -5,6 +5,7 @@ import io.polarj.engine.api.MetadataLockInfo;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TransactionStatus;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.Session;
 import java.time.Duration;
@@ -190,7 +191,7 @@ final class LockViews {
       time(waiter.since()),
       age(waiter.since()),
       Duration.between(waiter.since(), Instant.now()).toSeconds(),
-      quoted(lock.schema()) + "." + quoted(lock.table()),
+      Identifiers.quote(lock.schema()) + "." + Identifiers.quote(lock.table()),
       lock.schema(),
       lock.table(),
       lock.partition(),
@@ -280,10 +281,6 @@ final class LockViews {
   /** The id leaves out GAP, which the mode of a lock on the supremum may or may not show. */
   private static String lockId(LockReport.Owner owner, LockReport.Lock lock) {
     return owner.transactionId() + ":" + lock.position() + ":" + lock.mode().replace(",GAP", "");
-  }
-
-  private static String quoted(String name) {
-    return "`" + name.replace("`", "``") + "`";
   }
 
   private static LocalDateTime time(Instant instant) {

@@ -5,6 +5,7 @@ import io.polarj.engine.schema.Partition;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.Partitioning.Method;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.lex.Identifiers;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -66,7 +67,7 @@ record PartitionRows(Statistics statistics) {
   private static void describe(
       Row row, String prefix, Partition partition, int ordinal, Method method) {
     String columns =
-        method.columns().stream().map(QueryText::name).collect(Collectors.joining(","));
+        method.columns().stream().map(Identifiers::quote).collect(Collectors.joining(","));
     row.and(prefix + "NAME", partition.name())
         .and(prefix + "ORDINAL_POSITION", ordinal + 1)
         .and(prefix + "METHOD", PartitionText.methodName(method))

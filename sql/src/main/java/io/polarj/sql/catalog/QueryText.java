@@ -4,6 +4,7 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.ast.LateralAlias;
 import io.polarj.sql.bind.ViewQuery;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.validate.ColumnName;
 import io.polarj.sql.validate.Expressions;
 import io.polarj.sql.validate.MySqlValidator;
@@ -92,30 +93,27 @@ public final class QueryText {
     NOTHING
   }
 
-  static String name(String name) {
-    return "`" + name.replace("`", "``") + "`";
-  }
-
   static String nameList(List<String> names) {
     return names.isEmpty()
         ? ""
-        : names.stream().map(QueryText::name).collect(Collectors.joining(",", " (", ")"));
+        : names.stream().map(Identifiers::quote).collect(Collectors.joining(",", " (", ")"));
   }
 
   String object(String schema, String name) {
     schemas.add(schema);
-    return (schema.equals(omittedSchema) ? "" : name(schema) + ".") + name(name);
+    return (schema.equals(omittedSchema) ? "" : Identifiers.quote(schema) + ".")
+        + Identifiers.quote(name);
   }
 
   String column(ColumnName column) {
     if (validator == null || OrderedRows.ALIAS.equals(column.table())) {
-      return name(column.name());
+      return Identifiers.quote(column.name());
     }
     boolean table =
         column.schema() != null && unaliased.contains(List.of(column.schema(), column.table()));
-    return (table ? object(column.schema(), column.table()) : name(column.table()))
+    return (table ? object(column.schema(), column.table()) : Identifiers.quote(column.table()))
         + "."
-        + name(column.name());
+        + Identifiers.quote(column.name());
   }
 
   String subQuery(SqlNode query) {
@@ -156,7 +154,7 @@ public final class QueryText {
             : "with ")
         + items.stream()
             .map(item ->
-                name(item.name.getSimple())
+                Identifiers.quote(item.name.getSimple())
                     + (item.columnList == null ? "" : nameList(TableNames.simple(item.columnList)))
                     + " as ("
                     + query(item.query, Naming.DERIVED_TABLE)
@@ -204,7 +202,8 @@ public final class QueryText {
       String alias = ((SqlCall) item).<SqlIdentifier>operand(1).getSimple();
       names.add(naming == Naming.VIEW || alias.isEmpty() ? columnName(alias, names.size()) : alias);
       items.add(
-          expressions.of(SqlUtil.stripAs(item)) + (named ? " AS " + name(names.getLast()) : ""));
+          expressions.of(SqlUtil.stripAs(item))
+              + (named ? " AS " + Identifiers.quote(names.getLast()) : ""));
     }
     return "select "
         + (select.isDistinct() ? "distinct " : "")
@@ -256,7 +255,7 @@ public final class QueryText {
         return column(ColumnName.of(id));
       }
       if (names.stream().filter(names.get(index)::equalsIgnoreCase).count() == 1) {
-        return name(names.get(index));
+        return Identifiers.quote(names.get(index));
       }
     }
     return new ExpressionText(this, null).of(key);
@@ -277,14 +276,14 @@ public final class QueryText {
     List<SqlNode> operands = ((SqlCall) item).getOperandList();
     SqlNode source = operands.getFirst();
     SqlIdentifier alias = (SqlIdentifier) operands.get(1);
-    String label = name(alias.getSimple());
+    String label = Identifiers.quote(alias.getSimple());
     if (alias instanceof ViewAlias view) {
       return table(view.view().schema(), view.view().name(), List.of(), alias.getSimple());
     }
     if (source instanceof SqlIdentifier id) {
       PolarTable table = validator.table(id);
       return table == null
-          ? name(id.getSimple()) + (id.names.equals(alias.names) ? "" : " " + label)
+          ? Identifiers.quote(id.getSimple()) + (id.names.equals(alias.names) ? "" : " " + label)
           : table(
                   table.def().schema(),
                   table.def().name(),
@@ -331,7 +330,7 @@ public final class QueryText {
     }
     return object(schema, table)
         + (partitions.isEmpty() ? "" : " PARTITION" + nameList(partitions))
-        + (alias.equals(table) ? "" : " " + name(alias));
+        + (alias.equals(table) ? "" : " " + Identifiers.quote(alias));
   }
 
   private static String hints(PolarTable table) {

@@ -11,6 +11,7 @@ import io.polarj.sql.bind.Binder;
 import io.polarj.sql.bind.ViewQuery;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.program.ProgramOperator;
 import io.polarj.sql.result.ResultColumn;
@@ -112,7 +113,7 @@ public final class StoredViews {
     Statement.Query read =
         (Statement.Query)
             MySqlParser.parse(
-                "TABLE " + QueryText.name(view.schema()) + "." + QueryText.name(view.name()));
+                "TABLE " + Identifiers.quote(view.schema()) + "." + Identifiers.quote(view.name()));
     new Binder(tables).bindView(read.node(), session);
   }
 
@@ -150,8 +151,8 @@ public final class StoredViews {
         + " SQL SECURITY "
         + view.security()
         + " VIEW "
-        + (local ? "" : QueryText.name(view.schema()) + ".")
-        + QueryText.name(view.name())
+        + (local ? "" : Identifiers.quote(view.schema()) + ".")
+        + Identifiers.quote(view.name())
         + QueryText.nameList(view.columns())
         + " AS "
         + (local ? view.localQuery() : view.query())

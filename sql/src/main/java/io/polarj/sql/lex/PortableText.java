@@ -37,7 +37,7 @@ public final class PortableText {
 
   private static String portable(Token token, String written, boolean qualified) {
     if (qualified || token.kind() == TokenKind.QUOTED_IDENTIFIER) {
-      return "`" + token.text().replace("`", "``") + "`";
+      return Identifiers.quote(token.text());
     }
     if (token.kind() == TokenKind.STRING
         && token.introducer() == null

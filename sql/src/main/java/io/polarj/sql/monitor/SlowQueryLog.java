@@ -1,6 +1,7 @@
 package io.polarj.sql.monitor;
 
 import io.polarj.platform.disk.PrivateFiles;
+import io.polarj.sql.lex.Identifiers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -89,9 +90,7 @@ public final class SlowQueryLog {
         cost.rowsExamined(),
         schema == null
             ? ""
-            : "use "
-                + escape(schema.matches("\\w+") ? schema : "`" + schema.replace("`", "``") + "`")
-                + ";\n",
+            : "use " + escape(schema.matches("\\w+") ? schema : Identifiers.quote(schema)) + ";\n",
         entry.end().minusNanos(cost.nanos()).getEpochSecond(),
         escape(statement(entry)));
   }

@@ -2,6 +2,7 @@ package io.polarj.sql.reference;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.polarj.sql.lex.Identifiers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,7 +92,7 @@ public final class PrivateReplica implements AutoCloseable {
         Statement statement = connection.createStatement()) {
       statement.execute("SET foreign_key_checks = 0");
       for (List<String> schema : rows(connection, DEFINITIONS.getFirst() + " " + USER_SCHEMAS)) {
-        statement.execute("DROP DATABASE " + quoted(schema.getFirst()));
+        statement.execute("DROP DATABASE " + Identifiers.quote(schema.getFirst()));
       }
     }
   }
@@ -170,20 +171,16 @@ public final class PrivateReplica implements AutoCloseable {
               server,
               "SELECT table_schema, table_name FROM information_schema.tables WHERE table_type = 'BASE TABLE' AND table_schema "
                   + USER_SCHEMAS)) {
-        String table = quoted(name.get(0)) + "." + quoted(name.get(1));
+        String table = Identifiers.quote(name.get(0)) + "." + Identifiers.quote(name.get(1));
         StringJoiner query = new StringJoiner(", ", "SELECT ", " FROM " + table);
         List<List<String>> columns = rows(server, "SHOW COLUMNS FROM " + table);
         columns.forEach(
             column -> contents.add(List.of(table, column.get(0), column.get(1), column.get(2))));
-        columns.forEach(column -> query.add(quoted(column.get(0))));
+        columns.forEach(column -> query.add(Identifiers.quote(column.get(0))));
         rows(server, query.toString()).forEach(row -> contents.add(List.of(table, row.toString())));
       }
     }
     return contents;
-  }
-
-  private static String quoted(String name) {
-    return "`" + name.replace("`", "``") + "`";
   }
 
   private static List<List<String>> rows(Connection server, String query) throws SQLException {
