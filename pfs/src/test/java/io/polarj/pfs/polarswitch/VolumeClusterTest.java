@@ -225,9 +225,8 @@ final class VolumeClusterTest {
     device.read(offset, target, IoCallback.completing(done));
     await(done);
     byte value = target.get(ValueLayout.JAVA_BYTE, 0);
-    for (long i = 0; i < target.byteSize(); i++) {
-      assertThat(target.get(ValueLayout.JAVA_BYTE, i)).isEqualTo(value);
-    }
+    MemorySegment uniform = MemorySegment.ofArray(new byte[(int) target.byteSize()]).fill(value);
+    assertThat(target.mismatch(uniform)).as("the first byte that differs").isEqualTo(-1);
     return value;
   }
 }

@@ -13,6 +13,10 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class DiskEvacuationTest {
   private static final int CHUNKS = 20;
+
+  /** Longer than the hour for which a degraded disk is avoided. */
+  private static final int SETTLED_SECONDS = Boolean.getBoolean("polarj.campaign") ? 7_200 : 3_700;
+
   private final MoveBench bench = new MoveBench(3);
 
   private FakeChunkServers.Node node(int number) {
@@ -51,7 +55,7 @@ final class DiskEvacuationTest {
     assertThat(bench.all()).filteredOn(plan -> plan.kind().equals("FULL_DISK")).hasSize(5);
     assertThat(node(1).freeBlocks).isBetween(100L, 120L);
     assertThat(bench.servers.nodes.values()).allMatch(node -> node.replicas.size() == 15);
-    nothingMovesFor(7_200);
+    nothingMovesFor(SETTLED_SECONDS);
   }
 
   @Test
@@ -72,7 +76,7 @@ final class DiskEvacuationTest {
       assertThat(node(old).freeBlocks).isGreaterThanOrEqualTo(100);
     }
     assertThat(bench.plane.operator().cluster().stuck()).isZero();
-    nothingMovesFor(7_200);
+    nothingMovesFor(SETTLED_SECONDS);
   }
 
   @Test
@@ -86,7 +90,7 @@ final class DiskEvacuationTest {
     bench.runSeconds(600);
     assertThat(kindsFrom(2)).filteredOn("FULL_DISK"::equals).hasSize(4);
     assertThat(node(2).freeBlocks).isEqualTo(104);
-    nothingMovesFor(7_200);
+    nothingMovesFor(SETTLED_SECONDS);
   }
 
   @Test
@@ -102,7 +106,7 @@ final class DiskEvacuationTest {
     nothingMovesFor(3_500);
     bench.runSeconds(900);
     assertThat(node(1).replicas).hasSize(15);
-    nothingMovesFor(7_200);
+    nothingMovesFor(SETTLED_SECONDS);
   }
 
   @Test

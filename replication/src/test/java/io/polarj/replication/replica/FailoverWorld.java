@@ -140,7 +140,7 @@ final class FailoverWorld implements Coordinator.Storage {
         throw new AssertionError("two nodes serve as the primary");
       }
     }
-    nodes.forEach(node -> node.replica.checkReads("at " + scheduler.nowNanos()));
+    nodes.forEach(node -> node.replica.checkReads(() -> "at " + scheduler.nowNanos()));
   }
 
   long issueEpoch(long after) {

@@ -1,6 +1,7 @@
 package io.polarj.replication.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.lock.ReplicaMetadataLocks.Blocked;
@@ -221,32 +222,28 @@ final class SimReplica implements ReplicaPosition, LinkEvents {
   }
 
   /** Checks that every read that could be served now would be correct (R3, R5, R7). */
-  void checkReads(String when) {
+  void checkReads(Supplier<String> when) {
     if (loop.dead()) {
       return;
     }
     for (Reader reader : readers) {
       if (isServed(reader)) {
-        assertThat(volume.flushed)
-            .as(
-                "R3/R7: pages flushed, replica %s serves reads at its applied LSN, %s",
-                nodeId, when)
-            .isLessThanOrEqualTo(applied);
-
-        assertThat(volume.purged)
-            .as("R5: versions purged, replica %s serves reads from its snapshot, %s", nodeId, when)
-            .isLessThanOrEqualTo(reader.snapshot);
-        assertThat(volume.grantedDdlLock)
-            .as("R6: DDL was granted while replica %s has an older reader, %s", nodeId, when)
-            .isLessThanOrEqualTo(reader.snapshot);
+        checkBound(volume.flushed, applied, "R3/R7: pages flushed past a served reader", when);
+        checkBound(volume.purged, reader.snapshot, "R5: a reader's versions purged", when);
+        checkBound(volume.grantedDdlLock, reader.snapshot, "R6: DDL granted past a reader", when);
       }
     }
     if (gate.open()) {
-      assertThat(volume.flushed)
-          .as("R3/R7: pages flushed, replica %s admits readers, %s", nodeId, when)
-          .isLessThanOrEqualTo(applied);
+      checkBound(volume.flushed, applied, "R3/R7: pages flushed past an open gate", when);
     }
-    assertThat(release).as("release is below what is flushed").isLessThanOrEqualTo(volume.flushed);
+    checkBound(release, volume.flushed, "unflushed redo released", when);
+  }
+
+  /** Runs after every event, so it builds the message only on a failure. */
+  private void checkBound(long lsn, long bound, String violation, Supplier<String> when) {
+    if (lsn > bound) {
+      fail("%s: LSN %s > %s on replica %s, %s", violation, lsn, bound, nodeId, when.get());
+    }
   }
 
   private boolean isServed(Reader reader) {

@@ -68,7 +68,7 @@ final class SimWorld {
     while (!over[0] && scheduler.step()) {
       primary.advanceToBounds();
       for (SimReplica replica : replicas) {
-        replica.checkReads("seed " + seed + " at " + scheduler.nowNanos());
+        replica.checkReads(() -> "seed " + seed + " at " + scheduler.nowNanos());
       }
     }
     scheduler.runUntil(until);
