@@ -43,6 +43,7 @@ final class TestSite {
   final List<TestHost> hosts = new ArrayList<>();
   final Path root;
   private Path bundles;
+  private volatile boolean starting;
   private final long startNanos = System.nanoTime();
 
   TestSite(Path root) throws IOException, InterruptedException {
@@ -92,6 +93,7 @@ final class TestSite {
   }
 
   void start(List<TestHost> some) throws IOException, InterruptedException {
+    starting = true;
     for (TestHost host : some) {
       host.start();
     }
@@ -99,6 +101,11 @@ final class TestSite {
       host.awaitReady();
     }
     awaitHealthy(some.getFirst());
+    starting = false;
+  }
+
+  boolean isStarting() {
+    return starting;
   }
 
   /** A takeover can outlast a tool's patience on a slow machine, so the tool is repeated. */

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /**
  * Writers that each add a ledger row and its amount to their account in one transaction. After an
@@ -25,9 +26,13 @@ final class TransferLoad {
   private static final String TIMEOUTS = "&connectTimeout=2000&socketTimeout=3000";
   private static final long PAUSE_NANOS = Duration.ofMillis(20).toNanos();
 
+  /** Leaves the processors to starting JVMs. */
+  private static final long LONG_PAUSE_NANOS = Duration.ofMillis(400).toNanos();
+
   private record Commit(int writer, long beganNanos, long endedNanos) {}
 
   private final List<String> urls;
+  private final BooleanSupplier throttled;
   private final List<Thread> writers = new ArrayList<>();
   private final AtomicLong lastId = new AtomicLong();
   private final Set<Long> acknowledged = ConcurrentHashMap.newKeySet();
@@ -37,11 +42,16 @@ final class TransferLoad {
 
   /** Creates the tables, and starts one writer on each host. */
   TransferLoad(TestSite site) throws SQLException {
-    this(site.hosts.stream().map(host -> site.url(host, TestSite.PORT)).toList());
+    this(site.hosts.stream().map(host -> site.url(host, TestSite.PORT)).toList(), site::isStarting);
   }
 
   /** Starts one writer on each of the URLs. */
   TransferLoad(List<String> hosts) throws SQLException {
+    this(hosts, () -> false);
+  }
+
+  private TransferLoad(List<String> hosts, BooleanSupplier throttled) throws SQLException {
+    this.throttled = throttled;
     urls = hosts.stream().map(url -> url + TIMEOUTS).toList();
     try (SqlSession sql = SqlSession.open(hosts.getFirst())) {
       sql.run(
@@ -63,7 +73,7 @@ final class TransferLoad {
         connection.setAutoCommit(false);
         while (!stopped) {
           transfer(writer, connection, statement);
-          LockSupport.parkNanos(PAUSE_NANOS);
+          LockSupport.parkNanos(throttled.getAsBoolean() ? LONG_PAUSE_NANOS : PAUSE_NANOS);
         }
       } catch (SQLException e) {
         LockSupport.parkNanos(PAUSE_NANOS);

@@ -150,7 +150,13 @@ final class ClusterUnderWriters implements AutoCloseable {
     return process.exitValue();
   }
 
+  /** Keeps transactions in flight when a fault strikes. */
+  private void burst() {
+    writers.forEach(writer -> writer.burst(5 * COMMITS));
+  }
+
   void kill(String role) throws IOException {
+    burst();
     ProcessHandle process = find(role);
     readyBefore = timesReady(role);
     assertThat(process.destroyForcibly()).isTrue();
@@ -159,6 +165,7 @@ final class ClusterUnderWriters implements AutoCloseable {
 
   /** Pauses the role's process with SIGSTOP. It keeps its memory, sockets and leases. */
   void stop(String role) throws Exception {
+    burst();
     readyBefore = timesReady(role);
     signal("-STOP", role);
   }
@@ -264,6 +271,7 @@ final class ClusterUnderWriters implements AutoCloseable {
   void awaitCommits() {
     for (Writer writer : writers) {
       int before = writer.commits();
+      writer.burst(COMMITS);
       await()
           .untilAsserted(() ->
               assertThat(writer.commits())

@@ -6,10 +6,12 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A client that commits numbered transactions and records the acknowledged ones. Each adds the same
@@ -18,12 +20,14 @@ import java.util.TreeSet;
  */
 final class Writer {
   private static final String PAD = "x".repeat(150);
+  private static final long PAUSE_NANOS = Duration.ofMillis(200).toNanos();
 
   private final int id;
   private final int port;
   private final Thread thread;
   private final NavigableSet<Integer> acknowledged = new TreeSet<>(); // guarded by itself
   private volatile int sent;
+  private volatile int burstEnd;
   private volatile boolean stopping;
   private volatile String lastError = "";
 
@@ -35,6 +39,12 @@ final class Writer {
 
   void start() {
     thread.start();
+  }
+
+  /** Commits that many transactions without the pauses that leave the CPU to starting roles. */
+  void burst(int transactions) {
+    burstEnd = commits() + transactions;
+    LockSupport.unpark(thread);
   }
 
   int commits() {
@@ -62,7 +72,7 @@ final class Writer {
         write(connection);
       } catch (SQLException e) {
         lastError = e.toString();
-        Thread.yield();
+        LockSupport.parkNanos(PAUSE_NANOS);
       }
     }
   }
@@ -86,6 +96,9 @@ final class Writer {
         connection.commit();
         synchronized (acknowledged) {
           acknowledged.add(number);
+        }
+        if (commits() >= burstEnd) {
+          LockSupport.parkNanos(PAUSE_NANOS);
         }
       }
     }

@@ -2,6 +2,7 @@ package io.polarj.tools.scale;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.server.JvmCaches;
 import io.polarj.server.cluster.TestPorts;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -9,10 +10,12 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 @Tag("exclusive")
+@ExtendWith(JvmCaches.class)
 class ScaleCommandTest {
   @Test
   void aSmallRunMeasuresEveryOperationAndRemovesItsCluster(@TempDir Path directory)
