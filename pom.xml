@@ -84,7 +84,8 @@
     <polarj.test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</polarj.test.jit>
     <forkCount>2</forkCount>
     <polarj.test.timeout>20m</polarj.test.timeout>
-    <excludedGroups>system,upgrade</excludedGroups>
+    <!-- docs/internals/TESTING.md explains the tags. -->
+    <excludedGroups>heavy,exclusive,system,upgrade</excludedGroups>
     <polarj.campaign>false</polarj.campaign>
   </properties>
 
@@ -267,26 +268,43 @@
 
   <profiles>
     <profile>
+      <!-- A class that -Dtest names runs however long it takes. -->
+      <id>selected</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><excludedGroups>system,upgrade</excludedGroups></properties>
+    </profile>
+    <profile>
       <!-- Runs the seeded and large tests at full size; the default build runs a slice of each. -->
       <id>campaign</id>
-      <properties><polarj.campaign>true</polarj.campaign><polarj.test.jit/><polarj.test.timeout>1d</polarj.test.timeout></properties>
+      <properties>
+        <polarj.campaign>true</polarj.campaign>
+        <polarj.test.jit/>
+        <polarj.test.timeout>1d</polarj.test.timeout>
+        <excludedGroups>system,upgrade</excludedGroups>
+      </properties>
     </profile>
     <profile>
       <!-- Leaves out the test classes that take more than a few seconds. -->
       <id>quick</id>
-      <properties><excludedGroups>slow,exclusive,system,upgrade</excludedGroups></properties>
+      <properties><excludedGroups>slow,heavy,exclusive,system,upgrade</excludedGroups></properties>
     </profile>
     <profile>
-      <!-- Adds the tests that need root or another server. .ci/run installs their prerequisites. -->
+      <!-- Adds the long tests and those that need root or another server, which .ci/run installs. -->
       <id>system</id>
       <properties><excludedGroups>upgrade</excludedGroups></properties>
     </profile>
     <profile>
-      <!-- Static analysis, with warnings as errors: on unless -Dfast is given. -->
-      <id>errorprone</id>
-      <activation><property><name>!fast</name></property></activation>
+      <!-- The format check and static analysis, with warnings as errors. Maven must run on JDK 25. -->
+      <id>lint</id>
       <build>
+        <!-- Classes that were compiled without the analysis must not count as up to date. -->
+        <directory>${project.basedir}/target/lint</directory>
         <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions><execution><id>format-check</id><phase>validate</phase><goals><goal>check</goal></goals></execution></executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
@@ -296,7 +314,7 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <!-- docs/internals/STYLE.md gives the reason for each disabled check. -->
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:InlineMeSuggester:OFF -Xep:ReferenceEquality:OFF -Xep:ThreadPriorityCheck:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand -Xep:RequireExplicitNullMarking:OFF</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/lint/generated-.* -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:InlineMeSuggester:OFF -Xep:ReferenceEquality:OFF -Xep:ThreadPriorityCheck:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand -Xep:RequireExplicitNullMarking:OFF</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -313,20 +331,6 @@
                 <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
               </annotationProcessorPaths>
             </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- The formatter needs the parser of a new JDK in Maven's own process; .ci/run gives it one. -->
-      <id>format</id>
-      <activation><jdk>[21,)</jdk></activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <executions><execution><id>format-check</id><phase>validate</phase><goals><goal>check</goal></goals></execution></executions>
           </plugin>
         </plugins>
       </build>

@@ -132,35 +132,43 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>newest-drivers</id>
-            <phase>integration-test</phase>
-            <goals><goal>test</goal></goals>
-            <configuration>
-              <includes>
-                <include>JdbcTest</include>
-                <include>LoginTest</include>
-                <include>MetadataTest</include>
-                <include>ValuesTest</include>
-              </includes>
-              <reportNameSuffix>newest-drivers</reportNameSuffix>
-              <classpathDependencyExcludes>
-                <exclude>org.mariadb.jdbc:mariadb-java-client</exclude>
-                <exclude>com.mysql:mysql-connector-j</exclude>
-              </classpathDependencyExcludes>
-              <additionalClasspathDependencies>
-                <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>${mariadb-client.newest.version}</version></dependency>
-                <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><version>${mysql-client.newest.version}</version></dependency>
-              </additionalClasspathDependencies>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <id>system</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>newest-drivers</id>
+                <phase>integration-test</phase>
+                <goals><goal>test</goal></goals>
+                <configuration>
+                  <includes>
+                    <include>JdbcTest</include>
+                    <include>LoginTest</include>
+                    <include>MetadataTest</include>
+                    <include>ValuesTest</include>
+                  </includes>
+                  <reportNameSuffix>newest-drivers</reportNameSuffix>
+                  <classpathDependencyExcludes>
+                    <exclude>org.mariadb.jdbc:mariadb-java-client</exclude>
+                    <exclude>com.mysql:mysql-connector-j</exclude>
+                  </classpathDependencyExcludes>
+                  <additionalClasspathDependencies>
+                    <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>${mariadb-client.newest.version}</version></dependency>
+                    <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><version>${mysql-client.newest.version}</version></dependency>
+                  </additionalClasspathDependencies>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
-
