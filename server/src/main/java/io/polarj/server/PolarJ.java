@@ -34,6 +34,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -46,31 +47,7 @@ import picocli.CommandLine.Model.CommandSpec;
     mixinStandardHelpOptions = true,
     version = "PolarJ 0.4.0",
     description = "A shared-storage relational database that MySQL clients talk to.",
-    modelTransformer = PolarJ.ProvidedCommands.class,
-    subcommands = {
-      InitCommand.class,
-      UpCommand.class,
-      DownCommand.class,
-      StatusCommand.class,
-      StandbyCommand.class,
-      SwitchoverCommand.class,
-      ReaderCommand.class,
-      HostCommand.class,
-      DiskCommand.class,
-      BackupCommand.class,
-      RestoreCommand.class,
-      ColdCommand.class,
-      BranchCommand.class,
-      MigrateCommand.class,
-      UpgradeCommand.class,
-      CertsCommand.class,
-      SqlCommand.class,
-      CtlCommand.class,
-      CheckCommand.class,
-      PfsCommand.class,
-      SettingsCommand.class,
-      RoleCommand.class
-    })
+    modelTransformer = PolarJ.Subcommands.class)
 public final class PolarJ implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(PolarJ.class);
   private static final String ROLE = "role";
@@ -82,6 +59,15 @@ public final class PolarJ implements Runnable {
   private static final Set<String> LOG_TO_FILE = Set.of("up", "check", "backup", "restore");
 
   @CommandLine.Spec private CommandSpec spec;
+  private final String firstArgument;
+
+  public PolarJ() {
+    this("");
+  }
+
+  private PolarJ(String firstArgument) {
+    this.firstArgument = firstArgument;
+  }
 
   public static void main(String[] arguments) {
     try {
@@ -109,7 +95,7 @@ public final class PolarJ implements Runnable {
         return failed(e, new PrintWriter(System.err, false, System.err.charset()), arguments);
       }
     }
-    CommandLine line = new CommandLine(new PolarJ());
+    CommandLine line = new CommandLine(new PolarJ(arguments.length == 0 ? "" : arguments[0]));
     line.setExecutionExceptionHandler(
         (e, command, result) -> failed(e, command.getErr(), arguments));
     line.setExecutionStrategy(parsed -> {
@@ -150,15 +136,49 @@ public final class PolarJ implements Runnable {
     spec.commandLine().usage(System.out);
   }
 
-  /** Adds the commands of each {@link CommandProvider} on the class path. */
-  static final class ProvidedCommands implements CommandLine.IModelTransformer {
+  /**
+   * Adds the built-in commands and those of each {@link CommandProvider} on the class path. Picocli
+   * takes a second to inspect them all, so a built-in command that is about to run is added alone.
+   */
+  static final class Subcommands implements CommandLine.IModelTransformer {
+    private static final List<Class<?>> BUILT_IN =
+        List.of(
+            InitCommand.class,
+            UpCommand.class,
+            DownCommand.class,
+            StatusCommand.class,
+            StandbyCommand.class,
+            SwitchoverCommand.class,
+            ReaderCommand.class,
+            HostCommand.class,
+            DiskCommand.class,
+            BackupCommand.class,
+            RestoreCommand.class,
+            ColdCommand.class,
+            BranchCommand.class,
+            MigrateCommand.class,
+            UpgradeCommand.class,
+            CertsCommand.class,
+            SqlCommand.class,
+            CtlCommand.class,
+            CheckCommand.class,
+            PfsCommand.class,
+            SettingsCommand.class,
+            RoleCommand.class);
+
     @Override
     public CommandSpec transform(CommandSpec program) {
-      for (CommandProvider provider : ServiceLoader.load(CommandProvider.class)) {
-        provider
-            .commands()
-            .forEach(command -> program.addSubcommand(command.getCommandName(), command));
+      String requested = ((PolarJ) program.userObject()).firstArgument;
+      for (Class<?> type : BUILT_IN) {
+        if (type.getAnnotation(Command.class).name().equals(requested)) {
+          return program.addSubcommand(requested, new CommandLine(type));
+        }
       }
+      Stream.concat(
+              BUILT_IN.stream().map(CommandLine::new),
+              ServiceLoader.load(CommandProvider.class).stream()
+                  .flatMap(provider -> provider.get().commands().stream()))
+          .forEach(command -> program.addSubcommand(command.getCommandName(), command));
       return program;
     }
   }
