@@ -79,7 +79,7 @@
     <google-java-format.version>2.0.0</google-java-format.version>
     <!-- What every PolarJ JVM needs on Java 25: FFM calls and Agrona's access to its own Unsafe. -->
     <polarj.jvm.flags>--enable-native-access=ALL-UNNAMED --add-exports java.base/jdk.internal.misc=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</polarj.jvm.flags>
-    <polarj.test.flags>-XX:+EnableDynamicAgentLoading -Xmx1g -XX:MaxDirectMemorySize=2g</polarj.test.flags>
+    <polarj.test.flags>-XX:+EnableDynamicAgentLoading -Xmx1g -XX:MaxDirectMemorySize=2g -XX:+UseSerialGC -XX:MetaspaceSize=256m</polarj.test.flags>
     <!-- Most test JVMs end before the optimizing compiler pays off, and most tests leave a core idle. -->
     <polarj.test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</polarj.test.jit>
     <forkCount>2</forkCount>

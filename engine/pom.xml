@@ -4,6 +4,10 @@
   <parent><groupId>io.polarj</groupId><artifactId>polarj-parent</artifactId><version>0.4.0</version></parent>
   <artifactId>polarj-engine</artifactId>
   <name>PolarJ engine</name>
+  <properties>
+    <!-- The tests of full disks spend their time in the engine's timeouts. -->
+    <forkCount>3</forkCount>
+  </properties>
   <dependencies>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-platform</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-logstore</artifactId></dependency>

@@ -79,12 +79,12 @@ class SimCommandTest {
   @Test
   void interruptedCampaignResumes(@TempDir Path directory) {
     Path state = directory.resolve("state");
-    new Campaign(out, state, 1, 40).stoppingAfter(3).run(1);
+    new Campaign(out, state, 1, 20).stoppingAfter(3).run(1);
     int all = NamedScenario.values().length; // with so few seeds, each scenario has one batch
     assertThat(printed()).contains("3 of " + all + " batches");
     int code =
         SimCommand.run(
-            List.of("campaign", "--seeds", "40", "--state", state.toString(), "--threads", "2"),
+            List.of("campaign", "--seeds", "20", "--state", state.toString(), "--threads", "2"),
             out);
     assertThat(code).as(printed()).isEqualTo(SimCommand.PASSED);
     assertThat(printed())
