@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@link LocalCluster#backUp} compares every extent of each backup with its snapshot. */
-@Tag("slow")
+@Tag("heavy")
 class ChangedExtentsTest {
   private static final int ROWS = 1500;
   private static final int ROW_BYTES = 3500;

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Backups of cold tables, and the identities of the stores. */
-@Tag("slow")
+@Tag("heavy")
 class ColdBackupTest {
   private Mounts mounts;
   private String target;

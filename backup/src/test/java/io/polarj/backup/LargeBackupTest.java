@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * heap. The source returns only the page id for each MiB of a sparse file, so every block, list and
  * key of a real backup exists, but takes little time.
  */
-@Tag("slow")
+@Tag("heavy")
 class LargeBackupTest {
   private static final int GIB =
       Integer.getInteger("polarj.backup.gib", Boolean.getBoolean("polarj.campaign") ? 1024 : 64);

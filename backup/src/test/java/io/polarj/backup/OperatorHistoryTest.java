@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Runs {@code polarj.seeds} {@linkplain OperatorHistory histories}, from {@code polarj.seed} on.
  */
-@Tag("slow")
+@Tag("heavy")
 class OperatorHistoryTest {
   private static final Map<String, Integer> COUNTS = new TreeMap<>();
 

@@ -10,10 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What another project writes to test against PolarJ or to store files on PolarFS. */
+@Tag("slow")
 final class EmbeddedExampleTest {
   @TempDir Path directory;
 

@@ -62,7 +62,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real engines, threads and files on both sides of redo shipping. */
-@Tag("slow")
+@Tag("heavy")
 class StandbyTest {
   private static final int ACCOUNTS = 200;
   private static final long BALANCE = 100;

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recovery from a replica's cached pages and redo. */
 @Timeout(120)
-@Tag("slow")
+@Tag("heavy")
 final class WarmPromotionTest {
   private static final int ROWS = 2_000;
   private static final ReplicationSettings SETTINGS =

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backup, restore and branches of embedded clusters, through SQL and the command line. */
-@Tag("slow")
+@Tag("heavy")
 class BackupClusterTest {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final String SCHEDULER = "SELECT @@event_scheduler";

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("heavy")
 final class DiskGrowthTest {
   private static final List<Integer> OUT_OF_SPACE = List.of(1021, 1114);
   private static final String INSERT = "INSERT INTO t VALUES (REPEAT('x', 1000000))";

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Full-text searches in concurrent transactions, on the primary and on a replica. */
-@Tag("slow")
+@Tag("heavy")
 class FullTextSearchTest {
   private static final int LOCK_WAIT_TIMEOUT = 1205;
   private static final int WRONG_ARGUMENTS = 1210;

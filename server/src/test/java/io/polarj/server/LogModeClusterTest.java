@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Embedded clusters with {@code storage.mode = log}, through SQL and the command line. */
-@Tag("slow")
+@Tag("heavy")
 class LogModeClusterTest {
   private static final String LOG_MODE = "storage.mode = log\nlognode.size = 64M\n";
   private static final String CHECKSUM =

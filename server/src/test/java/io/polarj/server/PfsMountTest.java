@@ -39,7 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code polarj pfs mount} against a cluster. */
-@Tag("slow")
+@Tag("heavy")
 final class PfsMountTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the output and exit codes of {@code polarj pfs} against a running cluster. */
-@Tag("slow")
+@Tag("heavy")
 final class PfsToolsTest {
   @TempDir Path data;
   @TempDir Path local;

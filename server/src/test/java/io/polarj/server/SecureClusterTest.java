@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An embedded cluster with certificates, and a certificate of another authority for clients. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
+@Tag("heavy")
 class SecureClusterTest {
   private static final Duration YEAR = Duration.ofDays(365);
   private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The connection limit and the timeout of idle transactions, directly and through the proxy. */
-@Tag("slow")
+@Tag("heavy")
 final class SessionLimitsTest {
   private static final String LIMIT_REACHED = "connection limit reached 3";
   private static final String CONNECTIONS = "SHOW GLOBAL STATUS LIKE 'Threads_connected'";

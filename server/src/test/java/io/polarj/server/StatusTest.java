@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tools and metrics report a cluster that is only partly healthy. */
-@Tag("slow")
+@Tag("heavy")
 final class StatusTest {
   private static final Duration LIMIT = Duration.ofMinutes(2);
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code polarj up} in a session of its own, as in a terminal. */
-@Tag("slow")
+@Tag("heavy")
 final class TerminalTest {
   private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final int SESSION_FIELD = 3;

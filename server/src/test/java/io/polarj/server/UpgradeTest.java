@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A data directory of release 868dc57e opens with all its content. {@code upgrade/record.sh} wrote
  * it and killed the cluster in mid-transaction. Its internal ports are fixed, from 8506 on.
  */
-@Tag("slow")
+@Tag("heavy")
 final class UpgradeTest {
   private static final Path FIXTURE = Path.of("src/test/resources/upgrade");
   private static final List<String> TOWNS =

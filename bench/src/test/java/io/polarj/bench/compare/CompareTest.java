@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-@Tag("slow")
+@Tag("heavy")
 class CompareTest {
   private final StringWriter errors = new StringWriter();
   @TempDir private Path directory;

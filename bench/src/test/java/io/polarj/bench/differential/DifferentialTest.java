@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Runs the checks that need no MySQL. {@code -Dpolarj.seed=N} selects other queries. */
 @ParameterizedClass
 @EnumSource(IndexStructure.class)
-@Tag("slow")
+@Tag("heavy")
 class DifferentialTest {
   private static final long SEED = Long.getLong("polarj.seed", 1);
   private static final int ROUNDS = Boolean.getBoolean("polarj.campaign") ? 10_000 : 200;

@@ -27,7 +27,7 @@ import picocli.CommandLine;
 /**
  * Tests the tester. PolarJ is its own reference, and a session variable makes the subject wrong.
  */
-@Tag("slow")
+@Tag("heavy")
 class CampaignTest {
   private static final String ORPHAN =
       """

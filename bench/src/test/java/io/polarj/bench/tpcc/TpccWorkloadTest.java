@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Loads, runs and checks a scaled-down database with foreign keys. */
-@Tag("slow")
+@Tag("heavy")
 class TpccWorkloadTest {
   private static final Scale SCALE = new Scale(3, 200, 12);
   private static final TpccDataset DATASET = new TpccDataset(SCALE, true);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("heavy")
 class TpchTest {
   /** The library's answers are for scale 0.01, with the parameters of scale 1. */
   @Test

@@ -14,7 +14,7 @@ import java.util.zip.CRC32;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("heavy")
 class CollationOrderTest {
   private static void equal(Collation collation, String a, String b) {
     assertThat(CollationOrder.equal(collation, a, b)).as("%s: %s = %s", collation, a, b).isTrue();

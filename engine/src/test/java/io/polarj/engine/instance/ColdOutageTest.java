@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * here, so work that waits for a stalled store never ends.
  */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("slow")
+@Tag("heavy")
 class ColdOutageTest {
   private static final long ROWS = 2000;
   private static final TableStorage COLD = new TableStorage(IndexStructure.LSM, true);

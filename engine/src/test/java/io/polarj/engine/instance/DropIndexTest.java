@@ -15,12 +15,14 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Drops an index that is too large to be freed by the statement. */
+@Tag("heavy")
 final class DropIndexTest {
   private static final EngineConfig CONFIG =
       new EngineConfig(8L << 20, 4 << 20, 4 << 20, 16 << 20, 50, 2);

@@ -27,7 +27,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("heavy")
 final class FullVolumeTest {
   private static final int REDO_FILE = 1 << 20;
   private static final EngineConfig CONFIG =

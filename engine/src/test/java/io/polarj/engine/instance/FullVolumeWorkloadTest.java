@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Many writers with long values run into a full volume while a standby holds all redo files. They
  * must leave enough redo for the DROP that frees the space.
  */
-@Tag("slow")
+@Tag("heavy")
 final class FullVolumeWorkloadTest {
   private static final EngineConfig CONFIG =
       new EngineConfig(64L << 20, 4 << 20, 4 << 20, 4 << 20, 50, 2);

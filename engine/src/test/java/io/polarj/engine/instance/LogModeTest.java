@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * The engine on log nodes and page servers. The contract tests in {@code storage} cover the seams.
  */
-@Tag("slow")
+@Tag("heavy")
 class LogModeTest {
   private static final EngineConfig CONFIG = EngineConfig.small();
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Power fails at every write of a flush, a compaction and a conversion. */
-@Tag("slow")
+@Tag("heavy")
 class LsmCrashTest {
   /** Memtables of 128 KiB and extents of 64 KiB. */
   private static final EngineConfig CONFIG =

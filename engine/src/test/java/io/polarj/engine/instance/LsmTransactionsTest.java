@@ -2,8 +2,10 @@ package io.polarj.engine.instance;
 
 import io.polarj.engine.schema.IndexStructure;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the tests of transactions and locks on LSM tables. */
+@Tag("slow")
 class LsmTransactionsTest {
   @Nested
   class Isolation extends IsolationTest {

@@ -28,11 +28,13 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Snapshots that the transaction table's window has passed, on a primary and a replica (T4). */
+@Tag("heavy")
 final class OldSnapshotTest {
   private static final int WRITERS = 4;
   private static final int KEYS_PER_WRITER = 12;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The engine on page servers whose disks are full or damaged. */
-@Tag("slow")
+@Tag("heavy")
 class PageServerFaultTest {
   private static final EngineConfig CONFIG =
       new EngineConfig(16L << 20, 2 << 20, 64 << 20, 4 << 20, 50, 2);

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each change of a partitioned table is atomic, for recovery and for a replica. */
-@Tag("slow")
+@Tag("heavy")
 class PartitionDdlTest {
   private static final EngineConfig CONFIG =
       new EngineConfig(2L << 20, 256 << 10, 4 << 20, 1 << 20, 50, 2);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The undo file shrinks after purge, and small tables have small files. */
-@Tag("slow")
+@Tag("heavy")
 final class UndoShrinkTest {
   private static final EngineConfig CONFIG =
       new EngineConfig(16L << 20, 2 << 20, 64 << 20, 4 << 20, 50, 2);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /**
  * The power fails twice, at a random write or sync. The recovered pages are compared with the log.
  */
-@Tag("slow")
+@Tag("heavy")
 final class CrashTest {
   private static final int SPACE = 10;
   private static final KernelSettings SETTINGS =

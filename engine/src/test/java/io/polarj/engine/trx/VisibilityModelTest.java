@@ -10,10 +10,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tables of a primary and a replica, against an oracle that keeps every end LSN. */
+@Tag("slow")
 final class VisibilityModelTest {
   private static final int TRANSACTIONS = 150 * WINDOW_STEP;
 

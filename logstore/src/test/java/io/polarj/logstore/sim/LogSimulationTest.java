@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +18,7 @@ import org.slf4j.LoggerFactory;
  * Runs the production state machines under seeded faults. {@code -Dpolarj.seeds=N} sets the number
  * of seeds, and {@code -Dpolarj.seed=N} the first.
  */
+@Tag("slow")
 class LogSimulationTest {
   private static final int SLICE = 150;
   private static final int CAMPAIGN = 20_000;

@@ -54,7 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @ParameterizedClass(name = "cached: {0}")
 @ValueSource(booleans = {false, true})
-@Tag("slow")
+@Tag("heavy")
 final class FuseMountTest {
   private static final int NOBODY = 65_534;
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests request orders that the kernel produces only occasionally, without a kernel. */
-@Tag("slow")
+@Tag("heavy")
 final class OperationsTest {
   private static final int LOOKUP = 1;
   private static final int FORGET = 2;

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests mounts by programs outside the cluster. */
-@Tag("slow")
+@Tag("heavy")
 final class RemoteVolumeTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -45,7 +45,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** PolarSwitch over real ChunkServers and a real PolarCtrl in one JVM, on both transports. */
-@Tag("slow")
+@Tag("heavy")
 final class VolumeClusterTest {
   private static final long CHUNK_BYTES = 2 << 20;
   private static final long EDGE = CHUNK_BYTES - 8192;

@@ -25,12 +25,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A read-only mount that has missed a change never reads another file's data (F2, INV-PFS-4). Runs
  * in virtual time.
  */
+@Tag("slow")
 final class BlockQuarantineTest {
   private static final MkfsOptions OPTIONS = new MkfsOptions(16384, 64 << 10, 256, false);
   private static final int BLOCK = 16384;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the smallest journal, 16 sectors, with large batches and transactions. */
-@Tag("slow")
+@Tag("heavy")
 final class JournalRingTest {
   private static final MkfsOptions SMALL = new MkfsOptions(16384, 64 << 10, 2048, false);
 

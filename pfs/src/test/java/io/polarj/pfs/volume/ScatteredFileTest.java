@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a file with more extents than one journal transaction can free. */
-@Tag("slow")
+@Tag("heavy")
 final class ScatteredFileTest {
   private static final int BLOCK = 16384;
   private static final long VOLUME = 64 << 20;

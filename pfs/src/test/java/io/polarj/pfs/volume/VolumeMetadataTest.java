@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests metadata behavior beyond the contract: batching, space, growth and cost bounds. */
-@Tag("slow")
+@Tag("heavy")
 final class VolumeMetadataTest {
   private static final MkfsOptions SMALL = new MkfsOptions(16384, 64 << 10, 1024, false);
   private static final long RING = 1 << 20;

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
  * remounts and a following read-only mount. Use {@code -Dpolarj.seeds=N -Dpolarj.seed=FIRST} for
  * other seeds.
  */
-@Tag("slow")
+@Tag("heavy")
 final class VolumeModelTest {
   private static final MkfsOptions SMALL = new MkfsOptions(16384, 64 << 10, 512, false);
   private static final int OPERATIONS = 400;

@@ -36,9 +36,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The admin API over a real socket, on a control plane with one ChunkServer that only reports. */
+@Tag("slow")
 final class AdminServerTest {
   private static final Address CTRL = new Address("ctrl", 1);
   private static final Address NODE = new Address("h", 5);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract on H2, the default for a single PolarCtrl. */
-@Tag("slow")
+@Tag("heavy")
 final class JdbcCtrlStoreTest extends JdbcCtrlStoreContract {
   @TempDir Path directory;
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract on the installed MariaDB. Skipped, with a message, if there is none. */
-@Tag("slow")
+@Tag("heavy")
 final class MariadbCtrlStoreTest extends JdbcCtrlStoreContract {
   @TempDir static Path directory;
   private static MariadbServer server;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * a slow machine causes no election. {@link ReplicatedStoreTest} covers several.
  */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("slow")
+@Tag("heavy")
 final class RaftCtrlStoreTest extends CtrlStoreContract {
   private StoreCluster cluster;
   private StoreOwners owners;

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Three instances under faults. Every test also checks that two never answer at once. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("slow")
+@Tag("heavy")
 final class ReplicatedStoreTest {
   private StoreCluster cluster;
   private StoreOwners owners;

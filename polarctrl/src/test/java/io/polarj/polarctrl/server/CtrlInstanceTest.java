@@ -47,7 +47,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Three instances, as their clients see them. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("slow")
+@Tag("heavy")
 final class CtrlInstanceTest {
   private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final List<String> HOSTS = List.of("a", "b", "c");

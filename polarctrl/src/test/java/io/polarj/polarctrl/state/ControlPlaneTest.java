@@ -47,10 +47,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The state machine on H2, with ChunkServers that the test simulates. */
+@Tag("slow")
 final class ControlPlaneTest {
   private static final long CLUSTER = 9;
   private static final long MIB = 1 << 20;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Full, failing and slow disks are evacuated, and no replica moves back. */
-@Tag("slow")
+@Tag("heavy")
 final class DiskEvacuationTest {
   private static final int CHUNKS = 20;
 

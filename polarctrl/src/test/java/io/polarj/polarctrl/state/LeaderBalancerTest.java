@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.polarj.storage.protocol.DiskState;
 import io.polarj.storage.protocol.Status;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Leadership is balanced slowly, and only for volumes without other activity. */
+@Tag("heavy")
 final class LeaderBalancerTest {
   private static final int CHUNKS = 12;
   private final MoveBench bench = new MoveBench(3);

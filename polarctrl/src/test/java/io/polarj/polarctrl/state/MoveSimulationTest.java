@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * are lost, delayed and duplicated, and operators reverse their commands. The invariants must hold
  * throughout, and every chunk must be healthy once the faults end.
  */
-@Tag("slow")
+@Tag("heavy")
 final class MoveSimulationTest {
   private static final int NODES = 7;
   private static final int CHUNKS = 10;

@@ -19,9 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Repairs, moves, decommissioning and rebalancing. The fake ChunkServers check the invariants. */
+@Tag("heavy")
 final class MoveTest {
   private static final int LOSS_SECONDS = 30 * 60;
   private final MoveBench bench = new MoveBench(4);

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.polarj.polarctrl.config.MoveSettings;
 import io.polarj.polarctrl.view.PlanView;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replicas that shared a rack or host during an outage are separated again. */
+@Tag("heavy")
 final class SpreadTest {
   private static final int CHUNKS = 8;
   private final MoveBench bench = new MoveBench(6);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * primary, that node has every commit, no replica can read a future page, and no strict read is
  * stale.
  */
-@Tag("slow")
+@Tag("heavy")
 final class FailoverSimulationTest {
   private static final int SEEDS =
       Integer.getInteger("polarj.seeds", Boolean.getBoolean("polarj.campaign") ? 5_000 : 30);

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Runs PolarCtrl, ChunkServers and PolarSwitches under seeded faults. Failures report their seed.
  */
-@Tag("slow")
+@Tag("heavy")
 class ClusterScenarioTest {
   private static final ClusterOptions SNAPSHOTS =
       ClusterOptions.DEFAULT.with(Trait.SNAPSHOTS).singleWriter();

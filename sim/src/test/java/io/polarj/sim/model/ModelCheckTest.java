@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Exhaustive, so there are no seeds. All searches together take seconds and less than 1 GB. */
-@Tag("slow")
+@Tag("heavy")
 class ModelCheckTest {
   @Test
   void publishedRulesLetAGhostOverwriteANewerEntryInSeventeenSteps() {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs hosts that compete for a volume under seeded faults. Failures report their seed. */
-@Tag("slow")
+@Tag("heavy")
 class PaxosScenarioTest {
   private static final int SEEDS = 30;
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rows that each access path examines and locks, and its name in EXPLAIN. */
-@Tag("slow")
+@Tag("heavy")
 class AccessPathsTest {
   private static final int ROWS = 5000;
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * limits. The work runs in a JVM of its own: 10 million rows in 384 MiB in a campaign, and a slice
  * otherwise.
  */
-@Tag("slow")
+@Tag("heavy")
 class LargeSortTest {
   private static final boolean CAMPAIGN = Boolean.getBoolean("polarj.campaign");
   private static final int BATCH = 1000;

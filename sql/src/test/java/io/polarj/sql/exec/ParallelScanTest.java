@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A parallel scan gives the rows, warnings and counters of a serial one. */
-@Tag("slow")
+@Tag("heavy")
 class ParallelScanTest {
   private static final String PARTS = "Polarj_parallel_parts";
   private static final MemoryPool POOL = new MemoryPool(200 << 20);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Generated joins and subqueries have the same answer under every strategy, and the same as in
  * MySQL. The properties {@code joins.seed} and {@code joins.queries} start a longer campaign.
  */
-@Tag("slow")
+@Tag("heavy")
 class RandomJoinsTest {
   private static final long SEED = Long.getLong("polarj.seed", 29);
   private static final int QUERIES = Integer.getInteger("joins.queries", 150);

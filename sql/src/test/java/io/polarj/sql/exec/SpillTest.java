@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Statements give the same rows in the same order with and without memory, and clean up. */
-@Tag("slow")
+@Tag("heavy")
 class SpillTest {
   private static final int ROWS = 400;
   private static final long SPACE_BYTES = 24 << 20;

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @ParameterizedClass
 @EnumSource(IndexStructure.class)
-@Tag("slow")
+@Tag("heavy")
 class ConcurrentHistoryTest {
   private static final int SESSIONS = 6;
   private static final int TRANSACTIONS = 80;

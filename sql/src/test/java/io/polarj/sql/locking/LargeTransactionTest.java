@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Locks and updates every row of a large table in one transaction. The work runs in a JVM of its
  * own with a limited heap: 10 million rows in 384 MiB in a campaign, and a slice otherwise.
  */
-@Tag("slow")
+@Tag("heavy")
 class LargeTransactionTest {
   private static final boolean CAMPAIGN = Boolean.getBoolean("polarj.campaign");
   private static final int BATCH = 1000;

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** REPLACE and upserts of many rows must have the effect of one statement per row. */
-@Tag("slow")
+@Tag("heavy")
 class BatchedUpsertTest {
   private static final List<String> FORMS =
       List.of(

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Protocol compression with both JDBC drivers and MySQL's own client. */
-@Tag("slow")
+@Tag("heavy")
 class CompressionTest {
   @TempDir static Path directory;
   @AutoClose private static ServerFixture server;

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Indexes on long strings, contractions and partial dates give the results of a table without
  * indexes.
  */
-@Tag("slow")
+@Tag("heavy")
 class ExtendedKeysTest {
   private static final int ROUNDS = Boolean.getBoolean("polarj.campaign") ? 3000 : 70;
   private static final List<String> COLUMNS = List.of("s", "b", "d", "t");

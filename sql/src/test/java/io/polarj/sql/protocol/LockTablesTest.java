@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** LOCK TABLES, UNLOCK TABLES and statement timeouts, tested through a client. */
-@Tag("slow")
+@Tag("heavy")
 class LockTablesTest {
   private static final int LOCK_WAIT_TIMEOUT = 1205;
   private static final int READ_LOCKED = 1099;

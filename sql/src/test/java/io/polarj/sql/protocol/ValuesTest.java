@@ -29,7 +29,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Values of every type through stock drivers, as text and in binary form, small and huge. */
-@Tag("slow")
 class ValuesTest {
   @TempDir static Path directory;
   @AutoClose private static ServerFixture server;
@@ -205,6 +204,7 @@ class ValuesTest {
     "mariadb, false", "mariadb, true",
     "mysql, false", "mysql, true"
   })
+  @Tag("heavy")
   void valuesLongerThanAPacketRoundTrip(String driver, boolean binary) throws Exception {
     String options = "useServerPrepStmts=" + binary + "&maxAllowedPacket=67108864";
     try (Connection connection = connect(driver, options);

@@ -17,9 +17,11 @@ import io.polarj.storage.repair.ScrubSettings;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Full copies: their rate, their rounds, and how they resume after a restart. */
+@Tag("heavy")
 class CopyTest {
   private static final int BLOCK = 65536;
   private static final int BLOCKS = (int) (CHUNK_BYTES / BLOCK);

@@ -19,9 +19,11 @@ import io.polarj.storage.protocol.StorageMessage;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The snapshot names that ChunkServers store for PolarCtrl. */
+@Tag("slow")
 class SnapshotNameTest {
   private static final ChunkId FIRST = new ChunkId(5, 0);
 

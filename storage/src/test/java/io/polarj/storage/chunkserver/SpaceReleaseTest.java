@@ -12,9 +12,11 @@ import io.polarj.storage.protocol.WriteReply;
 import io.polarj.storage.repair.ScrubSettings;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Unused blocks, and only those, are released to the host file system. */
+@Tag("slow")
 class SpaceReleaseTest {
   private static final int BLOCK = 65536;
   private static final int BLOCKS = (int) (CHUNK_BYTES / BLOCK);

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * replay (INV-WAL-1, INV-CKPT-1, INV-CKPT-2, INV-CKPT-4, S1, S3). Some entries are applied out of
  * order, and those that the last checkpoint lists are not reapplied.
  */
-@Tag("slow")
+@Tag("heavy")
 class CrashPointTest {
   private static final long DEVICE_BYTES = 3 << 20;
   private static final int WRITES = 60;

@@ -17,12 +17,14 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 import javax.management.JMException;
 import javax.management.ObjectName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A disk of terabytes costs only what its data needs. {@code -Dpolarj.disk.gib} sets the data's
  * size.
  */
+@Tag("heavy")
 final class LargeDiskTest {
   private static final long MIB = 1 << 20;
   private static final long TIB = 1L << 40;

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
  * over the last checkpoint's block table. The current content and every live snapshot must match
  * the model, and no block may leak (INV-VER-1 to 3).
  */
-@Tag("slow")
+@Tag("heavy")
 class SnapshotCrashPointTest {
   private static final long DEVICE_BYTES = 6 << 20;
   private static final int ENTRIES = 90;

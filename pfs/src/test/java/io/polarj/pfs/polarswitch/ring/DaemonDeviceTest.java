@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the daemon over a real socket and shared memory, with the client in the same JVM. */
-@Tag("slow")
+@Tag("heavy")
 class DaemonDeviceTest extends FencedDeviceContract {
   private static final AtomicInteger NONCE = new AtomicInteger(1 << 20);
   static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@link DaemonDeviceTest} with three rings, and tests how the rings are used. */
+@Tag("heavy")
 final class MultipleRingsTest extends DaemonDeviceTest {
   private static final int RINGS = 3;
 

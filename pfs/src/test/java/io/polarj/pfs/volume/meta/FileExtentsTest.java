@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a file's extent map and its metadata objects without a volume. */
+@Tag("slow")
 final class FileExtentsTest {
   private static final int OBJECTS = 1 << 14;
   private static final VolumeLayout LAYOUT = VolumeLayout.of(64 << 10, 1 << 20, OBJECTS);

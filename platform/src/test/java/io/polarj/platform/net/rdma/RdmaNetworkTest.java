@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests the transport on DiSNI's classes over a software device: the contract of all networks, and
  * credits, fragments, device errors and resource leaks.
  */
-@Tag("slow")
+@Tag("heavy")
 final class RdmaNetworkTest extends NetworkContract {
   private static final long CLUSTER = 77;
   private final CodecRegistry codecs = new CodecRegistry(new Ping.Codec());
