@@ -119,20 +119,35 @@
               <forkCount>1</forkCount>
             </configuration>
           </execution>
-          <execution>
-            <!-- Tests named *IT run the package, so they follow its assembly. -->
-            <id>package-tests</id>
-            <phase>integration-test</phase>
-            <goals><goal>test</goal></goals>
-            <configuration>
-              <includes><include>**/*IT.java</include></includes>
-              <systemPropertyVariables>
-                <polarj.package>${polarj.output}/polarj-${project.version}.tar.gz</polarj.package>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <id>system</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Tests named *IT run the package, so they follow its assembly. -->
+                <id>package-tests</id>
+                <phase>integration-test</phase>
+                <goals><goal>test</goal></goals>
+                <configuration>
+                  <includes><include>**/*IT.java</include></includes>
+                  <systemPropertyVariables>
+                    <polarj.package>${polarj.output}/polarj-${project.version}.tar.gz</polarj.package>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
