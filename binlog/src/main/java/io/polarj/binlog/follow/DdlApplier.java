@@ -16,7 +16,6 @@ import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.parse.MySqlParser;
-import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.RowCollector;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.type.Collations;
@@ -150,7 +149,7 @@ final class DdlApplier {
   private void changeIndex(QueryEvent event, LoggedStatement statement, SourceModes modes) {
     String sql = text(event, statement);
     Statement.AlterTable alter =
-        switch (MySqlParser.parse(sql, ParserOptions.of(session)).statement()) {
+        switch (MySqlParser.parse(sql, session.variables().parserOptions()).statement()) {
           case Statement.CreateIndex create ->
               new Statement.AlterTable(
                   create.table(),
@@ -184,12 +183,12 @@ final class DdlApplier {
         ofTable && source.mariadb() ? MariadbTables.translate(logged, old) : logged;
     String sql = withoutEncryption(text(event, statement), statement);
     Statement parsed =
-        ofTable ? MySqlParser.parse(sql, ParserOptions.of(session)).statement() : null;
+        ofTable ? MySqlParser.parse(sql, session.variables().parserOptions()).statement() : null;
     if (!event.atomic()
         && parsed instanceof Statement.CreateTable create
         && !create.options().containsKey("ENGINE")) {
       sql = withSourceEngine(sql, statement);
-      parsed = MySqlParser.parse(sql, ParserOptions.of(session)).statement();
+      parsed = MySqlParser.parse(sql, session.variables().parserOptions()).statement();
     }
     DefinitionChecks checks = new DefinitionChecks(statement, old);
     checks.checkModes(modes);
@@ -216,7 +215,7 @@ final class DdlApplier {
       return sql;
     }
     int depth = 0;
-    for (Token token : Lexer.tokens(sql, ParserOptions.of(session).lexer())) {
+    for (Token token : Lexer.tokens(sql, session.variables().parserOptions().lexer())) {
       if (token.isOperator("(")) {
         depth++;
       } else if (token.isOperator(")") && --depth == 0) {
@@ -234,7 +233,7 @@ final class DdlApplier {
     if (!Set.of("TABLE", "DATABASE", "SCHEMA").contains(statement.object())) {
       return sql;
     }
-    String plain = EncryptionOption.turnOff(sql, ParserOptions.of(session).lexer());
+    String plain = EncryptionOption.turnOff(sql, session.variables().parserOptions().lexer());
     if (!plain.equals(sql)) {
       LOG.warn("PolarJ does not encrypt data; applying the source's DDL as: {}", plain);
     }

@@ -77,7 +77,7 @@ public final class SqlEngine {
 
   /** Prepares a statement with {@code ?} parameters. */
   public PreparedPlan prepare(Session session, String sql) {
-    MySqlParser.Parsed parsed = MySqlParser.parse(sql, ParserOptions.of(session));
+    MySqlParser.Parsed parsed = MySqlParser.parse(sql, session.variables().parserOptions());
     if (parsed.parameterCount() > StatementLimits.MAX_PLACEHOLDERS) {
       throw SqlError.PS_MANY_PARAM.with();
     }
@@ -132,7 +132,7 @@ public final class SqlEngine {
 
   /** Runs one statement given as text. */
   public void execute(Session session, String sql, ResultSink sink) {
-    ParserOptions options = ParserOptions.of(session);
+    ParserOptions options = session.variables().parserOptions();
     DigestedStatement digest = Digest.of(sql, options.lexer());
     if (!digest.kind().planned()) {
       MySqlParser.Parsed parsed = MySqlParser.parse(sql, options);

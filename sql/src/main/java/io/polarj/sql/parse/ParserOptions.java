@@ -3,11 +3,8 @@ package io.polarj.sql.parse;
 import io.polarj.sql.ast.VariableResolver;
 import io.polarj.sql.charset.ConnectionCharsets;
 import io.polarj.sql.lex.LexerOptions;
-import io.polarj.sql.session.Session;
-import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.SqlMode;
 import io.polarj.sql.variable.SqlModes;
-import io.polarj.sql.variable.Variables;
 
 /** The sql_mode, character sets and program variables under which a statement is parsed. */
 public record ParserOptions(
@@ -22,14 +19,6 @@ public record ParserOptions(
   /** The key under which the plan for a text is cached. */
   String planKey(String text) {
     return variables instanceof ProgramScope ? ProgramScope.uniquePlanKey() : text;
-  }
-
-  public static ParserOptions of(Session session) {
-    return new ParserOptions(
-        session.variable(Variables.SQL_MODE),
-        new ConnectionCharsets(
-            session.variable(CharsetVariables.CHARACTER_SET_CLIENT),
-            session.variable(CharsetVariables.CHARACTER_SET_CONNECTION)));
   }
 
   public LexerOptions lexer() {

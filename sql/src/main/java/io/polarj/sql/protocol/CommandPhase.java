@@ -11,7 +11,6 @@ import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.lex.StatementSplitter;
 import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.parse.MySqlParser;
-import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.protocol.packet.Capabilities;
 import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.packet.PacketFramer;
@@ -309,7 +308,7 @@ public final class CommandPhase implements AutoCloseable {
       reply.ok(session, 0, 0, 0, ""); // only comments
     }
     for (boolean first = true; more; first = false) {
-      String statement = MySqlParser.nextStatement(statements, ParserOptions.of(session));
+      String statement = MySqlParser.nextStatement(statements, session.variables().parserOptions());
       more = statements.hasNext();
       if (more && !multiStatements) {
         throw SqlError.syntax(text, statement.length() + 1);

@@ -1,5 +1,8 @@
 package io.polarj.sql.session;
 
+import io.polarj.sql.charset.ConnectionCharsets;
+import io.polarj.sql.parse.ParserOptions;
+import io.polarj.sql.variable.CharsetVariables;
 import io.polarj.sql.variable.GlobalVariables;
 import io.polarj.sql.variable.SystemVariable;
 import io.polarj.sql.variable.VariableScope;
@@ -103,5 +106,13 @@ public final class SessionVariables {
     } finally {
       values = own;
     }
+  }
+
+  public ParserOptions parserOptions() {
+    return new ParserOptions(
+        get(Variables.SQL_MODE),
+        new ConnectionCharsets(
+            get(CharsetVariables.CHARACTER_SET_CLIENT),
+            get(CharsetVariables.CHARACTER_SET_CONNECTION)));
   }
 }

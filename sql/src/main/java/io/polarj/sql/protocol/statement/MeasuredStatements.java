@@ -10,7 +10,6 @@ import io.polarj.sql.monitor.SlowQueryLog;
 import io.polarj.sql.monitor.StatementDigest;
 import io.polarj.sql.monitor.StatementOutcome;
 import io.polarj.sql.monitor.StatusCounter;
-import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.Redirect;
@@ -80,7 +79,7 @@ public final class MeasuredStatements {
   private void begin(String sql) {
     if (variables != session.variables().values()) {
       variables = session.variables().values();
-      lexer = ParserOptions.of(session).lexer();
+      lexer = session.variables().parserOptions().lexer();
       slowNanos = session.variable(SlowLogVariables.LONG_QUERY_TIME).movePointRight(9).longValue();
     }
     session.statistics().begin(sql);

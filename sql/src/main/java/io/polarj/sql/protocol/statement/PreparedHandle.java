@@ -6,7 +6,6 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.PreparedPlan;
 import io.polarj.sql.monitor.StatementDigest;
-import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.protocol.packet.PacketWriter;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.StateReader;
@@ -40,7 +39,7 @@ final class PreparedHandle {
       statement = source.get(session, executor::prepare);
       digest =
           StatementDigest.of(
-              statement.schema(), statement.sql(), ParserOptions.of(session).lexer());
+              statement.schema(), statement.sql(), session.variables().parserOptions().lexer());
     }
   }
 

@@ -10,7 +10,6 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.PreparedPlan;
 import io.polarj.sql.lex.StatementSplitter;
 import io.polarj.sql.monitor.StatusCounter;
-import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.protocol.packet.PacketReader;
 import io.polarj.sql.protocol.reply.BinaryRowWriter;
 import io.polarj.sql.protocol.reply.ReplyWriter;
@@ -52,7 +51,8 @@ public final class PreparedStatements {
       throw SqlError.UNKNOWN.with(
           "Can't create more than " + limit + " prepared statements in a connection");
     }
-    List<String> statements = StatementSplitter.split(sql, ParserOptions.of(session).lexer());
+    List<String> statements =
+        StatementSplitter.split(sql, session.variables().parserOptions().lexer());
     PreparedPlan statement = executor.prepare(statements.size() == 1 ? statements.get(0) : sql);
     if (statement.columns().size() > 0xffff) {
       throw SqlError.TOO_MANY_RESULT_COLUMNS.with();
@@ -95,7 +95,7 @@ public final class PreparedStatements {
       }
       flags = in.readByte();
       in.skip(4); // iteration count, always 1
-      parameters = ParameterReader.read(in, handle, ParserOptions.of(session).charsets());
+      parameters = ParameterReader.read(in, handle, session.variables().parserOptions().charsets());
     } finally {
       handle.reset(); // long data must not carry over into the next execution
       if (!Arrays.equals(types, handle.parameterTypes())) {
