@@ -128,7 +128,7 @@ void Assignment(SqlNodeList targets, SqlNodeList values) :
     final SqlNode value;
 }
 {
-    target = CompoundIdentifier() { targets.add(new io.polarj.sql.ast.AssignedColumn(target)); }
+    target = CompoundIdentifier() { targets.add(new io.polarj.sql.parse.ast.AssignedColumn(target)); }
     ( <EQ> | <ASSIGN_SIGN> )
     ( value = Default() | value = Expression(ExprContext.ACCEPT_SUB_QUERY) )
     { values.add(value); }

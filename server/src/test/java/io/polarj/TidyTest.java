@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Text checks on every Java file and pom of the repository. */
 class TidyTest {
   private static final int MAX_LINES = 800;
+  private static final int MAX_PACKAGE_FILES = 44;
 
   /** Tests that may sleep, as module/path. Keep this empty: await the event instead. */
   private static final Set<String> ALLOWED_TO_SLEEP = Set.of();
@@ -72,6 +74,18 @@ class TidyTest {
         .extracting(Source::path)
         .as("files of more than %d lines: split them", MAX_LINES)
         .isEmpty();
+  }
+
+  @Test
+  void packagesAreSmall() {
+    assertThat(
+            sources.stream()
+                .map(source -> source.path.substring(0, source.path.lastIndexOf('/')))
+                .filter(folder -> folder.contains("/src/main/"))
+                .filter(folder -> !folder.endsWith("/engine/api")) // Released classes cannot move.
+                .collect(Collectors.groupingBy(folder -> folder, Collectors.counting())))
+        .as("files per package: add subpackages")
+        .allSatisfy((_, files) -> assertThat(files).isLessThanOrEqualTo(MAX_PACKAGE_FILES));
   }
 
   @Test

@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -75,39 +76,19 @@ class ArchitectureTest {
     MODULES.put("tools", List.copyOf(MODULES.keySet()));
   }
 
-  /** The engine's packages in the order of its README. A package may use only earlier ones. */
-  private static final List<String> ENGINE_ORDER =
-      List.of(
-          "schema",
-          "error",
-          "api",
-          "background",
-          "page",
-          "redo",
-          "buffer",
-          "mtr",
-          "space",
-          "recovery",
-          "replay",
-          "storage",
-          "logservice",
-          "kernel",
-          "codec",
-          "temporary",
-          "btree",
-          "lsm",
-          "changebuffer",
-          "lock",
-          "trx",
-          "reclaim",
-          "dictionary",
-          "binlog",
-          "table",
-          "partition",
-          "statistics",
-          "alter",
-          "check",
-          "instance");
+  /** From the lowest layer up. A package and its subpackages may use only earlier layers. */
+  private static final String ENGINE_LAYERS =
+      """
+      schema error api background page redo buffer mtr space recovery replay storage logservice
+      kernel codec temporary btree lsm changebuffer lock trx reclaim dictionary binlog table
+      partition statistics alter check instance
+      """;
+
+  private static final String SQL_LAYERS =
+      """
+      error value lex metadata parse session expr bind operator catalog plan exec dispatch
+      protocol scheduler reference
+      """;
 
   /**
    * Packages that are entirely sans-I/O: driven by one event loop, with injected time and
@@ -239,30 +220,23 @@ class ArchitectureTest {
   }
 
   @Test
-  void enginePackagesUseOnlyThoseBeforeThem() {
-    for (int i = 0; i < ENGINE_ORDER.size(); i++) {
-      String[] later =
-          ENGINE_ORDER.subList(i + 1, ENGINE_ORDER.size()).stream()
-              .map(name -> "io.polarj.engine." + name + "..")
-              .toArray(String[]::new);
-      if (later.length > 0) {
-        noClasses()
-            .that()
-            .resideInAPackage("io.polarj.engine." + ENGINE_ORDER.get(i) + "..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(later)
-            .check(CLASSES);
+  void layersUseOnlyLowerLayers() {
+    checkLayers("engine", ENGINE_LAYERS);
+    checkLayers("sql", SQL_LAYERS);
+  }
+
+  private static void checkLayers(String module, String names) {
+    List<String> layers = List.of(names.split("\\s+", 0));
+    ToIntFunction<JavaClass> layer = type -> layers.indexOf(type.getName().split("\\.", -1)[3]);
+    for (JavaClass type : CLASSES) {
+      if (in(type, module) && !type.getSimpleName().equals("package-info")) {
+        int own = layer.applyAsInt(type);
+        assertThat(own).as("layer of %s", type).isNotNegative();
+        assertThat(type.getDirectDependenciesFromSelf())
+            .noneMatch(use ->
+                in(use.getTargetClass(), module) && layer.applyAsInt(use.getTargetClass()) > own);
       }
     }
-    assertThat(
-            CLASSES.stream()
-                .filter(type -> in(type, "engine"))
-                .map(type -> type.getPackageName().substring("io.polarj.engine".length()))
-                .filter(rest -> !rest.isEmpty())
-                .map(rest -> rest.substring(1).split("\\.", -1)[0]))
-        .as("engine packages of the table")
-        .isSubsetOf(ENGINE_ORDER);
   }
 
   @Test

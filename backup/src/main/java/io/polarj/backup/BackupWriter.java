@@ -2,9 +2,21 @@ package io.polarj.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.polarj.backup.cold.ColdMember;
+import io.polarj.backup.cold.ColdTarget;
+import io.polarj.backup.repository.BlockWriter;
+import io.polarj.backup.repository.Contents;
+import io.polarj.backup.repository.KnownStore;
+import io.polarj.backup.repository.KnownStores;
+import io.polarj.backup.repository.Manifest;
+import io.polarj.backup.repository.Region;
+import io.polarj.backup.repository.Repository;
+import io.polarj.backup.repository.RepositoryLock;
+import io.polarj.backup.repository.Step;
+import io.polarj.backup.repository.Workers;
 import io.polarj.engine.instance.ColdReferences;
 import io.polarj.engine.instance.StoredDatabase;
-import io.polarj.engine.lsm.ColdRequests;
+import io.polarj.engine.lsm.cold.ColdRequests;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;

@@ -1,5 +1,15 @@
 package io.polarj.backup;
 
+import io.polarj.backup.archive.ArchivedRedo;
+import io.polarj.backup.archive.Inventory;
+import io.polarj.backup.archive.Segment;
+import io.polarj.backup.archive.TimelineHead;
+import io.polarj.backup.repository.Contents;
+import io.polarj.backup.repository.DamagedObjectException;
+import io.polarj.backup.repository.Extent;
+import io.polarj.backup.repository.Manifest;
+import io.polarj.backup.repository.Repository;
+import io.polarj.backup.repository.Step;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.page.PageId;

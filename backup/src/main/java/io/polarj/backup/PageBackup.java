@@ -1,5 +1,12 @@
 package io.polarj.backup;
 
+import io.polarj.backup.repository.BlockWriter;
+import io.polarj.backup.repository.DamagedObjectException;
+import io.polarj.backup.repository.Extent;
+import io.polarj.backup.repository.ReadAhead;
+import io.polarj.backup.repository.Region;
+import io.polarj.backup.repository.Step;
+import io.polarj.backup.repository.Workers;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.replay.BaseCopy;

@@ -1,5 +1,10 @@
 package io.polarj.backup;
 
+import io.polarj.backup.repository.BlockWriter;
+import io.polarj.backup.repository.Contents;
+import io.polarj.backup.repository.DamagedObjectException;
+import io.polarj.backup.repository.Manifest;
+import io.polarj.backup.repository.Repository;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -1,5 +1,17 @@
 package io.polarj.backup;
 
+import io.polarj.backup.archive.ArchivedRedo;
+import io.polarj.backup.archive.Inventory;
+import io.polarj.backup.archive.Segment;
+import io.polarj.backup.archive.TimelineHead;
+import io.polarj.backup.cold.ColdVerification;
+import io.polarj.backup.cold.StoreAccess;
+import io.polarj.backup.repository.BlockWalk;
+import io.polarj.backup.repository.DamagedObjectException;
+import io.polarj.backup.repository.Manifest;
+import io.polarj.backup.repository.Repository;
+import io.polarj.backup.repository.Step;
+import io.polarj.backup.repository.Workers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

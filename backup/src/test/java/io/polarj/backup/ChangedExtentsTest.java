@@ -2,6 +2,10 @@ package io.polarj.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.backup.archive.Segment;
+import io.polarj.backup.repository.Contents;
+import io.polarj.backup.repository.Region;
+import io.polarj.backup.repository.Repository;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;

@@ -2,9 +2,12 @@ package io.polarj.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.backup.cold.ColdPrune;
+import io.polarj.backup.cold.ColdUsers;
+import io.polarj.backup.cold.DatabaseCopy;
 import io.polarj.backup.store.ObjectStore;
-import io.polarj.engine.lsm.ColdObjects;
-import io.polarj.engine.lsm.ColdUse;
+import io.polarj.engine.lsm.cold.ColdObjects;
+import io.polarj.engine.lsm.cold.ColdUse;
 import io.polarj.engine.redo.Timelines;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -2,6 +2,19 @@ package io.polarj.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.backup.archive.Inventory;
+import io.polarj.backup.cold.StoreAccess;
+import io.polarj.backup.repository.Contents;
+import io.polarj.backup.repository.Extent;
+import io.polarj.backup.repository.KnownStores;
+import io.polarj.backup.repository.Manifest;
+import io.polarj.backup.repository.Region;
+import io.polarj.backup.repository.Repository;
+import io.polarj.backup.repository.Step;
+import io.polarj.backup.restore.PageRestore;
+import io.polarj.backup.restore.Restore;
+import io.polarj.backup.restore.RestorePlan;
+import io.polarj.backup.restore.RestorePreview;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.instance.EngineConfig;

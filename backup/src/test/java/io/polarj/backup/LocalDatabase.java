@@ -2,6 +2,14 @@ package io.polarj.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.backup.archive.RedoArchive;
+import io.polarj.backup.cold.ColdMember;
+import io.polarj.backup.cold.ColdTarget;
+import io.polarj.backup.cold.ColdUsers;
+import io.polarj.backup.repository.KnownStores;
+import io.polarj.backup.repository.Manifest;
+import io.polarj.backup.repository.Repository;
+import io.polarj.backup.restore.RestoredFiles;
 import io.polarj.backup.store.S3Settings;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.KeyRange;
@@ -13,7 +21,7 @@ import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.instance.StoredDatabase;
-import io.polarj.engine.lsm.ColdSettings;
+import io.polarj.engine.lsm.cold.ColdSettings;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;

@@ -2,6 +2,9 @@ package io.polarj.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.backup.cold.StoreAccess;
+import io.polarj.backup.repository.Repository;
+import io.polarj.backup.repository.Workers;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.backup.store.S3Settings;
 import java.io.IOException;

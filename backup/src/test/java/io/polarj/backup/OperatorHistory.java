@@ -2,6 +2,13 @@ package io.polarj.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.backup.archive.Inventory;
+import io.polarj.backup.archive.SegmentMerger;
+import io.polarj.backup.archive.TimelineHead;
+import io.polarj.backup.repository.Manifest;
+import io.polarj.backup.repository.Repository;
+import io.polarj.backup.restore.ColdRestore;
+import io.polarj.backup.restore.RestoredFiles;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.PrimaryEngine;

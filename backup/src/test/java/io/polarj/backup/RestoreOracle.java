@@ -2,6 +2,14 @@ package io.polarj.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.backup.archive.Inventory;
+import io.polarj.backup.cold.ColdTarget;
+import io.polarj.backup.cold.StoreAccess;
+import io.polarj.backup.repository.Manifest;
+import io.polarj.backup.restore.ColdRestore;
+import io.polarj.backup.restore.RestorePlan;
+import io.polarj.backup.restore.RestorePoint;
+import io.polarj.backup.restore.RestoredFiles;
 import io.polarj.backup.store.S3Settings;
 import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.instance.PrimaryEngine;

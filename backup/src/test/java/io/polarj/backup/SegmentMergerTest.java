@@ -2,6 +2,11 @@ package io.polarj.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.backup.archive.Segment;
+import io.polarj.backup.archive.SegmentMerger;
+import io.polarj.backup.archive.SegmentReader;
+import io.polarj.backup.repository.Repository;
+import io.polarj.backup.repository.Workers;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.redo.RedoFormat;
 import io.polarj.engine.redo.Timelines;

@@ -1,5 +1,6 @@
 package io.polarj.backup;
 
+import io.polarj.backup.repository.Repository;
 import io.polarj.backup.store.ObjectStore;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;

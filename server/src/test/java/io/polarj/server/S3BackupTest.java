@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.backup.store.ObjectStore;
-import io.polarj.engine.lsm.ColdObjects;
+import io.polarj.engine.lsm.cold.ColdObjects;
 import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.config.Settings;
 import java.io.IOException;

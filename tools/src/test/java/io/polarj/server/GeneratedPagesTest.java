@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.Repository;
 import io.polarj.server.config.Settings;
-import io.polarj.sql.validate.BuiltInFunctions;
+import io.polarj.sql.bind.validate.BuiltInFunctions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -12,7 +12,7 @@ import io.polarj.platform.net.Network;
 import io.polarj.platform.net.TcpNetwork;
 import io.polarj.platform.net.TcpSettings;
 import io.polarj.storage.chunkserver.PeerCodec;
-import io.polarj.storage.protocol.StorageCodec;
+import io.polarj.storage.protocol.codec.StorageCodec;
 import io.polarj.storage.raft.RaftSettings;
 import io.polarj.storage.raft.message.RaftCodec;
 import java.lang.foreign.Arena;

@@ -1,8 +1,8 @@
 package io.polarj.binlog.capture;
 
-import io.polarj.sql.account.AccountName;
-import io.polarj.sql.account.CachingSha2Hash;
 import io.polarj.sql.lex.Token;
+import io.polarj.sql.metadata.account.AccountName;
+import io.polarj.sql.metadata.account.CachingSha2Hash;
 import java.util.stream.IntStream;
 
 /** Removes passwords and references to the current account from statements for the binary log. */

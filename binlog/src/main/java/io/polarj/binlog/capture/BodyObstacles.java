@@ -1,15 +1,15 @@
 package io.polarj.binlog.capture;
 
 import io.polarj.engine.schema.Collation;
-import io.polarj.sql.ast.Outline;
-import io.polarj.sql.ast.Statement;
-import io.polarj.sql.binlog.MysqlNames;
+import io.polarj.sql.bind.validate.SyntaxCheck;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
-import io.polarj.sql.type.Collations;
-import io.polarj.sql.validate.SyntaxCheck;
-import io.polarj.sql.variable.VariableReference;
+import io.polarj.sql.metadata.variable.VariableReference;
+import io.polarj.sql.parse.ast.Outline;
+import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.session.binlog.MysqlNames;
+import io.polarj.sql.value.type.Collations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

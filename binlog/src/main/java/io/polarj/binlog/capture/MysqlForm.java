@@ -3,12 +3,12 @@ package io.polarj.binlog.capture;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.ast.Outline;
-import io.polarj.sql.ast.Outline.Kind;
-import io.polarj.sql.ast.Statement;
-import io.polarj.sql.binlog.MysqlNames;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.parse.ColumnLists;
+import io.polarj.sql.parse.ast.Outline;
+import io.polarj.sql.parse.ast.Outline.Kind;
+import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.session.binlog.MysqlNames;
 import java.util.List;
 import java.util.Map;
 

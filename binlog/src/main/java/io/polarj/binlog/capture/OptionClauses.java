@@ -1,9 +1,9 @@
 package io.polarj.binlog.capture;
 
-import io.polarj.sql.ast.Outline;
-import io.polarj.sql.ast.Outline.Option;
-import io.polarj.sql.ast.SqlOption;
 import io.polarj.sql.lex.Identifiers;
+import io.polarj.sql.parse.ast.Outline;
+import io.polarj.sql.parse.ast.Outline.Option;
+import io.polarj.sql.parse.ast.SqlOption;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

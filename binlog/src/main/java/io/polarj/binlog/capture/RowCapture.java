@@ -7,7 +7,7 @@ import io.polarj.binlog.codec.RowsEvent.Layout;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.binlog.ChangeCapture;
+import io.polarj.sql.session.binlog.ChangeCapture;
 import java.nio.ByteBuffer;
 
 /**

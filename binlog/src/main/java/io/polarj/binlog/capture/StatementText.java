@@ -2,14 +2,14 @@ package io.polarj.binlog.capture;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.polarj.sql.ast.Outline;
-import io.polarj.sql.ast.Outline.Span;
-import io.polarj.sql.catalog.TypeText;
+import io.polarj.sql.catalog.text.TypeText;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.lex.VersionComments;
+import io.polarj.sql.parse.ast.Outline;
+import io.polarj.sql.parse.ast.Outline.Span;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -2,10 +2,10 @@ package io.polarj.binlog.codec;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
-import io.polarj.sql.charset.TextCodec;
-import io.polarj.sql.json.JsonText;
 import io.polarj.sql.protocol.reply.FieldType;
-import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.value.charset.TextCodec;
+import io.polarj.sql.value.json.JsonText;
+import io.polarj.sql.value.type.MySqlTypes;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.LocalDate;

@@ -2,8 +2,8 @@ package io.polarj.binlog.codec;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.sql.error.ReplicationError;
-import io.polarj.sql.json.JsonPath;
-import io.polarj.sql.json.JsonText;
+import io.polarj.sql.value.json.JsonPath;
+import io.polarj.sql.value.json.JsonText;
 
 /** The changes that MySQL logs for a JSON value with binlog_row_value_options = PARTIAL_JSON. */
 public final class JsonDiffs {

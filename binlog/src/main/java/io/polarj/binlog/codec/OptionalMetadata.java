@@ -6,7 +6,7 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
-import io.polarj.sql.charset.TextCodec;
+import io.polarj.sql.value.charset.TextCodec;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.polarj.binlog.codec;
 
 import io.polarj.sql.expr.Temporals;
-import io.polarj.sql.temporal.DateFields;
+import io.polarj.sql.value.temporal.DateFields;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -5,7 +5,7 @@ import io.polarj.engine.api.BinlogEvent;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.catalog.TypeText;
+import io.polarj.sql.catalog.text.TypeText;
 import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.protocol.reply.FieldType;
 import java.util.ArrayList;

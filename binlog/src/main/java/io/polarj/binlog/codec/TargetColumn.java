@@ -6,7 +6,7 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.convert.StoreConversion;
-import io.polarj.sql.temporal.DateFields;
+import io.polarj.sql.value.temporal.DateFields;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

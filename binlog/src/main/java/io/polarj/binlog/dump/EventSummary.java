@@ -9,8 +9,8 @@ import io.polarj.binlog.codec.TableMap;
 import io.polarj.engine.api.BinlogEvent;
 import io.polarj.engine.api.BinlogFile;
 import io.polarj.engine.api.StoredEvent;
-import io.polarj.sql.binlog.GtidSet;
 import io.polarj.sql.session.BinlogFormat.Summary;
+import io.polarj.sql.session.binlog.GtidSet;
 import java.nio.ByteBuffer;
 
 /** The columns Event_type and Info of SHOW BINLOG EVENTS. */

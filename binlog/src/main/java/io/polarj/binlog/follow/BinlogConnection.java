@@ -13,10 +13,10 @@ import com.github.shyiko.mysql.binlog.network.protocol.command.SSLRequestCommand
 import io.polarj.binlog.codec.EventVerifier;
 import io.polarj.binlog.codec.LogEvent;
 import io.polarj.platform.clock.Clock;
-import io.polarj.sql.ast.ReplicaCommand.Option;
 import io.polarj.sql.error.ReplicationError;
-import io.polarj.sql.session.ReportedVariables;
+import io.polarj.sql.parse.ast.ReplicaCommand.Option;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.variable.ReportedVariables;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;

@@ -1,16 +1,16 @@
 package io.polarj.binlog.follow;
 
-import io.polarj.sql.ast.ReplicaCommand;
-import io.polarj.sql.ast.ReplicaCommand.Option;
-import io.polarj.sql.binlog.GtidSet;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.ReplicaControl;
 import io.polarj.sql.exec.SqlEngine;
-import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.parse.ast.ReplicaCommand;
+import io.polarj.sql.parse.ast.ReplicaCommand.Option;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionServices;
+import io.polarj.sql.session.binlog.GtidSet;
+import io.polarj.sql.session.result.ResultSink;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.polarj.binlog.follow;
 
-import io.polarj.sql.ast.ReplicaCommand.Option;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.parse.ast.ReplicaCommand.Option;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;

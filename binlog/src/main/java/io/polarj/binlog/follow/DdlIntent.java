@@ -2,8 +2,8 @@ package io.polarj.binlog.follow;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.ObjectKey;
-import io.polarj.sql.account.AccountCatalog;
-import io.polarj.sql.program.TableTriggers;
+import io.polarj.sql.metadata.account.AccountCatalog;
+import io.polarj.sql.metadata.program.TableTriggers;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Set;

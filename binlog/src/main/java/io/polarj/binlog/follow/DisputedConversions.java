@@ -4,7 +4,7 @@ import com.google.common.base.Utf8;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.expr.ValueText;
-import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.value.type.MySqlTypes;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;

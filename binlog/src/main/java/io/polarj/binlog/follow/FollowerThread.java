@@ -1,14 +1,14 @@
 package io.polarj.binlog.follow;
 
-import io.polarj.sql.ast.ReplicaCommand.Option;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.lex.StatementLimits;
+import io.polarj.sql.metadata.variable.Isolation;
+import io.polarj.sql.metadata.variable.SqlModes;
+import io.polarj.sql.metadata.variable.Variables;
+import io.polarj.sql.parse.ast.ReplicaCommand.Option;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionServices;
-import io.polarj.sql.variable.Isolation;
-import io.polarj.sql.variable.SqlModes;
-import io.polarj.sql.variable.Variables;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;

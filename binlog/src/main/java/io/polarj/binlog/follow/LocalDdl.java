@@ -1,9 +1,9 @@
 package io.polarj.binlog.follow;
 
 import io.polarj.engine.schema.Collation;
-import io.polarj.sql.account.AccountName;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
+import io.polarj.sql.metadata.account.AccountName;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;

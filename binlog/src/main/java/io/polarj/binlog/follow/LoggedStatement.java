@@ -2,13 +2,13 @@ package io.polarj.binlog.follow;
 
 import io.polarj.binlog.codec.QueryEvent;
 import io.polarj.engine.api.ObjectName;
-import io.polarj.sql.charset.ConnectionCharsets;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
-import io.polarj.sql.variable.SqlMode;
-import io.polarj.sql.variable.SqlModes;
+import io.polarj.sql.metadata.variable.SqlMode;
+import io.polarj.sql.metadata.variable.SqlModes;
+import io.polarj.sql.value.charset.ConnectionCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

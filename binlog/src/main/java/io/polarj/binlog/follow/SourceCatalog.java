@@ -2,10 +2,10 @@ package io.polarj.binlog.follow;
 
 import io.polarj.engine.api.ObjectName;
 import io.polarj.platform.clock.Clock;
-import io.polarj.sql.catalog.TypeText;
-import io.polarj.sql.charset.ConnectionCharsets;
+import io.polarj.sql.catalog.text.TypeText;
 import io.polarj.sql.lex.LexerOptions;
-import io.polarj.sql.variable.NamedZone;
+import io.polarj.sql.metadata.variable.NamedZone;
+import io.polarj.sql.value.charset.ConnectionCharsets;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

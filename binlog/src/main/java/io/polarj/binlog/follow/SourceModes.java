@@ -1,7 +1,7 @@
 package io.polarj.binlog.follow;
 
-import io.polarj.sql.variable.SqlMode;
-import io.polarj.sql.variable.SqlModes;
+import io.polarj.sql.metadata.variable.SqlMode;
+import io.polarj.sql.metadata.variable.SqlModes;
 
 /**
  * The sql_mode of a logged statement. MariaDB has flags that MySQL lacks or numbers differently.

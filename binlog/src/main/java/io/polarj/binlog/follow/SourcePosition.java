@@ -1,6 +1,6 @@
 package io.polarj.binlog.follow;
 
-import io.polarj.sql.binlog.GtidSet;
+import io.polarj.sql.session.binlog.GtidSet;
 import java.util.Comparator;
 
 /**

@@ -1,7 +1,7 @@
 package io.polarj.binlog.follow;
 
 import com.github.shyiko.mysql.binlog.network.SSLSocketFactory;
-import io.polarj.sql.ast.ReplicaCommand.Option;
+import io.polarj.sql.parse.ast.ReplicaCommand.Option;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,10 +1,10 @@
 package io.polarj.binlog.follow;
 
 import com.google.common.base.Splitter;
-import io.polarj.sql.temporal.DateFields;
-import io.polarj.sql.temporal.TemporalParser;
-import io.polarj.sql.variable.NamedZone;
-import io.polarj.sql.variable.TimeZones;
+import io.polarj.sql.metadata.variable.NamedZone;
+import io.polarj.sql.metadata.variable.TimeZones;
+import io.polarj.sql.value.temporal.DateFields;
+import io.polarj.sql.value.temporal.TemporalParser;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

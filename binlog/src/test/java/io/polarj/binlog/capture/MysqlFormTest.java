@@ -2,9 +2,9 @@ package io.polarj.binlog.capture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.polarj.sql.ast.Statement;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
+import io.polarj.sql.parse.ast.Statement;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -5,7 +5,7 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.PartialDates;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.expr.Temporals;
-import io.polarj.sql.json.JsonText;
+import io.polarj.sql.value.json.JsonText;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;

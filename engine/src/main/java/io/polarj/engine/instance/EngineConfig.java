@@ -1,7 +1,7 @@
 package io.polarj.engine.instance;
 
 import io.polarj.engine.kernel.KernelSettings;
-import io.polarj.engine.lsm.ColdSettings;
+import io.polarj.engine.lsm.cold.ColdSettings;
 import io.polarj.platform.spill.SpillSpace;
 import java.nio.file.Path;
 

@@ -4,7 +4,7 @@ import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.changebuffer.ChangeBuffer;
 import io.polarj.engine.check.EngineCheck;
 import io.polarj.engine.kernel.Kernel;
-import io.polarj.engine.lsm.ColdUse;
+import io.polarj.engine.lsm.cold.ColdUse;
 import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.trx.Transactions;
 import io.polarj.platform.progress.Progress;

@@ -8,7 +8,7 @@ import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.lock.MetadataLocks;
-import io.polarj.engine.lsm.LsmSizes;
+import io.polarj.engine.lsm.block.LsmSizes;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;

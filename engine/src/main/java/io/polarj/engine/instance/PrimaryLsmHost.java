@@ -1,6 +1,6 @@
 package io.polarj.engine.instance;
 
-import io.polarj.engine.lsm.LsmHost;
+import io.polarj.engine.lsm.extent.LsmHost;
 import io.polarj.engine.page.PageSet;
 import io.polarj.engine.reclaim.FreeQueue;
 import io.polarj.engine.reclaim.UnusedPages;

@@ -13,6 +13,22 @@ import io.polarj.engine.btree.ScanAhead;
 import io.polarj.engine.btree.TreeCheck;
 import io.polarj.engine.btree.TreeSample;
 import io.polarj.engine.codec.KeyBounds;
+import io.polarj.engine.lsm.block.Keys;
+import io.polarj.engine.lsm.block.RecordFormat;
+import io.polarj.engine.lsm.compaction.LsmMaintenance;
+import io.polarj.engine.lsm.compaction.TreeMaintenance;
+import io.polarj.engine.lsm.level.Levels;
+import io.polarj.engine.lsm.level.LsmCheck;
+import io.polarj.engine.lsm.level.LsmSample;
+import io.polarj.engine.lsm.level.Shape;
+import io.polarj.engine.lsm.lock.LatchedRange;
+import io.polarj.engine.lsm.lock.LeafFinder;
+import io.polarj.engine.lsm.lock.LeafLocks;
+import io.polarj.engine.lsm.lock.LeafRecords;
+import io.polarj.engine.lsm.lock.LockLeaf;
+import io.polarj.engine.lsm.lock.LockLeaves;
+import io.polarj.engine.lsm.lock.PostponedLocks;
+import io.polarj.engine.lsm.lock.UnreportedMoves;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongPredicate;
@@ -178,7 +194,7 @@ public final class LsmTree implements IndexStore {
     }
   }
 
-  /** The keys that only the cold store can have: see {@link SettledExtents}. */
+  /** The keys that only the cold store can have: see {@code SettledExtents}. */
   @Override
   public boolean isSettled(byte[] key) {
     return levels.read(shape -> shape.needsColdStore(key));

@@ -2,7 +2,7 @@ package io.polarj.engine.reclaim;
 
 import io.polarj.engine.btree.NodeReferences;
 import io.polarj.engine.error.EngineException;
-import io.polarj.engine.lsm.ManifestPage;
+import io.polarj.engine.lsm.level.ManifestPage;
 import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;

@@ -9,7 +9,7 @@ import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.background.BackgroundThreads;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.lock.MetadataLocks;
-import io.polarj.engine.lsm.ColdRequests;
+import io.polarj.engine.lsm.cold.ColdRequests;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.table.EngineTable;

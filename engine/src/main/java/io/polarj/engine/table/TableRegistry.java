@@ -7,7 +7,7 @@ import io.polarj.engine.codec.KeyCodec;
 import io.polarj.engine.codec.RowCodec;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.lsm.LsmTrees;
-import io.polarj.engine.lsm.RecordFormat;
+import io.polarj.engine.lsm.block.RecordFormat;
 import io.polarj.engine.mtr.MtrSource;
 import io.polarj.engine.mtr.TreeLatches;
 import io.polarj.engine.schema.IndexDef;

@@ -18,7 +18,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.Xid;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
-import io.polarj.engine.lsm.ColdSettings;
+import io.polarj.engine.lsm.cold.ColdSettings;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.TableStorage;

@@ -1,6 +1,6 @@
 package io.polarj.engine.instance;
 
-import io.polarj.engine.lsm.ColdStore;
+import io.polarj.engine.lsm.cold.ColdStore;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

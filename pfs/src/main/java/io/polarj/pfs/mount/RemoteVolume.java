@@ -33,7 +33,7 @@ import io.polarj.polarctrl.protocol.CtrlCodec;
 import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.polarctrl.protocol.VolumeReply;
-import io.polarj.storage.protocol.StorageCodec;
+import io.polarj.storage.protocol.codec.StorageCodec;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

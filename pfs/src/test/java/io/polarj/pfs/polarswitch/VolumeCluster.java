@@ -27,7 +27,7 @@ import io.polarj.storage.chunkserver.PeerCodec;
 import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.disk.Superblock;
 import io.polarj.storage.protocol.SnapshotName;
-import io.polarj.storage.protocol.StorageCodec;
+import io.polarj.storage.protocol.codec.StorageCodec;
 import io.polarj.storage.store.DiskFormatter;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -13,7 +13,7 @@ import io.polarj.sql.protocol.link.LinkFrame.Purpose;
 import io.polarj.sql.protocol.link.LinkFrame.Report;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
 import io.polarj.sql.protocol.packet.PacketFramer.Packet;
-import io.polarj.sql.session.StateChange;
+import io.polarj.sql.session.transfer.StateChange;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.List;

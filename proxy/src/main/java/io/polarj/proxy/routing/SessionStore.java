@@ -1,9 +1,9 @@
 package io.polarj.proxy.routing;
 
-import io.polarj.sql.session.StateChange;
 import io.polarj.sql.session.StateKey;
 import io.polarj.sql.session.StateKey.Kind;
 import io.polarj.sql.session.StateReader;
+import io.polarj.sql.session.transfer.StateChange;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;

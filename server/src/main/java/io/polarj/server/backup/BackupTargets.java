@@ -1,8 +1,8 @@
 package io.polarj.server.backup;
 
-import io.polarj.backup.KnownStores;
-import io.polarj.backup.RedoArchiver;
-import io.polarj.backup.StoreAccess;
+import io.polarj.backup.archive.RedoArchiver;
+import io.polarj.backup.cold.StoreAccess;
+import io.polarj.backup.repository.KnownStores;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.storage.RedoFeed;
 import io.polarj.server.config.Keys;

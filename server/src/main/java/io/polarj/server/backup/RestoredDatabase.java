@@ -1,9 +1,9 @@
 package io.polarj.server.backup;
 
-import io.polarj.backup.ColdRestore;
-import io.polarj.backup.RestorePlan;
-import io.polarj.backup.RestoredFiles;
-import io.polarj.backup.StoreAccess;
+import io.polarj.backup.cold.StoreAccess;
+import io.polarj.backup.restore.ColdRestore;
+import io.polarj.backup.restore.RestorePlan;
+import io.polarj.backup.restore.RestoredFiles;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.replay.LogSummary;
 import io.polarj.engine.storage.DatabaseStorage;

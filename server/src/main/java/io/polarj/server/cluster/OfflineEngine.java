@@ -20,7 +20,7 @@ import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.VolumeAccess;
-import io.polarj.sql.admin.PartitionCheck;
+import io.polarj.sql.exec.admin.PartitionCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.polarj.server.config;
 
-import io.polarj.backup.ColdUsers;
+import io.polarj.backup.cold.ColdUsers;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;

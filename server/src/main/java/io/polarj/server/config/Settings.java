@@ -1,10 +1,10 @@
 package io.polarj.server.config;
 
-import io.polarj.backup.ColdTarget;
+import io.polarj.backup.cold.ColdTarget;
 import io.polarj.backup.store.S3Settings;
 import io.polarj.engine.instance.EngineConfig;
-import io.polarj.engine.lsm.ColdSettings;
-import io.polarj.engine.lsm.ColdStore;
+import io.polarj.engine.lsm.cold.ColdSettings;
+import io.polarj.engine.lsm.cold.ColdStore;
 import io.polarj.logstore.protocol.Layout;
 import io.polarj.pfs.polarswitch.SwitchSettings;
 import io.polarj.pfs.polarswitch.ring.DaemonSettings;

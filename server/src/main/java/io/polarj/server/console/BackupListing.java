@@ -1,7 +1,7 @@
 package io.polarj.server.console;
 
-import io.polarj.backup.Inventory;
-import io.polarj.backup.Repository;
+import io.polarj.backup.archive.Inventory;
+import io.polarj.backup.repository.Repository;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.config.Settings;

@@ -2,7 +2,7 @@ package io.polarj.server.console;
 
 import io.polarj.server.node.NodeReport;
 import io.polarj.server.node.NodeRow;
-import io.polarj.sql.monitor.LatencyHistogram;
+import io.polarj.sql.session.monitor.LatencyHistogram;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;

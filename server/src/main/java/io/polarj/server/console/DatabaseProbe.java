@@ -20,7 +20,7 @@ import io.polarj.server.monitor.SessionList;
 import io.polarj.server.node.NodeRow;
 import io.polarj.server.role.Await;
 import io.polarj.server.role.Networks;
-import io.polarj.sql.monitor.RecentStatements;
+import io.polarj.sql.session.monitor.RecentStatements;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;

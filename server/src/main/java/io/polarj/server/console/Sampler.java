@@ -3,7 +3,7 @@ package io.polarj.server.console;
 import io.polarj.server.monitor.NodeSnapshot;
 import io.polarj.server.monitor.Resources;
 import io.polarj.server.node.NodeRow;
-import io.polarj.sql.monitor.LatencyHistogram;
+import io.polarj.sql.session.monitor.LatencyHistogram;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -16,7 +16,7 @@ import io.polarj.server.config.Settings;
 import io.polarj.server.node.NodeRow;
 import io.polarj.server.role.Networks;
 import io.polarj.server.security.AdminPort;
-import io.polarj.sql.monitor.LatencyHistogram;
+import io.polarj.sql.session.monitor.LatencyHistogram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.polarj.server.migrate;
 
 import io.polarj.server.config.StartException;
-import io.polarj.sql.binlog.GtidSet;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.session.binlog.GtidSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.polarj.server.migrate;
 
 import com.google.common.base.Splitter;
 import io.polarj.engine.schema.CharacterSet;
-import io.polarj.sql.charset.TextCodec;
-import io.polarj.sql.type.Collations;
+import io.polarj.sql.value.charset.TextCodec;
+import io.polarj.sql.value.type.Collations;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.HexFormat;

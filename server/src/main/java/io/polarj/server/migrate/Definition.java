@@ -3,7 +3,7 @@ package io.polarj.server.migrate;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.sql.lex.EncryptionOption;
 import io.polarj.sql.lex.LexerOptions;
-import io.polarj.sql.type.Collations;
+import io.polarj.sql.value.type.Collations;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

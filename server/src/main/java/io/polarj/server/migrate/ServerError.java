@@ -1,6 +1,6 @@
 package io.polarj.server.migrate;
 
-import io.polarj.sql.account.Passwords;
+import io.polarj.sql.metadata.account.Passwords;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.polarj.server.migrate;
 
 import io.polarj.engine.schema.CharacterSet;
-import io.polarj.sql.charset.TextCodec;
-import io.polarj.sql.type.Collations;
+import io.polarj.sql.value.charset.TextCodec;
+import io.polarj.sql.value.type.Collations;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

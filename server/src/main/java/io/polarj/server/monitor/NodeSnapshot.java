@@ -1,12 +1,12 @@
 package io.polarj.server.monitor;
 
 import io.polarj.engine.api.LockReport;
-import io.polarj.sql.admin.StatusVariables;
-import io.polarj.sql.monitor.DigestTable;
-import io.polarj.sql.monitor.LatencyHistogram;
-import io.polarj.sql.monitor.NodeStatistics;
-import io.polarj.sql.monitor.StatementDigest;
+import io.polarj.sql.exec.admin.StatusVariables;
 import io.polarj.sql.protocol.ServerContext;
+import io.polarj.sql.session.monitor.DigestTable;
+import io.polarj.sql.session.monitor.LatencyHistogram;
+import io.polarj.sql.session.monitor.NodeStatistics;
+import io.polarj.sql.session.monitor.StatementDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

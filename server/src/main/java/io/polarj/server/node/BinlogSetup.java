@@ -7,8 +7,8 @@ import io.polarj.platform.FormatLevel;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
-import io.polarj.sql.variable.BinlogVariables;
-import io.polarj.sql.variable.GlobalVariables;
+import io.polarj.sql.metadata.variable.BinlogVariables;
+import io.polarj.sql.metadata.variable.GlobalVariables;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,9 +1,9 @@
 package io.polarj.server.node;
 
-import io.polarj.backup.ColdMember;
+import io.polarj.backup.cold.ColdMember;
 import io.polarj.engine.api.EngineInfo;
 import io.polarj.engine.instance.EngineConfig;
-import io.polarj.engine.lsm.ColdSettings;
+import io.polarj.engine.lsm.cold.ColdSettings;
 import io.polarj.server.backup.BackupTargets;
 import java.io.IOException;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.polarj.server.node;
 
 import io.netty.channel.Channel;
 import io.netty.channel.epoll.Epoll;
-import io.polarj.backup.KnownStores;
+import io.polarj.backup.repository.KnownStores;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.loop.PeriodicTask;
 import io.polarj.platform.net.Address;

@@ -1,6 +1,6 @@
 package io.polarj.server.node;
 
-import io.polarj.backup.RedoArchiver;
+import io.polarj.backup.archive.RedoArchiver;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.PurgeStatus;

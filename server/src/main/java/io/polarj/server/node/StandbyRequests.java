@@ -1,6 +1,6 @@
 package io.polarj.server.node;
 
-import io.polarj.backup.KnownStore;
+import io.polarj.backup.repository.KnownStore;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.pfs.file.FileSystem;

@@ -1,6 +1,6 @@
 package io.polarj.server.node;
 
-import io.polarj.backup.KnownStores;
+import io.polarj.backup.repository.KnownStores;
 import io.polarj.platform.net.Network;
 import io.polarj.replication.failover.PrimaryLease;
 import io.polarj.replication.shipping.ShippingSettings;

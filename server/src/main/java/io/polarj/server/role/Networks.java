@@ -36,7 +36,7 @@ import io.polarj.server.config.Transport;
 import io.polarj.server.monitor.MonitorCodec;
 import io.polarj.server.security.ClusterSecurity;
 import io.polarj.storage.chunkserver.PeerCodec;
-import io.polarj.storage.protocol.StorageCodec;
+import io.polarj.storage.protocol.codec.StorageCodec;
 import io.polarj.storage.raft.message.RaftCodec;
 import java.nio.file.Path;
 import java.time.Instant;

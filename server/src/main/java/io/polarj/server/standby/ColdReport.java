@@ -1,9 +1,9 @@
 package io.polarj.server.standby;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.polarj.backup.DatabaseCopy;
+import io.polarj.backup.cold.DatabaseCopy;
 import io.polarj.engine.instance.PrimaryEngine;
-import io.polarj.engine.lsm.ColdUse;
+import io.polarj.engine.lsm.cold.ColdUse;
 import io.polarj.engine.replay.LogSummary;
 import io.polarj.replication.standby.StandbyNode;
 import java.io.IOException;

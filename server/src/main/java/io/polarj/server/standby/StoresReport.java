@@ -1,9 +1,9 @@
 package io.polarj.server.standby;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.polarj.backup.ColdUsers;
-import io.polarj.backup.KnownStore;
-import io.polarj.backup.KnownStores;
+import io.polarj.backup.cold.ColdUsers;
+import io.polarj.backup.repository.KnownStore;
+import io.polarj.backup.repository.KnownStores;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.replication.shipping.RedoHold;
 import io.polarj.replication.standby.StandbyRoles;

@@ -3,7 +3,7 @@ package io.polarj.server.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.polarj.backup.RestoredFiles;
+import io.polarj.backup.restore.RestoredFiles;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.pfs.file.FileSystem;

@@ -7,7 +7,7 @@ import io.polarj.polarctrl.topology.Member;
 import io.polarj.server.monitor.NodeSnapshot;
 import io.polarj.server.monitor.Resources;
 import io.polarj.server.node.NodeRow;
-import io.polarj.sql.monitor.LatencyHistogram;
+import io.polarj.sql.session.monitor.LatencyHistogram;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

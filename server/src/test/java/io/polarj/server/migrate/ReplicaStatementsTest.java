@@ -6,8 +6,8 @@ import static io.polarj.server.migrate.Servers.run;
 import static io.polarj.server.migrate.Servers.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.polarj.sql.account.Passwords;
 import io.polarj.sql.catalog.SystemSchemas;
+import io.polarj.sql.metadata.account.Passwords;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -21,7 +21,7 @@ import io.polarj.sim.history.Violation;
 import io.polarj.storage.chunkserver.PeerCodec;
 import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.protocol.ChunkId;
-import io.polarj.storage.protocol.StorageCodec;
+import io.polarj.storage.protocol.codec.StorageCodec;
 import io.polarj.storage.raft.replica.RaftReplica;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -22,7 +22,7 @@ import io.polarj.storage.chunkserver.ChunkServerConfig;
 import io.polarj.storage.chunkserver.PeerCodec;
 import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.protocol.ChunkId;
-import io.polarj.storage.protocol.StorageCodec;
+import io.polarj.storage.protocol.codec.StorageCodec;
 import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.replica.RaftReplica;
 import io.polarj.storage.store.DiskOptions;

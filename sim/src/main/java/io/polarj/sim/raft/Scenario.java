@@ -15,7 +15,7 @@ import io.polarj.sim.history.Operation;
 import io.polarj.sim.history.RegisterChecker;
 import io.polarj.sim.history.Violation;
 import io.polarj.storage.protocol.GroupMember;
-import io.polarj.storage.protocol.StorageCodec;
+import io.polarj.storage.protocol.codec.StorageCodec;
 import io.polarj.storage.raft.RaftProbe;
 import io.polarj.storage.raft.RaftSettings;
 import io.polarj.storage.raft.log.Membership;

@@ -1,10 +1,10 @@
 package io.polarj.sql.bind;
 
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.ast.MySqlInsert;
-import io.polarj.sql.ast.TableReference;
+import io.polarj.sql.bind.validate.TableNames;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.validate.TableNames;
+import io.polarj.sql.parse.ast.MySqlInsert;
+import io.polarj.sql.parse.ast.TableReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

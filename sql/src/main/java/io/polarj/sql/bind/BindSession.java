@@ -1,14 +1,14 @@
 package io.polarj.sql.bind;
 
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.bind.validate.MySqlValidator;
+import io.polarj.sql.bind.validate.PartitionNames;
+import io.polarj.sql.bind.validate.PolarTable;
+import io.polarj.sql.bind.validate.TableLookup;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.type.MySqlTypeFactory;
-import io.polarj.sql.type.MySqlTypes;
-import io.polarj.sql.type.ParameterType;
-import io.polarj.sql.validate.MySqlValidator;
-import io.polarj.sql.validate.PartitionNames;
-import io.polarj.sql.validate.PolarTable;
-import io.polarj.sql.validate.TableLookup;
+import io.polarj.sql.value.type.MySqlTypeFactory;
+import io.polarj.sql.value.type.MySqlTypes;
+import io.polarj.sql.value.type.ParameterType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package io.polarj.sql.bind;
 
-import io.polarj.sql.program.VariableTarget;
-import io.polarj.sql.result.ResultColumn;
-import io.polarj.sql.validate.PolarTable;
+import io.polarj.sql.bind.validate.PolarTable;
+import io.polarj.sql.metadata.program.VariableTarget;
+import io.polarj.sql.session.result.ResultColumn;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexNode;

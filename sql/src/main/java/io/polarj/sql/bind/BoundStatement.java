@@ -1,7 +1,7 @@
 package io.polarj.sql.bind;
 
 import io.polarj.engine.api.LockMode;
-import io.polarj.sql.validate.PolarTable;
+import io.polarj.sql.bind.validate.PolarTable;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -3,7 +3,7 @@ package io.polarj.sql.bind;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.SetValues;
 import io.polarj.engine.schema.TypeKind;
-import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.value.type.MySqlTypes;
 
 /** Whether values of one type can be used as values of another without conversion. */
 final class ColumnAlignment {

@@ -2,10 +2,10 @@ package io.polarj.sql.bind;
 
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.sql.bind.rel.Materialized;
+import io.polarj.sql.bind.rel.StoredCalls;
+import io.polarj.sql.bind.validate.Expressions;
 import io.polarj.sql.expr.SharedOperand;
-import io.polarj.sql.rel.Materialized;
-import io.polarj.sql.rel.StoredCalls;
-import io.polarj.sql.validate.Expressions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

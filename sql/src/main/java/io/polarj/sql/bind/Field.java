@@ -1,7 +1,7 @@
 package io.polarj.sql.bind;
 
-import io.polarj.sql.result.ResultColumn;
-import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.session.result.ResultColumn;
+import io.polarj.sql.value.type.MySqlTypes;
 import org.apache.calcite.rel.type.RelDataType;
 
 /**

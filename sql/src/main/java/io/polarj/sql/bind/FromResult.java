@@ -1,6 +1,6 @@
 package io.polarj.sql.bind;
 
-import io.polarj.sql.validate.ColumnName;
+import io.polarj.sql.bind.validate.ColumnName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,11 +1,11 @@
 package io.polarj.sql.bind;
 
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.bind.validate.Expressions;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.builtin.FunctionLibrary;
 import io.polarj.sql.expr.function.MySqlFunction;
-import io.polarj.sql.type.MySqlTypes;
-import io.polarj.sql.validate.Expressions;
+import io.polarj.sql.value.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,12 +1,12 @@
 package io.polarj.sql.bind;
 
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.ast.MySqlInsert;
-import io.polarj.sql.ast.MySqlOperators;
-import io.polarj.sql.ast.TableReference;
-import io.polarj.sql.validate.ColumnName;
-import io.polarj.sql.validate.Expressions;
-import io.polarj.sql.validate.MySqlValidator;
+import io.polarj.sql.bind.validate.ColumnName;
+import io.polarj.sql.bind.validate.Expressions;
+import io.polarj.sql.bind.validate.MySqlValidator;
+import io.polarj.sql.parse.ast.MySqlInsert;
+import io.polarj.sql.parse.ast.MySqlOperators;
+import io.polarj.sql.parse.ast.TableReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

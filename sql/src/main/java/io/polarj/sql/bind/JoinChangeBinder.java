@@ -1,11 +1,11 @@
 package io.polarj.sql.bind;
 
-import io.polarj.sql.account.Privilege;
-import io.polarj.sql.ast.MySqlDelete;
-import io.polarj.sql.ast.MySqlUpdate;
+import io.polarj.sql.bind.validate.ColumnName;
+import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.validate.ColumnName;
-import io.polarj.sql.validate.PolarTable;
+import io.polarj.sql.metadata.account.Privilege;
+import io.polarj.sql.parse.ast.MySqlDelete;
+import io.polarj.sql.parse.ast.MySqlUpdate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.polarj.sql.bind;
 
-import io.polarj.sql.validate.ColumnName;
-import io.polarj.sql.validate.ViewAlias;
+import io.polarj.sql.bind.validate.ColumnName;
+import io.polarj.sql.bind.validate.ViewAlias;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

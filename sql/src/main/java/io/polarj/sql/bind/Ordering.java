@@ -1,6 +1,6 @@
 package io.polarj.sql.bind;
 
-import io.polarj.sql.validate.Expressions;
+import io.polarj.sql.bind.validate.Expressions;
 import java.util.List;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlKind;

@@ -1,10 +1,10 @@
 package io.polarj.sql.bind;
 
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.bind.validate.Expressions;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.StatementLimits;
-import io.polarj.sql.type.MySqlTypes;
-import io.polarj.sql.validate.Expressions;
+import io.polarj.sql.value.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelCollations;

@@ -1,8 +1,8 @@
 package io.polarj.sql.bind;
 
+import io.polarj.sql.bind.validate.ColumnName;
+import io.polarj.sql.bind.validate.OuterExpression;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.validate.ColumnName;
-import io.polarj.sql.validate.OuterExpression;
 import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.rel.RelNode;

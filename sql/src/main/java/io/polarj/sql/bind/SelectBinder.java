@@ -1,14 +1,14 @@
 package io.polarj.sql.bind;
 
 import com.google.common.collect.ImmutableSet;
-import io.polarj.sql.ast.MySqlOperators;
+import io.polarj.sql.bind.rel.StoredCalls;
+import io.polarj.sql.bind.validate.ColumnName;
+import io.polarj.sql.bind.validate.Expressions;
+import io.polarj.sql.bind.validate.OrderedRows;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.function.Volatility;
-import io.polarj.sql.rel.StoredCalls;
-import io.polarj.sql.validate.ColumnName;
-import io.polarj.sql.validate.Expressions;
-import io.polarj.sql.validate.OrderedRows;
-import io.polarj.sql.variable.SqlMode;
+import io.polarj.sql.metadata.variable.SqlMode;
+import io.polarj.sql.parse.ast.MySqlOperators;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelFieldCollation;

@@ -1,8 +1,8 @@
 package io.polarj.sql.bind;
 
+import io.polarj.sql.bind.validate.ColumnName;
+import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.validate.ColumnName;
-import io.polarj.sql.validate.PolarTable;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;

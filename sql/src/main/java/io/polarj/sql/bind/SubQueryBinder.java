@@ -1,8 +1,8 @@
 package io.polarj.sql.bind;
 
 import com.google.common.collect.ImmutableList;
+import io.polarj.sql.bind.validate.Expressions;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.validate.Expressions;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;

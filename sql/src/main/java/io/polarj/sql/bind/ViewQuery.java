@@ -1,11 +1,11 @@
 package io.polarj.sql.bind;
 
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.result.ResultColumn;
-import io.polarj.sql.validate.MySqlValidator;
-import io.polarj.sql.validate.PolarTable;
-import io.polarj.sql.validate.Updatability;
-import io.polarj.sql.view.ViewDefinition;
+import io.polarj.sql.bind.validate.MySqlValidator;
+import io.polarj.sql.bind.validate.PolarTable;
+import io.polarj.sql.bind.validate.Updatability;
+import io.polarj.sql.metadata.view.ViewDefinition;
+import io.polarj.sql.session.result.ResultColumn;
 import java.util.List;
 import org.apache.calcite.sql.SqlNode;
 

@@ -3,14 +3,14 @@ package io.polarj.sql.catalog;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.Coercibility;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.ast.Program;
+import io.polarj.sql.bind.validate.TableLookup;
+import io.polarj.sql.metadata.program.ProgramOperator;
+import io.polarj.sql.metadata.program.Routine;
+import io.polarj.sql.metadata.program.RoutineKind;
+import io.polarj.sql.metadata.view.ViewDefinition;
 import io.polarj.sql.parse.Programs;
-import io.polarj.sql.program.ProgramOperator;
-import io.polarj.sql.program.Routine;
-import io.polarj.sql.program.RoutineKind;
+import io.polarj.sql.parse.ast.Program;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.validate.TableLookup;
-import io.polarj.sql.view.ViewDefinition;
 
 /** Looks tables up by name, first in information_schema and then in the engine. Thread-safe. */
 public final class CatalogTables implements TableLookup {

@@ -21,7 +21,7 @@ public final class ReportedStatistics {
   }
 
   /** {@code stored} are those of the table or of one of its leaves, or null. */
-  ReportedStatistics(TableDef table, TableStatistics stored) {
+  public ReportedStatistics(TableDef table, TableStatistics stored) {
     this.table = table;
     this.stored = stored;
   }

@@ -1,8 +1,8 @@
 package io.polarj.sql.catalog;
 
 import io.polarj.engine.schema.IndexStructure;
+import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.variable.Variables;
 import java.util.Arrays;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package io.polarj.sql.catalog;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.type.Collations;
+import io.polarj.sql.value.type.Collations;
 import java.util.List;
 import java.util.Locale;
 
@@ -28,18 +28,18 @@ public final class SystemSchemas {
   }
 
   /** The collation of any schema. */
-  static Collation collation(String schema, Catalog catalog) {
+  public static Collation collation(String schema, Catalog catalog) {
     return is(schema) ? collation(schema.toLowerCase(Locale.ROOT)) : catalog.collation(schema);
   }
 
-  static Collation collation(String schema) {
+  public static Collation collation(String schema) {
     return schema.equals(INFORMATION_SCHEMA) || schema.equals(MYSQL)
         ? Collations.SYSTEM
         : Collation.DEFAULT;
   }
 
   /** TABLE_TYPE as in MySQL, by which tools decide whether to copy or check a table. */
-  static String tableType(TableDef table) {
+  public static String tableType(TableDef table) {
     return switch (table.schema()) {
       case INFORMATION_SCHEMA -> "SYSTEM VIEW";
       case SYS -> table.name().equals("sys_config") ? "BASE TABLE" : "VIEW";
@@ -48,7 +48,7 @@ public final class SystemSchemas {
   }
 
   /** The ENGINE that a system schema's tables report, or null. */
-  static String engine(String schema) {
+  public static String engine(String schema) {
     return switch (schema) {
       case MYSQL -> "InnoDB";
       case PERFORMANCE_SCHEMA -> "PERFORMANCE_SCHEMA";

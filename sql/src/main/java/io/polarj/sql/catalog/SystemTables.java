@@ -7,10 +7,10 @@ import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
-import io.polarj.sql.type.Collations;
-import io.polarj.sql.type.MySqlTypes;
-import io.polarj.sql.type.WrittenType;
-import io.polarj.sql.validate.PolarTable;
+import io.polarj.sql.bind.validate.PolarTable;
+import io.polarj.sql.value.type.Collations;
+import io.polarj.sql.value.type.MySqlTypes;
+import io.polarj.sql.value.type.WrittenType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * The definitions of all tables of the system schemas, read from one resource file per schema. A
- * table is empty unless a {@link VirtualTable} supplies its rows. Immutable.
+ * table is empty unless a {@code VirtualTable} supplies its rows. Immutable.
  *
  * <p>A paragraph declares one table. Its first line has the name, followed by VIEW if MySQL labels
  * a selected column as it is declared and not as the query spells it. Every other line declares
@@ -79,17 +79,17 @@ public final class SystemTables {
    * The table as queries read it, or null. It has no key and no NOT NULL column for the planner to
    * rely on: MySQL itself reports NULL in columns that it declares NOT NULL.
    */
-  static TableDef queried(String schema, String name) {
+  public static TableDef queried(String schema, String name) {
     return QUERIED.get(key(schema, name));
   }
 
   /** The members of an ENUM or SET column. */
-  static List<String> members(String schema, String name, String column) {
+  public static List<String> members(String schema, String name, String column) {
     TableDef table = declared(schema, name);
     return table.columns().get(table.column(column)).type().members();
   }
 
-  static String key(String schema, String name) {
+  public static String key(String schema, String name) {
     return (schema + "." + name).toUpperCase(Locale.ROOT);
   }
 

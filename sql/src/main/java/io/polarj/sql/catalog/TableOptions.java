@@ -7,7 +7,7 @@ import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TableStorage;
-import io.polarj.sql.type.Collations;
+import io.polarj.sql.value.type.Collations;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,7 +83,7 @@ public final class TableOptions {
   }
 
   /** Null for a table of release 0.2 or earlier. */
-  static Instant created(TableDef table) {
+  public static Instant created(TableDef table) {
     String millis = table.options().get(CREATED_MILLIS);
     return millis == null ? null : Instant.ofEpochMilli(Long.parseLong(millis));
   }
@@ -109,7 +109,7 @@ public final class TableOptions {
   }
 
   /** The hints as SHOW CREATE TABLE prints them. */
-  static String hints(TableDef table) {
+  public static String hints(TableDef table) {
     return print(table, HINTS);
   }
 

@@ -1,13 +1,13 @@
 package io.polarj.sql.dispatch;
 
 import io.polarj.sql.exec.PreparedPlan;
+import io.polarj.sql.metadata.variable.CharsetVariables;
+import io.polarj.sql.metadata.variable.SystemVariable;
+import io.polarj.sql.metadata.variable.VariableValues;
+import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.StateReader;
 import io.polarj.sql.session.StateWriter;
-import io.polarj.sql.variable.CharsetVariables;
-import io.polarj.sql.variable.SystemVariable;
-import io.polarj.sql.variable.VariableValues;
-import io.polarj.sql.variable.Variables;
 import java.util.List;
 import java.util.function.Function;
 

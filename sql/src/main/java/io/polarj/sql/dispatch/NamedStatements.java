@@ -1,17 +1,17 @@
 package io.polarj.sql.dispatch;
 
-import io.polarj.sql.ast.NamedCommand;
-import io.polarj.sql.ast.ProgramCommand;
-import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.PreparedPlan;
-import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.metadata.variable.CharsetVariables;
+import io.polarj.sql.parse.ast.NamedCommand;
+import io.polarj.sql.parse.ast.ProgramCommand;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.SessionState;
 import io.polarj.sql.session.StateKey;
 import io.polarj.sql.session.StateReader;
 import io.polarj.sql.session.StateWriter;
-import io.polarj.sql.variable.CharsetVariables;
+import io.polarj.sql.session.result.ResultSink;
+import io.polarj.sql.session.transfer.SessionState;
+import io.polarj.sql.value.charset.TextCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

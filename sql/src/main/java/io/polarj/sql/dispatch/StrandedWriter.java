@@ -2,8 +2,8 @@ package io.polarj.sql.dispatch;
 
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.variable.Variables;
 import java.util.function.LongPredicate;
 
 /**

@@ -4,11 +4,11 @@ import io.polarj.engine.api.Engine;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.exec.SqlEngine;
-import io.polarj.sql.result.RowSink;
+import io.polarj.sql.metadata.variable.GlobalVariables;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionRegistry;
 import io.polarj.sql.session.SessionServices;
-import io.polarj.sql.variable.GlobalVariables;
+import io.polarj.sql.session.result.RowSink;
 import java.util.List;
 
 /** Runs typical statements on a scratch engine, to load and initialize the code that they need. */

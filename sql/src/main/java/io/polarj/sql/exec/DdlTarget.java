@@ -1,11 +1,11 @@
 package io.polarj.sql.exec;
 
 import io.polarj.engine.api.ObjectName;
-import io.polarj.sql.ast.AlterMethod.Lock;
-import io.polarj.sql.ast.PartitionAction;
-import io.polarj.sql.ast.Statement;
-import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.parse.ast.AlterMethod.Lock;
+import io.polarj.sql.parse.ast.PartitionAction;
+import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Store;
 import io.polarj.sql.session.Store.Capability;

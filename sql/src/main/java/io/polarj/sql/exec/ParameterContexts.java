@@ -1,6 +1,6 @@
 package io.polarj.sql.exec;
 
-import io.polarj.sql.type.ParameterContext;
+import io.polarj.sql.value.type.ParameterContext;
 import java.util.List;
 
 /** The contexts of a statement's parameters, and the state in which they were inferred. */

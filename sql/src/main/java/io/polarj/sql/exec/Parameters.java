@@ -2,10 +2,10 @@ package io.polarj.sql.exec;
 
 import io.polarj.sql.expr.Temporals;
 import io.polarj.sql.expr.Values;
-import io.polarj.sql.temporal.TemporalParser;
-import io.polarj.sql.type.NumericTypes;
-import io.polarj.sql.type.ParameterContext;
-import io.polarj.sql.type.ParameterType;
+import io.polarj.sql.value.temporal.TemporalParser;
+import io.polarj.sql.value.type.NumericTypes;
+import io.polarj.sql.value.type.ParameterContext;
+import io.polarj.sql.value.type.ParameterType;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,7 +1,8 @@
 package io.polarj.sql.exec;
 
+import io.polarj.sql.exec.statement.StatementPlan;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.type.ParameterContext;
+import io.polarj.sql.value.type.ParameterContext;
 import java.util.List;
 
 /**

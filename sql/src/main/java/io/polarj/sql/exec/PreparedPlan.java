@@ -1,8 +1,8 @@
 package io.polarj.sql.exec;
 
-import io.polarj.sql.ast.Outline;
-import io.polarj.sql.ast.Statement;
-import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.parse.ast.Outline;
+import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.session.result.ResultColumn;
 import java.util.List;
 
 /**

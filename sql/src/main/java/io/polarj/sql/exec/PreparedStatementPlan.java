@@ -1,9 +1,10 @@
 package io.polarj.sql.exec;
 
-import io.polarj.sql.ast.Outline;
-import io.polarj.sql.ast.Statement;
-import io.polarj.sql.result.ResultColumn;
-import io.polarj.sql.type.ParameterType;
+import io.polarj.sql.exec.statement.StatementPlan;
+import io.polarj.sql.parse.ast.Outline;
+import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.session.result.ResultColumn;
+import io.polarj.sql.value.type.ParameterType;
 import java.util.Arrays;
 import java.util.List;
 

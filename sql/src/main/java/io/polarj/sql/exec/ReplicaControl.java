@@ -1,9 +1,9 @@
 package io.polarj.sql.exec;
 
-import io.polarj.sql.ast.ReplicaCommand;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.result.ResultSink;
+import io.polarj.sql.parse.ast.ReplicaCommand;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.result.ResultSink;
 import java.util.Map;
 
 /** Replication from a MySQL or MariaDB source, as statements see it. Thread-safe. */

@@ -2,11 +2,11 @@ package io.polarj.sql.exec;
 
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.ast.MySqlInsert;
-import io.polarj.sql.ast.Statement.CreateTable;
 import io.polarj.sql.catalog.CatalogTables;
 import io.polarj.sql.catalog.ResultDefinitions;
-import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.parse.ast.MySqlInsert;
+import io.polarj.sql.parse.ast.Statement.CreateTable;
+import io.polarj.sql.session.result.ResultColumn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;

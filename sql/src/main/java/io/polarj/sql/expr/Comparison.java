@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.engine.codec.CollationOrder;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.PartialDates;
-import io.polarj.sql.json.JsonOrder;
+import io.polarj.sql.value.json.JsonOrder;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;

@@ -1,10 +1,10 @@
 package io.polarj.sql.expr;
 
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.session.EvalSettings;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.spill.StatementMemory;
-import io.polarj.sql.variable.SqlMode;
+import io.polarj.sql.session.spill.StatementMemory;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.function.Supplier;

@@ -3,8 +3,8 @@ package io.polarj.sql.expr;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.polarj.engine.schema.ColumnType;
-import io.polarj.sql.json.JsonText;
-import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.value.json.JsonText;
+import io.polarj.sql.value.type.MySqlTypes;
 import java.math.BigDecimal;
 import java.util.Base64;
 

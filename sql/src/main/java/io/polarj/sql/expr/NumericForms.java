@@ -2,7 +2,7 @@ package io.polarj.sql.expr;
 
 import io.polarj.engine.schema.PartialDates;
 import io.polarj.engine.schema.TypeKind;
-import io.polarj.sql.temporal.TemporalParser;
+import io.polarj.sql.value.temporal.TemporalParser;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.LocalDateTime;

@@ -1,7 +1,7 @@
 package io.polarj.sql.expr;
 
 import io.polarj.engine.schema.PartialDates;
-import io.polarj.sql.temporal.DateFields;
+import io.polarj.sql.value.temporal.DateFields;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.LocalDate;

@@ -1,7 +1,7 @@
 package io.polarj.sql.expr;
 
 import io.polarj.engine.schema.CharacterSet;
-import io.polarj.sql.charset.TextCodec;
+import io.polarj.sql.value.charset.TextCodec;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;

@@ -1,9 +1,9 @@
 package io.polarj.sql.lex;
 
 import io.polarj.engine.schema.CharacterSet;
-import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.type.Collations;
+import io.polarj.sql.value.charset.TextCodec;
+import io.polarj.sql.value.type.Collations;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;

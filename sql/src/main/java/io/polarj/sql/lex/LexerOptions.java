@@ -1,6 +1,6 @@
 package io.polarj.sql.lex;
 
-import io.polarj.sql.charset.ConnectionCharsets;
+import io.polarj.sql.value.charset.ConnectionCharsets;
 
 /** The session settings that affect tokens. */
 public record LexerOptions(

@@ -5,14 +5,14 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.EvalContext;
-import io.polarj.sql.fulltext.FullTextSearch;
-import io.polarj.sql.fulltext.SearchContext;
-import io.polarj.sql.fulltext.SearchRequest;
-import io.polarj.sql.monitor.StatusCounter;
-import io.polarj.sql.monitor.TableActivity;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Store;
 import io.polarj.sql.session.Store.Capability;
+import io.polarj.sql.session.monitor.StatusCounter;
+import io.polarj.sql.session.monitor.TableActivity;
+import io.polarj.sql.value.fulltext.FullTextSearch;
+import io.polarj.sql.value.fulltext.SearchContext;
+import io.polarj.sql.value.fulltext.SearchRequest;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -82,7 +82,7 @@ public final class Execution extends EvalContext implements SearchContext {
     }
   }
 
-  void count(StatusCounter counter) {
+  public void count(StatusCounter counter) {
     if (workerCounts == null) {
       session().statistics().increment(counter);
     } else {
@@ -131,21 +131,21 @@ public final class Execution extends EvalContext implements SearchContext {
     }
   }
 
-  void countSubQueryRun() {
+  public void countSubQueryRun() {
     subQueryRuns++;
   }
 
   /** The work done so far, in rows. */
-  long work() {
+  public long work() {
     return ticks + subQueryRuns * SUBQUERY_RUN_WORK;
   }
 
-  Object slot(int number) {
+  public Object slot(int number) {
     requireSessionThread();
     return number < slots.length ? slots[number] : null;
   }
 
-  void slot(int number, Object value) {
+  public void slot(int number, Object value) {
     if (number >= slots.length) {
       slots = java.util.Arrays.copyOf(slots, number + 4);
     }

@@ -1,11 +1,11 @@
 package io.polarj.sql.operator;
 
 import io.polarj.engine.api.RowCursor;
-import io.polarj.sql.monitor.StatusCounter;
-import io.polarj.sql.spill.HeapSize;
-import io.polarj.sql.spill.Reservation;
-import io.polarj.sql.spill.StatementMemory;
-import io.polarj.sql.variable.QueryVariables;
+import io.polarj.sql.metadata.variable.QueryVariables;
+import io.polarj.sql.session.monitor.StatusCounter;
+import io.polarj.sql.session.spill.HeapSize;
+import io.polarj.sql.session.spill.Reservation;
+import io.polarj.sql.session.spill.StatementMemory;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -21,19 +21,19 @@ import java.util.function.Supplier;
  * error or a warning, needs the session or runs out of memory, its result is dropped and the
  * session's thread repeats it.
  */
-final class ParallelScan implements RowSource, StatementMemory.Resource {
+public final class ParallelScan implements RowSource, StatementMemory.Resource {
   private static final int SERIAL_ROWS = 8192;
 
   /** After this many dropped parts, the scan continues without workers. */
   private static final int MAX_DROPPED_PARTS = 4;
 
   /** Condenses the rows of a part on a worker. */
-  interface Reducer {
+  public interface Reducer {
     Result reduce(RowSource rows, Execution worker);
   }
 
   /** A reduced part. */
-  interface Result {
+  public interface Result {
     /** Runs on the session's thread. Returns the part's output, or null to drop the result. */
     RowSource consume();
   }
@@ -65,7 +65,7 @@ final class ParallelScan implements RowSource, StatementMemory.Resource {
   }
 
   /** Returns null unless the plan is a scan with only stages above it. */
-  static RowSource tryOpen(PlanNode plan, Execution execution, Reducer reducer) {
+  public static RowSource tryOpen(PlanNode plan, Execution execution, Reducer reducer) {
     if (!execution.allowsParallelScans()) {
       return null;
     }
@@ -83,7 +83,7 @@ final class ParallelScan implements RowSource, StatementMemory.Resource {
   }
 
   /** The reducer that keeps all rows. */
-  static Result buffer(RowSource rows, Execution worker) {
+  public static Result buffer(RowSource rows, Execution worker) {
     Reservation reservation = worker.memory().newReservation();
     Deque<Object[]> buffered = new ArrayDeque<>();
     for (Object[] row = rows.next(); row != null; row = rows.next()) {
@@ -94,7 +94,7 @@ final class ParallelScan implements RowSource, StatementMemory.Resource {
   }
 
   /** Reserves memory on a worker, which cannot spill. */
-  static void reserve(Reservation reservation, long bytes) {
+  public static void reserve(Reservation reservation, long bytes) {
     if (!reservation.tryGrow(bytes)) {
       throw new NeedsSessionThread("out of work memory");
     }

@@ -1,7 +1,7 @@
 package io.polarj.sql.operator;
 
 /** An operator that is a stateless {@link Stage}, and so can run in a parallel scan. */
-interface RowWiseNode extends StagedNode, Stage {
+public interface RowWiseNode extends StagedNode, Stage {
   @Override
   default Stage newStage() {
     return this;

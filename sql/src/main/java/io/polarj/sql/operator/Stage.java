@@ -1,7 +1,7 @@
 package io.polarj.sql.operator;
 
 /** A step that turns each input row into output rows, whatever the other input rows are. */
-interface Stage {
+public interface Stage {
   /** Closing the result closes {@code rows}. */
   RowSource over(RowSource rows, Execution execution);
 

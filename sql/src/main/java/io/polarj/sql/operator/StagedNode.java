@@ -4,7 +4,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** An operator that the workers of a parallel scan can apply to the rows of its input. */
 @NullMarked
-interface StagedNode extends PlanNode {
+public interface StagedNode extends PlanNode {
   PlanNode input();
 
   Stage newStage();

@@ -11,8 +11,8 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.expr.Expr;
-import io.polarj.sql.monitor.StatusCounter;
-import io.polarj.sql.monitor.TableActivity;
+import io.polarj.sql.session.monitor.StatusCounter;
+import io.polarj.sql.session.monitor.TableActivity;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -75,7 +75,7 @@ public record TableAccess(
   }
 
   /** Returns the rows that match an outer row of a join, combined with that row's values. */
-  RowSource open(Execution execution, Object[] outer) {
+  public RowSource open(Execution execution, Object[] outer) {
     return switch (type) {
       case POINT -> new Single(get(execution, outer));
       case UNION ->
@@ -230,7 +230,7 @@ public record TableAccess(
   }
 
   /** The text EXPLAIN prints. */
-  String label() {
+  public String label() {
     StringBuilder text =
         new StringBuilder(
             switch (type) {

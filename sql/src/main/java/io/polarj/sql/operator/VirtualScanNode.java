@@ -1,7 +1,7 @@
 package io.polarj.sql.operator;
 
 import io.polarj.sql.expr.Expr;
-import io.polarj.sql.monitor.StatusCounter;
+import io.polarj.sql.session.monitor.StatusCounter;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -28,7 +28,7 @@ public record VirtualScanNode(
   }
 
   /** Finds the rows for each outer row of a join. Consecutive equal lookups share their rows. */
-  Function<Object[], RowSource> newLookup(Execution execution) {
+  public Function<Object[], RowSource> newLookup(Execution execution) {
     Map<List<NameCondition>, List<Object[]>> latest = new HashMap<>();
     return outer -> {
       List<NameCondition> conditions =

@@ -1,7 +1,7 @@
 package io.polarj.sql.operator;
 
+import io.polarj.sql.metadata.variable.SystemVariable;
 import io.polarj.sql.session.EvalSettings;
-import io.polarj.sql.variable.SystemVariable;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;
 

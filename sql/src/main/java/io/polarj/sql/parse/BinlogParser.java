@@ -1,8 +1,8 @@
 package io.polarj.sql.parse;
 
-import io.polarj.sql.ast.BinlogCommand;
-import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.parse.ast.BinlogCommand;
+import io.polarj.sql.parse.ast.Statement;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 

@@ -1,18 +1,18 @@
 package io.polarj.sql.parse;
 
 import io.polarj.engine.schema.Collation;
-import io.polarj.sql.ast.Assignment;
-import io.polarj.sql.ast.Expression;
-import io.polarj.sql.ast.Instruction;
-import io.polarj.sql.ast.Outline;
-import io.polarj.sql.ast.Program;
-import io.polarj.sql.ast.SessionCommand;
-import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
-import io.polarj.sql.program.ProgramVariable;
-import io.polarj.sql.variable.VariableCatalog;
+import io.polarj.sql.metadata.program.ProgramVariable;
+import io.polarj.sql.metadata.variable.VariableCatalog;
+import io.polarj.sql.parse.ast.Assignment;
+import io.polarj.sql.parse.ast.Expression;
+import io.polarj.sql.parse.ast.Instruction;
+import io.polarj.sql.parse.ast.Outline;
+import io.polarj.sql.parse.ast.Program;
+import io.polarj.sql.parse.ast.SessionCommand;
+import io.polarj.sql.parse.ast.Statement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

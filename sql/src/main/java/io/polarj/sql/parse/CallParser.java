@@ -1,10 +1,10 @@
 package io.polarj.sql.parse;
 
-import io.polarj.sql.ast.Expression;
-import io.polarj.sql.ast.ProgramCommand;
-import io.polarj.sql.ast.TableName;
 import io.polarj.sql.lex.Token;
-import io.polarj.sql.program.VariableTarget;
+import io.polarj.sql.metadata.program.VariableTarget;
+import io.polarj.sql.parse.ast.Expression;
+import io.polarj.sql.parse.ast.ProgramCommand;
+import io.polarj.sql.parse.ast.TableName;
 import java.util.List;
 
 /** Parses CALL, after its first word. */

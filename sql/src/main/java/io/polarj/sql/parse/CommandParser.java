@@ -1,15 +1,15 @@
 package io.polarj.sql.parse;
 
-import io.polarj.sql.ast.NamedCommand;
-import io.polarj.sql.ast.ProgramCommand;
-import io.polarj.sql.ast.SessionCommand;
-import io.polarj.sql.ast.SessionCommand.FlushOption;
-import io.polarj.sql.ast.SqlOption;
-import io.polarj.sql.ast.Statement;
-import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.StatementKind;
 import io.polarj.sql.lex.TokenKind;
+import io.polarj.sql.parse.ast.NamedCommand;
+import io.polarj.sql.parse.ast.ProgramCommand;
+import io.polarj.sql.parse.ast.SessionCommand;
+import io.polarj.sql.parse.ast.SessionCommand.FlushOption;
+import io.polarj.sql.parse.ast.SqlOption;
+import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.parse.ast.TableName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

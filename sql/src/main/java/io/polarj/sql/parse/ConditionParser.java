@@ -1,12 +1,12 @@
 package io.polarj.sql.parse;
 
-import io.polarj.sql.ast.Expression;
-import io.polarj.sql.ast.Instruction.Condition;
-import io.polarj.sql.ast.ProgramCommand;
 import io.polarj.sql.error.ConditionItem;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.TokenKind;
-import io.polarj.sql.program.VariableTarget;
+import io.polarj.sql.metadata.program.VariableTarget;
+import io.polarj.sql.parse.ast.Expression;
+import io.polarj.sql.parse.ast.Instruction.Condition;
+import io.polarj.sql.parse.ast.ProgramCommand;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package io.polarj.sql.parse;
 
 import io.polarj.engine.schema.Collation;
-import io.polarj.sql.ast.AccountReference;
-import io.polarj.sql.ast.Expression;
-import io.polarj.sql.ast.ProgramDdl;
-import io.polarj.sql.ast.Statement;
-import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.event.Event;
 import io.polarj.sql.lex.TokenKind;
+import io.polarj.sql.metadata.event.Event;
+import io.polarj.sql.parse.ast.AccountReference;
+import io.polarj.sql.parse.ast.Expression;
+import io.polarj.sql.parse.ast.ProgramDdl;
+import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.parse.ast.TableName;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;

@@ -1,14 +1,14 @@
 package io.polarj.sql.parse;
 
 import io.polarj.engine.schema.CharacterSet;
-import io.polarj.sql.ast.LoadData;
-import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
-import io.polarj.sql.program.OutputFile;
-import io.polarj.sql.type.Collations;
-import io.polarj.sql.variable.SqlMode;
+import io.polarj.sql.metadata.program.OutputFile;
+import io.polarj.sql.metadata.variable.SqlMode;
+import io.polarj.sql.parse.ast.LoadData;
+import io.polarj.sql.value.charset.TextCodec;
+import io.polarj.sql.value.type.Collations;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BooleanSupplier;
 

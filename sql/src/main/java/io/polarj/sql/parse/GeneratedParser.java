@@ -1,7 +1,5 @@
 package io.polarj.sql.parse;
 
-import io.polarj.sql.ast.Outline;
-import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.Lexer;
@@ -9,6 +7,8 @@ import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.lex.UnterminatedException;
+import io.polarj.sql.parse.ast.Outline;
+import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.parse.generated.ParseException;
 import io.polarj.sql.parse.generated.SqlParserImpl;
 import java.util.List;

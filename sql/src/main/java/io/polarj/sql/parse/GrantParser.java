@@ -1,16 +1,16 @@
 package io.polarj.sql.parse;
 
-import io.polarj.sql.account.Privilege;
-import io.polarj.sql.account.Resource;
-import io.polarj.sql.account.Resource.Level;
-import io.polarj.sql.ast.AccountCommand;
-import io.polarj.sql.ast.AccountCommand.ChangePrivileges;
-import io.polarj.sql.ast.AccountCommand.ChangeRoles;
-import io.polarj.sql.ast.AccountCommand.PrivilegeSpec;
-import io.polarj.sql.ast.AccountCommand.RevokeAll;
-import io.polarj.sql.ast.AccountReference;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.TokenKind;
+import io.polarj.sql.metadata.account.Privilege;
+import io.polarj.sql.metadata.account.Resource;
+import io.polarj.sql.metadata.account.Resource.Level;
+import io.polarj.sql.parse.ast.AccountCommand;
+import io.polarj.sql.parse.ast.AccountCommand.ChangePrivileges;
+import io.polarj.sql.parse.ast.AccountCommand.ChangeRoles;
+import io.polarj.sql.parse.ast.AccountCommand.PrivilegeSpec;
+import io.polarj.sql.parse.ast.AccountCommand.RevokeAll;
+import io.polarj.sql.parse.ast.AccountReference;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,16 +1,16 @@
 package io.polarj.sql.parse;
 
-import io.polarj.sql.ast.AccessHint;
-import io.polarj.sql.ast.Outline;
-import io.polarj.sql.ast.Statement;
-import io.polarj.sql.ast.StatementHints;
-import io.polarj.sql.ast.TableHints;
-import io.polarj.sql.ast.TableReference;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.HintComment;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
+import io.polarj.sql.parse.ast.AccessHint;
+import io.polarj.sql.parse.ast.Outline;
+import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.parse.ast.StatementHints;
+import io.polarj.sql.parse.ast.TableHints;
+import io.polarj.sql.parse.ast.TableReference;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;

@@ -1,11 +1,11 @@
 package io.polarj.sql.parse;
 
-import io.polarj.sql.ast.Outline;
-import io.polarj.sql.ast.VariableResolver;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
-import io.polarj.sql.program.VariableTarget;
+import io.polarj.sql.metadata.program.VariableTarget;
+import io.polarj.sql.parse.ast.Outline;
+import io.polarj.sql.parse.ast.VariableResolver;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,14 +1,14 @@
 package io.polarj.sql.parse;
 
 import io.polarj.engine.schema.CharacterSet;
-import io.polarj.sql.ast.AssignedColumn;
-import io.polarj.sql.ast.LoadData;
-import io.polarj.sql.ast.MySqlInsert;
-import io.polarj.sql.ast.SqlOption;
-import io.polarj.sql.ast.Statement.InsertMode;
-import io.polarj.sql.ast.TableReference;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.TokenKind;
+import io.polarj.sql.parse.ast.AssignedColumn;
+import io.polarj.sql.parse.ast.LoadData;
+import io.polarj.sql.parse.ast.MySqlInsert;
+import io.polarj.sql.parse.ast.SqlOption;
+import io.polarj.sql.parse.ast.Statement.InsertMode;
+import io.polarj.sql.parse.ast.TableReference;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.polarj.sql.parse;
 
-import io.polarj.sql.ast.Expression;
-import io.polarj.sql.ast.Outline;
-import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.DigestedStatement;
 import io.polarj.sql.lex.StatementSplitter;
+import io.polarj.sql.parse.ast.Expression;
+import io.polarj.sql.parse.ast.Outline;
+import io.polarj.sql.parse.ast.Statement;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlNode;
 

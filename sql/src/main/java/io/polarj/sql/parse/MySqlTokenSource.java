@@ -1,19 +1,19 @@
 package io.polarj.sql.parse;
 
 import io.polarj.engine.schema.CharacterSet;
-import io.polarj.sql.ast.Outline;
-import io.polarj.sql.ast.Statement;
-import io.polarj.sql.ast.VariableResolver;
-import io.polarj.sql.charset.ConnectionCharsets;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
+import io.polarj.sql.metadata.program.ProgramVariable;
+import io.polarj.sql.metadata.program.VariableTarget;
+import io.polarj.sql.metadata.variable.SqlMode;
+import io.polarj.sql.metadata.variable.SqlModes;
+import io.polarj.sql.parse.ast.Outline;
+import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.parse.ast.VariableResolver;
 import io.polarj.sql.parse.generated.SqlParserImplConstants;
 import io.polarj.sql.parse.generated.SqlParserImplTokenManager;
-import io.polarj.sql.program.ProgramVariable;
-import io.polarj.sql.program.VariableTarget;
-import io.polarj.sql.variable.SqlMode;
-import io.polarj.sql.variable.SqlModes;
+import io.polarj.sql.value.charset.ConnectionCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.polarj.sql.parse;
 
-import io.polarj.sql.ast.VariableResolver;
-import io.polarj.sql.charset.ConnectionCharsets;
 import io.polarj.sql.lex.LexerOptions;
-import io.polarj.sql.variable.SqlMode;
-import io.polarj.sql.variable.SqlModes;
+import io.polarj.sql.metadata.variable.SqlMode;
+import io.polarj.sql.metadata.variable.SqlModes;
+import io.polarj.sql.parse.ast.VariableResolver;
+import io.polarj.sql.value.charset.ConnectionCharsets;
 
 /** The sql_mode, character sets and program variables under which a statement is parsed. */
 public record ParserOptions(

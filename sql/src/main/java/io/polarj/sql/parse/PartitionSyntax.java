@@ -1,15 +1,15 @@
 package io.polarj.sql.parse;
 
-import io.polarj.sql.ast.Outline;
-import io.polarj.sql.ast.PartitionAction;
-import io.polarj.sql.ast.PartitionClause;
-import io.polarj.sql.ast.SessionCommand;
-import io.polarj.sql.ast.SqlOption;
-import io.polarj.sql.ast.Statement;
-import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.Token;
+import io.polarj.sql.parse.ast.Outline;
+import io.polarj.sql.parse.ast.PartitionAction;
+import io.polarj.sql.parse.ast.PartitionClause;
+import io.polarj.sql.parse.ast.SessionCommand;
+import io.polarj.sql.parse.ast.SqlOption;
+import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.parse.ast.TableName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,18 +1,18 @@
 package io.polarj.sql.parse;
 
 import io.polarj.engine.schema.Collation;
-import io.polarj.sql.ast.AccountReference;
-import io.polarj.sql.ast.Program;
-import io.polarj.sql.ast.ProgramDdl;
-import io.polarj.sql.ast.Statement;
-import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.Token;
-import io.polarj.sql.program.ProgramVariable;
-import io.polarj.sql.program.Routine;
-import io.polarj.sql.program.RoutineKind;
-import io.polarj.sql.program.Trigger;
+import io.polarj.sql.metadata.program.ProgramVariable;
+import io.polarj.sql.metadata.program.Routine;
+import io.polarj.sql.metadata.program.RoutineKind;
+import io.polarj.sql.metadata.program.Trigger;
+import io.polarj.sql.parse.ast.AccountReference;
+import io.polarj.sql.parse.ast.Program;
+import io.polarj.sql.parse.ast.ProgramDdl;
+import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.parse.ast.TableName;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;

@@ -1,9 +1,9 @@
 package io.polarj.sql.parse;
 
-import io.polarj.sql.ast.Expression;
-import io.polarj.sql.ast.Statement;
 import io.polarj.sql.lex.Token;
-import io.polarj.sql.program.VariableTarget;
+import io.polarj.sql.metadata.program.VariableTarget;
+import io.polarj.sql.parse.ast.Expression;
+import io.polarj.sql.parse.ast.Statement;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 

@@ -1,13 +1,13 @@
 package io.polarj.sql.parse;
 
-import io.polarj.sql.ast.Assignment;
-import io.polarj.sql.ast.BinlogCommand;
-import io.polarj.sql.ast.NamedCommand;
-import io.polarj.sql.ast.ProgramCommand;
-import io.polarj.sql.ast.SessionCommand;
-import io.polarj.sql.ast.Show;
-import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.parse.ast.Assignment;
+import io.polarj.sql.parse.ast.BinlogCommand;
+import io.polarj.sql.parse.ast.NamedCommand;
+import io.polarj.sql.parse.ast.ProgramCommand;
+import io.polarj.sql.parse.ast.SessionCommand;
+import io.polarj.sql.parse.ast.Show;
+import io.polarj.sql.parse.ast.Statement;
 import java.util.Set;
 
 /** The statements that stored programs may not contain. */

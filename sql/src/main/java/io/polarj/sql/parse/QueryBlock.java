@@ -1,8 +1,8 @@
 package io.polarj.sql.parse;
 
-import io.polarj.sql.ast.TableHints;
-import io.polarj.sql.ast.TableReference;
-import io.polarj.sql.ast.Trees;
+import io.polarj.sql.parse.ast.TableHints;
+import io.polarj.sql.parse.ast.TableReference;
+import io.polarj.sql.parse.ast.Trees;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.polarj.sql.parse;
 
-import io.polarj.sql.ast.ReplicaCommand;
-import io.polarj.sql.ast.ReplicaCommand.Option;
-import io.polarj.sql.ast.SqlOption;
-import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.TokenKind;
+import io.polarj.sql.parse.ast.ReplicaCommand;
+import io.polarj.sql.parse.ast.ReplicaCommand.Option;
+import io.polarj.sql.parse.ast.SqlOption;
+import io.polarj.sql.parse.ast.Statement;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.polarj.sql.parse;
 
-import io.polarj.sql.ast.Assignment;
-import io.polarj.sql.ast.SessionCommand;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
-import io.polarj.sql.variable.VariableReference;
-import io.polarj.sql.variable.VariableScope;
+import io.polarj.sql.metadata.variable.VariableReference;
+import io.polarj.sql.metadata.variable.VariableScope;
+import io.polarj.sql.parse.ast.Assignment;
+import io.polarj.sql.parse.ast.SessionCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,12 +1,12 @@
 package io.polarj.sql.parse;
 
-import io.polarj.sql.ast.Expression;
-import io.polarj.sql.ast.SessionCommand;
-import io.polarj.sql.ast.Show;
-import io.polarj.sql.ast.SqlOption;
-import io.polarj.sql.ast.Statement;
-import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.parse.ast.Expression;
+import io.polarj.sql.parse.ast.SessionCommand;
+import io.polarj.sql.parse.ast.Show;
+import io.polarj.sql.parse.ast.SqlOption;
+import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.parse.ast.TableName;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,11 +1,5 @@
 package io.polarj.sql.parse;
 
-import io.polarj.sql.ast.Expression;
-import io.polarj.sql.ast.Outline;
-import io.polarj.sql.ast.SqlOption;
-import io.polarj.sql.ast.Statement;
-import io.polarj.sql.ast.TableName;
-import io.polarj.sql.ast.VariableResolver;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.Lexer;
@@ -15,6 +9,12 @@ import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.lex.UnterminatedException;
 import io.polarj.sql.lex.VersionComments;
+import io.polarj.sql.parse.ast.Expression;
+import io.polarj.sql.parse.ast.Outline;
+import io.polarj.sql.parse.ast.SqlOption;
+import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.parse.ast.TableName;
+import io.polarj.sql.parse.ast.VariableResolver;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.polarj.sql.parse;
 
 import io.polarj.engine.api.Xid;
-import io.polarj.sql.ast.SessionCommand;
-import io.polarj.sql.ast.SessionCommand.XaVerb;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.TokenKind;
+import io.polarj.sql.parse.ast.SessionCommand;
+import io.polarj.sql.parse.ast.SessionCommand.XaVerb;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 

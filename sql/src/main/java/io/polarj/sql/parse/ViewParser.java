@@ -1,14 +1,14 @@
 package io.polarj.sql.parse;
 
-import io.polarj.sql.ast.AccountReference;
-import io.polarj.sql.ast.SqlOption;
-import io.polarj.sql.ast.Statement;
-import io.polarj.sql.ast.TableName;
-import io.polarj.sql.ast.ViewCommand;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
-import io.polarj.sql.view.ViewDefinition;
+import io.polarj.sql.metadata.view.ViewDefinition;
+import io.polarj.sql.parse.ast.AccountReference;
+import io.polarj.sql.parse.ast.SqlOption;
+import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.parse.ast.TableName;
+import io.polarj.sql.parse.ast.ViewCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

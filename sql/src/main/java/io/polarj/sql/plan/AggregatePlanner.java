@@ -1,13 +1,19 @@
 package io.polarj.sql.plan;
 
 import io.polarj.sql.expr.aggregate.Aggregates;
-import io.polarj.sql.operator.AggregateNode;
-import io.polarj.sql.operator.Limits;
-import io.polarj.sql.operator.OrderedAggregateNode;
 import io.polarj.sql.operator.PlanNode;
-import io.polarj.sql.operator.RollupNode;
-import io.polarj.sql.operator.SortNode;
-import io.polarj.sql.operator.ValueOrder;
+import io.polarj.sql.operator.aggregate.AggregateNode;
+import io.polarj.sql.operator.aggregate.OrderedAggregateNode;
+import io.polarj.sql.operator.aggregate.RollupNode;
+import io.polarj.sql.operator.order.Limits;
+import io.polarj.sql.operator.order.SortNode;
+import io.polarj.sql.operator.order.ValueOrder;
+import io.polarj.sql.plan.access.LevelPlanner;
+import io.polarj.sql.plan.analysis.Orders;
+import io.polarj.sql.plan.analysis.Request;
+import io.polarj.sql.plan.analysis.RequiredFields;
+import io.polarj.sql.plan.estimate.Planned;
+import io.polarj.sql.plan.rewrite.LogicalRewrites;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,5 +1,11 @@
 package io.polarj.sql.plan;
 
+import io.polarj.sql.plan.analysis.Conditions;
+import io.polarj.sql.plan.analysis.References;
+import io.polarj.sql.plan.analysis.Subtree;
+import io.polarj.sql.plan.join.EqualityKey;
+import io.polarj.sql.plan.rewrite.LogicalRewrites;
+import io.polarj.sql.plan.rewrite.SubQueryBody;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

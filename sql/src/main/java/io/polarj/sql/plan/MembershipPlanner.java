@@ -1,11 +1,23 @@
 package io.polarj.sql.plan;
 
-import io.polarj.sql.ast.TableHints;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.compare.ComparisonType;
-import io.polarj.sql.operator.AdaptiveSubQuery;
-import io.polarj.sql.operator.SubQueryRows;
-import io.polarj.sql.operator.ValueOrder;
+import io.polarj.sql.operator.order.ValueOrder;
+import io.polarj.sql.operator.subquery.AdaptiveSubQuery;
+import io.polarj.sql.operator.subquery.SubQueryRows;
+import io.polarj.sql.parse.ast.TableHints;
+import io.polarj.sql.plan.analysis.Conditions;
+import io.polarj.sql.plan.analysis.References;
+import io.polarj.sql.plan.analysis.Subtree;
+import io.polarj.sql.plan.estimate.Compilation;
+import io.polarj.sql.plan.estimate.PlanContext;
+import io.polarj.sql.plan.estimate.Planned;
+import io.polarj.sql.plan.estimate.SubQueryPlan;
+import io.polarj.sql.plan.estimate.SubQueryPlanner;
+import io.polarj.sql.plan.join.EqualityKey;
+import io.polarj.sql.plan.rewrite.Correlation;
+import io.polarj.sql.plan.rewrite.LogicalRewrites;
+import io.polarj.sql.plan.rewrite.SubQueryBody;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,19 +1,31 @@
 package io.polarj.sql.plan;
 
+import io.polarj.sql.bind.rel.JsonTableRel;
+import io.polarj.sql.bind.rel.LateralJoin;
+import io.polarj.sql.bind.rel.Materialized;
+import io.polarj.sql.bind.rel.RecursiveUnion;
+import io.polarj.sql.bind.rel.SharedRows;
+import io.polarj.sql.bind.rel.WindowRel;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.ProjectNode;
-import io.polarj.sql.operator.SetOperationNode;
-import io.polarj.sql.operator.ValueOrder;
 import io.polarj.sql.operator.ValuesNode;
-import io.polarj.sql.rel.JsonTableRel;
-import io.polarj.sql.rel.LateralJoin;
-import io.polarj.sql.rel.Materialized;
-import io.polarj.sql.rel.RecursiveUnion;
-import io.polarj.sql.rel.SharedRows;
-import io.polarj.sql.rel.WindowRel;
+import io.polarj.sql.operator.order.SetOperationNode;
+import io.polarj.sql.operator.order.ValueOrder;
+import io.polarj.sql.plan.access.LevelPlanner;
+import io.polarj.sql.plan.analysis.Conditions;
+import io.polarj.sql.plan.analysis.Orders;
+import io.polarj.sql.plan.analysis.References;
+import io.polarj.sql.plan.analysis.Request;
+import io.polarj.sql.plan.analysis.RequiredFields;
+import io.polarj.sql.plan.analysis.Subtree;
+import io.polarj.sql.plan.estimate.Compilation;
+import io.polarj.sql.plan.estimate.PlanContext;
+import io.polarj.sql.plan.estimate.Planned;
+import io.polarj.sql.plan.join.JoinPlanner;
+import io.polarj.sql.plan.rewrite.LogicalRewrites;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -92,7 +104,7 @@ public final class QueryPlanner extends LevelPlanner {
   }
 
   @Override
-  Planned nested(RelNode rel, int variable, RequiredFields needs) {
+  public Planned nested(RelNode rel, int variable, RequiredFields needs) {
     Set<Integer> visible = new HashSet<>(compilation().outer());
     visible.add(variable);
     return new QueryPlanner(context(), visible, false)
@@ -100,7 +112,7 @@ public final class QueryPlanner extends LevelPlanner {
   }
 
   @Override
-  Planned plan(RelNode rel, Request request) {
+  public Planned plan(RelNode rel, Request request) {
     return switch (rel) {
       case Filter filter -> filter(filter, request);
       case Project project -> project(project, request);

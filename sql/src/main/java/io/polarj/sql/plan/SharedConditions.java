@@ -2,8 +2,15 @@ package io.polarj.sql.plan;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.expr.function.MySqlFunction;
-import io.polarj.sql.type.MySqlTypes;
-import io.polarj.sql.type.NumericTypes;
+import io.polarj.sql.plan.analysis.Conditions;
+import io.polarj.sql.plan.analysis.Disjunctions;
+import io.polarj.sql.plan.analysis.EqualColumns;
+import io.polarj.sql.plan.analysis.References;
+import io.polarj.sql.plan.analysis.Subtree;
+import io.polarj.sql.plan.estimate.PlanContext;
+import io.polarj.sql.plan.rewrite.SubQueryBody;
+import io.polarj.sql.value.type.MySqlTypes;
+import io.polarj.sql.value.type.NumericTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

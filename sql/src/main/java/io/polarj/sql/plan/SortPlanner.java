@@ -1,10 +1,16 @@
 package io.polarj.sql.plan;
 
 import io.polarj.sql.expr.Expr;
-import io.polarj.sql.operator.LimitNode;
-import io.polarj.sql.operator.Limits;
 import io.polarj.sql.operator.PlanNode;
-import io.polarj.sql.operator.SortNode;
+import io.polarj.sql.operator.order.LimitNode;
+import io.polarj.sql.operator.order.Limits;
+import io.polarj.sql.operator.order.SortNode;
+import io.polarj.sql.plan.access.LevelPlanner;
+import io.polarj.sql.plan.analysis.Orders;
+import io.polarj.sql.plan.analysis.Request;
+import io.polarj.sql.plan.analysis.UniqueKeys;
+import io.polarj.sql.plan.estimate.Planned;
+import io.polarj.sql.plan.rewrite.LateSelectList;
 import java.util.List;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.core.Project;

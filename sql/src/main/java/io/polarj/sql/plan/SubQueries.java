@@ -1,7 +1,8 @@
 package io.polarj.sql.plan;
 
-import static io.polarj.sql.plan.SubQueryPlanner.comparisons;
+import static io.polarj.sql.plan.estimate.SubQueryPlanner.comparisons;
 
+import io.polarj.sql.bind.rel.StoredCalls;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.compare.ComparisonType;
@@ -9,8 +10,12 @@ import io.polarj.sql.expr.compare.Comparisons;
 import io.polarj.sql.expr.compile.RexCompiler;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.ProjectNode;
-import io.polarj.sql.operator.SubQueryRows;
-import io.polarj.sql.rel.StoredCalls;
+import io.polarj.sql.operator.subquery.SubQueryRows;
+import io.polarj.sql.plan.analysis.References;
+import io.polarj.sql.plan.estimate.PlanContext;
+import io.polarj.sql.plan.estimate.Planned;
+import io.polarj.sql.plan.estimate.SubQueryPlan;
+import io.polarj.sql.plan.estimate.SubQueryPlanner;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;

@@ -2,16 +2,16 @@ package io.polarj.sql.protocol;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.load.FileSource;
+import io.polarj.sql.exec.load.FileSource;
+import io.polarj.sql.metadata.variable.CharsetVariables;
+import io.polarj.sql.metadata.variable.TableVariables;
+import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.protocol.packet.Capabilities;
 import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.packet.PacketFramer;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.variable.CharsetVariables;
-import io.polarj.sql.variable.TableVariables;
-import io.polarj.sql.variable.Variables;
+import io.polarj.sql.value.charset.TextCodec;
 import java.io.IOException;
 import java.io.InputStream;
 

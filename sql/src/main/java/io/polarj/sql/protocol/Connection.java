@@ -2,10 +2,10 @@ package io.polarj.sql.protocol;
 
 import io.netty.channel.Channel;
 import io.netty.channel.IoHandlerFactory;
+import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.packet.PacketFramer.Packet;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.variable.Variables;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 

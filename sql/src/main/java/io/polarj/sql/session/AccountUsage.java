@@ -1,9 +1,9 @@
 package io.polarj.sql.session;
 
-import io.polarj.sql.account.Account;
-import io.polarj.sql.account.AccountName;
-import io.polarj.sql.account.ResourceLimit;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.metadata.account.Account;
+import io.polarj.sql.metadata.account.AccountName;
+import io.polarj.sql.metadata.account.ResourceLimit;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -47,7 +47,7 @@ public final class AccountUsage {
   }
 
   /** Counts a connection that has moved here from another node. No limit refuses it. */
-  synchronized void resume(Session session, AccountName name) {
+  public synchronized void resume(Session session, AccountName name) {
     logOut(session);
     logins.put(session, name);
     connections.merge(name, 1L, Long::sum);

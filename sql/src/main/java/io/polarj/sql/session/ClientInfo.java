@@ -1,7 +1,7 @@
 package io.polarj.sql.session;
 
 import io.polarj.engine.api.TransactionStatus;
-import io.polarj.sql.monitor.StatementDigest;
+import io.polarj.sql.session.monitor.StatementDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.polarj.sql.session;
 
-import io.polarj.sql.account.Resource;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.variable.CharsetVariables;
+import io.polarj.sql.metadata.account.Resource;
+import io.polarj.sql.metadata.variable.CharsetVariables;
 import java.util.Objects;
 
 /**
@@ -37,7 +37,7 @@ public final class CurrentDatabase {
   }
 
   /** Sets the name from transferred session state, which carries the collation separately. */
-  void restore(String schema) {
+  public void restore(String schema) {
     name = schema;
   }
 

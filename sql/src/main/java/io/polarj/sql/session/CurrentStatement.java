@@ -1,9 +1,9 @@
 package io.polarj.sql.session;
 
 import io.polarj.platform.clock.Clock;
-import io.polarj.sql.account.Passwords;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.monitor.StatementDigest;
+import io.polarj.sql.metadata.account.Passwords;
+import io.polarj.sql.session.monitor.StatementDigest;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -69,7 +69,7 @@ public final class CurrentStatement {
     sinceMillis = clock.wallMillis() - elapsedMillis;
   }
 
-  void waitState(String state) {
+  public void waitState(String state) {
     waitState = state;
   }
 

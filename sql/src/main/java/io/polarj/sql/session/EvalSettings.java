@@ -1,8 +1,8 @@
 package io.polarj.sql.session;
 
-import io.polarj.sql.variable.SqlMode;
-import io.polarj.sql.variable.SystemVariable;
-import io.polarj.sql.variable.Variables;
+import io.polarj.sql.metadata.variable.SqlMode;
+import io.polarj.sql.metadata.variable.SystemVariable;
+import io.polarj.sql.metadata.variable.Variables;
 import java.time.Instant;
 import java.time.ZoneId;
 

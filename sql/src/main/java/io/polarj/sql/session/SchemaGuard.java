@@ -1,9 +1,9 @@
 package io.polarj.sql.session;
 
 import io.polarj.engine.api.Catalog;
-import io.polarj.sql.account.AccountName;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.metadata.account.AccountName;
 
 /**
  * Keeps a session out of the internal schema, and from changing the databases that a migration

@@ -5,12 +5,12 @@ import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.temporary.TemporaryMemory;
 import io.polarj.engine.temporary.TemporaryTables;
-import io.polarj.sql.account.Privileges;
-import io.polarj.sql.monitor.SessionStatistics;
-import io.polarj.sql.monitor.StatusCounter;
-import io.polarj.sql.variable.SystemVariable;
-import io.polarj.sql.variable.TableVariables;
-import io.polarj.sql.variable.Variables;
+import io.polarj.sql.metadata.account.Privileges;
+import io.polarj.sql.metadata.variable.SystemVariable;
+import io.polarj.sql.metadata.variable.TableVariables;
+import io.polarj.sql.metadata.variable.Variables;
+import io.polarj.sql.session.monitor.SessionStatistics;
+import io.polarj.sql.session.monitor.StatusCounter;
 import java.time.Instant;
 import java.util.function.Consumer;
 
@@ -206,11 +206,11 @@ public final class Session implements EvalSettings {
     return binlog.process(statement.process(connectionId, security.user(), database.name()));
   }
 
-  void onChange(Consumer<StateKey> listener) {
+  public void onChange(Consumer<StateKey> listener) {
     changes = listener;
   }
 
-  /** Notes that an entry of the {@link SessionState} may have changed. */
+  /** Notes that an entry of the {@code SessionState} may have changed. */
   public void changed(StateKey key) {
     changes.accept(key);
   }

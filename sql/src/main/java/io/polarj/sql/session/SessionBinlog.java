@@ -3,15 +3,15 @@ package io.polarj.sql.session;
 import io.polarj.engine.api.Binlog;
 import io.polarj.engine.api.BinlogFile;
 import io.polarj.engine.api.Transaction;
-import io.polarj.sql.account.Privilege;
-import io.polarj.sql.binlog.ChangeCapture;
-import io.polarj.sql.binlog.GtidSet;
-import io.polarj.sql.binlog.ReplicationTable;
 import io.polarj.sql.error.ReplicationError;
-import io.polarj.sql.variable.BinlogVariables;
-import io.polarj.sql.variable.SystemVariable;
-import io.polarj.sql.variable.VariableValues;
-import io.polarj.sql.variable.Variables;
+import io.polarj.sql.metadata.account.Privilege;
+import io.polarj.sql.metadata.variable.BinlogVariables;
+import io.polarj.sql.metadata.variable.SystemVariable;
+import io.polarj.sql.metadata.variable.VariableValues;
+import io.polarj.sql.metadata.variable.Variables;
+import io.polarj.sql.session.binlog.ChangeCapture;
+import io.polarj.sql.session.binlog.GtidSet;
+import io.polarj.sql.session.binlog.ReplicationTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -93,7 +93,7 @@ public final class SessionBinlog {
   }
 
   /** Gives a variable of the log its value. Only with {@code exact} does this wait for the log. */
-  VariableValues report(VariableValues stored, SystemVariable<?> variable, boolean exact) {
+  public VariableValues report(VariableValues stored, SystemVariable<?> variable, boolean exact) {
     List<BinlogFile> files = log().knownFiles();
     if (files.isEmpty()) {
       return stored;
@@ -116,7 +116,7 @@ public final class SessionBinlog {
   /**
    * Checks SET sql_log_bin. While the log is off, the variable has no effect and anyone may set it.
    */
-  void requireSwitchable() {
+  public void requireSwitchable() {
     if (log().enabled()) {
       session
           .privileges()

@@ -2,7 +2,7 @@ package io.polarj.sql.session;
 
 import io.polarj.engine.api.Client;
 import io.polarj.sql.lex.LexerOptions;
-import io.polarj.sql.monitor.StatementDigest;
+import io.polarj.sql.session.monitor.StatementDigest;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

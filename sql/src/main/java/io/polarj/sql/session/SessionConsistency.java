@@ -2,8 +2,8 @@ package io.polarj.sql.session;
 
 import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.api.TransactionEngine;
-import io.polarj.sql.variable.ReplicationVariables;
-import io.polarj.sql.variable.ReplicationVariables.Consistency;
+import io.polarj.sql.metadata.variable.ReplicationVariables;
+import io.polarj.sql.metadata.variable.ReplicationVariables.Consistency;
 import java.time.Duration;
 
 /**
@@ -23,11 +23,11 @@ public final class SessionConsistency {
     this.session = session;
   }
 
-  LogPosition position() {
+  public LogPosition position() {
     return position;
   }
 
-  void position(LogPosition given) {
+  public void position(LogPosition given) {
     position = given;
   }
 
@@ -35,7 +35,7 @@ public final class SessionConsistency {
    * The session's level, never AUTO. A standby is not strict by default, because its reads must
    * continue when its source is lost.
    */
-  Consistency level() {
+  public Consistency level() {
     Consistency chosen = session.variable(ReplicationVariables.READ_CONSISTENCY);
     if (chosen != Consistency.AUTO) {
       return chosen;

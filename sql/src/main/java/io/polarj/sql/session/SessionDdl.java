@@ -2,10 +2,10 @@ package io.polarj.sql.session;
 
 import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.ObjectName;
-import io.polarj.sql.monitor.RecentStatements;
-import io.polarj.sql.monitor.StatementDigest;
-import io.polarj.sql.variable.ReplicationVariables;
-import io.polarj.sql.variable.Variables;
+import io.polarj.sql.metadata.variable.ReplicationVariables;
+import io.polarj.sql.metadata.variable.Variables;
+import io.polarj.sql.session.monitor.RecentStatements;
+import io.polarj.sql.session.monitor.StatementDigest;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;

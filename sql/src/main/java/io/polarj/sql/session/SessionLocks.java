@@ -2,7 +2,7 @@ package io.polarj.sql.session;
 
 import io.polarj.engine.api.TransactionEngine;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.variable.Variables;
+import io.polarj.sql.metadata.variable.Variables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -7,8 +7,8 @@ import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
-import io.polarj.sql.variable.VariableReference;
-import io.polarj.sql.variable.VariableScope;
+import io.polarj.sql.metadata.variable.VariableReference;
+import io.polarj.sql.metadata.variable.VariableScope;
 import java.time.Duration;
 import java.util.Set;
 
@@ -100,7 +100,7 @@ public final class SessionPlacement {
     }
   }
 
-  void readsVariable(VariableReference reference) {
+  public void readsVariable(VariableReference reference) {
     boolean global =
         reference.scope() == VariableScope.GLOBAL
             || reference.variable().scope() == VariableScope.GLOBAL;
@@ -146,11 +146,11 @@ public final class SessionPlacement {
   }
 
   /** The newest position whose commits the session may have seen, including its own. */
-  LogPosition observed() {
+  public LogPosition observed() {
     return observed;
   }
 
-  void observed(LogPosition position) {
+  public void observed(LogPosition position) {
     observed = position;
   }
 

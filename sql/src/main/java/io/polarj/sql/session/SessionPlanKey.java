@@ -1,7 +1,7 @@
 package io.polarj.sql.session;
 
-import io.polarj.sql.account.Privileges;
-import io.polarj.sql.variable.VariableValues;
+import io.polarj.sql.metadata.account.Privileges;
+import io.polarj.sql.metadata.variable.VariableValues;
 import java.util.Objects;
 
 /**

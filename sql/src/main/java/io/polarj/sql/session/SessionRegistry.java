@@ -2,11 +2,11 @@ package io.polarj.sql.session;
 
 import io.polarj.engine.api.LockMonitor;
 import io.polarj.engine.api.TransactionStatus;
-import io.polarj.sql.account.AccountName;
-import io.polarj.sql.account.Privilege;
-import io.polarj.sql.account.Privileges;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.monitor.NodeStatistics;
+import io.polarj.sql.metadata.account.AccountName;
+import io.polarj.sql.metadata.account.Privilege;
+import io.polarj.sql.metadata.account.Privileges;
+import io.polarj.sql.session.monitor.NodeStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -139,7 +139,7 @@ public final class SessionRegistry {
   }
 
   /** A condition that holds until the statements that other sessions are writing now have ended. */
-  BooleanSupplier writersBesides(Session own) {
+  public BooleanSupplier writersBesides(Session own) {
     List<BooleanSupplier> writers =
         sessions.values().stream()
             .map(Entry::session)

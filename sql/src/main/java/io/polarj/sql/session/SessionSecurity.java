@@ -1,16 +1,16 @@
 package io.polarj.sql.session;
 
 import io.polarj.engine.api.EngineInfo;
-import io.polarj.sql.account.Account;
-import io.polarj.sql.account.AccountCatalog;
-import io.polarj.sql.account.AccountName;
-import io.polarj.sql.account.Credentials;
-import io.polarj.sql.account.Grant;
-import io.polarj.sql.account.Privilege;
-import io.polarj.sql.account.Privileges;
-import io.polarj.sql.account.Resource;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.variable.Variables;
+import io.polarj.sql.metadata.account.Account;
+import io.polarj.sql.metadata.account.AccountCatalog;
+import io.polarj.sql.metadata.account.AccountName;
+import io.polarj.sql.metadata.account.Credentials;
+import io.polarj.sql.metadata.account.Grant;
+import io.polarj.sql.metadata.account.Privilege;
+import io.polarj.sql.metadata.account.Privileges;
+import io.polarj.sql.metadata.account.Resource;
+import io.polarj.sql.metadata.variable.Variables;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -93,7 +93,7 @@ public final class SessionSecurity {
   }
 
   /** Whether clients of this node can use TLS. */
-  boolean tlsOffered() {
+  public boolean tlsOffered() {
     return tlsOffered;
   }
 
@@ -111,7 +111,7 @@ public final class SessionSecurity {
   }
 
   /** Continues as the account. Its grants are loaded at the next use. */
-  void restore(AccountName account, List<AccountName> roles) {
+  public void restore(AccountName account, List<AccountName> roles) {
     privileges =
         isConfigured(account)
             ? Privileges.all(account)
@@ -121,7 +121,7 @@ public final class SessionSecurity {
   }
 
   /** Does not read the catalog. */
-  Privileges loadedPrivileges() {
+  public Privileges loadedPrivileges() {
     return privileges;
   }
 

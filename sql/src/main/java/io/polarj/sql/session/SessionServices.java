@@ -9,7 +9,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.platform.clock.Clock;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.variable.GlobalVariables;
+import io.polarj.sql.metadata.variable.GlobalVariables;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.polarj.sql.session;
 
 import io.polarj.engine.api.LogPosition;
-import io.polarj.sql.variable.ReplicationVariables;
-import io.polarj.sql.variable.SystemVariable;
-import io.polarj.sql.variable.VariableCatalog;
-import io.polarj.sql.variable.VariableScope;
-import io.polarj.sql.variable.VariableValues;
+import io.polarj.sql.metadata.variable.ReplicationVariables;
+import io.polarj.sql.metadata.variable.SystemVariable;
+import io.polarj.sql.metadata.variable.VariableCatalog;
+import io.polarj.sql.metadata.variable.VariableScope;
+import io.polarj.sql.metadata.variable.VariableValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -9,9 +9,9 @@ import io.polarj.engine.api.TransactionStatus;
 import io.polarj.engine.temporary.TemporaryTables;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
-import io.polarj.sql.variable.SystemVariable;
-import io.polarj.sql.variable.VariableValues;
-import io.polarj.sql.variable.Variables;
+import io.polarj.sql.metadata.variable.SystemVariable;
+import io.polarj.sql.metadata.variable.VariableValues;
+import io.polarj.sql.metadata.variable.Variables;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -117,16 +117,16 @@ public final class SessionTransaction {
   }
 
   /** SET TRANSACTION without a scope. */
-  <T> void setForNext(SystemVariable<T> variable, T value) {
+  public <T> void setForNext(SystemVariable<T> variable, T value) {
     characteristics = characteristics().with(variable, value);
   }
 
   /** What SET TRANSACTION has chosen for the next transaction, or null. */
-  VariableValues nextCharacteristics() {
+  public VariableValues nextCharacteristics() {
     return current == null ? characteristics : null;
   }
 
-  void nextCharacteristics(VariableValues chosen) {
+  public void nextCharacteristics(VariableValues chosen) {
     if (current == null) {
       characteristics = chosen;
     }
@@ -138,7 +138,7 @@ public final class SessionTransaction {
   }
 
   /** Between transactions, SET SESSION overrides an earlier SET TRANSACTION. */
-  <T> void sessionValueChanged(SystemVariable<T> variable, T value) {
+  public <T> void sessionValueChanged(SystemVariable<T> variable, T value) {
     if (current == null && characteristics != null) {
       setForNext(variable, value);
     }

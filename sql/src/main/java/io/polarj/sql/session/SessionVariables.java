@@ -1,13 +1,13 @@
 package io.polarj.sql.session;
 
-import io.polarj.sql.charset.ConnectionCharsets;
+import io.polarj.sql.metadata.variable.CharsetVariables;
+import io.polarj.sql.metadata.variable.GlobalVariables;
+import io.polarj.sql.metadata.variable.SystemVariable;
+import io.polarj.sql.metadata.variable.VariableScope;
+import io.polarj.sql.metadata.variable.VariableValues;
+import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.parse.ParserOptions;
-import io.polarj.sql.variable.CharsetVariables;
-import io.polarj.sql.variable.GlobalVariables;
-import io.polarj.sql.variable.SystemVariable;
-import io.polarj.sql.variable.VariableScope;
-import io.polarj.sql.variable.VariableValues;
-import io.polarj.sql.variable.Variables;
+import io.polarj.sql.value.charset.ConnectionCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -37,7 +37,7 @@ public final class SessionVariables {
   }
 
   /** The values with which a session starts, and which {@code SET name = DEFAULT} restores. */
-  VariableValues defaults() {
+  public VariableValues defaults() {
     return globals.values().with(Variables.PSEUDO_THREAD_ID, connectionId);
   }
 
@@ -50,12 +50,12 @@ public final class SessionVariables {
     return (variable.scope() == VariableScope.GLOBAL ? globals.values() : values).get(variable);
   }
 
-  /** Assigns a valid value. Values from clients go through {@link VariableAssignments}. */
+  /** Assigns a valid value. Values from clients go through {@code VariableAssignments}. */
   public <T> void set(SystemVariable<T> variable, T value) {
     values = variable.assign(values, value);
   }
 
-  void restore(VariableValues restored) {
+  public void restore(VariableValues restored) {
     values = restored;
   }
 
@@ -93,7 +93,7 @@ public final class SessionVariables {
   }
 
   /** Sets a value from transferred session state, which the proxy already has. */
-  void restoreUser(String name, UserVariable value) {
+  public void restoreUser(String name, UserVariable value) {
     userVariables.put(name.toLowerCase(Locale.ROOT), value);
   }
 

@@ -1,6 +1,6 @@
 package io.polarj.sql.session;
 
-/** Names one entry of a {@link SessionState}. The name is empty for a kind with a single entry. */
+/** Names one entry of a {@code SessionState}. The name is empty for a kind with a single entry. */
 public record StateKey(Kind kind, String name) {
   /** The ordinals are part of the proxy link's protocol. */
   public enum Kind {

@@ -1,9 +1,9 @@
 package io.polarj.sql.session;
 
 import io.polarj.engine.api.LogPosition;
-import io.polarj.sql.variable.SystemVariable;
-import io.polarj.sql.variable.VariableCatalog;
-import io.polarj.sql.variable.VariableValues;
+import io.polarj.sql.metadata.variable.SystemVariable;
+import io.polarj.sql.metadata.variable.VariableCatalog;
+import io.polarj.sql.metadata.variable.VariableValues;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -60,11 +60,11 @@ public final class StateReader {
     return name == null ? null : Enum.valueOf(type, name);
   }
 
-  LogPosition position() {
+  public LogPosition position() {
     return new LogPosition(number(), number());
   }
 
-  Object value() {
+  public Object value() {
     return switch (StateWriter.Tag.values()[in.get()]) {
       case NULL -> null;
       case LONG -> number();

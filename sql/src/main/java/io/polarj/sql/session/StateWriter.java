@@ -1,8 +1,8 @@
 package io.polarj.sql.session;
 
 import io.polarj.engine.api.LogPosition;
-import io.polarj.sql.variable.SystemVariable;
-import io.polarj.sql.variable.VariableValues;
+import io.polarj.sql.metadata.variable.SystemVariable;
+import io.polarj.sql.metadata.variable.VariableValues;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Objects;
 
-/** Encodes the value of a {@link SessionState} entry for {@link StateReader}. */
+/** Encodes the value of a {@code SessionState} entry for {@link StateReader}. */
 public final class StateWriter {
   static final int NULL_LENGTH = -1;
 
@@ -80,12 +80,12 @@ public final class StateWriter {
     return text(value == null ? null : value.name());
   }
 
-  StateWriter position(LogPosition position) {
+  public StateWriter position(LogPosition position) {
     return number(position.lsn()).number(position.timeline());
   }
 
   /** The value of a user or system variable. */
-  StateWriter value(Object value) {
+  public StateWriter value(Object value) {
     return switch (value) {
       case null -> tag(Tag.NULL);
       case Long number -> tag(Tag.LONG).number(number);

@@ -1,12 +1,12 @@
 package io.polarj.sql.session;
 
 import io.polarj.engine.api.CatalogObjects;
-import io.polarj.sql.account.Account;
-import io.polarj.sql.account.AccountCatalog;
-import io.polarj.sql.account.AccountName;
-import io.polarj.sql.account.ResourceLimit;
 import io.polarj.sql.lex.LexerOptions;
-import io.polarj.sql.monitor.StatementDigest;
+import io.polarj.sql.metadata.account.Account;
+import io.polarj.sql.metadata.account.AccountCatalog;
+import io.polarj.sql.metadata.account.AccountName;
+import io.polarj.sql.metadata.account.ResourceLimit;
+import io.polarj.sql.session.monitor.StatementDigest;
 import java.util.Map;
 
 /** Charges a client's statements to the hourly limits of its account. Not thread-safe. */

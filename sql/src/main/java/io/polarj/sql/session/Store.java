@@ -5,7 +5,7 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.api.TableStore;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.account.Resource;
+import io.polarj.sql.metadata.account.Resource;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

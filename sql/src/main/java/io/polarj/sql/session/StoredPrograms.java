@@ -1,9 +1,9 @@
 package io.polarj.sql.session;
 
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.program.ProgramOperator;
-import io.polarj.sql.program.ProgramVariable;
-import io.polarj.sql.program.Trigger;
+import io.polarj.sql.metadata.program.ProgramOperator;
+import io.polarj.sql.metadata.program.ProgramVariable;
+import io.polarj.sql.metadata.program.Trigger;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -157,7 +157,7 @@ public final class UserLocks {
   }
 
   /** The session's locks with their counts. */
-  Map<String, Integer> heldBy(long session) {
+  public Map<String, Integer> heldBy(long session) {
     monitor.lock();
     try {
       Map<String, Integer> counts = new TreeMap<>();
@@ -173,7 +173,7 @@ public final class UserLocks {
   }
 
   /** Sets the session's locks. Throws if another session may have held one of them meanwhile. */
-  void reclaim(long session, Map<String, Integer> counts) {
+  public void reclaim(long session, Map<String, Integer> counts) {
     monitor.lock();
     try {
       for (String name : counts.keySet()) {

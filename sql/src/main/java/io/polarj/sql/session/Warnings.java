@@ -3,7 +3,7 @@ package io.polarj.sql.session;
 import io.polarj.sql.error.ConditionItem;
 import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlException;
-import io.polarj.sql.variable.Variables;
+import io.polarj.sql.metadata.variable.Variables;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,11 +110,11 @@ public final class Warnings {
     return count;
   }
 
-  long previousCount() {
+  public long previousCount() {
     return previousCount;
   }
 
-  long previousErrors() {
+  public long previousErrors() {
     return previousErrors;
   }
 
@@ -122,7 +122,7 @@ public final class Warnings {
     return List.copyOf(entries);
   }
 
-  void write(StateWriter out) {
+  public void write(StateWriter out) {
     out.integer(count).integer(errors).integer(entries.size());
     for (Entry entry : entries) {
       out.text(entry.level()).integer(entry.code()).text(entry.message()).text(entry.sqlState());
@@ -131,7 +131,7 @@ public final class Warnings {
     }
   }
 
-  void restore(StateReader in) {
+  public void restore(StateReader in) {
     entries.clear();
     count = in.integer();
     errors = in.integer();

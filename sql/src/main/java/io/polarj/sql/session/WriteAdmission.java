@@ -1,9 +1,9 @@
 package io.polarj.sql.session;
 
-import io.polarj.sql.account.Privilege;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.variable.VariableValues;
-import io.polarj.sql.variable.Variables;
+import io.polarj.sql.metadata.account.Privilege;
+import io.polarj.sql.metadata.variable.VariableValues;
+import io.polarj.sql.metadata.variable.Variables;
 import java.util.function.BooleanSupplier;
 
 /**

@@ -2,7 +2,7 @@ package io.polarj.sql.corpus;
 
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.expr.ValueText;
-import io.polarj.sql.type.NumericTypes;
+import io.polarj.sql.value.type.NumericTypes;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;

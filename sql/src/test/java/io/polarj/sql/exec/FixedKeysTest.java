@@ -71,7 +71,7 @@ class FixedKeysTest {
   }
 
   @ParameterizedTest
-  @MethodSource("io.polarj.sql.validate.BuiltInFunctions#scalar")
+  @MethodSource("io.polarj.sql.bind.validate.BuiltInFunctions#scalar")
   void aBuiltInFunctionOfConstantsIsAKeyUnlessItIsVolatile(String function) throws SQLException {
     // The call is never reached, so its arguments need not be valid.
     String key = "IF(TRUE, 7, %s(%s) IS NULL)".formatted(function, arguments(function));

@@ -9,7 +9,7 @@ import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.FormatLevel;
-import io.polarj.sql.admin.PartitionCheck;
+import io.polarj.sql.exec.admin.PartitionCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

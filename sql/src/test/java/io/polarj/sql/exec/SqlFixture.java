@@ -2,10 +2,10 @@ package io.polarj.sql.exec;
 
 import io.polarj.engine.api.Engine;
 import io.polarj.sql.dispatch.StatementExecutor;
-import io.polarj.sql.result.ResultColumn;
-import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.TestSessions;
+import io.polarj.sql.session.result.ResultColumn;
+import io.polarj.sql.session.result.ResultSink;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.Binder;
+import io.polarj.sql.bind.validate.TableLookup;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.compile.RexCompiler;
+import io.polarj.sql.metadata.variable.NamedZone;
+import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.TestSessions;
-import io.polarj.sql.validate.TableLookup;
-import io.polarj.sql.variable.NamedZone;
-import io.polarj.sql.variable.Variables;
 import java.math.BigDecimal;
 import org.apache.calcite.rex.RexNode;
 import org.junit.jupiter.api.Test;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.engine.api.LockWait;
 import io.polarj.engine.schema.TypeKind;
-import io.polarj.sql.ast.CastType;
 import io.polarj.sql.bind.BoundQuery;
 import io.polarj.sql.bind.BoundStatement;
+import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.parse.MySqlParser;
-import io.polarj.sql.type.MySqlTypes;
-import io.polarj.sql.validate.PolarTable;
+import io.polarj.sql.parse.ast.CastType;
+import io.polarj.sql.value.type.MySqlTypes;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlCall;

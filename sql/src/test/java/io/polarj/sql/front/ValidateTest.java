@@ -3,14 +3,14 @@ package io.polarj.sql.front;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.polarj.sql.ast.Statement;
 import io.polarj.sql.bind.Binder;
 import io.polarj.sql.bind.BoundQuery;
 import io.polarj.sql.bind.BoundUpdate;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.parse.MySqlParser;
-import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.session.TestSessions;
+import io.polarj.sql.session.result.ResultColumn;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package io.polarj.sql.lex;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.engine.schema.CharacterSet;
-import io.polarj.sql.charset.TextCodec;
+import io.polarj.sql.value.charset.TextCodec;
 import java.math.BigDecimal;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package io.polarj.sql.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.polarj.sql.account.Credentials;
+import io.polarj.sql.metadata.account.Credentials;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import org.junit.jupiter.api.AfterAll;

@@ -3,11 +3,11 @@ package io.polarj.sql.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.engine.api.CatalogObjects;
-import io.polarj.sql.variable.GlobalVariables;
-import io.polarj.sql.variable.PersistedVariables;
-import io.polarj.sql.variable.SystemVariable;
-import io.polarj.sql.variable.VariableCatalog;
-import io.polarj.sql.variable.VariableScope;
+import io.polarj.sql.metadata.variable.GlobalVariables;
+import io.polarj.sql.metadata.variable.PersistedVariables;
+import io.polarj.sql.metadata.variable.SystemVariable;
+import io.polarj.sql.metadata.variable.VariableCatalog;
+import io.polarj.sql.metadata.variable.VariableScope;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;

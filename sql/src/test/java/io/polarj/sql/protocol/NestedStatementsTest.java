@@ -3,12 +3,12 @@ package io.polarj.sql.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.polarj.sql.account.AccountName;
 import io.polarj.sql.dispatch.StatementExecutor;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.exec.SqlEngine;
-import io.polarj.sql.result.RowCollector;
+import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.result.RowCollector;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

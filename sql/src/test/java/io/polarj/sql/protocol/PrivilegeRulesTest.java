@@ -2,10 +2,10 @@ package io.polarj.sql.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.polarj.sql.ast.Show;
-import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.parse.MySqlParser;
+import io.polarj.sql.parse.ast.Show;
+import io.polarj.sql.parse.ast.Statement;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.polarj.sql.monitor.DigestTable;
+import io.polarj.sql.session.monitor.DigestTable;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

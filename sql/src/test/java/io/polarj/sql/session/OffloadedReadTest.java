@@ -7,9 +7,9 @@ import io.polarj.engine.api.Engine;
 import io.polarj.engine.error.EngineException;
 import io.polarj.platform.clock.Clock;
 import io.polarj.sql.error.EngineErrors;
-import io.polarj.sql.variable.GlobalVariables;
-import io.polarj.sql.variable.ReplicationVariables;
-import io.polarj.sql.variable.ReplicationVariables.Consistency;
+import io.polarj.sql.metadata.variable.GlobalVariables;
+import io.polarj.sql.metadata.variable.ReplicationVariables;
+import io.polarj.sql.metadata.variable.ReplicationVariables.Consistency;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

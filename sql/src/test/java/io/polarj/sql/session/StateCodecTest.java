@@ -2,7 +2,8 @@ package io.polarj.sql.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.polarj.sql.variable.SystemVariable;
+import io.polarj.sql.metadata.variable.SystemVariable;
+import io.polarj.sql.session.transfer.SessionParts;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.LocalDate;

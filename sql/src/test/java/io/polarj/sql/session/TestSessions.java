@@ -7,7 +7,7 @@ import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.clock.SystemClock;
-import io.polarj.sql.variable.GlobalVariables;
+import io.polarj.sql.metadata.variable.GlobalVariables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationHandler;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.platform.clock.SystemClock;
-import io.polarj.sql.variable.GlobalVariables;
+import io.polarj.sql.metadata.variable.GlobalVariables;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package io.polarj.sql.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.polarj.sql.account.Privilege;
-import io.polarj.sql.account.Resource.Level;
+import io.polarj.sql.metadata.account.Privilege;
+import io.polarj.sql.metadata.account.Resource.Level;
 import io.polarj.sql.protocol.ServerFixture;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -27,12 +27,12 @@ public record ChangeSnapshots(
       this.code = code;
     }
 
-    int code() {
+    public int code() {
       return code;
     }
 
     /** Returns null for an unknown code. */
-    static Action ofCode(int code) {
+    public static Action ofCode(int code) {
       return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;
     }
   }

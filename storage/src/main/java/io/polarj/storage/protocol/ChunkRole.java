@@ -20,7 +20,7 @@ public enum ChunkRole {
     return code;
   }
 
-  static ChunkRole ofCode(int code) {
+  public static ChunkRole ofCode(int code) {
     return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;
   }
 }

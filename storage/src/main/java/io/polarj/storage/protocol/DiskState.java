@@ -28,7 +28,7 @@ public enum DiskState {
     return code;
   }
 
-  static DiskState ofCode(int code) {
+  public static DiskState ofCode(int code) {
     return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;
   }
 }

@@ -48,7 +48,7 @@ public enum Status {
   }
 
   /** Returns null for an unknown code. */
-  static Status ofCode(int code) {
+  public static Status ofCode(int code) {
     return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;
   }
 }

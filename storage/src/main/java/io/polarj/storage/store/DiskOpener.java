@@ -13,7 +13,7 @@ import io.polarj.storage.disk.Outcome;
 import io.polarj.storage.disk.Superblock;
 import io.polarj.storage.disk.SuperblockStore;
 import io.polarj.storage.disk.WalHeader;
-import io.polarj.storage.protocol.SnapshotNameCodec;
+import io.polarj.storage.protocol.codec.SnapshotNameCodec;
 import io.polarj.storage.wal.WalEnd;
 import io.polarj.storage.wal.WalRecord;
 import io.polarj.storage.wal.WalScanner;

@@ -9,6 +9,7 @@ import io.polarj.platform.net.Message;
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
 import io.polarj.platform.random.RandomStream;
+import io.polarj.storage.protocol.codec.StorageCodec;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

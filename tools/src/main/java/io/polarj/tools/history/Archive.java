@@ -1,11 +1,11 @@
 package io.polarj.tools.history;
 
 import io.polarj.backup.BackupWriter;
-import io.polarj.backup.Inventory;
-import io.polarj.backup.Repository;
-import io.polarj.backup.RestorePlan;
-import io.polarj.backup.RestorePoint;
 import io.polarj.backup.Retention;
+import io.polarj.backup.archive.Inventory;
+import io.polarj.backup.repository.Repository;
+import io.polarj.backup.restore.RestorePlan;
+import io.polarj.backup.restore.RestorePoint;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.backup.RestoredDatabase;

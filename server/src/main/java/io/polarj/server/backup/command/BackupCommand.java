@@ -1,13 +1,13 @@
 package io.polarj.server.backup.command;
 
 import io.polarj.backup.BackupWriter;
-import io.polarj.backup.ColdListing;
-import io.polarj.backup.Inventory;
-import io.polarj.backup.Manifest;
-import io.polarj.backup.Repository;
 import io.polarj.backup.Retention;
-import io.polarj.backup.SchemaChange;
 import io.polarj.backup.Verification;
+import io.polarj.backup.archive.Inventory;
+import io.polarj.backup.cold.ColdListing;
+import io.polarj.backup.repository.Manifest;
+import io.polarj.backup.repository.Repository;
+import io.polarj.backup.restore.SchemaChange;
 import io.polarj.platform.disk.ByteSize;
 import io.polarj.server.admin.HistoryClient;
 import io.polarj.server.command.SizeArgument;

@@ -1,11 +1,11 @@
 package io.polarj.server.backup.command;
 
-import io.polarj.backup.ColdAdmin;
-import io.polarj.backup.ColdMember;
-import io.polarj.backup.ColdPrune;
-import io.polarj.backup.ColdTarget;
-import io.polarj.backup.ColdUsers;
-import io.polarj.backup.KnownStores;
+import io.polarj.backup.cold.ColdAdmin;
+import io.polarj.backup.cold.ColdMember;
+import io.polarj.backup.cold.ColdPrune;
+import io.polarj.backup.cold.ColdTarget;
+import io.polarj.backup.cold.ColdUsers;
+import io.polarj.backup.repository.KnownStores;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.error.EngineException;
 import io.polarj.server.backup.BackupTargets;

@@ -1,8 +1,8 @@
 package io.polarj.server.backup.command;
 
-import io.polarj.backup.ColdPrune;
-import io.polarj.backup.DatabaseCopy;
-import io.polarj.engine.lsm.ColdUse;
+import io.polarj.backup.cold.ColdPrune;
+import io.polarj.backup.cold.DatabaseCopy;
+import io.polarj.engine.lsm.cold.ColdUse;
 import io.polarj.pfs.mount.RemoteVolume;
 import io.polarj.polarctrl.view.SnapshotView;
 import io.polarj.server.admin.VolumeAdmin;

@@ -1,7 +1,7 @@
 package io.polarj.server.backup.command;
 
-import io.polarj.backup.KnownStore;
-import io.polarj.backup.KnownStores;
+import io.polarj.backup.repository.KnownStore;
+import io.polarj.backup.repository.KnownStores;
 import io.polarj.platform.net.MessageWriter;
 import io.polarj.server.config.StartException;
 import io.polarj.server.standby.SiteClient;

@@ -1,8 +1,8 @@
 package io.polarj.server.backup.command;
 
-import io.polarj.backup.Inventory;
-import io.polarj.backup.RestorePlan;
-import io.polarj.backup.RestorePoint;
+import io.polarj.backup.archive.Inventory;
+import io.polarj.backup.restore.RestorePlan;
+import io.polarj.backup.restore.RestorePoint;
 import io.polarj.engine.replay.LogSummary;
 import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.config.Settings;

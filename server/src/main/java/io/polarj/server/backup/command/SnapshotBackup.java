@@ -1,11 +1,11 @@
 package io.polarj.server.backup.command;
 
 import io.polarj.backup.BackupWriter;
-import io.polarj.backup.ColdMember;
-import io.polarj.backup.ColdTarget;
-import io.polarj.backup.KnownStores;
-import io.polarj.backup.Manifest;
-import io.polarj.backup.Repository;
+import io.polarj.backup.cold.ColdMember;
+import io.polarj.backup.cold.ColdTarget;
+import io.polarj.backup.repository.KnownStores;
+import io.polarj.backup.repository.Manifest;
+import io.polarj.backup.repository.Repository;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.PfsException;

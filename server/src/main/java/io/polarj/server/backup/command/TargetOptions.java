@@ -1,7 +1,7 @@
 package io.polarj.server.backup.command;
 
-import io.polarj.backup.Repository;
-import io.polarj.backup.StoreAccess;
+import io.polarj.backup.cold.StoreAccess;
+import io.polarj.backup.repository.Repository;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.error.EngineException;
 import io.polarj.server.backup.BackupTargets;

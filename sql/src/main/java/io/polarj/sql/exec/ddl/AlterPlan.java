@@ -1,10 +1,10 @@
 package io.polarj.sql.exec.ddl;
 
-import io.polarj.sql.ast.AlterMethod;
-import io.polarj.sql.ast.AlterMethod.Algorithm;
-import io.polarj.sql.ast.AlterMethod.Lock;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.parse.ast.AlterMethod;
+import io.polarj.sql.parse.ast.AlterMethod.Algorithm;
+import io.polarj.sql.parse.ast.AlterMethod.Lock;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Predicate;

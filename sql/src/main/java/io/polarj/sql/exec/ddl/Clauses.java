@@ -1,6 +1,6 @@
 package io.polarj.sql.exec.ddl;
 
-import io.polarj.sql.ast.Statement.AlterAction;
+import io.polarj.sql.parse.ast.Statement.AlterAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

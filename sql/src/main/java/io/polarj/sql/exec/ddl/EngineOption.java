@@ -1,11 +1,11 @@
 package io.polarj.sql.exec.ddl;
 
 import io.polarj.engine.schema.IndexStructure;
-import io.polarj.sql.ast.Statement;
-import io.polarj.sql.ast.TableName;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.metadata.variable.SqlMode;
+import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.variable.SqlMode;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;

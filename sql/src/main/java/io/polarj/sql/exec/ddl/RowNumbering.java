@@ -3,8 +3,8 @@ package io.polarj.sql.exec.ddl;
 import io.polarj.engine.schema.AutoIncrementSequence;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.exec.write.GeneratedIds;
+import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.variable.Variables;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Chooses the values that ALTER TABLE gives the existing rows in a new AUTO_INCREMENT column. */

@@ -7,11 +7,11 @@ import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.IndexOptions;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.engine.schema.WordRules;
-import io.polarj.sql.ast.Statement;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.metadata.variable.TableVariables;
+import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.type.MySqlTypes;
-import io.polarj.sql.variable.TableVariables;
+import io.polarj.sql.value.type.MySqlTypes;
 import java.util.List;
 
 /** Validates the definitions of FULLTEXT and SPATIAL indexes. */

@@ -7,7 +7,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.bind.TableExpressions;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.value.type.MySqlTypes;
 import java.util.List;
 
 /** The sizes that MySQL counts towards its limits on rows and keys. PolarJ's own sizes differ. */

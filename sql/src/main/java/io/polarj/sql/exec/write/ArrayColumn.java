@@ -10,7 +10,7 @@ import io.polarj.sql.expr.compile.RexCompiler;
 import io.polarj.sql.expr.convert.ArrayElements;
 import io.polarj.sql.expr.convert.JsonArguments;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.value.type.MySqlTypes;
 import java.util.List;
 import org.apache.calcite.rex.RexNode;
 

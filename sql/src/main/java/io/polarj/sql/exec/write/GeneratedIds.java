@@ -5,9 +5,9 @@ import io.polarj.engine.schema.AutoIncrementSequence;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.convert.StoreConversion;
+import io.polarj.sql.metadata.variable.SqlMode;
+import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.variable.SqlMode;
-import io.polarj.sql.variable.Variables;
 import java.math.BigDecimal;
 import java.util.function.LongUnaryOperator;
 

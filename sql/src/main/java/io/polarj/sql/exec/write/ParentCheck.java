@@ -8,7 +8,7 @@ import io.polarj.engine.api.TransactionEngine;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.IndexDef;
-import io.polarj.sql.catalog.ForeignKeyText;
+import io.polarj.sql.catalog.text.ForeignKeyText;
 import io.polarj.sql.error.SqlError;
 import java.util.Arrays;
 

@@ -5,8 +5,8 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.partition.PartitionFunction;
-import io.polarj.sql.partition.Partitioner;
+import io.polarj.sql.plan.partition.PartitionFunction;
+import io.polarj.sql.plan.partition.Partitioner;
 import java.util.BitSet;
 
 /**

@@ -12,7 +12,7 @@ import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.expr.convert.Coercion;
 import io.polarj.sql.expr.function.Numbers;
-import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.value.type.MySqlTypes;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.polarj.sql.expr.EvalContext;
-import io.polarj.sql.json.JsonText;
-import io.polarj.sql.spill.HeapSize;
-import io.polarj.sql.spill.Reservation;
+import io.polarj.sql.session.spill.HeapSize;
+import io.polarj.sql.session.spill.Reservation;
+import io.polarj.sql.value.json.JsonText;
 import java.util.Map;
 
 /** JSON_ARRAYAGG and JSON_OBJECTAGG. Each row supplies an array or object of one element. */

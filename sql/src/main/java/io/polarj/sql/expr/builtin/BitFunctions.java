@@ -12,7 +12,7 @@ import io.polarj.sql.expr.Values;
 import io.polarj.sql.expr.convert.Coercion;
 import io.polarj.sql.expr.function.CallCompiler;
 import io.polarj.sql.expr.function.FunctionDef;
-import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.value.type.MySqlTypes;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.expr.function.StringArguments;
 import io.polarj.sql.expr.function.StringFunction;
-import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.value.type.MySqlTypes;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;

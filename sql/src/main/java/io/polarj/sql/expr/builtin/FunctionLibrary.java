@@ -4,7 +4,7 @@ import io.polarj.sql.expr.MatchFunction;
 import io.polarj.sql.expr.function.FunctionDef;
 import io.polarj.sql.expr.function.FunctionRegistry;
 import io.polarj.sql.expr.function.MySqlFunction;
-import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.value.type.MySqlTypes;
 import java.util.List;
 
 /** Registers the built-in scalar functions, and looks them up by name. */

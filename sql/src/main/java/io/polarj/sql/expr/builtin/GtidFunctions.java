@@ -6,14 +6,14 @@ import static io.polarj.sql.expr.function.FunctionRegistry.strict;
 import static io.polarj.sql.expr.function.FunctionRegistry.text;
 import static io.polarj.sql.expr.function.Volatility.VOLATILE;
 
-import io.polarj.sql.binlog.GtidSet;
 import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Truth;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.session.binlog.GtidSet;
+import io.polarj.sql.value.type.MySqlTypes;
 import java.util.concurrent.locks.LockSupport;
 
 /** Functions of GTID sets. */

@@ -16,10 +16,10 @@ import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.expr.function.CallCompiler;
 import io.polarj.sql.expr.function.FunctionRegistry;
 import io.polarj.sql.expr.function.MySqlFunction;
-import io.polarj.sql.json.JsonColumn;
-import io.polarj.sql.json.JsonPath;
-import io.polarj.sql.json.JsonText;
-import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.value.json.JsonColumn;
+import io.polarj.sql.value.json.JsonPath;
+import io.polarj.sql.value.json.JsonText;
+import io.polarj.sql.value.type.MySqlTypes;
 import java.util.List;
 import org.apache.calcite.rex.RexCall;
 

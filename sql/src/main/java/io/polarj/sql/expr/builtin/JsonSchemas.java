@@ -19,7 +19,7 @@ import com.networknt.schema.keyword.KeywordValidator;
 import com.networknt.schema.path.NodePath;
 import com.networknt.schema.regex.RegularExpression;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.json.JsonOrder;
+import io.polarj.sql.value.json.JsonOrder;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;

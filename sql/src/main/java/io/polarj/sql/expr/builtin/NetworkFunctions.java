@@ -7,7 +7,7 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Truth;
 import io.polarj.sql.expr.Values;
-import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.value.type.MySqlTypes;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -9,7 +9,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.expr.function.StringArguments;
 import io.polarj.sql.expr.function.StringFunction.Result;
-import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.value.type.MySqlTypes;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;

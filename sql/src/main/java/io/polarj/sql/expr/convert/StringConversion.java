@@ -3,13 +3,13 @@ package io.polarj.sql.expr.convert;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
-import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.expr.Converter;
 import io.polarj.sql.expr.Values;
-import io.polarj.sql.type.Derivation;
-import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.value.charset.TextCodec;
+import io.polarj.sql.value.type.Derivation;
+import io.polarj.sql.value.type.MySqlTypes;
 import java.util.List;
 import java.util.function.Function;
 

@@ -8,7 +8,7 @@ import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.value.type.MySqlTypes;
 
 /**
  * Converts the stored values of a column whose type ALTER TABLE changes. The rules are those of an

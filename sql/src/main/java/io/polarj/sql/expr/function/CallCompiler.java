@@ -6,7 +6,7 @@ import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.expr.convert.Casts;
 import io.polarj.sql.expr.convert.Coercion;
-import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.value.type.MySqlTypes;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;

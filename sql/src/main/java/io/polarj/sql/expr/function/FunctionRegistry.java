@@ -2,8 +2,8 @@ package io.polarj.sql.expr.function;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
-import io.polarj.sql.type.Derivation;
-import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.value.type.Derivation;
+import io.polarj.sql.value.type.MySqlTypes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.polarj.sql.expr.function;
 
 import io.polarj.engine.schema.ColumnType;
-import io.polarj.sql.type.MySqlTypes;
+import io.polarj.sql.value.type.MySqlTypes;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,7 +1,7 @@
 package io.polarj.sql.expr.function;
 
 import io.polarj.sql.expr.Expr;
-import io.polarj.sql.program.ProgramOperator;
+import io.polarj.sql.metadata.program.ProgramOperator;
 import java.util.Arrays;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package io.polarj.sql.expr.function;
 
 import io.polarj.engine.schema.Collation;
-import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.EvalContext;
-import io.polarj.sql.variable.Variables;
+import io.polarj.sql.metadata.variable.Variables;
+import io.polarj.sql.value.charset.TextCodec;
 import java.nio.charset.StandardCharsets;
 
 /** The converted arguments of one call of a {@link StringFunction}. */

@@ -1,6 +1,6 @@
 package io.polarj.sql.expr.function;
 
-import io.polarj.sql.program.ProgramOperator;
+import io.polarj.sql.metadata.program.ProgramOperator;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexDynamicParam;

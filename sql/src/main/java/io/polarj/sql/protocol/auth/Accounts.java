@@ -1,10 +1,10 @@
 package io.polarj.sql.protocol.auth;
 
 import io.polarj.engine.api.Catalog;
-import io.polarj.sql.account.Account;
-import io.polarj.sql.account.AccountCatalog;
-import io.polarj.sql.account.AccountName;
-import io.polarj.sql.account.Credentials;
+import io.polarj.sql.metadata.account.Account;
+import io.polarj.sql.metadata.account.AccountCatalog;
+import io.polarj.sql.metadata.account.AccountName;
+import io.polarj.sql.metadata.account.Credentials;
 import java.net.InetAddress;
 import java.util.HexFormat;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.polarj.sql.protocol.auth;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.polarj.sql.account.CachingSha2Hash;
-import io.polarj.sql.account.Credentials;
+import io.polarj.sql.metadata.account.CachingSha2Hash;
+import io.polarj.sql.metadata.account.Credentials;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;

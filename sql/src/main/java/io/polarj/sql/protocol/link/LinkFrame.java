@@ -2,7 +2,7 @@ package io.polarj.sql.protocol.link;
 
 import io.netty.buffer.ByteBuf;
 import io.polarj.sql.protocol.packet.Compression;
-import io.polarj.sql.session.StateChange;
+import io.polarj.sql.session.transfer.StateChange;
 import java.net.InetAddress;
 import java.util.List;
 

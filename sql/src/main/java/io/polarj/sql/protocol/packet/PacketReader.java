@@ -2,9 +2,9 @@ package io.polarj.sql.protocol.packet;
 
 import io.netty.buffer.ByteBuf;
 import io.polarj.engine.schema.CharacterSet;
-import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.value.charset.TextCodec;
 import java.nio.charset.StandardCharsets;
 
 /** Reads the fields of one packet's payload. Every read is bounds-checked. */

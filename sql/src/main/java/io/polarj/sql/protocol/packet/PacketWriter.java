@@ -5,8 +5,8 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.util.ReferenceCountUtil;
-import io.polarj.sql.monitor.SessionStatistics;
-import io.polarj.sql.monitor.StatusCounter;
+import io.polarj.sql.session.monitor.SessionStatistics;
+import io.polarj.sql.session.monitor.StatusCounter;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 

@@ -3,6 +3,7 @@ package io.polarj.sql.protocol.proxied;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.protocol.ClientSession;
 import io.polarj.sql.protocol.CommandPhase;
 import io.polarj.sql.protocol.Handshake;
@@ -21,9 +22,8 @@ import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionPlacement;
 import io.polarj.sql.session.SessionPlacement.Mode;
 import io.polarj.sql.session.SessionRegistry;
-import io.polarj.sql.session.SessionState;
 import io.polarj.sql.session.Warnings;
-import io.polarj.sql.variable.Variables;
+import io.polarj.sql.session.transfer.SessionState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,14 +1,14 @@
 package io.polarj.sql.protocol.proxied;
 
 import io.netty.buffer.ByteBuf;
-import io.polarj.sql.monitor.SessionStatistics;
-import io.polarj.sql.monitor.StatusCounter;
 import io.polarj.sql.protocol.link.LinkFrame;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
 import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.packet.PacketFramer;
 import io.polarj.sql.protocol.packet.PacketWriter;
+import io.polarj.sql.session.monitor.SessionStatistics;
+import io.polarj.sql.session.monitor.StatusCounter;
 import java.util.function.LongSupplier;
 
 /**

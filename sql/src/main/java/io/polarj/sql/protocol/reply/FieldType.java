@@ -2,9 +2,9 @@ package io.polarj.sql.protocol.reply;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
-import io.polarj.sql.result.ResultColumn;
-import io.polarj.sql.type.MySqlTypes;
-import io.polarj.sql.type.NumericTypes;
+import io.polarj.sql.session.result.ResultColumn;
+import io.polarj.sql.value.type.MySqlTypes;
+import io.polarj.sql.value.type.NumericTypes;
 
 /** The column type codes of the protocol and the binary log. */
 public final class FieldType {

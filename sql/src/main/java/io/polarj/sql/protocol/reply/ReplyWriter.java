@@ -2,13 +2,13 @@ package io.polarj.sql.protocol.reply;
 
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.metadata.variable.SqlMode;
+import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.protocol.packet.Capabilities;
 import io.polarj.sql.protocol.packet.PacketWriter;
-import io.polarj.sql.result.ResultColumn;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionTracker;
-import io.polarj.sql.variable.SqlMode;
-import io.polarj.sql.variable.Variables;
+import io.polarj.sql.session.result.ResultColumn;
 import java.util.List;
 
 /** OK, EOF, ERR and column definition packets. Owned by the connection's thread. */

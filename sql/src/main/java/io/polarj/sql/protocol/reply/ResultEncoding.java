@@ -3,11 +3,11 @@ package io.polarj.sql.protocol.reply;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
-import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.expr.ValueText;
-import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.metadata.variable.CharsetVariables;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.variable.CharsetVariables;
+import io.polarj.sql.session.result.ResultColumn;
+import io.polarj.sql.value.charset.TextCodec;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

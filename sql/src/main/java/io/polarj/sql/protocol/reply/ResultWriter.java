@@ -1,10 +1,10 @@
 package io.polarj.sql.protocol.reply;
 
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.monitor.StatusCounter;
-import io.polarj.sql.result.ResultColumn;
-import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.monitor.StatusCounter;
+import io.polarj.sql.session.result.ResultColumn;
+import io.polarj.sql.session.result.ResultSink;
 import java.util.List;
 
 /**

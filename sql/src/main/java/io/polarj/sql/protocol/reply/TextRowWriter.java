@@ -4,7 +4,7 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.protocol.packet.PacketWriter;
-import io.polarj.sql.result.ResultColumn;
+import io.polarj.sql.session.result.ResultColumn;
 import java.util.List;
 
 /** Rows of COM_QUERY: every value as text. */

@@ -5,10 +5,10 @@ import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.protocol.packet.PacketWriter;
 import io.polarj.sql.protocol.reply.BinaryRowWriter;
 import io.polarj.sql.protocol.reply.ResultEncoding;
-import io.polarj.sql.result.ResultColumn;
-import io.polarj.sql.result.ResultSink;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.spill.RowQueue;
+import io.polarj.sql.session.result.ResultColumn;
+import io.polarj.sql.session.result.ResultSink;
+import io.polarj.sql.session.spill.RowQueue;
 import java.util.ArrayList;
 import java.util.List;
 

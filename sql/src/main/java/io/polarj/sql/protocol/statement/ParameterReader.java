@@ -1,11 +1,11 @@
 package io.polarj.sql.protocol.statement;
 
 import io.netty.buffer.Unpooled;
-import io.polarj.sql.charset.ConnectionCharsets;
-import io.polarj.sql.charset.TextCodec;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.protocol.packet.PacketReader;
 import io.polarj.sql.protocol.reply.FieldType;
+import io.polarj.sql.value.charset.ConnectionCharsets;
+import io.polarj.sql.value.charset.TextCodec;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.LocalDate;

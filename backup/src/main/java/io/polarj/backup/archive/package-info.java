@@ -1,0 +1,2 @@
+/** The redo archive: its segments and timelines. */
+package io.polarj.backup.archive;

@@ -1,0 +1,221 @@
+package io.polarj.backup.repository;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.github.luben.zstd.Zstd;
+import io.polarj.backup.store.ObjectStore;
+import io.polarj.engine.recovery.Checkpoint;
+import io.polarj.platform.FormatLevel;
+import io.polarj.platform.Hashes;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The compressed and checksummed objects of one database in a backup target. An object is the bytes
+ * {@code PJB}, a format byte, a SHA-256 and a Zstandard frame. The hash covers the key too, so a
+ * misplaced object is detected. Thread-safe.
+ */
+public final class Repository {
+  public static final String BLOCKS = "blocks/";
+  private static final String IDENTITY = ObjectStore.MARKER;
+  private static final byte[] MAGIC = {'P', 'J', 'B', 1};
+
+  /**
+   * A manifest whose contents have regions, and which may name cold objects. Releases up to 0.3
+   * would prune its blocks, and refuse this format.
+   */
+  private static final byte[] MANIFEST_MAGIC = {'P', 'J', 'B', 2};
+
+  private static final Pattern BLOCK_KEY = Pattern.compile(BLOCKS + "(..)/(?=\\1)([0-9a-f]{64})");
+  private static final int HEADER_BYTES = MAGIC.length + 32;
+  private static final int COMPRESSION_LEVEL = 1;
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final ObjectStore store;
+  private volatile long responseNanos = System.nanoTime();
+
+  record Identity(UUID database) {}
+
+  public Repository(ObjectStore store) {
+    this.store = store;
+  }
+
+  /** False until a backup or an archiver has written to the target. */
+  public boolean exists() throws IOException {
+    return store.get(IDENTITY).isPresent();
+  }
+
+  public String location() {
+    return store.location();
+  }
+
+  public ObjectStore store() {
+    return store;
+  }
+
+  /** See {@link StoreIdentity#claim}. Refuses a repository that belongs to another database. */
+  public void claim(Checkpoint checkpoint, KnownStores known, boolean init) throws IOException {
+    Identity own = new Identity(new UUID(checkpoint.clusterIdHigh(), checkpoint.clusterIdLow()));
+    new StoreIdentity(store)
+        .claim(
+            known,
+            KnownStore.Role.TARGET,
+            init,
+            mayCreate -> {
+              if (mayCreate && !exists()) {
+                writeJson(IDENTITY, own);
+              }
+              if (!readJson(IDENTITY, Identity.class).equals(own)) {
+                throw new IOException(
+                    location()
+                        + " holds backups of another database; use a separate directory or prefix");
+              }
+            });
+  }
+
+  public void requireExists() throws IOException {
+    if (!exists()) {
+      throw new IOException(
+          "there are no backups in %s: object %s is missing".formatted(location(), IDENTITY));
+    }
+    readJson(IDENTITY, Identity.class);
+  }
+
+  /** The time since a write or a listing last made progress. */
+  public long nanosSinceResponse() {
+    return System.nanoTime() - responseNanos;
+  }
+
+  public void forEachKey(String prefix, Consumer<String> visitor) throws IOException {
+    store.forEachKey(
+        prefix,
+        key -> {
+          responseNanos = System.nanoTime();
+          visitor.accept(key);
+        });
+  }
+
+  /** Visits the hashes of the blocks under a prefix, and skips foreign objects. */
+  public void forEachBlock(String prefix, Consumer<String> visitor) throws IOException {
+    forEachKey(
+        prefix,
+        key -> {
+          Matcher block = BLOCK_KEY.matcher(key);
+          if (block.matches()) {
+            visitor.accept(block.group(2));
+          }
+        });
+  }
+
+  public static String blockKey(String hash) {
+    return BLOCKS + hash.substring(0, 2) + "/" + hash;
+  }
+
+  public static String hash(byte[] content) {
+    return HexFormat.of().formatHex(Hashes.sha256().digest(content));
+  }
+
+  public byte[] readBlock(String hash) throws IOException {
+    return read(blockKey(hash));
+  }
+
+  /** Returns the stored size. */
+  public int write(String key, byte[] content) throws IOException {
+    return write(key, MAGIC, content);
+  }
+
+  public void write(Manifest backup, FormatLevel level) throws IOException {
+    write(backup.key(), level.atLeast(FormatLevel.V0_4) ? MANIFEST_MAGIC : MAGIC, toJson(backup));
+  }
+
+  private int write(String key, byte[] magic, byte[] content) throws IOException {
+    byte[] frame = Zstd.compress(content, COMPRESSION_LEVEL);
+    byte[] object =
+        ByteBuffer.allocate(HEADER_BYTES + frame.length)
+            .put(magic)
+            .put(checksum(key, magic, frame))
+            .put(frame)
+            .array();
+    store.put(key, object);
+    responseNanos = System.nanoTime();
+    return object.length;
+  }
+
+  public byte[] read(String key) throws IOException {
+    return find(key).orElseThrow(() -> missing(key));
+  }
+
+  /** Empty if the object does not exist. */
+  public Optional<byte[]> find(String key) throws IOException {
+    Optional<byte[]> object = store.get(key);
+    if (object.isEmpty()) {
+      return object;
+    }
+    byte[] frame = verifiedFrame(key, object.get());
+    return Optional.of(Zstd.decompress(frame, Math.toIntExact(Zstd.getFrameContentSize(frame))));
+  }
+
+  /** Fails like {@link #read}, but does not decompress the object. */
+  public void verify(String key) throws IOException {
+    verifiedFrame(key, store.get(key).orElseThrow(() -> missing(key)));
+  }
+
+  private DamagedObjectException missing(String key) {
+    return new DamagedObjectException(this, key, "is missing");
+  }
+
+  private byte[] verifiedFrame(String key, byte[] object) throws IOException {
+    if (object.length <= HEADER_BYTES) {
+      throw new DamagedObjectException(this, key, "is damaged: it is truncated");
+    }
+    byte[] magic = Arrays.copyOf(object, MAGIC.length);
+    byte[] frame = Arrays.copyOfRange(object, HEADER_BYTES, object.length);
+    if (!Arrays.equals(
+        checksum(key, magic, frame), Arrays.copyOfRange(object, MAGIC.length, HEADER_BYTES))) {
+      throw new DamagedObjectException(this, key, "is damaged: its checksum is wrong");
+    }
+    if (!Arrays.equals(magic, MAGIC) && !Arrays.equals(magic, MANIFEST_MAGIC)) {
+      throw new IOException(
+          "%s/%s has backup format %d; use a newer version of PolarJ"
+              .formatted(location(), key, magic[3]));
+    }
+    return frame;
+  }
+
+  public static byte[] toJson(Object value) throws IOException {
+    return JSON.writeValueAsBytes(value);
+  }
+
+  public void writeJson(String key, Object value) throws IOException {
+    write(key, toJson(value));
+  }
+
+  public <T> T readJson(String key, Class<T> type) throws IOException {
+    return parseJson(key, read(key), type);
+  }
+
+  public <T> T parseJson(String key, byte[] content, Class<T> type) throws IOException {
+    try {
+      return JSON.readValue(content, type);
+    } catch (JacksonException e) {
+      throw new IOException(
+          "cannot parse %s/%s: %s".formatted(location(), key, e.getOriginalMessage()), e);
+    }
+  }
+
+  private static byte[] checksum(String key, byte[] magic, byte[] frame) {
+    MessageDigest digest = Hashes.sha256();
+    digest.update(key.getBytes(StandardCharsets.UTF_8));
+    digest.update(magic);
+    return digest.digest(frame);
+  }
+}

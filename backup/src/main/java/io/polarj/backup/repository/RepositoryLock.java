@@ -1,0 +1,133 @@
+package io.polarj.backup.repository;
+
+import io.polarj.platform.loop.PeriodicTask;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a prune from deleting the blocks that a running backup relies on. Each contender writes its
+ * own object and then lists the others, so at least one of two contenders sees the conflict. A lock
+ * expires when its process has ended on this host, or after ten minutes without renewal.
+ */
+public final class RepositoryLock implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RepositoryLock.class);
+  private static final String PREFIX = "locks/";
+  private static final long EXPIRY_MILLIS = 600_000;
+  private static final long RENEWAL_MILLIS = 30_000;
+
+  /** The locks of this process. Any other with its pid was left by a failed release. */
+  private static final Set<String> HELD = ConcurrentHashMap.newKeySet();
+
+  private final Repository repository;
+  private final String operation;
+  private final String key = PREFIX + UUID.randomUUID();
+  private final ScheduledExecutorService renewer =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("backup-lock").factory());
+  private long renewedMillis;
+
+  record Holder(String operation, String host, long pid, long millis) {}
+
+  private RepositoryLock(Repository repository, String operation) {
+    this.repository = repository;
+    this.operation = operation;
+  }
+
+  public static RepositoryLock acquire(Repository repository, String operation) throws IOException {
+    RepositoryLock lock = new RepositoryLock(repository, operation);
+    HELD.add(lock.key);
+    try {
+      lock.write();
+      for (String other : repository.store().list(PREFIX)) {
+        if (!other.equals(lock.key)) {
+          lock.removeIfExpired(other);
+        }
+      }
+      PeriodicTask.start(
+          lock.renewer,
+          lock::renewInBackground,
+          RENEWAL_MILLIS,
+          RENEWAL_MILLIS,
+          TimeUnit.MILLISECONDS);
+      return lock;
+    } catch (IOException e) {
+      try (lock) {
+        throw e;
+      }
+    }
+  }
+
+  private void removeIfExpired(String other) throws IOException {
+    Holder holder;
+    try {
+      holder = repository.readJson(other, Holder.class);
+    } catch (DamagedObjectException e) {
+      if (repository.store().get(other).isEmpty()) {
+        return; // It was released after the listing.
+      }
+      throw new IOException(e.getMessage() + "; delete it if no backup or prune is running", e);
+    }
+    boolean ended =
+        holder.host().equals(host())
+            && (holder.pid() == ProcessHandle.current().pid()
+                ? !HELD.contains(other)
+                : ProcessHandle.of(holder.pid()).isEmpty());
+    if (!ended && System.currentTimeMillis() - holder.millis() < EXPIRY_MILLIS) {
+      throw new IOException(
+          "%s is in use by a %s (pid %d, object %s); retry when it has finished"
+              .formatted(repository.location(), holder.operation(), holder.pid(), other));
+    }
+    repository.store().delete(other);
+  }
+
+  /** Identifies the scope in which process ids are comparable. */
+  private static String host() throws IOException {
+    return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip()
+        + " "
+        + Files.readSymbolicLink(Path.of("/proc/self/ns/pid"));
+  }
+
+  /** Call before every step. Fails if the lock may have expired, with a margin for clock skew. */
+  public synchronized void renew() throws IOException {
+    long age = System.currentTimeMillis() - renewedMillis;
+    if (age > EXPIRY_MILLIS / 2) {
+      throw new IOException("the " + operation + " stalled and lost its lock; run it again");
+    }
+    if (age > RENEWAL_MILLIS) {
+      write();
+    }
+  }
+
+  /** Listing the blocks of a large repository is one step that outlasts the lock. */
+  private synchronized void renewInBackground() {
+    try {
+      if (!renewer.isShutdown()) {
+        renew();
+      }
+    } catch (IOException e) {
+      LOG.debug("the lock was not renewed; the next step retries or fails", e);
+    }
+  }
+
+  private synchronized void write() throws IOException {
+    long now = System.currentTimeMillis();
+    repository.writeJson(key, new Holder(operation, host(), ProcessHandle.current().pid(), now));
+    renewedMillis = now;
+  }
+
+  @Override
+  public synchronized void close() throws IOException {
+    renewer.shutdown();
+    HELD.remove(key);
+    repository.store().delete(key);
+  }
+}

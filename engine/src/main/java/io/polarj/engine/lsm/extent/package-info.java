@@ -1,0 +1,2 @@
+/** Immutable extents, and the sorted runs that they form. */
+package io.polarj.engine.lsm.extent;

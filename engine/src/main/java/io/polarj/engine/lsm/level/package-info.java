@@ -1,0 +1,2 @@
+/** The memtables and levels of a tree, the manifest that lists them, and reads across them. */
+package io.polarj.engine.lsm.level;

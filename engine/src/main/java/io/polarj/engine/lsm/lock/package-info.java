@@ -1,0 +1,2 @@
+/** Key ranges in memory that take the place of B+tree leaves for row locks. */
+package io.polarj.engine.lsm.lock;

@@ -1,2 +1,0 @@
-/** Accounts, roles and privileges. */
-package io.polarj.sql.account;

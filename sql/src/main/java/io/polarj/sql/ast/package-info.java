@@ -1,2 +1,0 @@
-/** Parsed statements as plain records, before name resolution. */
-package io.polarj.sql.ast;

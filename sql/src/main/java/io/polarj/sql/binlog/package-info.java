@@ -1,2 +1,0 @@
-/** The types that statements share with the binlog module: GTID sets, requests and changes. */
-package io.polarj.sql.binlog;

@@ -1,0 +1,120 @@
+package io.polarj.sql.catalog.system;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.polarj.sql.metadata.account.Account;
+import io.polarj.sql.metadata.account.CachingSha2Hash;
+import io.polarj.sql.metadata.account.Credentials;
+import io.polarj.sql.metadata.account.ResourceLimit;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/**
+ * The columns of mysql.user that decide about a login. A row with a restriction that PolarJ cannot
+ * enforce gives a locked account, so that a restore never grants more than the dump.
+ */
+final class LoginColumns {
+  private static final String NATIVE = "mysql_native_password";
+
+  /**
+   * The attribute with the verifier for caching_sha2_password. Its key is the native hash, so that
+   * it lapses when an UPDATE replaces that hash.
+   */
+  private static final String SHA256 = "polarj_sha256";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private static final Map<ResourceLimit, String> LIMITS =
+      Map.of(
+          ResourceLimit.MAX_QUERIES_PER_HOUR, "max_questions",
+          ResourceLimit.MAX_UPDATES_PER_HOUR, "max_updates",
+          ResourceLimit.MAX_CONNECTIONS_PER_HOUR, "max_connections",
+          ResourceLimit.MAX_USER_CONNECTIONS, "max_user_connections");
+
+  private LoginColumns() {}
+
+  static Row row(Account.Login login) {
+    Credentials credentials = login.credentials();
+    // Tools such as pt-show-grants recognize a role by its lock and its empty, expired password.
+    boolean role = login.locked() && credentials.authenticationString().isEmpty();
+    Row row =
+        Row.of("ssl_type", login.requireSsl() ? "ANY" : "")
+            .and("plugin", credentials.plugin())
+            .and("authentication_string", credentials.authenticationString())
+            .and("password_expired", role)
+            .and("account_locked", login.locked());
+    login.limits().forEach((limit, value) -> row.and(LIMITS.get(limit), value));
+    return credentials.sha256().isEmpty() || !credentials.importedHash().isEmpty()
+        ? row
+        : row.and(
+            "User_attributes",
+            "{\"%s\": {\"%s\": \"%s\"}}"
+                .formatted(SHA256, credentials.nativeHash(), credentials.sha256()));
+  }
+
+  static Account.Login login(Row row, Consumer<String> unsupported) {
+    String hash = Objects.toString(row.text("authentication_string"), "");
+    JsonNode attributes = attributes(row);
+    boolean passwordKnown = hasKnownPassword(row.text("plugin"), hash);
+    String obstacle =
+        passwordKnown ? restriction(row, attributes) : "a password of " + row.text("plugin");
+    if (obstacle != null) {
+      unsupported.accept(
+          "is locked, because PolarJ cannot import "
+              + obstacle
+              + ". Use ALTER USER to repair and unlock it");
+    }
+    Map<ResourceLimit, Long> limits = new EnumMap<>(ResourceLimit.class);
+    LIMITS.forEach((limit, column) -> limits.put(limit, row.number(column)));
+    return new Account.Login(
+        passwordKnown ? credentials(hash, attributes) : Credentials.UNKNOWN,
+        !row.text("ssl_type").isEmpty(),
+        row.flag("account_locked") || obstacle != null,
+        limits);
+  }
+
+  private static boolean hasKnownPassword(String plugin, String hash) {
+    return hash.isEmpty()
+        ? List.of(NATIVE, "caching_sha2_password", "sha256_password").contains(plugin)
+        : (plugin.equals(NATIVE) && hash.matches("\\*\\p{XDigit}{40}"))
+            || (plugin.equals("caching_sha2_password") && CachingSha2Hash.isValid(hash));
+  }
+
+  /** Null if PolarJ enforces all that the row demands. */
+  private static String restriction(Row row, JsonNode attributes) {
+    if (!List.of("", "ANY").contains(row.text("ssl_type"))) {
+      return "the requirement of a client certificate or cipher";
+    }
+    // MySQL creates every role locked and with an expired password.
+    if (row.flag("password_expired") && !row.flag("account_locked")) {
+      return "an expired password";
+    }
+    if (attributes.has("multi_factor_authentication")) {
+      return "multifactor authentication";
+    }
+    return attributes.has("Restrictions") ? "partial revokes" : null;
+  }
+
+  private static Credentials credentials(String hash, JsonNode attributes) {
+    if (CachingSha2Hash.isValid(hash)) {
+      return Credentials.ofSha2Hash(hash);
+    }
+    Credentials imported = Credentials.ofNativeHash(hash);
+    String sha256 = attributes.path(SHA256).path(hash).asText();
+    return !hash.isEmpty() && sha256.matches("[0-9a-f]{64}")
+        ? new Credentials(imported.sha1(), sha256)
+        : imported;
+  }
+
+  private static JsonNode attributes(Row row) {
+    try {
+      return JSON.readTree(Objects.toString(row.text("User_attributes"), "{}"));
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("A JSON column holds valid JSON", e);
+    }
+  }
+}

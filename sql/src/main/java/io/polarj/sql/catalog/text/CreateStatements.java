@@ -1,0 +1,223 @@
+package io.polarj.sql.catalog.text;
+
+import io.polarj.engine.api.Catalog;
+import io.polarj.engine.schema.CheckConstraint;
+import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.IndexColumn;
+import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexOptions;
+import io.polarj.engine.schema.Partitioning;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.catalog.SystemSchemas;
+import io.polarj.sql.catalog.TableOptions;
+import io.polarj.sql.lex.Lexer;
+import io.polarj.sql.lex.LexerOptions;
+import io.polarj.sql.metadata.variable.SqlMode;
+import io.polarj.sql.metadata.variable.Variables;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.value.geometry.GeometryType;
+import io.polarj.sql.value.temporal.TimestampDefaults;
+import io.polarj.sql.value.type.MySqlTypes;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Prints the statements of SHOW CREATE TABLE and SHOW CREATE DATABASE, which dumps consist of. */
+public final class CreateStatements {
+  private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_$]*");
+  private static final Pattern HEX_OF_ASCII = Pattern.compile("0x(?:[0-7][0-9A-F])++");
+
+  private final Catalog catalog;
+  private final Session session;
+  private final ZoneId zone;
+  private final String quote;
+  private final boolean alwaysQuote;
+
+  public CreateStatements(Catalog catalog, Session session) {
+    this.catalog = catalog;
+    this.session = session;
+    this.zone = session.timeZone();
+    this.quote = session.sqlMode(SqlMode.ANSI_QUOTES) ? "\"" : "`";
+    this.alwaysQuote = session.variable(Variables.SQL_QUOTE_SHOW_CREATE);
+  }
+
+  public String createDatabase(String schema, boolean ifNotExists) {
+    Collation collation = SystemSchemas.collation(schema, catalog);
+    return "CREATE DATABASE "
+        + (ifNotExists ? "/*!32312 IF NOT EXISTS*/ " : "")
+        + name(schema)
+        + " /*!40100 DEFAULT CHARACTER SET "
+        + collation.characterSet().sqlName()
+        + (isImplied(collation) ? "" : " COLLATE " + collation.sqlName())
+        + " */ /*!80016 DEFAULT ENCRYPTION='N' */";
+  }
+
+  /** The default collation of utf8mb4 differs between MySQL versions, so it is always printed. */
+  private static boolean isImplied(Collation collation) {
+    return collation == collation.characterSet().defaultCollation()
+        && collation != Collation.DEFAULT;
+  }
+
+  /** Returns the CREATE TABLE statement. A {@code nextAutoIncrement} of 0 or 1 is omitted. */
+  public String createTable(TableDef table, long nextAutoIncrement) {
+    Collation collation = TableOptions.collation(table, catalog);
+    List<String> lines = new ArrayList<>();
+    for (ColumnDef column : table.declaredColumns()) {
+      lines.add("  " + columnLine(table, TimestampDefaults.inZone(column, zone), collation));
+    }
+    for (IndexDef index : TableDescription.orderedIndexes(table)) {
+      lines.add("  " + indexLine(table, index));
+    }
+    table
+        .foreignKeys()
+        .forEach(key -> lines.add("  " + ForeignKeyText.definition(key, table.schema())));
+    for (CheckConstraint check : table.checks()) {
+      String enforcement = check.enforced() ? "" : " /*!80016 NOT ENFORCED */";
+      lines.add(
+          "  CONSTRAINT "
+              + name(check.name())
+              + " CHECK "
+              + CanonicalText.of(check.condition(), table, session)
+              + enforcement);
+    }
+    StringBuilder text =
+        new StringBuilder("CREATE " + Store.of(table).keywords() + " ").append(name(table.name()));
+    text.append(" (\n")
+        .append(String.join(",\n", lines))
+        .append("\n) ENGINE=")
+        .append(TableOptions.engine(table));
+    if (Long.compareUnsigned(nextAutoIncrement, 1) > 0) {
+      text.append(" AUTO_INCREMENT=").append(Long.toUnsignedString(nextAutoIncrement));
+    }
+    text.append(" DEFAULT CHARSET=").append(collation.characterSet().sqlName());
+    if (!isImplied(collation)) {
+      text.append(" COLLATE=").append(collation.sqlName());
+    }
+    String hints = TableOptions.hints(table);
+    if (!hints.isEmpty()) {
+      text.append(' ').append(hints);
+    }
+    String comment = table.options().getOrDefault("COMMENT", "");
+    if (!comment.isEmpty()) {
+      text.append(" COMMENT=").append(TypeText.quote(comment));
+    }
+    if (Partitioning.of(table) != null) {
+      text.append('\n').append(new PartitionText(table, quote).clause());
+    }
+    return text.toString();
+  }
+
+  private String columnLine(TableDef table, ColumnDef column, Collation tableCollation) {
+    StringBuilder line = new StringBuilder(name(column.name())).append(' ');
+    line.append(TypeText.full(column.type()));
+    if (MySqlTypes.isText(column.type().kind())) {
+      line.append(collationClause(column, tableCollation));
+    }
+    if (column.generated()) {
+      line.append(" GENERATED ALWAYS AS ")
+          .append(column.generation().sql())
+          .append(' ')
+          .append(column.generation().kind());
+    }
+    if (!column.nullable()) {
+      line.append(" NOT NULL");
+    } else if (column.type().kind() == TypeKind.TIMESTAMP) {
+      line.append(" NULL");
+    }
+    Long srid = GeometryType.srid(column.type());
+    if (srid != null) {
+      line.append(" /*!80003 SRID ").append(srid).append(" */");
+    }
+    if (column.defaultSql() != null) {
+      line.append(" DEFAULT ").append(defaultClause(column));
+    } else if (column.nullable()
+        && !column.generated()
+        && takesDefault(column.type())
+        && !table.hasDroppedDefault(column)) {
+      line.append(" DEFAULT NULL");
+    }
+    if (column.onUpdateNow()) {
+      line.append(" ON UPDATE ").append(TableDescription.currentTimestamp(column));
+    }
+    if (column.autoIncrement()) {
+      line.append(" AUTO_INCREMENT");
+    }
+    if (column.invisible()) {
+      line.append(" /*!80023 INVISIBLE */");
+    }
+    if (!column.comment().isEmpty()) {
+      line.append(" COMMENT ").append(TypeText.quote(column.comment()));
+    }
+    return line.toString();
+  }
+
+  private static String collationClause(ColumnDef column, Collation tableCollation) {
+    Collation collation = column.type().collation().current();
+    String collate = " COLLATE " + collation.sqlName();
+    if (column.explicitCollation() || collation != tableCollation) {
+      return " CHARACTER SET " + collation.characterSet().sqlName() + collate;
+    }
+    return collation == collation.characterSet().defaultCollation() ? "" : collate;
+  }
+
+  /** Binary defaults are stored in hexadecimal and printed as strings if they are ASCII. */
+  private static String defaultClause(ColumnDef column) {
+    String sql = TableDescription.shownDefault(column);
+    return HEX_OF_ASCII.matcher(sql).matches()
+        ? TypeText.quote(
+            new String(HexFormat.of().parseHex(sql.substring(2)), StandardCharsets.US_ASCII))
+        : sql;
+  }
+
+  private static boolean takesDefault(ColumnType type) {
+    return switch (type.kind()) {
+      case TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> false;
+      default -> true;
+    };
+  }
+
+  private String indexLine(TableDef table, IndexDef index) {
+    StringBuilder line = new StringBuilder();
+    if (index.primary()) {
+      line.append("PRIMARY KEY");
+    } else {
+      line.append(index.kind().isSearch() ? index.kind() + " " : "");
+      line.append(index.unique() ? "UNIQUE KEY " : "KEY ").append(name(index.name()));
+    }
+    line.append(" (");
+    for (int i = 0; i < index.columns().size(); i++) {
+      IndexColumn part = index.columns().get(i);
+      ColumnDef column = table.columns().get(part.column());
+      line.append(i == 0 ? "" : ",")
+          .append(column.hidden() ? column.generation().sql() : name(column.name()));
+      if (part.prefixLength() > 0) {
+        line.append('(').append(part.prefixLength()).append(')');
+      }
+      line.append(part.descending() ? " DESC" : "");
+    }
+    IndexOptions options = index.options();
+    line.append(options.usingBtree() ? ") USING BTREE" : ")");
+    if (!options.comment().isEmpty()) {
+      line.append(" COMMENT ").append(TypeText.quote(options.comment()));
+    }
+    line.append(options.visible() ? "" : " /*!80000 INVISIBLE */");
+    return line.append(
+            options.words().ngram() ? " /*!50100 WITH PARSER " + name("ngram") + " */ " : "")
+        .toString();
+  }
+
+  private String name(String name) {
+    boolean bare =
+        !alwaysQuote
+            && PLAIN_NAME.matcher(name).matches()
+            && Lexer.tokens(name, LexerOptions.DEFAULT).getFirst().isName();
+    return bare ? name : quote + name.replace(quote, quote + quote) + quote;
+  }
+}

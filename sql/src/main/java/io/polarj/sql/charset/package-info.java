@@ -1,2 +1,0 @@
-/** Conversion between Java strings and the bytes of MySQL character sets. */
-package io.polarj.sql.charset;

@@ -1,2 +1,0 @@
-/** The definitions of scheduled events, and the calculation of their times. */
-package io.polarj.sql.event;

@@ -1,0 +1,84 @@
+package io.polarj.sql.exec.admin;
+
+import io.polarj.engine.schema.Collation;
+import io.polarj.sql.metadata.variable.CharsetVariables;
+import io.polarj.sql.metadata.variable.VariableCatalog;
+import io.polarj.sql.metadata.variable.VariableScope;
+import io.polarj.sql.parse.ast.Assignment;
+import io.polarj.sql.parse.ast.Expression;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.session.UserVariable;
+import io.polarj.sql.session.variable.VariableAssignments;
+import io.polarj.sql.value.type.Collations;
+import java.util.List;
+import java.util.function.Function;
+
+/** Runs one SET statement: evaluates and validates all assignments, then applies them. */
+final class SetStatement {
+  private final Session session;
+  private final VariableAssignments assignments;
+  private final Function<Expression, UserVariable> evaluator;
+
+  SetStatement(Session session, Function<Expression, UserVariable> evaluator) {
+    this.session = session;
+    this.assignments = new VariableAssignments(session);
+    this.evaluator = evaluator;
+  }
+
+  void run(List<Assignment> written) {
+    written.forEach(this::add);
+    assignments.apply();
+  }
+
+  private void add(Assignment assignment) {
+    switch (assignment) {
+      case Assignment.ToUserVariable user ->
+          assignments.user(user.name(), evaluator.apply(user.value()));
+      case Assignment.ToSystemVariable system ->
+          assignments.system(
+              VariableCatalog.require(system.name()), system.scope(), value(system.value()));
+      case Assignment.Persist persist ->
+          assignments.persist(
+              VariableCatalog.require(persist.name()),
+              value(persist.value()),
+              persist.atStartOnly());
+      case Assignment.Names names ->
+          connectionCollation(
+              Collations.of(clientCharset(names.charset()), names.collation(), null));
+      case Assignment.ClientCharset client -> {
+        clientCharset(client.charset());
+        connectionCollation(session.variable(CharsetVariables.COLLATION_DATABASE));
+      }
+    }
+  }
+
+  private Object value(Assignment.Value value) {
+    return switch (value) {
+      case Assignment.Default _ -> VariableAssignments.DEFAULT;
+      case Assignment.Literal literal -> literal.value();
+      case Assignment.Word word -> word.text();
+      case Assignment.Computed computed -> evaluator.apply(computed.expression()).value();
+    };
+  }
+
+  /** Assigns the character set for statements and results, and returns its name. */
+  private String clientCharset(String given) {
+    String charset =
+        given == null
+            ? session
+                .services()
+                .globals()
+                .values()
+                .get(CharsetVariables.CHARACTER_SET_CLIENT)
+                .sqlName()
+            : given;
+    assignments.system(CharsetVariables.CHARACTER_SET_CLIENT, VariableScope.SESSION, charset);
+    assignments.system(CharsetVariables.CHARACTER_SET_RESULTS, VariableScope.SESSION, charset);
+    return charset;
+  }
+
+  private void connectionCollation(Collation collation) {
+    assignments.system(
+        CharsetVariables.COLLATION_CONNECTION, VariableScope.SESSION, collation.sqlName());
+  }
+}

@@ -1,0 +1,278 @@
+package io.polarj.sql.exec.admin;
+
+import io.polarj.engine.api.Catalog;
+import io.polarj.engine.schema.CharacterSet;
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.catalog.text.TypeText;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.lex.Identifiers;
+import io.polarj.sql.metadata.account.Privilege;
+import io.polarj.sql.metadata.event.Event;
+import io.polarj.sql.metadata.event.Schedule;
+import io.polarj.sql.metadata.program.CreationContext;
+import io.polarj.sql.metadata.program.Routine;
+import io.polarj.sql.metadata.program.RoutineKind;
+import io.polarj.sql.metadata.program.TableTriggers;
+import io.polarj.sql.metadata.program.Trigger;
+import io.polarj.sql.parse.Programs;
+import io.polarj.sql.parse.ast.TableName;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.value.type.MySqlTypes;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.StringJoiner;
+
+/** The SHOW statements for routines, triggers and events. */
+final class ShowPrograms {
+  private static final String[] CONTEXT = {
+    "character_set_client", "collation_connection", "Database Collation"
+  };
+
+  private final Session session;
+  private final Catalog catalog;
+
+  ShowPrograms(Session session, Catalog catalog) {
+    this.session = session;
+    this.catalog = catalog;
+  }
+
+  ShowTable status(RoutineKind kind) {
+    ShowTable table =
+        new ShowTable()
+            .text("Db", "Name")
+            .matchesPattern()
+            .text("Type", "Definer")
+            .time("Modified", 0)
+            .time("Created", 0)
+            .text("Security_type", "Comment")
+            .text(CONTEXT);
+    for (Routine routine : kind.list(catalog)) {
+      CreationContext context = routine.context();
+      if (routine.visibleTo(session.privileges())) {
+        table.row(
+            routine.schema(),
+            routine.name(),
+            kind.name(),
+            context.definer().toString(),
+            routine.altered(session.timeZone()).withNano(0),
+            context.created(session.timeZone()).withNano(0),
+            routine.characteristics().securityType(),
+            routine.characteristics().comment(),
+            context.clientCharset().sqlName(),
+            context.connectionCollation(),
+            context.databaseCollation());
+      }
+    }
+    return table;
+  }
+
+  ShowTable createRoutine(RoutineKind kind, TableName written) {
+    TableName name = written.qualified(session.currentSchema());
+    Routine routine = kind.find(catalog.objects(), name.schema(), name.name());
+    if (routine == null || !routine.visibleTo(session.privileges())) {
+      throw SqlError.SP_DOES_NOT_EXIST.with(kind, name.name());
+    }
+    String title = kind == RoutineKind.FUNCTION ? "Function" : "Procedure";
+    CreationContext context = routine.context();
+    return new ShowTable()
+        .text(title, "sql_mode")
+        .longText("Create " + title)
+        .text(CONTEXT)
+        .row(
+            routine.name(),
+            context.modes().toString(),
+            routine.showsSourceTo(session.privileges()) ? definition(routine) : null,
+            context.clientCharset().sqlName(),
+            context.connectionCollation(),
+            context.databaseCollation());
+  }
+
+  private static String definition(Routine routine) {
+    StringJoiner lines = new StringJoiner("\n    ", "", "\n" + routine.source().body());
+    lines.add(
+        header(routine.context(), routine.kind().name(), routine.name())
+            + "("
+            + routine.source().parameters()
+            + ")"
+            + (routine.kind() == RoutineKind.FUNCTION
+                ? returns(Programs.of(routine).result().type())
+                : ""));
+    Routine.Characteristics given = routine.characteristics();
+    if (!given.dataAccess().equals(Routine.Characteristics.DEFAULT.dataAccess())) {
+      lines.add(given.dataAccess());
+    }
+    if (given.deterministic()) {
+      lines.add("DETERMINISTIC");
+    }
+    if (given.invoker()) {
+      lines.add("SQL SECURITY INVOKER");
+    }
+    if (!given.comment().isEmpty()) {
+      lines.add("COMMENT " + TypeText.quote(given.comment()));
+    }
+    return lines.toString();
+  }
+
+  private static String returns(ColumnType type) {
+    String text = " RETURNS " + TypeText.full(type);
+    if (!MySqlTypes.isText(type.kind())) {
+      return text;
+    }
+    CharacterSet charset = type.collation().characterSet();
+    return text
+        + " CHARSET "
+        + charset.sqlName()
+        + (type.collation().equals(charset.defaultCollation())
+            ? ""
+            : " COLLATE " + type.collation().sqlName());
+  }
+
+  private static String header(CreationContext context, String kind, String name) {
+    return "CREATE DEFINER="
+        + context.definer().toSql()
+        + " "
+        + kind
+        + " "
+        + Identifiers.quote(name);
+  }
+
+  ShowTable triggers(List<TableDef> tables) {
+    ShowTable shown =
+        new ShowTable()
+            .text("Trigger", "Event", "Table")
+            .matchesPattern()
+            .longText("Statement")
+            .text("Timing")
+            .time("Created", 2)
+            .text("sql_mode", "Definer")
+            .text(CONTEXT);
+    for (TableDef table : tables) {
+      if (!session.privileges().allows(Privilege.TRIGGER, Store.resourceOf(table))) {
+        continue;
+      }
+      for (Trigger trigger : TableTriggers.of(table).all()) {
+        CreationContext context = trigger.context();
+        shown.row(
+            trigger.name(),
+            trigger.point().event(),
+            table.name(),
+            trigger.body(),
+            trigger.point().timing(),
+            context.created(session.timeZone()),
+            context.modes().toString(),
+            context.definer().toString(),
+            context.clientCharset().sqlName(),
+            context.connectionCollation(),
+            context.databaseCollation());
+      }
+    }
+    return shown;
+  }
+
+  ShowTable createTrigger(TableName written) {
+    TableName name = written.qualified(session.currentSchema());
+    TableDef table = TableTriggers.owner(catalog, name.schema(), name.name());
+    if (table == null) {
+      throw SqlError.TRG_DOES_NOT_EXIST.with();
+    }
+    if (!session.privileges().allows(Privilege.TRIGGER, Store.resourceOf(table))) {
+      throw SqlError.SPECIFIC_ACCESS_DENIED.with("TRIGGER");
+    }
+    Trigger trigger = TableTriggers.of(table).find(name.name());
+    CreationContext context = trigger.context();
+    String definition =
+        String.join(
+            " ",
+            header(context, "TRIGGER", trigger.name()),
+            trigger.point().timing(),
+            trigger.point().event(),
+            "ON",
+            Identifiers.quote(table.name()),
+            "FOR EACH ROW",
+            trigger.body());
+    return new ShowTable()
+        .text("Trigger", "sql_mode")
+        .longText("SQL Original Statement")
+        .text(CONTEXT)
+        .time("Created", 2)
+        .row(
+            trigger.name(),
+            context.modes().toString(),
+            definition,
+            context.clientCharset().sqlName(),
+            context.connectionCollation(),
+            context.databaseCollation(),
+            context.created(session.timeZone()));
+  }
+
+  ShowTable events(String schema) {
+    ShowTable table =
+        new ShowTable()
+            .text("Db", "Name")
+            .matchesPattern()
+            .text("Definer", "Time zone", "Type")
+            .time("Execute at", 0)
+            .text("Interval value", "Interval field")
+            .time("Starts", 0)
+            .time("Ends", 0)
+            .text("Status")
+            .number("Originator")
+            .text(CONTEXT);
+    for (Event event : Event.list(catalog.objects(), schema)) {
+      Schedule schedule = event.schedule();
+      boolean once = schedule.every() == null;
+      LocalDateTime start = schedule.local(schedule.startSecond());
+      CreationContext context = event.context();
+      table.row(
+          schema,
+          event.name(),
+          context.definer().toString(),
+          schedule.timeZone(),
+          once ? "ONE TIME" : "RECURRING",
+          once ? start : null,
+          once ? null : schedule.every().amountSql(),
+          once ? null : schedule.every().unit(),
+          once ? null : start,
+          schedule.local(schedule.endSecond()),
+          event.options().status().name(),
+          event.originator(),
+          context.clientCharset().sqlName(),
+          context.connectionCollation(),
+          context.databaseCollation());
+    }
+    return table;
+  }
+
+  ShowTable createEvent(TableName written) {
+    TableName name = written.qualified(session.currentSchema());
+    Event event = Event.find(catalog.objects(), name.schema(), name.name());
+    if (event == null) {
+      throw SqlError.EVENT_DOES_NOT_EXIST.with(name.name());
+    }
+    CreationContext context = event.context();
+    Event.Options options = event.options();
+    String definition =
+        "%s ON SCHEDULE %s ON COMPLETION %s %s%s DO %s"
+            .formatted(
+                header(context, "EVENT", event.name()),
+                event.schedule().toSql(),
+                options.onCompletion(),
+                options.status().clause(),
+                options.comment().isEmpty() ? "" : " COMMENT " + TypeText.quote(options.comment()),
+                event.body());
+    return new ShowTable()
+        .text("Event", "sql_mode", "time_zone")
+        .longText("Create Event")
+        .text(CONTEXT)
+        .row(
+            event.name(),
+            context.modes().toString(),
+            event.schedule().timeZone(),
+            definition,
+            context.clientCharset().sqlName(),
+            context.connectionCollation(),
+            context.databaseCollation());
+  }
+}

@@ -1,0 +1,37 @@
+package io.polarj.sql.exec.admin;
+
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.exec.ServerInfo;
+import io.polarj.sql.parse.ast.SessionCommand;
+import io.polarj.sql.session.ClientTls;
+import io.polarj.sql.session.result.ResultColumn;
+import io.polarj.sql.session.result.ResultSink;
+import java.util.List;
+
+/**
+ * {@code STANDBY verb 'argument', ...}: passes a request to the node and returns its reply as one
+ * BLOB.
+ */
+final class StandbyStatement {
+  private static final List<ResultColumn> COLUMNS =
+      List.of(ResultColumn.of("reply", ColumnType.of(TypeKind.BLOB)));
+
+  private StandbyStatement() {}
+
+  static void run(
+      SessionCommand.Standby request, ServerInfo server, ClientTls client, ResultSink sink) {
+    if (server.standbysNeedCertificate() && !client.clusterPeer()) {
+      throw new SqlException(
+          SqlError.SPECIFIC_ACCESS_DENIED,
+          "Access denied; a standby of this cluster needs a certificate from its authority (see"
+              + " `polarj certs`), and must not set standby.tls.ca");
+    }
+    byte[] reply = server.standbyEndpoint().execute(request.verb(), request.arguments());
+    sink.columns(COLUMNS);
+    sink.row(new Object[] {reply});
+    sink.end();
+  }
+}

@@ -1,0 +1,2 @@
+/** Runs stored procedures, functions and triggers. The executor runs their SQL statements. */
+package io.polarj.sql.exec.interpreter;

@@ -1,0 +1,59 @@
+package io.polarj.sql.exec.statement;
+
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.bind.validate.TableLookup;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.parse.ast.StatementHints;
+import io.polarj.sql.session.Session;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What optimizer hints do in each execution of a plan: they raise warnings and limit its time.
+ *
+ * @param maxExecutionMillis 0 if max_execution_time applies
+ */
+public record HintEffects(List<StatementHints.Warning> warnings, long maxExecutionMillis) {
+
+  /** Adds a warning for each index that a hint names and its table does not have. */
+  public static HintEffects of(Statement statement, TableLookup tables, Session session) {
+    StatementHints hints = hints(statement);
+    List<StatementHints.Warning> warnings = new ArrayList<>(hints.warnings());
+    for (StatementHints.IndexNames hinted : hints.indexHints()) {
+      List<String> names = hinted.table().names;
+      String schema = names.size() > 1 ? names.getFirst() : session.currentSchema();
+      TableDef table = schema == null ? null : tables.resolve(session, schema, names.getLast());
+      if (table == null) {
+        warnings.add(unresolved(hinted, ""));
+        continue;
+      }
+      for (String name : hinted.hint().indexes()) {
+        if (table.indexes().stream().noneMatch(index -> index.name().equalsIgnoreCase(name))) {
+          warnings.add(unresolved(hinted, " `" + name + "`"));
+        }
+      }
+    }
+    return new HintEffects(warnings, hints.maxExecutionMillis());
+  }
+
+  private static StatementHints hints(Statement statement) {
+    return switch (statement) {
+      case Statement.Query query -> query.hints();
+      case Statement.Dml dml -> dml.hints();
+      case Statement.Explain explain -> hints(explain.statement());
+      default -> StatementHints.NONE;
+    };
+  }
+
+  private static StatementHints.Warning unresolved(StatementHints.IndexNames hinted, String index) {
+    return new StatementHints.Warning(
+        SqlError.HINT_UNRESOLVED_NAME, List.of(hinted.tableText() + index, hinted.hint().name()));
+  }
+
+  public void warn(Session session) {
+    for (StatementHints.Warning warning : warnings) {
+      session.warnings().warn(warning.error(), warning.arguments().toArray());
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package io.polarj.sql.exec.statement;
+
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.exec.load.FieldWriter;
+import io.polarj.sql.exec.load.ServerFiles;
+import io.polarj.sql.metadata.account.Privilege;
+import io.polarj.sql.metadata.program.OutputFile;
+import io.polarj.sql.metadata.variable.TableVariables;
+import io.polarj.sql.operator.Execution;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.session.result.ResultColumn;
+import io.polarj.sql.session.result.ResultSink;
+import io.polarj.sql.session.result.RowSink;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/** SELECT ... INTO OUTFILE or DUMPFILE. A statement that fails leaves no file. */
+record IntoFilePlan(QueryPlan query, OutputFile file) implements StatementPlan.Read {
+  @Override
+  public Basis basis() {
+    return query.basis();
+  }
+
+  @Override
+  public boolean writes() {
+    return query.writes();
+  }
+
+  @Override
+  public void run(Execution execution, ResultSink sink) {
+    Session session = execution.session();
+    session.privileges().requireGlobal(Privilege.FILE);
+    session.placement().preferPrimary(); // LOAD DATA looks for the file on the primary's host.
+    FieldWriter writer =
+        new FieldWriter(file, query.columns().stream().map(ResultColumn::type).toList());
+    if (writer.isAmbiguous()) {
+      session.warnings().warn(SqlError.AMBIGUOUS_FIELD_TERM);
+    }
+    Path path =
+        new ServerFiles(session.variable(TableVariables.SECURE_FILE_PRIV)).create(file.name());
+    long rows;
+    try {
+      rows = write(execution, writer, path);
+    } catch (RuntimeException e) {
+      try {
+        Files.deleteIfExists(path);
+      } catch (IOException second) {
+        e.addSuppressed(second);
+      }
+      throw e;
+    }
+    sink.ok(rows, 0, "");
+  }
+
+  private long write(Execution execution, FieldWriter writer, Path path) {
+    try (OutputStream out =
+        new BufferedOutputStream(
+            Files.newOutputStream(path, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS),
+            1 << 16)) {
+      Rows rows = new Rows(writer, out);
+      query.run(execution, rows);
+      return rows.count;
+    } catch (IOException e) {
+      throw SqlError.ERROR_ON_WRITE.with(file.name(), e.getMessage());
+    } catch (UncheckedIOException e) {
+      throw SqlError.ERROR_ON_WRITE.with(file.name(), e.getCause().getMessage());
+    }
+  }
+
+  private static final class Rows implements RowSink {
+    private final FieldWriter writer;
+    private final OutputStream out;
+    private long count;
+
+    Rows(FieldWriter writer, OutputStream out) {
+      this.writer = writer;
+      this.out = out;
+    }
+
+    @Override
+    public void row(Object[] values) {
+      try {
+        writer.write(values, out);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      count++;
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package io.polarj.sql.exec.statement;
+
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.metadata.program.VariableTarget;
+import io.polarj.sql.operator.Execution;
+import io.polarj.sql.session.result.ResultSink;
+import io.polarj.sql.session.result.RowSink;
+import java.util.List;
+
+/** SELECT ... INTO @a, @b, which stores the single row of a query in variables. */
+record IntoVariablesPlan(QueryPlan query, List<VariableTarget> variables)
+    implements StatementPlan.Read {
+  IntoVariablesPlan {
+    if (variables.size() != query.columns().size()) {
+      throw SqlError.WRONG_NUMBER_OF_COLUMNS_IN_SELECT.with();
+    }
+  }
+
+  @Override
+  public Basis basis() {
+    return query.basis();
+  }
+
+  @Override
+  public boolean writes() {
+    return query.writes();
+  }
+
+  @Override
+  public void run(Execution execution, ResultSink sink) {
+    Object[][] found = new Object[1][];
+    RowSink single =
+        values -> {
+          if (found[0] != null) {
+            throw SqlError.TOO_MANY_ROWS.with();
+          }
+          found[0] = values.clone();
+        };
+    query.run(execution, single);
+    if (found[0] == null) {
+      execution.session().warnings().warn(SqlError.NO_DATA);
+      sink.ok(0, 0, "");
+      return;
+    }
+    for (int i = 0; i < variables.size(); i++) {
+      ResultValues.assign(
+          variables.get(i), found[0][i], query.columns().get(i).type(), execution.session());
+    }
+    sink.ok(1, 0, "");
+  }
+}

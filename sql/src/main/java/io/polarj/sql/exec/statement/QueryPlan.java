@@ -1,0 +1,93 @@
+package io.polarj.sql.exec.statement;
+
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.metadata.variable.Variables;
+import io.polarj.sql.operator.Execution;
+import io.polarj.sql.operator.PlanNode;
+import io.polarj.sql.operator.ProjectNode;
+import io.polarj.sql.operator.RowSource;
+import io.polarj.sql.operator.order.Limits;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.session.result.ResultColumn;
+import io.polarj.sql.session.result.ResultSink;
+import java.util.List;
+
+/**
+ * A query. {@code limited} is set if it has a LIMIT, which overrides sql_select_limit. {@code
+ * counted}, if not null, holds the limits to apply here, because the node also returns rows that
+ * only FOUND_ROWS() counts.
+ */
+record QueryPlan(
+    Basis basis,
+    PlanNode node,
+    List<ResultColumn> columns,
+    boolean writes,
+    boolean limited,
+    CountedLimits counted)
+    implements StatementPlan.Read {
+  /**
+   * Limits that are applied while all rows are counted. The projections, innermost first, are
+   * evaluated only for the rows that are sent.
+   */
+  record CountedLimits(Limits limits, List<ProjectNode> projections) {}
+
+  @Override
+  public void run(Execution execution, ResultSink client) {
+    Session session = execution.session();
+    if (!session.variable(Variables.SQL_BIG_SELECTS)
+        && largestEstimate(node) > session.variable(Variables.MAX_JOIN_SIZE)) {
+      throw SqlError.TOO_BIG_SELECT.with();
+    }
+    ResultSink sink = LocalTimes.of(columns, execution.session(), client);
+    try (RowSource rows = node.open(execution)) {
+      // Fetch the first row before sending the columns, so that most errors reach the client
+      // instead of a result set and not in the middle of one.
+      Object[] row = rows.next();
+      sink.columns(columns);
+      long most =
+          limited || session.inStoredProgram()
+              ? Long.MAX_VALUE
+              : session.variable(Variables.SQL_SELECT_LIMIT);
+      long found =
+          counted == null ? all(row, rows, most, sink) : counted(row, rows, most, execution, sink);
+      execution.session().counters().foundRows(found);
+    }
+    sink.end();
+  }
+
+  private static double largestEstimate(PlanNode node) {
+    return node.inputs().stream()
+        .mapToDouble(QueryPlan::largestEstimate)
+        .reduce(node.estimatedRows(), Math::max);
+  }
+
+  private static long all(Object[] first, RowSource rows, long most, ResultSink sink) {
+    long count = 0;
+    for (Object[] row = first;
+        row != null && count < most;
+        row = count < most ? rows.next() : null) {
+      sink.row(row);
+      count++;
+    }
+    return count;
+  }
+
+  private long counted(
+      Object[] first, RowSource rows, long most, Execution execution, ResultSink sink) {
+    long skipped = counted.limits().skippedRows(execution);
+    long limit = Math.min(most, counted.limits().limitRows(execution));
+    long count = 0;
+    long sent = 0;
+    for (Object[] row = first; row != null; row = rows.next()) {
+      if (count++ >= skipped && sent < limit) {
+        Object[] result = row;
+        for (ProjectNode projection : counted.projections()) {
+          result = projection.project(result, execution);
+        }
+        sink.row(result);
+        sent++;
+      }
+    }
+    return count;
+  }
+}

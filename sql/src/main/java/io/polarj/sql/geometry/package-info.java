@@ -1,2 +1,0 @@
-/** Geometry types and values, and their conversion from and to WKT and WKB. */
-package io.polarj.sql.geometry;

@@ -1,2 +1,0 @@
-/** Runs stored procedures, functions and triggers. The executor runs their SQL statements. */
-package io.polarj.sql.interpreter;

@@ -1,2 +1,0 @@
-/** JSON documents as MySQL reads, orders, prints and addresses them. */
-package io.polarj.sql.json;

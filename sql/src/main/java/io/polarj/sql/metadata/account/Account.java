@@ -1,0 +1,94 @@
+package io.polarj.sql.metadata.account;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** A user or a role. A role is an account that is created locked. */
+public record Account(
+    AccountName name,
+    Login login,
+    Set<Grant> grants,
+    Set<RoleGrant> roles,
+    Set<AccountName> defaultRoles) {
+  /**
+   * The conditions for logging in.
+   *
+   * @param limits only those above zero. Release 0.2 cannot read an account that has any.
+   */
+  public record Login(
+      Credentials credentials,
+      boolean requireSsl,
+      boolean locked,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<ResourceLimit, Long> limits) {
+    public Login {
+      SortedMap<ResourceLimit, Long> set = new TreeMap<>(limits == null ? Map.of() : limits);
+      set.values().removeIf(limit -> limit == 0);
+      limits = Collections.unmodifiableMap(set);
+    }
+
+    public Login(Credentials credentials, boolean requireSsl, boolean locked) {
+      this(credentials, requireSsl, locked, Map.of());
+    }
+  }
+
+  /** Membership in a role. {@code admin} allows granting the role to others. */
+  public record RoleGrant(AccountName role, boolean admin) {}
+
+  public Account {
+    grants = Set.copyOf(grants);
+    roles = Set.copyOf(roles);
+    defaultRoles = Set.copyOf(defaultRoles);
+  }
+
+  /** An account without privileges. */
+  public static Account of(AccountName name, Login login) {
+    return new Account(name, login, Set.of(), Set.of(), Set.of());
+  }
+
+  public Account withLogin(Login changed) {
+    return new Account(name, changed, grants, roles, defaultRoles);
+  }
+
+  public Account withDefaultRoles(Set<AccountName> changed) {
+    return new Account(name, login, grants, roles, changed);
+  }
+
+  public Account editGrants(Consumer<Set<Grant>> edit) {
+    Set<Grant> changed = new HashSet<>(grants);
+    edit.accept(changed);
+    return new Account(name, login, changed, roles, defaultRoles);
+  }
+
+  /** Adds a role. An existing admin option is kept. */
+  public Account withRole(AccountName role, boolean admin) {
+    Set<RoleGrant> changed = new HashSet<>(withoutRole(role).roles);
+    changed.add(new RoleGrant(role, admin || roles.contains(new RoleGrant(role, true))));
+    return new Account(name, login, grants, changed, defaultRoles);
+  }
+
+  public Account withoutRole(AccountName role) {
+    return new Account(
+        name,
+        login,
+        grants,
+        roles.stream().filter(grant -> !grant.role().equals(role)).collect(Collectors.toSet()),
+        defaultRoles.stream().filter(other -> !other.equals(role)).collect(Collectors.toSet()));
+  }
+
+  /** Whether SYSTEM_USER is granted directly, which is what protects an account. */
+  public boolean isSystemUser() {
+    return grants.contains(Grant.global(Privilege.SYSTEM_USER));
+  }
+
+  public Set<AccountName> roleNames() {
+    return roles.stream().map(RoleGrant::role).collect(Collectors.toCollection(TreeSet::new));
+  }
+}

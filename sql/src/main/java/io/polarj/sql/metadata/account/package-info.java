@@ -1,0 +1,2 @@
+/** Accounts, roles and privileges. */
+package io.polarj.sql.metadata.account;

@@ -1,0 +1,2 @@
+/** The definitions of stored procedures, functions and triggers, and their uses in expressions. */
+package io.polarj.sql.metadata.program;

@@ -1,0 +1,80 @@
+package io.polarj.sql.metadata.variable;
+
+import io.polarj.engine.api.Catalog;
+import io.polarj.engine.api.CatalogObjects;
+import io.polarj.sql.error.SqlException;
+import java.util.Comparator;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A node's global variable values. They come from the settings, then from SET PERSIST, and then
+ * from SET GLOBAL, which lasts until the node stops. Thread-safe.
+ */
+public final class GlobalVariables {
+  private static final Logger LOG = LoggerFactory.getLogger(GlobalVariables.class);
+  private static final long NOT_LOADED = -1;
+
+  private volatile VariableValues values = VariableValues.DEFAULTS;
+  private volatile CatalogObjects followed;
+  private long persistedGeneration = NOT_LOADED;
+  private boolean loadsPersisted = true;
+
+  /** Sets a value from the node's configuration, even if the variable is read-only for clients. */
+  public void define(String name, Object value) {
+    define(VariableCatalog.require(name), value);
+  }
+
+  private <T> void define(SystemVariable<T> variable, Object given) {
+    T value =
+        variable.parse(
+            given,
+            () -> {
+              throw new IllegalArgumentException(given + " is out of range for " + variable);
+            });
+    update(current -> variable.assign(current, value));
+  }
+
+  public VariableValues values() {
+    return values;
+  }
+
+  public synchronized void update(UnaryOperator<VariableValues> change) {
+    values = change.apply(values);
+  }
+
+  /** Makes the node start without the values that SET PERSIST has stored so far. */
+  public synchronized void skipPersisted() {
+    loadsPersisted = false;
+  }
+
+  /** Applies what SET PERSIST has stored since the last call. Cheap if the catalog is unchanged. */
+  @SuppressWarnings("ReferenceEquality")
+  public void follow(Catalog catalog) {
+    CatalogObjects objects = catalog.knownObjects();
+    if (objects != null && objects != followed) {
+      apply(PersistedVariables.of(objects));
+      followed = objects;
+    }
+  }
+
+  /** A promoted node has two catalogs, of which the replica's may be the older one. */
+  private synchronized void apply(PersistedVariables persisted) {
+    boolean starting = persistedGeneration == NOT_LOADED;
+    persisted.entries().entrySet().stream()
+        .filter(entry -> entry.getValue().generation() > persistedGeneration)
+        .filter(entry -> starting ? loadsPersisted : !entry.getValue().atStartOnly())
+        .sorted(Comparator.comparingLong(entry -> entry.getValue().generation()))
+        .forEach(entry -> definePersisted(entry.getKey(), entry.getValue().given()));
+    persistedGeneration = Math.max(persistedGeneration, persisted.generation());
+  }
+
+  private void definePersisted(String name, Object value) {
+    try {
+      define(name, value);
+    } catch (SqlException | IllegalArgumentException e) {
+      LOG.warn("ignoring the persisted value of {}; use RESET PERSIST: {}", name, e.getMessage());
+    }
+  }
+}

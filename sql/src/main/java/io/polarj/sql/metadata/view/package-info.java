@@ -1,0 +1,2 @@
+/** The stored definitions of views. */
+package io.polarj.sql.metadata.view;

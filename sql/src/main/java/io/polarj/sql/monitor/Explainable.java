@@ -1,7 +1,0 @@
-package io.polarj.sql.monitor;
-
-/** A plan that can describe itself without the statement's literals. */
-public interface Explainable {
-  /** The text of EXPLAIN FORMAT=TREE; empty for a statement that reads no rows. */
-  String explain();
-}

@@ -1,0 +1,200 @@
+package io.polarj.sql.operator.aggregate;
+
+import io.polarj.sql.expr.aggregate.Aggregation;
+import io.polarj.sql.operator.Execution;
+import io.polarj.sql.operator.ParallelScan;
+import io.polarj.sql.operator.RowSource;
+import io.polarj.sql.operator.order.ValueOrder;
+import io.polarj.sql.session.spill.KeyTable;
+import io.polarj.sql.session.spill.Reservation;
+import io.polarj.sql.session.spill.RowSorter;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+
+/**
+ * One run of an {@link AggregateNode}. Groups are numbered in the order of their first rows. They
+ * are computed in memory as long as they fit. The rows of all later groups are sorted by group
+ * number and then computed one group at a time. Either way, a group gets its rows in input order,
+ * and the groups are returned in the same order. Not thread-safe.
+ */
+final class GroupTable {
+  /** This many groups stay in memory even if the size of their state is unknown. */
+  private static final int MAX_UNBOUNDED_GROUPS = 8;
+
+  private static final Comparator<Object[]> BY_GROUP =
+      Comparator.comparingLong(deferred -> (Long) deferred[0]);
+
+  private final AggregateNode node;
+  private final Execution execution;
+  private final Grouping grouping;
+  private final KeyTable keys;
+  private final Reservation reservation;
+  private final List<Grouping.Group> groups = new ArrayList<>();
+  private final boolean bounded;
+  private final long stateBytes;
+
+  /** Pairs of a group number and a row. Null while all groups are in memory. */
+  private RowSorter deferred;
+
+  GroupTable(AggregateNode node, Execution execution) {
+    this.node = node;
+    this.execution = execution;
+    this.grouping = new Grouping(node.groupFields(), node.calls(), execution);
+    this.keys = new KeyTable(execution.memory());
+    this.reservation = execution.memory().newReservation();
+    long bytes = 0;
+    for (AggregateNode.Call call : node.calls()) {
+      bytes += call.aggregation().stateBytes();
+    }
+    this.bounded = bytes < Aggregation.UNBOUNDED;
+    this.stateBytes = bounded ? bytes : 0;
+    if (node.groupFields().length == 0) {
+      groups.add(grouping.begin(Execution.NO_ROW, 0));
+    }
+  }
+
+  void addAll(RowSource rows) {
+    Grouping.Group single = node.groupFields().length == 0 ? groups.getFirst() : null;
+    for (Object[] row = rows.next(); row != null; row = rows.next()) {
+      execution.tick();
+      if (single != null) {
+        grouping.add(single, row);
+      } else {
+        add(row);
+      }
+    }
+  }
+
+  private void add(Object[] row) {
+    int known = keys.size();
+    int number = keys.intern(ValueOrder.key(row, node.groupFields(), node.orders()));
+    if (number < groups.size() || (deferred == null && tryBegin(row))) {
+      grouping.add(groups.get(number), row);
+    } else if (number == known || !node.calls().isEmpty()) {
+      if (deferred == null) {
+        deferred = new RowSorter(execution.memory(), BY_GROUP);
+      }
+      deferred.add(new Object[] {(long) number, row});
+    }
+  }
+
+  private boolean tryBegin(Object[] first) {
+    if (!bounded && groups.size() == MAX_UNBOUNDED_GROUPS) {
+      return false;
+    }
+    Grouping.Group group = grouping.begin(first, node.groupFields().length);
+    if (!reservation.tryGrow(heapBytes(group))) {
+      grouping.discard(group);
+      return false;
+    }
+    groups.add(group);
+    return true;
+  }
+
+  /** Groups one part of a parallel scan. It runs on a worker, and reads only constant fields. */
+  ParallelScan.Result preaggregate(RowSource rows, Execution worker) {
+    Grouping partial = new Grouping(node.groupFields(), node.calls(), worker);
+    if (node.groupFields().length == 0) {
+      Grouping.Group all = partial.begin(Execution.NO_ROW, 0);
+      for (Object[] row = rows.next(); row != null; row = rows.next()) {
+        partial.add(all, row);
+      }
+      return () -> {
+        grouping.merge(groups.getFirst(), all);
+        return RowSource.EMPTY;
+      };
+    }
+    KeyTable partialKeys = new KeyTable(worker.memory());
+    Reservation memory = worker.memory().newReservation();
+    List<Grouping.Group> partialGroups = new ArrayList<>();
+    for (Object[] row = rows.next(); row != null; row = rows.next()) {
+      int number = partialKeys.intern(ValueOrder.key(row, node.groupFields(), node.orders()));
+      if (number == partialGroups.size()) {
+        partialGroups.add(partial.begin(row, node.groupFields().length));
+        ParallelScan.reserve(memory, heapBytes(partialGroups.getLast()));
+      }
+      partial.add(partialGroups.get(number), row);
+    }
+    return () -> tryMerge(partialKeys, partialGroups) ? RowSource.EMPTY : null;
+  }
+
+  /** Partial groups cannot spill, so they are merged only if all of them fit. */
+  private boolean tryMerge(KeyTable partialKeys, List<Grouping.Group> partialGroups) {
+    if (deferred != null
+        || !reservation.tryGrow(partialGroups.stream().mapToLong(this::heapBytes).sum())) {
+      return false;
+    }
+    for (int i = 0; i < partialGroups.size(); i++) {
+      Grouping.Group later = partialGroups.get(i);
+      int number = keys.intern(partialKeys.key(i));
+      if (number == groups.size()) {
+        groups.add(grouping.adopt(later));
+      } else {
+        grouping.merge(groups.get(number), later);
+        reservation.shrink(heapBytes(later));
+      }
+    }
+    return true;
+  }
+
+  private long heapBytes(Grouping.Group group) {
+    return group.heapBytes() + stateBytes;
+  }
+
+  /** Ends the input. Closing the source releases the table. */
+  RowSource results() {
+    keys.close();
+    return new Results(deferred == null ? Collections.emptyIterator() : deferred.sorted());
+  }
+
+  private final class Results implements RowSource {
+    private final Iterator<Object[]> sorted;
+    private Object[] lookahead;
+    private int position;
+
+    Results(Iterator<Object[]> sorted) {
+      this.sorted = sorted;
+      advance();
+    }
+
+    @Override
+    public Object[] next() {
+      execution.tick();
+      if (position < groups.size()) {
+        return grouping.end(groups.set(position++, null));
+      }
+      reservation.release();
+      return lookahead == null ? null : nextDeferred();
+    }
+
+    private Object[] nextDeferred() {
+      Object number = lookahead[0];
+      Grouping.Group group = grouping.begin((Object[]) lookahead[1], node.groupFields().length);
+      while (lookahead != null && lookahead[0].equals(number)) {
+        execution.tick();
+        grouping.add(group, (Object[]) lookahead[1]);
+        advance();
+      }
+      return grouping.end(group);
+    }
+
+    private void advance() {
+      lookahead = sorted.hasNext() ? sorted.next() : null;
+    }
+
+    @Override
+    public void close() {
+      while (position < groups.size()) {
+        grouping.discard(groups.set(position++, null));
+      }
+      grouping.close();
+      reservation.release();
+      if (deferred != null) {
+        deferred.close();
+      }
+    }
+  }
+}

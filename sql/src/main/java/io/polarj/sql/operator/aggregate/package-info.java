@@ -1,0 +1,2 @@
+/** The operators of GROUP BY and DISTINCT. */
+package io.polarj.sql.operator.aggregate;

@@ -1,0 +1,38 @@
+package io.polarj.sql.operator.join;
+
+import io.polarj.engine.api.LockMode;
+import io.polarj.sql.operator.Execution;
+import io.polarj.sql.operator.PlanNode;
+import io.polarj.sql.operator.RowSource;
+import io.polarj.sql.operator.RowWiseNode;
+import io.polarj.sql.operator.ScanNode;
+import io.polarj.sql.operator.TableAccess;
+import io.polarj.sql.session.Store;
+import io.polarj.sql.session.Store.Capability;
+import java.util.List;
+
+/** An index nested-loop join. Both sides have the join's full width. */
+public record IndexJoinNode(PlanNode input, TableAccess access, JoinKind kind, double estimatedRows)
+    implements RowWiseNode {
+  @Override
+  public RowSource over(RowSource left, Execution execution) {
+    return new NestedLoop(left, row -> access.open(execution, row), kind);
+  }
+
+  /** Only the session's thread may lock rows or read a temporary table. */
+  @Override
+  public boolean shareable() {
+    return access.mode().lock() == LockMode.NONE
+        && Store.of(access.def()).has(Capability.PARALLEL_READS);
+  }
+
+  @Override
+  public String label() {
+    return kind.nestedLoopLabel() + ": " + access.label();
+  }
+
+  @Override
+  public List<PlanNode> inputs() {
+    return List.of(input, new ScanNode(access));
+  }
+}

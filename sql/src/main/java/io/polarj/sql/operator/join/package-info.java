@@ -1,0 +1,2 @@
+/** Hash joins and nested-loop joins. */
+package io.polarj.sql.operator.join;

@@ -1,0 +1,24 @@
+package io.polarj.sql.operator.order;
+
+import io.polarj.sql.session.spill.PrefixOrder;
+import java.util.List;
+
+/** An ORDER BY comparator: the sort fields, with the ordering and direction of each. */
+public record RowOrder(int[] fields, ValueOrder[] orders, boolean[] descending)
+    implements PrefixOrder {
+  @Override
+  public int compare(Object[] a, Object[] b) {
+    for (int i = 0; i < fields.length; i++) {
+      int c = orders[i].compare(a[fields[i]], b[fields[i]]);
+      if (c != 0) {
+        return descending[i] ? -c : c;
+      }
+    }
+    return 0;
+  }
+
+  @Override
+  public long[] prefixes(List<Object[]> rows, int bits) {
+    return SortPrefixes.of(this, rows, bits);
+  }
+}

@@ -1,0 +1,2 @@
+/** The evaluation of window functions. */
+package io.polarj.sql.operator.window;

@@ -1,0 +1,21 @@
+package io.polarj.sql.parse.ast;
+
+import io.polarj.sql.error.SqlError;
+import java.util.List;
+
+/**
+ * The part of a statement's optimizer hints that is not stored in its {@link TableHints}.
+ *
+ * @param warnings the hints that have no effect
+ * @param indexHints the index-level hints, whose names only the catalog can confirm
+ * @param maxExecutionMillis the value of MAX_EXECUTION_TIME, or 0
+ */
+public record StatementHints(
+    List<Warning> warnings, List<IndexNames> indexHints, long maxExecutionMillis) {
+  public static final StatementHints NONE = new StatementHints(List.of(), List.of(), 0);
+
+  public record Warning(SqlError error, List<String> arguments) {}
+
+  /** {@code tableText} is the table's name as a warning shows it. */
+  public record IndexNames(TableReference table, String tableText, AccessHint hint) {}
+}

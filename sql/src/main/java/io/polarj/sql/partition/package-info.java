@@ -1,2 +1,0 @@
-/** Places rows in partitions as MySQL does, and finds the partitions that a condition can match. */
-package io.polarj.sql.partition;

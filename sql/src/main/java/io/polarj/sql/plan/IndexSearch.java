@@ -1,4 +1,0 @@
-package io.polarj.sql.plan;
-
-/** A condition that an index answers by other means than the ranges of its columns. */
-sealed interface IndexSearch permits MatchCondition, ArraySearch {}

@@ -1,0 +1,102 @@
+package io.polarj.sql.plan.analysis;
+
+import io.polarj.sql.bind.rel.LateralJoin;
+import io.polarj.sql.bind.rel.StoredCalls;
+import io.polarj.sql.bind.validate.PolarTable;
+import io.polarj.sql.expr.function.Volatility;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rex.RexNode;
+
+/** Properties of a relational expression that limit how it may be planned. */
+public final class Subtree {
+  /**
+   * A subquery with several strategies is planned once for each, so the planning time grows
+   * exponentially with the nesting. Only this many innermost levels get a choice.
+   */
+  private static final int MAX_LEVELS_WITH_CHOICE = 3;
+
+  private Subtree() {}
+
+  /** The tables that the tree reads, except in subqueries. */
+  public static Stream<PolarTable> tables(RelNode rel) {
+    return rel instanceof TableScan scan
+        ? Stream.of(scan.getTable().unwrap(PolarTable.class))
+        : rel.getInputs().stream().flatMap(Subtree::tables);
+  }
+
+  /** Whether the tree only filters, projects and joins tables. */
+  public static boolean joinsTables(RelNode rel) {
+    return switch (rel) {
+      case TableScan _ -> true;
+      case Filter _, Project _, Join _ ->
+          rel.getInputs().stream().map(RelNode::stripped).allMatch(Subtree::joinsTables);
+      default -> false;
+    };
+  }
+
+  /** Whether the tree may be planned several times, and run for parts of its rows. */
+  public static boolean allowsChoice(RelNode rel) {
+    return all(rel, MAX_LEVELS_WITH_CHOICE, Subtree::isRepeatable);
+  }
+
+  /** Whether an expression leaves a choice to the level that contains it. */
+  public static boolean allowsChoice(RexNode node) {
+    return all(node, MAX_LEVELS_WITH_CHOICE, Subtree::isRepeatable);
+  }
+
+  /** Whether the tree may be planned several times, and run once instead of for each outer row. */
+  public static boolean allowsMaterialization(RelNode rel) {
+    return all(rel, MAX_LEVELS_WITH_CHOICE, references -> !references.callsStoredFunction());
+  }
+
+  /** Whether it makes no difference when, and for which rows, the tree's expressions run. */
+  public static boolean hasNoEffects(RelNode rel) {
+    return Volatility.of(rel) != Volatility.VOLATILE && !StoredCalls.in(rel);
+  }
+
+  private static boolean isRepeatable(References references) {
+    return !references.callsVolatileBuiltIn() && !references.callsStoredFunction();
+  }
+
+  private static boolean all(RelNode rel, int levels, Predicate<References> test) {
+    return levels > 0
+        && expressions(rel).stream().allMatch(node -> all(node, levels, test))
+        && rel.getInputs().stream().allMatch(input -> all(input, levels, test));
+  }
+
+  private static boolean all(RexNode node, int levels, Predicate<References> test) {
+    References references = References.of(node, Set.of());
+    return test.test(references)
+        && references.subQueries().stream().allMatch(query -> all(query.rel, levels - 1, test));
+  }
+
+  /** Whether the tree or one of its subqueries reads a selected table. */
+  public static boolean reads(RelNode rel, Predicate<PolarTable> selected) {
+    return rel instanceof TableScan
+        ? tables(rel).anyMatch(selected)
+        : Stream.concat(
+                rel.getInputs().stream(),
+                expressions(rel).stream()
+                    .flatMap(node -> References.of(node, Set.of()).subQueries().stream())
+                    .map(query -> query.rel))
+            .anyMatch(input -> reads(input, selected));
+  }
+
+  private static List<RexNode> expressions(RelNode rel) {
+    return switch (rel) {
+      case Filter filter -> List.of(filter.getCondition());
+      case Project project -> project.getProjects();
+      case Join join -> List.of(join.getCondition());
+      case LateralJoin join -> List.of(join.condition());
+      default -> List.of();
+    };
+  }
+}

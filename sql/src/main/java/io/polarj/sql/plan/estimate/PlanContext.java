@@ -1,0 +1,205 @@
+package io.polarj.sql.plan.estimate;
+
+import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.IsolationLevel;
+import io.polarj.engine.api.Row;
+import io.polarj.engine.api.Table;
+import io.polarj.engine.api.Transaction;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.bind.TableExpressions;
+import io.polarj.sql.bind.validate.PolarTable;
+import io.polarj.sql.operator.Execution;
+import io.polarj.sql.operator.VirtualRows;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexSubQuery;
+
+/**
+ * State shared while planning one statement: the tables found so far, whose list positions are
+ * their ordinals in an {@link Execution}; the known parameter values of the first execution; and
+ * the source of table statistics. Single-use.
+ */
+public final class PlanContext {
+  private record ColumnOf(long table, int column) {}
+
+  private record Narrowing(RelNode subQuery, List<RexNode> conditions) {}
+
+  private final Execution peek;
+  private final boolean parametersKnown;
+  private final Function<TableDef, Table> opener;
+  private final Function<TableDef, VirtualRows> virtualTables;
+  private final List<TableDef> tables = new ArrayList<>();
+  private final List<Table> opened = new ArrayList<>();
+  private final Map<Integer, TableEstimates> estimates = new HashMap<>();
+  private final ScanLocking locking;
+  private final Engine engine;
+  private final SubQueryPlanner.Factory subQueries;
+  private final ValueEstimates.Recorder values;
+  private boolean prefersIndexes;
+  private boolean reusable = true;
+  private final Map<ColumnOf, RexNode> generations = new HashMap<>();
+  private int slots;
+  private final Map<RelNode, SubQueryPlan> subQueryPlans = new LinkedHashMap<>();
+  private final Map<RelNode, Planned> subQueryEstimates = new HashMap<>();
+  private final Map<Narrowing, RelNode> narrowedSubQueries = new HashMap<>();
+  private final Map<RelNode, Integer> sharedSlots = new HashMap<>();
+
+  /** {@code peek} is an execution without tables, used to evaluate constants. */
+  public PlanContext(
+      Execution peek,
+      boolean parametersKnown,
+      SubQueryPlanner.Factory subQueries,
+      ScanLocking locking,
+      Engine engine,
+      Function<TableDef, Table> opener,
+      Function<TableDef, VirtualRows> virtualTables) {
+    this.peek = peek;
+    this.values = new ValueEstimates.Recorder(peek);
+    this.parametersKnown = parametersKnown;
+    this.subQueries = subQueries;
+    this.locking = locking;
+    this.engine = engine;
+    this.opener = opener;
+    this.virtualTables = virtualTables;
+  }
+
+  /** The tables that executions open, in the order of their ordinals. */
+  public List<TableDef> tables() {
+    return List.copyOf(tables);
+  }
+
+  /** The ordinal of the table, added if it is new. */
+  public int ordinal(TableDef def) {
+    for (int i = 0; i < tables.size(); i++) {
+      if (tables.get(i).id() == def.id() && tables.get(i).version() == def.version()) {
+        return i;
+      }
+    }
+    tables.add(def);
+    opened.add(opener.apply(def));
+    return tables.size() - 1;
+  }
+
+  public TableEstimates estimates(TableDef def) {
+    return estimates.computeIfAbsent(
+        ordinal(def),
+        ordinal -> new TableEstimates(this, opened.get(ordinal), engine.statistics().of(def)));
+  }
+
+  List<Row> sample(Table table) {
+    return engine.statistics().sample(table);
+  }
+
+  public ValueEstimates.Recorder values() {
+    return values;
+  }
+
+  public ValueEstimates valueEstimates() {
+    return values.finish();
+  }
+
+  public StatisticsUsed statisticsUsed() {
+    return new StatisticsUsed(
+        engine.statistics(), estimates.values().stream().map(TableEstimates::basis).toList());
+  }
+
+  public VirtualRows virtualTable(TableDef def) {
+    return virtualTables.apply(def);
+  }
+
+  /** The context for evaluating expressions during planning. */
+  public Execution peek() {
+    return peek;
+  }
+
+  public boolean parametersKnown() {
+    return parametersKnown;
+  }
+
+  /** Whether index access must be preferred to a full scan regardless of cost. */
+  public boolean prefersIndexes() {
+    return prefersIndexes;
+  }
+
+  public void prefersIndexes(boolean wanted) {
+    prefersIndexes = wanted;
+  }
+
+  public ScanLocking locking() {
+    return locking;
+  }
+
+  /** Sampling rows in the session's transaction would open its snapshot too early. */
+  Transaction beginSampling() {
+    return engine.begin(IsolationLevel.READ_UNCOMMITTED, true);
+  }
+
+  SubQueryPlanner subQueryPlanner(Set<Integer> outer) {
+    return subQueries.create(this, outer);
+  }
+
+  /** Estimates each subquery once, however many access paths and join orders ask for it. */
+  public Planned subQueryEstimate(RelNode subQuery, Supplier<Planned> plan) {
+    Planned estimate = subQueryEstimates.get(subQuery);
+    if (estimate == null) {
+      estimate = plan.get();
+      subQueryEstimates.put(subQuery, estimate);
+    }
+    return estimate;
+  }
+
+  /** A subquery with more conditions stays one subquery, however often its level is planned. */
+  public RelNode narrowed(RelNode subQuery, List<RexNode> conditions, Supplier<RelNode> create) {
+    return narrowedSubQueries.computeIfAbsent(
+        new Narrowing(subQuery, conditions), _ -> create.get());
+  }
+
+  /** Records the latest plan of a subquery. It is null if the subquery has become a join. */
+  public void explain(RexSubQuery subQuery, SubQueryPlan plan) {
+    subQueryPlans.compute(subQuery.rel, (_, _) -> plan);
+  }
+
+  public List<SubQueryPlan> subQueryPlans() {
+    return List.copyOf(subQueryPlans.values());
+  }
+
+  /** Whether the statement can change the table while a subquery is still probing it. */
+  public boolean mayChange(PolarTable table) {
+    return locking.mayChange(table, engine.catalog());
+  }
+
+  public int newSlot() {
+    return slots++;
+  }
+
+  /** The slot through which two operators share the rows of a table. */
+  public int slotOf(RelNode table) {
+    return sharedSlots.computeIfAbsent(table, _ -> newSlot());
+  }
+
+  /** The bound expression of a generated column. */
+  public RexNode generation(TableDef table, int column) {
+    return generations.computeIfAbsent(
+        new ColumnOf(table.id(), column),
+        _ ->
+            TableExpressions.bind(
+                table.columns().get(column).generation().sql(), table, peek.session()));
+  }
+
+  /** Whether the plan is also correct for other parameter values. */
+  public boolean reusable() {
+    return reusable;
+  }
+
+  public void dependsOnParameterValues() {
+    reusable = false;
+  }
+}

@@ -1,0 +1,119 @@
+package io.polarj.sql.plan.estimate;
+
+import io.polarj.engine.api.Catalog;
+import io.polarj.engine.api.LockMode;
+import io.polarj.engine.api.LockWait;
+import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.api.ReadMode;
+import io.polarj.engine.schema.ForeignKey;
+import io.polarj.sql.bind.BoundDelete;
+import io.polarj.sql.bind.BoundInsert;
+import io.polarj.sql.bind.BoundJoinChange;
+import io.polarj.sql.bind.BoundQuery;
+import io.polarj.sql.bind.BoundStatement;
+import io.polarj.sql.bind.BoundUpdate;
+import io.polarj.sql.bind.validate.PolarTable;
+import io.polarj.sql.metadata.program.TableTriggers;
+import io.polarj.sql.session.ReadLocking;
+import java.util.HashSet;
+import java.util.Set;
+import org.apache.calcite.rel.BiRel;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.TableScan;
+
+/**
+ * Decides, as MySQL does, how each table scan of a statement locks. The tables that the statement
+ * changes are locked exclusively. Other tables follow their locking clause, or else the session's
+ * {@link ReadLocking}. Immutable.
+ */
+public final class ScanLocking {
+  private final Set<RelNode> targets = new HashSet<>();
+  private final ReadLocking locking;
+  private final boolean locksReads;
+  private final boolean updates;
+  private final PolarTable written;
+
+  public ScanLocking(BoundStatement statement, ReadLocking locking) {
+    this.locking = locking;
+    boolean strict = locking.statements() != ReadLocking.Statements.SOME_DML;
+    boolean shared =
+        switch (statement) {
+          case BoundQuery _ -> locking.statements() == ReadLocking.Statements.ALL;
+          case BoundInsert insert -> strict || insert.source() == null;
+          case BoundUpdate update -> {
+            addTarget(update.source(), 0);
+            yield strict;
+          }
+          case BoundDelete delete -> {
+            addTarget(delete.source(), 0);
+            yield true;
+          }
+          case BoundJoinChange change -> {
+            change.targets().forEach(target -> addTarget(change.source(), target.offset()));
+            yield true;
+          }
+        };
+    locksReads = shared && locking.statements() != ReadLocking.Statements.NONE;
+    updates = statement instanceof BoundUpdate;
+    written =
+        switch (statement) {
+          case BoundInsert insert -> insert.table();
+          case BoundUpdate update -> update.table();
+          case BoundDelete delete -> delete.table();
+          case BoundQuery _, BoundJoinChange _ -> null;
+        };
+  }
+
+  /** Finds the scan whose columns begin at that field of the source's joined row. */
+  private void addTarget(RelNode source, int field) {
+    if (source instanceof TableScan) {
+      targets.add(source);
+      return;
+    }
+    int leftWidth = source.getInput(0).getRowType().getFieldCount();
+    if (source instanceof BiRel join && field >= leftWidth) {
+      addTarget(join.getRight(), field - leftWidth);
+    } else {
+      addTarget(source.getInput(0), field);
+    }
+  }
+
+  public ReadMode resolve(TableScan scan) {
+    if (targets.contains(scan)) {
+      return ReadMode.FOR_UPDATE;
+    }
+    PolarTable table = scan.getTable().unwrap(PolarTable.class);
+    LockMode lock = locking.lock(table.programLock());
+    ReadMode clause = table.lockingClause();
+    if (clause != null) {
+      return lock == LockMode.EXCLUSIVE ? new ReadMode(lock, clause.onConflict()) : clause;
+    }
+    return locksReads ? new ReadMode(lock, LockWait.WAIT) : ReadMode.SNAPSHOT;
+  }
+
+  /** Whether the statement's reads lock without a locking clause. */
+  public boolean locksReads() {
+    return locksReads;
+  }
+
+  /** Whether the scan finds the rows of a single-table UPDATE. */
+  public boolean updates(TableScan scan) {
+    return updates && targets.contains(scan);
+  }
+
+  /**
+   * Whether the statement can change the table between two of its rows: as the target of an UPDATE,
+   * through a trigger or by a cascade.
+   */
+  boolean mayChange(PolarTable table, Catalog catalog) {
+    return written != null
+        && ((updates && table.equals(written))
+            || !TableTriggers.of(written.def()).all().isEmpty()
+            || (table.def().foreignKeys().stream().anyMatch(ScanLocking::cascades)
+                && !catalog.referencesTo(ObjectName.of(written.def())).isEmpty()));
+  }
+
+  private static boolean cascades(ForeignKey key) {
+    return key.onDelete().changesChildren() || key.onUpdate().changesChildren();
+  }
+}

@@ -1,0 +1,208 @@
+package io.polarj.sql.plan.estimate;
+
+import io.polarj.engine.api.KeyRange;
+import io.polarj.engine.api.ReadMode;
+import io.polarj.engine.api.Row;
+import io.polarj.engine.api.RowCursor;
+import io.polarj.engine.api.Table;
+import io.polarj.engine.api.TableStatistics;
+import io.polarj.engine.api.Transaction;
+import io.polarj.engine.schema.IndexColumn;
+import io.polarj.engine.schema.IndexDef;
+import io.polarj.sql.plan.analysis.Conditions;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.util.ImmutableBitSet;
+
+/**
+ * The planner's estimates for one table. They come from the stored statistics and from index dives.
+ * Without statistics, the rows per key are measured at both ends of the index, and conditions have
+ * fixed selectivities. One thread, one statement.
+ */
+public final class TableEstimates {
+  /** Fewer matching sample rows are too noisy to extrapolate. */
+  private static final int SIGNIFICANT_MATCHES = 3;
+
+  private record Part(long index, int columns) {}
+
+  private final PlanContext context;
+  private final Table table;
+  private final Map<Part, Double> rowsPerKey = new HashMap<>();
+  private final TableStatistics stored;
+  private RowSample loadedSample;
+  private double rows = -1;
+
+  /** {@code stored} is null if the table has no statistics. */
+  TableEstimates(PlanContext context, Table table, TableStatistics stored) {
+    this.context = context;
+    this.table = table;
+    this.stored = stored;
+  }
+
+  public Table table() {
+    return table;
+  }
+
+  StatisticsUsed.Entry basis() {
+    return new StatisticsUsed.Entry(table.def(), stored);
+  }
+
+  /** The stored count is more accurate than the engine's, unless the table has changed greatly. */
+  public double rows() {
+    if (rows < 0) {
+      long live = table.rowCountEstimate();
+      boolean valid = stored != null && live <= 2 * stored.rows() && stored.rows() <= 2 * live;
+      rows = Math.max(1, valid ? stored.rows() : live);
+    }
+    return rows;
+  }
+
+  /** Whether statistics exist and were taken when the table had rows. */
+  public boolean analyzed() {
+    return stored != null && stored.rows() > 0;
+  }
+
+  /** The number of distinct combinations of the columns' values. */
+  public OptionalDouble distinct(ImmutableBitSet columns) {
+    if (!analyzed()) {
+      return OptionalDouble.empty();
+    }
+    int count = columns.cardinality();
+    for (IndexDef index : table.def().indexes()) {
+      OptionalLong keys = stored.distinctKeys(index, count);
+      if (keys.isPresent()
+          && index.columns().stream()
+              .limit(count)
+              .allMatch(part -> part.prefixLength() == 0 && columns.get(part.column()))) {
+        return OptionalDouble.of(scaled(keys.getAsLong()));
+      }
+    }
+    double combinations = 1;
+    for (int column : columns) {
+      OptionalLong values = stored.distinctValues(table.def(), column);
+      if (values.isEmpty()) {
+        return OptionalDouble.empty();
+      }
+      combinations *= scaled(values.getAsLong());
+    }
+    return OptionalDouble.of(Math.min(rows(), combinations));
+  }
+
+  /** Many distinct values are assumed to grow with the table, and few to stay the same. */
+  private double scaled(long distinct) {
+    double current = distinct > stored.rows() / 10 ? distinct * rows() / stored.rows() : distinct;
+    return Math.clamp(current, 1, rows());
+  }
+
+  /**
+   * The fraction of rows that satisfy all conditions. Those that the sample can test are tested
+   * together, which accounts for correlated columns and for the two bounds of a range.
+   */
+  public double selectivity(List<RexNode> conditions, int offset, Compilation compilation) {
+    if (!analyzed() || conditions.isEmpty()) {
+      return Conditions.selectivity(conditions);
+    }
+    RowSample sample = sample();
+    BitSet matchingAll = new BitSet();
+    matchingAll.set(0, sample.size());
+    double tested = 1;
+    double untested = 1;
+    for (RexNode condition : conditions) {
+      OptionalDouble ofEquality = equality(condition, offset, compilation);
+      Optional<BitSet> matching = sample.matches(condition, offset, compilation);
+      if (matching.isPresent()) {
+        matchingAll.and(matching.get());
+        tested *= fraction(matching.get().cardinality(), ofEquality.orElse(1));
+      } else {
+        untested *= ofEquality.orElse(Conditions.selectivity(condition));
+      }
+    }
+    return sample.size() == 0 ? untested : untested * fraction(matchingAll.cardinality(), tested);
+  }
+
+  private RowSample sample() {
+    if (loadedSample == null) {
+      loadedSample = new RowSample(context, context.sample(table), table.def().columns().size());
+    }
+    return loadedSample;
+  }
+
+  /** One row of the stored sample, if there is one. */
+  public Optional<Row> sampleRow() {
+    return analyzed() ? sample().middleRow() : Optional.empty();
+  }
+
+  /** With few matches, the sample only limits the estimate that was made without it. */
+  private double fraction(int matches, double otherEstimate) {
+    return matches >= SIGNIFICANT_MATCHES
+        ? (double) matches / sample().size()
+        : Math.min(otherEstimate, (matches + 0.5) / sample().size());
+  }
+
+  /** The average selectivity of {@code column = value}, if the condition has that form. */
+  private OptionalDouble equality(RexNode condition, int offset, Compilation compilation) {
+    ImmutableBitSet own = ImmutableBitSet.range(offset, offset + table.def().columns().size());
+    if (condition.isA(SqlKind.EQUALS)
+        && compilation.references(condition).fields().intersect(own).cardinality() == 1) {
+      for (RexNode operand : ((RexCall) condition).getOperands()) {
+        if (operand instanceof RexInputRef column && own.get(column.getIndex())) {
+          return distinct(ImmutableBitSet.of(column.getIndex() - offset)).stream()
+              .map(values -> 1 / values)
+              .findFirst();
+        }
+      }
+    }
+    return OptionalDouble.empty();
+  }
+
+  /** The average number of rows per distinct value of the index's leading columns. */
+  public double rowsPerKey(IndexDef index, int columns) {
+    if (index.unique() && columns == index.columns().size()) {
+      return 1;
+    }
+    OptionalLong keys = analyzed() ? stored.distinctKeys(index, columns) : OptionalLong.empty();
+    if (keys.isPresent()) {
+      return rows() / scaled(keys.getAsLong());
+    }
+    return rowsPerKey.computeIfAbsent(
+        new Part(index.id(), columns),
+        part -> {
+          Object[] first = edgeKey(index, columns, false);
+          Object[] last = edgeKey(index, columns, true);
+          if (first == null || last == null) {
+            return 1.0;
+          }
+          double a = table.rangeEstimate(index, KeyRange.prefix(first));
+          double b = table.rangeEstimate(index, KeyRange.prefix(last));
+          return Math.max(1, (a + b) / 2);
+        });
+  }
+
+  private Object[] edgeKey(IndexDef index, int columns, boolean reverse) {
+    Transaction sampling = context.beginSampling();
+    try (RowCursor cursor =
+        table.scan(sampling, index, KeyRange.ALL, reverse, false, ReadMode.SNAPSHOT)) {
+      Row row = cursor.next();
+      if (row == null) {
+        return null;
+      }
+      Object[] key = new Object[columns];
+      for (int i = 0; i < columns; i++) {
+        IndexColumn part = index.columns().get(i);
+        key[i] = part.prefixLength() > 0 ? null : row.get(part.column());
+      }
+      return key;
+    } finally {
+      sampling.commit();
+    }
+  }
+}

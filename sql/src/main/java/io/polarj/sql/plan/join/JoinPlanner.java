@@ -1,0 +1,230 @@
+package io.polarj.sql.plan.join;
+
+import io.polarj.sql.operator.PlaceNode;
+import io.polarj.sql.operator.ScanNode;
+import io.polarj.sql.plan.access.LevelPlanner;
+import io.polarj.sql.plan.analysis.Conditions;
+import io.polarj.sql.plan.analysis.Orders;
+import io.polarj.sql.plan.analysis.References;
+import io.polarj.sql.plan.analysis.Request;
+import io.polarj.sql.plan.analysis.RequiredFields;
+import io.polarj.sql.plan.analysis.Subtree;
+import io.polarj.sql.plan.estimate.Planned;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.util.ImmutableBitSet;
+
+/**
+ * Plans a tree of joins. Unless unique keys select a single row, it first finds the cheapest order
+ * for all rows. If the rows are wanted in an order, or only a few of them, it compares that plan
+ * with those that need no sort and can stop early. Single-use.
+ */
+public final class JoinPlanner {
+  /** A plan that stops early reads everything if rows are rarer than estimated. */
+  private static final double EARLY_STOP_MARGIN = 2;
+
+  private record StepKey(int input, ImmutableBitSet joinedNeighbors) {}
+
+  private final LevelPlanner planner;
+  private final Request request;
+  private final JoinGraph graph;
+  private final int width;
+  private final RequiredFields needs;
+  private final Planned[] alone;
+  private final Map<StepKey, JoinStep> steps = new HashMap<>();
+
+  public JoinPlanner(LevelPlanner planner, Join join, Request request) {
+    this.planner = planner;
+    this.request = request;
+    this.graph = new JoinGraph(planner.compilation(), join, request.conditions());
+    this.width = join.getRowType().getFieldCount();
+    this.needs = request.needs().plus(graph.fieldsOfConditions());
+    this.alone = new Planned[graph.inputs().size()];
+  }
+
+  LevelPlanner planner() {
+    return planner;
+  }
+
+  JoinGraph graph() {
+    return graph;
+  }
+
+  int width() {
+    return width;
+  }
+
+  /** The fields that the join's conditions or its consumer read. */
+  RequiredFields needs() {
+    return needs;
+  }
+
+  public Planned plan() {
+    JoinOrder.Partial constant = singleRow();
+    if (constant != null && constant.joined().cardinality() == alone.length) {
+      Planned row = constant.build();
+      return planner.filtered(
+          new Planned(row.node(), row.rows(), row.cost(), true), graph.afterJoin());
+    }
+    JoinOrder search = new JoinOrder(this);
+    JoinOrder.Partial complete =
+        search.cheapest(
+            firstInputs().mapToObj(i -> JoinOrder.Partial.start(i, alone(i), 1)).toList());
+    double rowsRead = request.rowsRead() / Conditions.selectivity(graph.afterJoin());
+    double share = Math.min(1, EARLY_STOP_MARGIN * rowsRead / complete.rows());
+    double cost = complete.cost() + sortCost(complete.rows(), rowsRead);
+    JoinOrder.Partial early = search.cheapest(streamingStarts(constant, share));
+    boolean streams = early != null && early.cost() < cost;
+    Planned planned =
+        new Planned(
+            (streams ? early : complete).build().node(),
+            complete.rows(),
+            complete.cost(),
+            streams && !request.order().isEmpty());
+    return planner.filtered(planned, graph.afterJoin());
+  }
+
+  private double sortCost(double rows, double rowsRead) {
+    return request.order().isEmpty() ? 0 : Orders.sortCost(rows, Math.min(rows, rowsRead));
+  }
+
+  private IntStream firstInputs() {
+    return IntStream.range(0, alone.length).filter(i -> graph.mayFollow(ImmutableBitSet.of(), i));
+  }
+
+  /** The beginnings that deliver rows in the requested order, costed for a share of their rows. */
+  private List<JoinOrder.Partial> streamingStarts(JoinOrder.Partial constant, double share) {
+    List<JoinOrder.Partial> starts = new ArrayList<>();
+    if (request.order().isEmpty() && share == 1) {
+      return starts;
+    }
+    for (int i : firstInputs().toArray()) {
+      List<Request.FieldOrder> order = orderOn(i, ImmutableBitSet.of());
+      if (order != null && Subtree.allowsChoice(graph.inputs().get(i).rel())) {
+        Planned first = order.isEmpty() ? alone(i) : plan(i, order, alone(i).rows() * share);
+        if (order.isEmpty() || first.ordered()) {
+          boolean streams = Subtree.joinsTables(graph.inputs().get(i).rel());
+          starts.add(JoinOrder.Partial.start(i, first, streams ? share : 1));
+        }
+      }
+    }
+    if (constant != null && !request.order().isEmpty()) {
+      addOrderedLookups(constant, share, starts);
+    }
+    return starts;
+  }
+
+  /** The join of all tables of which unique keys select at most one row, or null. */
+  private JoinOrder.Partial singleRow() {
+    JoinOrder.Partial partial =
+        firstInputs()
+            .filter(i -> alone(i).node() instanceof ScanNode scan && scan.access().point())
+            .mapToObj(i -> JoinOrder.Partial.start(i, alone(i), 1))
+            .findFirst()
+            .orElse(null);
+    for (int i = 0; partial != null && i < alone.length; i++) {
+      if (graph.mayFollow(partial.joined(), i)) {
+        JoinStep step = step(i, partial.joined());
+        JoinStep.Lookup lookup = step.choose(1);
+        if (lookup != null && lookup.single()) {
+          partial = partial.extend(i, step, lookup, 1);
+          i = -1;
+        }
+      }
+    }
+    return partial;
+  }
+
+  /** After a single row, the next table's index decides the order. */
+  private void addOrderedLookups(
+      JoinOrder.Partial constant, double share, List<JoinOrder.Partial> starts) {
+    ImmutableBitSet fixed = graph.fields(constant.joined());
+    if (request.order().stream().allMatch(key -> fixed.get(key.field()))) {
+      starts.add(constant);
+      return;
+    }
+    for (int i = 0; i < alone.length; i++) {
+      List<Request.FieldOrder> order = orderOn(i, fixed);
+      if (order != null && graph.mayFollow(constant.joined(), i)) {
+        JoinStep step = step(i, constant.joined());
+        JoinStep.Lookup lookup = step.indexLookup(order, step.rows(1) * share);
+        if (lookup != null) {
+          starts.add(constant.extend(i, step, lookup, share));
+        }
+      }
+    }
+  }
+
+  /** The requested order, without the fixed fields, in fields of the input; or null. */
+  private List<Request.FieldOrder> orderOn(int input, ImmutableBitSet fixed) {
+    ImmutableBitSet fields = graph.inputs().get(input).fields();
+    List<Request.FieldOrder> order = new ArrayList<>();
+    for (Request.FieldOrder key : request.order()) {
+      if (!fixed.get(key.field())) {
+        OptionalInt own = graph.equalColumns().equalField(key.field(), fields);
+        if (own.isEmpty()) {
+          return null;
+        }
+        order.add(new Request.FieldOrder(own.getAsInt(), key.descending()));
+      }
+    }
+    return order;
+  }
+
+  /** Only the joined neighbors affect a step, so most join orders share their steps. */
+  JoinStep step(int input, ImmutableBitSet joined) {
+    return steps.computeIfAbsent(
+        new StepKey(input, joined.intersect(graph.neighbors(input))),
+        key -> new JoinStep(this, input, key.joinedNeighbors()));
+  }
+
+  /** The plan for all rows of an input that satisfy its own conditions. */
+  Planned alone(int input) {
+    if (alone[input] == null) {
+      alone[input] = plan(input, List.of(), Double.POSITIVE_INFINITY);
+    }
+    return alone[input];
+  }
+
+  private Planned plan(int position, List<Request.FieldOrder> order, double rowsRead) {
+    JoinInput input = graph.inputs().get(position);
+    List<RexNode> conditions =
+        input.optional()
+            ? input.on().stream().filter(on -> readsOnly(on, input.fields())).toList()
+            : graph.newConditions(ImmutableBitSet.of(), position);
+    int offset = input.offset();
+    if (input.rel() instanceof TableScan scan) {
+      return planner.scan(scan, offset, width, new Request(needs, conditions, order, rowsRead));
+    }
+    Planned planned =
+        planner.plan(
+            input.rel(),
+            new Request(
+                needs.slice(offset, input.width()),
+                Conditions.shift(conditions, -offset),
+                order.stream()
+                    .map(key -> new Request.FieldOrder(key.field() - offset, key.descending()))
+                    .toList(),
+                rowsRead));
+    return new Planned(
+        new PlaceNode(planned.node(), width, offset),
+        planned.rows(),
+        planned.cost(),
+        planned.ordered());
+  }
+
+  /** Whether the expression is movable and reads some of these fields, but no others. */
+  boolean readsOnly(RexNode node, ImmutableBitSet fields) {
+    References references = planner.compilation().references(node);
+    return references.movable()
+        && !references.fields().isEmpty()
+        && fields.contains(references.fields());
+  }
+}

@@ -1,0 +1,2 @@
+/** The order of joins, and the algorithm of each. */
+package io.polarj.sql.plan.join;

@@ -1,0 +1,315 @@
+package io.polarj.sql.plan.rewrite;
+
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.bind.rel.StoredCalls;
+import io.polarj.sql.plan.analysis.References;
+import io.polarj.sql.value.type.MySqlTypes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.apache.calcite.plan.Contexts;
+import org.apache.calcite.plan.RelOptCostImpl;
+import org.apache.calcite.plan.RelOptRuleCall;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.plan.hep.HepPlanner;
+import org.apache.calcite.plan.hep.HepProgram;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.SetOp;
+import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rel.logical.LogicalFilter;
+import org.apache.calcite.rel.rules.CoreRules;
+import org.apache.calcite.rel.rules.FilterAggregateTransposeRule;
+import org.apache.calcite.rel.rules.FilterJoinRule;
+import org.apache.calcite.rel.rules.FilterProjectTransposeRule;
+import org.apache.calcite.rel.rules.FilterSetOpTransposeRule;
+import org.apache.calcite.rel.rules.FilterSortTransposeRule;
+import org.apache.calcite.rel.rules.ProjectMergeRule;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexLiteral;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.tools.RelBuilder;
+import org.apache.calcite.tools.RelBuilderFactory;
+
+/**
+ * Rewrites a bound tree with Calcite's rules before planning. Conditions are pushed below
+ * projections, aggregations and set operations and into joins, and projections that only select
+ * fields are merged. A rule is suppressed where it would change MySQL's semantics or repeat an
+ * expression that must be evaluated once. Calcite's simplifier is not used, because it treats
+ * literals and NULLs differently from MySQL. Subqueries in expressions are rewritten when they are
+ * planned. Stateless.
+ */
+public final class LogicalRewrites {
+  private static final RelBuilderFactory BUILDERS =
+      RelBuilder.proto(
+          Contexts.of(
+              RelBuilder.Config.DEFAULT
+                  .withSimplify(false)
+                  .withSimplifyLimit(false)
+                  .withSimplifyValues(false)
+                  .withBloat(-1)));
+
+  private static final HepProgram PROGRAM =
+      HepProgram.builder()
+          .addRuleCollection(
+              List.of(
+                  new BelowProject(),
+                  new BelowAggregate(),
+                  new BelowSort(),
+                  new FilterBelowMaterialized(),
+                  new BelowSetOperation(),
+                  new IntoJoin(),
+                  new OutOfJoin(),
+                  new MergeProjects(),
+                  new ProjectAboveJoin(),
+                  CoreRules.PROJECT_REMOVE))
+          .build();
+
+  private LogicalRewrites() {}
+
+  /** Returns an equivalent tree with the same row order and fields. */
+  public static RelNode rewrite(RelNode rel) {
+    RelNode prepared = prepared(FunctionTiming.arrange(rel));
+    if (!anyRuleMayApply(prepared)) {
+      return prepared;
+    }
+    HepPlanner planner = new HepPlanner(PROGRAM, null, true, null, RelOptCostImpl.FACTORY);
+    planner.setRoot(prepared);
+    return planner.findBestExp();
+  }
+
+  /** Isolates the conditions that must not move in separate filters. */
+  private static RelNode prepared(RelNode rel) {
+    List<RelNode> inputs = new ArrayList<>(rel.getInputs().size());
+    boolean same = true;
+    for (RelNode input : rel.getInputs()) {
+      RelNode changed = prepared(input);
+      same &= changed == input;
+      inputs.add(changed);
+    }
+    RelNode node = same ? rel : rel.copy(rel.getTraitSet(), inputs);
+    return node instanceof Filter filter ? split(filter) : node;
+  }
+
+  private static RelNode split(Filter filter) {
+    if (tables(filter.getInput()) && StoredCalls.in(filter.getCondition())) {
+      return filter; // the written order decides for which rows a function runs
+    }
+    List<RexNode> free = new ArrayList<>();
+    List<RexNode> bound = new ArrayList<>();
+    for (RexNode condition : RelOptUtil.conjunctions(filter.getCondition())) {
+      (References.of(condition, Set.of()).movable() || independent(condition, filter)
+              ? free
+              : bound)
+          .add(condition);
+    }
+    if (free.isEmpty() || bound.isEmpty()) {
+      return filter;
+    }
+    var builder = filter.getCluster().getRexBuilder();
+    RelNode lower =
+        LogicalFilter.create(filter.getInput(), RexUtil.composeConjunction(builder, free));
+    return filter.copy(filter.getTraitSet(), lower, RexUtil.composeConjunction(builder, bound));
+  }
+
+  /** Whether the condition is deterministic and its subqueries refer only to enclosing queries. */
+  private static boolean independent(RexNode condition, Filter filter) {
+    Set<Integer> outer = new java.util.TreeSet<>();
+    condition.accept(
+        new RexShuttle() {
+          @Override
+          public RexNode visitSubQuery(RexSubQuery subQuery) {
+            outer.addAll(References.freeVariables(subQuery.rel).keySet());
+            return subQuery;
+          }
+        });
+    filter.getVariablesSet().forEach(own -> outer.remove(own.getId()));
+    return References.of(condition, outer).movable();
+  }
+
+  /** Whether any rule could apply. For most statements, none does. */
+  private static boolean anyRuleMayApply(RelNode rel) {
+    RelNode first = rel.getInputs().isEmpty() ? null : rel.getInput(0);
+    boolean matches =
+        switch (rel) {
+          case Filter filter -> !tables(first);
+          case Project project -> first instanceof Project;
+          case Join join -> !tables(join);
+          default -> false;
+        };
+    return matches || rel.getInputs().stream().anyMatch(LogicalRewrites::anyRuleMayApply);
+  }
+
+  /**
+   * Whether the tree only filters and joins tables. {@code JoinGraph} distributes such conditions.
+   */
+  private static boolean tables(RelNode rel) {
+    return switch (rel) {
+      case TableScan scan -> true;
+      case Filter filter -> tables(filter.getInput());
+      case Join join -> tables(join.getLeft()) && tables(join.getRight());
+      default -> false;
+    };
+  }
+
+  private static boolean moves(Filter filter) {
+    return RelOptUtil.conjunctions(filter.getCondition()).stream()
+        .allMatch(c -> independent(c, filter));
+  }
+
+  private static final class BelowProject extends FilterProjectTransposeRule {
+    BelowProject() {
+      super(
+          FilterProjectTransposeRule.Config.DEFAULT
+              .withOperandFor(Filter.class, f -> true, Project.class, p -> true)
+              .withRelBuilderFactory(BUILDERS)
+              .as(FilterProjectTransposeRule.Config.class));
+    }
+
+    @Override
+    public boolean matches(RelOptRuleCall call) {
+      Filter filter = call.rel(0);
+      Project project = call.rel(1);
+      return moves(filter)
+          && project.getProjects().stream().noneMatch(References::assigns)
+          && References.fields(List.of(filter.getCondition()), Set.of()).asList().stream()
+              .map(field -> project.getProjects().get(field))
+              .allMatch(LogicalRewrites::plain);
+    }
+  }
+
+  public static boolean plain(RexNode node) {
+    References references = References.of(node, Set.of());
+    return references.movable() && !references.hasSubQuery();
+  }
+
+  /** Only below a sort without LIMIT. */
+  private static final class BelowSort extends FilterSortTransposeRule {
+    BelowSort() {
+      super(
+          FilterSortTransposeRule.Config.DEFAULT
+              .withRelBuilderFactory(BUILDERS)
+              .as(FilterSortTransposeRule.Config.class));
+    }
+
+    @Override
+    public boolean matches(RelOptRuleCall call) {
+      Sort sort = call.rel(1);
+      return moves(call.rel(0)) && sort.fetch == null && sort.offset == null;
+    }
+  }
+
+  /** Does not push below an aggregation without keys, which returns a row even for empty input. */
+  private static final class BelowAggregate extends FilterAggregateTransposeRule {
+    BelowAggregate() {
+      super(
+          FilterAggregateTransposeRule.Config.DEFAULT
+              .withRelBuilderFactory(BUILDERS)
+              .as(FilterAggregateTransposeRule.Config.class));
+    }
+
+    @Override
+    public boolean matches(RelOptRuleCall call) {
+      Aggregate aggregate = call.rel(1);
+      Filter filter = call.rel(0);
+      return moves(filter)
+          && aggregate.getGroupCount() > 0
+          && !StoredCalls.in(filter.getCondition());
+    }
+  }
+
+  /** Applies only if the inputs' values compare in the same way as the result's. */
+  private static final class BelowSetOperation extends FilterSetOpTransposeRule {
+    BelowSetOperation() {
+      super(
+          FilterSetOpTransposeRule.Config.DEFAULT
+              .withRelBuilderFactory(BUILDERS)
+              .as(FilterSetOpTransposeRule.Config.class));
+    }
+
+    @Override
+    public boolean matches(RelOptRuleCall call) {
+      SetOp operation = call.rel(1);
+      return moves(call.rel(0))
+          && operation.getInputs().stream().allMatch(input -> alike(input, operation));
+    }
+
+    private static boolean alike(RelNode input, RelNode operation) {
+      for (int i = 0; i < operation.getRowType().getFieldCount(); i++) {
+        ColumnType own = type(input, i);
+        ColumnType result = type(operation, i);
+        if (own.kind() != result.kind()
+            || own.unsigned() != result.unsigned()
+            || own.collation() != result.collation()) {
+          return false;
+        }
+      }
+      return true;
+    }
+
+    private static ColumnType type(RelNode rel, int field) {
+      return MySqlTypes.columnType(rel.getRowType().getFieldList().get(field).getType());
+    }
+  }
+
+  /** Does not convert outer joins to inner joins: {@code JoinGraph} does that without casts. */
+  private static final class IntoJoin extends FilterJoinRule.FilterIntoJoinRule {
+    IntoJoin() {
+      super(
+          FilterIntoJoinRuleConfig.SMART_FALSE
+              .withRelBuilderFactory(BUILDERS)
+              .as(FilterIntoJoinRuleConfig.class));
+    }
+
+    @Override
+    public boolean matches(RelOptRuleCall call) {
+      return moves(call.rel(0));
+    }
+  }
+
+  /** Pushes down the conditions of an inner join that refer to only one side. */
+  private static final class OutOfJoin extends FilterJoinRule.JoinConditionPushRule {
+    OutOfJoin() {
+      super(
+          JoinConditionPushRuleConfig.DEFAULT
+              .withRelBuilderFactory(BUILDERS)
+              .as(JoinConditionPushRuleConfig.class));
+    }
+
+    @Override
+    public boolean matches(RelOptRuleCall call) {
+      Join join = call.rel(0);
+      return join.getJoinType() == JoinRelType.INNER
+          && join.getVariablesSet().isEmpty()
+          && References.of(join.getCondition(), Set.of()).movable();
+    }
+  }
+
+  /** Merges only with a projection that selects fields, so that nothing is evaluated twice. */
+  private static final class MergeProjects extends ProjectMergeRule {
+    MergeProjects() {
+      super(
+          ProjectMergeRule.Config.DEFAULT
+              .withRelBuilderFactory(BUILDERS)
+              .as(ProjectMergeRule.Config.class));
+    }
+
+    @Override
+    public boolean matches(RelOptRuleCall call) {
+      Project top = call.rel(0);
+      Project bottom = call.rel(1);
+      return top.getVariablesSet().isEmpty()
+          && bottom.getVariablesSet().isEmpty()
+          && bottom.getProjects().stream()
+              .allMatch(p -> p instanceof RexInputRef || p instanceof RexLiteral);
+    }
+  }
+}

@@ -1,2 +1,0 @@
-/** The definitions of stored procedures, functions and triggers, and their uses in expressions. */
-package io.polarj.sql.program;

@@ -1,2 +1,0 @@
-/** Relational operators that the binder produces in addition to Calcite's. */
-package io.polarj.sql.rel;

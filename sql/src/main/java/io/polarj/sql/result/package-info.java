@@ -1,2 +1,0 @@
-/** The interface through which statements deliver results to the protocol layer. */
-package io.polarj.sql.result;

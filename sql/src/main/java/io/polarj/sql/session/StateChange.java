@@ -1,4 +1,0 @@
-package io.polarj.sql.session;
-
-/** The new value of an entry of a {@link SessionState}; null if the entry was removed. */
-public record StateChange(StateKey key, byte[] value) {}

@@ -1,0 +1,164 @@
+package io.polarj.sql.session.monitor;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A session's counters, and the cost of the statement that its client sent last. Used by the
+ * connection's thread, except for {@link #counters}, {@link #running} and {@link #internal}.
+ */
+public final class SessionStatistics {
+  /** What one statement took, including the statements that it ran. */
+  public record Cost(long nanos, long lockNanos, long rowsSent, long rowsExamined) {}
+
+  private final Counters counters = new Counters();
+  private final AtomicBoolean running = new AtomicBoolean();
+  private Counters atReset = new Counters();
+  private final List<IntSupplier> preparedStatements = new CopyOnWriteArrayList<>();
+  private volatile boolean internal;
+  private String compression = "";
+  private int compressionLevel;
+  private String text;
+  private Explainable plan;
+  private long startNanos;
+  private long lockNanos;
+  private long sentBefore;
+  private long examinedBefore;
+
+  public void increment(StatusCounter counter) {
+    counters.add(counter, 1);
+  }
+
+  public void add(StatusCounter counter, long amount) {
+    counters.add(counter, amount);
+  }
+
+  /** Adds a source of Prepared_stmt_count, which other threads will call. */
+  public void countPreparedStatements(IntSupplier count) {
+    preparedStatements.add(count);
+  }
+
+  long preparedStatements() {
+    return preparedStatements.stream().mapToLong(IntSupplier::getAsInt).sum();
+  }
+
+  /** Records the protocol compression of the client. */
+  public void compression(String algorithm, int level) {
+    compression = algorithm;
+    compressionLevel = level;
+  }
+
+  /** Empty without compression. */
+  public String compression() {
+    return compression;
+  }
+
+  public int compressionLevel() {
+    return compressionLevel;
+  }
+
+  public void addLockWait(long nanos) {
+    lockNanos += nanos;
+  }
+
+  public void begin(String sql) {
+    increment(StatusCounter.QUESTIONS);
+    running.setOpaque(true);
+    text = sql;
+    lockNanos = 0;
+    sentBefore = counters.get(StatusCounter.POLARJ_ROWS_SENT);
+    examinedBefore = counters.get(StatusCounter.POLARJ_ROWS_EXAMINED);
+    startNanos = System.nanoTime();
+  }
+
+  /** Takes the plan cache's text for {@code sql}. That text repeats, so its digest is cached. */
+  public void parameterized(String sql, String planText) {
+    if (sql.equals(text)) {
+      text = planText;
+    }
+  }
+
+  public void runs(Explainable statementPlan) {
+    plan = statementPlan;
+  }
+
+  /** The plan of the latest statement; empty if it had none. */
+  public String explain() {
+    return plan == null ? "" : plan.explain();
+  }
+
+  /** Drops the plan, which an idle session would otherwise keep on the heap. */
+  public void forgetPlan() {
+    plan = null;
+  }
+
+  /** Whether the latest statement was a successful request of another cluster. */
+  public boolean internal() {
+    return internal;
+  }
+
+  /** The running statement, parameterized if possible. */
+  public String text() {
+    return text;
+  }
+
+  public Cost end(DigestTable table, StatementDigest digest, StatementOutcome outcome) {
+    boolean failed = outcome.failed();
+    Cost cost =
+        new Cost(
+            System.nanoTime() - startNanos,
+            lockNanos,
+            counters.get(StatusCounter.POLARJ_ROWS_SENT) - sentBefore,
+            counters.get(StatusCounter.POLARJ_ROWS_EXAMINED) - examinedBefore);
+    text = null;
+    running.setOpaque(false);
+    increment(digest.command());
+    if (failed) {
+      increment(StatusCounter.POLARJ_STATEMENT_ERRORS);
+    }
+    boolean hidden = !failed && digest.internal();
+    if (hidden != internal) {
+      internal = hidden;
+    }
+    if (!hidden) {
+      counters.addLatency(cost.nanos());
+      table.record(digest, cost, outcome);
+    }
+    return cost;
+  }
+
+  /** Ends a statement that another node will run and record instead. */
+  public void abandon() {
+    forgetPlan();
+    text = null;
+    running.setOpaque(false);
+  }
+
+  /** Sets the session's values to zero. The node's values keep what the session has counted. */
+  public void reset() {
+    atReset = counters.copy();
+  }
+
+  /** The values in which SHOW SESSION STATUS differs from SHOW GLOBAL STATUS. */
+  public Map<String, Long> status() {
+    return Stream.of(StatusCounter.values())
+        .filter(StatusCounter::perSession)
+        .collect(
+            Collectors.toMap(
+                StatusCounter::variableName,
+                counter -> counters.get(counter) - atReset.get(counter)));
+  }
+
+  Counters counters() {
+    return counters;
+  }
+
+  boolean running() {
+    return running.getOpaque();
+  }
+}

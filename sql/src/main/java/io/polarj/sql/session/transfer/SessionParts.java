@@ -1,0 +1,218 @@
+package io.polarj.sql.session.transfer;
+
+import io.polarj.engine.dictionary.TemporaryTableCodec;
+import io.polarj.engine.schema.Collation;
+import io.polarj.engine.temporary.TemporaryTables;
+import io.polarj.sql.metadata.account.AccountName;
+import io.polarj.sql.metadata.account.Privileges;
+import io.polarj.sql.metadata.variable.SystemVariable;
+import io.polarj.sql.metadata.variable.VariableCatalog;
+import io.polarj.sql.metadata.variable.VariableScope;
+import io.polarj.sql.metadata.variable.VariableValues;
+import io.polarj.sql.metadata.variable.Variables;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.session.SessionVariables;
+import io.polarj.sql.session.StateKey.Kind;
+import io.polarj.sql.session.StateReader;
+import io.polarj.sql.session.StateWriter;
+import io.polarj.sql.session.UserLocks;
+import io.polarj.sql.session.UserVariable;
+import io.polarj.sql.session.transfer.SessionState.Part;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The entries of a {@link SessionState} that the session itself holds. */
+public final class SessionParts {
+  /** Temporary tables up to this size, by their memory estimate, are reported on every change. */
+  private static final long REPORTED_TEMPORARY_BYTES = 64 * 1024;
+
+  public static final List<SystemVariable<?>> SESSION_VARIABLES =
+      VariableCatalog.all().stream()
+          .filter(variable -> variable.scope() != VariableScope.GLOBAL)
+          .toList();
+
+  private static final List<SystemVariable<?>> CHARACTERISTICS =
+      List.of(Variables.TRANSACTION_ISOLATION, Variables.TRANSACTION_READ_ONLY);
+
+  private SessionParts() {}
+
+  static Map<Kind, Part> of(Session session) {
+    return Map.of(
+        Kind.VARIABLES, new SystemVariables(session.variables()),
+        Kind.CONTEXT, new Context(session),
+        Kind.DIAGNOSTICS, new Diagnostics(session),
+        Kind.USER_VARIABLE, new UserVariables(session.variables()),
+        Kind.USER_LOCKS, new Locks(session),
+        Kind.TEMPORARY_TABLES, new Tables(session.temporaryTables()));
+  }
+
+  private static final class SystemVariables implements Part {
+    private final SessionVariables variables;
+    private VariableValues polled;
+
+    SystemVariables(SessionVariables variables) {
+      this.variables = variables;
+    }
+
+    @Override
+    public boolean poll() {
+      boolean changed = polled != variables.values();
+      polled = variables.values();
+      return changed;
+    }
+
+    @Override
+    public byte[] encode(String name) {
+      return new StateWriter().variables(variables.values(), SESSION_VARIABLES).toBytes();
+    }
+
+    @Override
+    public void restore(String name, byte[] value) {
+      polled = new StateReader(value).variables();
+      variables.restore(polled);
+    }
+  }
+
+  private record Context(Session session) implements Part {
+    @Override
+    public boolean poll() {
+      return true;
+    }
+
+    @Override
+    public byte[] encode(String name) {
+      StateWriter out =
+          new StateWriter().text(session.security().user()).text(session.currentSchema());
+      VariableValues next = session.transactions().nextCharacteristics();
+      out.flag(next != null);
+      if (next != null) {
+        out.variables(next, CHARACTERISTICS);
+      }
+      Privileges privileges = session.security().loadedPrivileges();
+      out.text(privileges.account().user()).text(privileges.account().host());
+      privileges.activeRoles().forEach(role -> out.text(role.user()).text(role.host()));
+      return out.toBytes();
+    }
+
+    @Override
+    public void restore(String name, byte[] value) {
+      StateReader in = new StateReader(value);
+      session.security().user(in.text());
+      session.database().restore(in.text());
+      session.transactions().nextCharacteristics(in.flag() ? in.variables() : null);
+      AccountName account = new AccountName(in.text(), in.text());
+      List<AccountName> roles = new ArrayList<>();
+      while (in.hasMore()) {
+        roles.add(new AccountName(in.text(), in.text()));
+      }
+      session.security().restore(account, roles);
+      if (!session.placement().offloaded()) {
+        session.services().sessions().accountUsage().resume(session, account);
+      }
+    }
+  }
+
+  private record Diagnostics(Session session) implements Part {
+    @Override
+    public boolean poll() {
+      return true;
+    }
+
+    @Override
+    public byte[] encode(String name) {
+      StateWriter out = new StateWriter();
+      out.number(session.counters().lastInsertId())
+          .number(session.counters().rowCount())
+          .number(session.counters().foundRows());
+      out.position(session.consistency().position()).position(session.placement().observed());
+      session.warnings().write(out);
+      return out.toBytes();
+    }
+
+    @Override
+    public void restore(String name, byte[] value) {
+      StateReader in = new StateReader(value);
+      session.counters().lastInsertId(in.number());
+      session.counters().rowCount(in.number());
+      session.counters().foundRows(in.number());
+      session.consistency().position(in.position());
+      session.placement().observed(in.position());
+      session.warnings().restore(in);
+    }
+  }
+
+  private record UserVariables(SessionVariables variables) implements Part {
+    @Override
+    public byte[] encode(String name) {
+      UserVariable variable = variables.user(name);
+      return variable.equals(UserVariable.UNSET)
+          ? null
+          : new StateWriter().value(variable.value()).constant(variable.collation()).toBytes();
+    }
+
+    @Override
+    public void restore(String name, byte[] value) {
+      if (value == null) {
+        variables.restoreUser(name, UserVariable.UNSET);
+      } else {
+        StateReader in = new StateReader(value);
+        variables.restoreUser(name, new UserVariable(in.value(), in.constant(Collation.class)));
+      }
+    }
+  }
+
+  /** The locks of GET_LOCK, which only the primary holds. */
+  private record Locks(Session session) implements Part {
+    @Override
+    public byte[] encode(String name) {
+      Map<String, Integer> held = locks().heldBy(session.connectionId());
+      StateWriter out = new StateWriter();
+      held.forEach((lock, count) -> out.text(lock).integer(count));
+      return held.isEmpty() ? null : out.toBytes();
+    }
+
+    @Override
+    public void restore(String name, byte[] value) {
+      if (session.placement().offloaded()) {
+        return;
+      }
+      Map<String, Integer> held = new HashMap<>();
+      StateReader in = new StateReader(value == null ? new byte[0] : value);
+      while (in.hasMore()) {
+        held.put(in.text(), in.integer());
+      }
+      locks().reclaim(session.connectionId(), held);
+    }
+
+    private UserLocks locks() {
+      return session.services().sessions().userLocks();
+    }
+  }
+
+  private record Tables(TemporaryTables tables) implements Part {
+    @Override
+    public boolean poll() {
+      return tables.takeModified();
+    }
+
+    @Override
+    public boolean bulky(String name) {
+      return tables.sizeBytes() > REPORTED_TEMPORARY_BYTES;
+    }
+
+    @Override
+    public byte[] encode(String name) {
+      return tables.isEmpty() ? null : TemporaryTableCodec.encode(tables);
+    }
+
+    @Override
+    public void restore(String name, byte[] value) {
+      tables.dropAll();
+      if (value != null) {
+        TemporaryTableCodec.decode(value, tables);
+      }
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** The state of a session, as the proxy carries it from one node to another. */
+package io.polarj.sql.session.transfer;

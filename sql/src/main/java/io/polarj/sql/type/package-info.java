@@ -1,2 +1,0 @@
-/** MySQL types as Calcite types, and MySQL's type rules. */
-package io.polarj.sql.type;

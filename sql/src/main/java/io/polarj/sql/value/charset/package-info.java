@@ -1,0 +1,2 @@
+/** Conversion between Java strings and the bytes of MySQL character sets. */
+package io.polarj.sql.value.charset;

@@ -1,0 +1,78 @@
+package io.polarj.sql.value.json;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Containment and merging of documents. Merging changes its first argument in place. */
+public final class JsonDocuments {
+  private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+  private JsonDocuments() {}
+
+  public static boolean contains(JsonNode target, JsonNode candidate) {
+    if (target.isArray()) {
+      return items(candidate)
+          .allMatch(wanted -> items(target).anyMatch(item -> contains(item, wanted)));
+    }
+    if (target.isObject() && candidate.isObject()) {
+      return JsonText.keys(candidate).stream()
+          .allMatch(name -> target.has(name) && contains(target.get(name), candidate.get(name)));
+    }
+    return equal(target, candidate);
+  }
+
+  public static boolean overlaps(JsonNode a, JsonNode b) {
+    if (a.isObject() && b.isObject()) {
+      return JsonText.keys(a).stream()
+          .anyMatch(name -> b.has(name) && equal(a.get(name), b.get(name)));
+    }
+    return items(a).anyMatch(x -> items(b).anyMatch(y -> equal(x, y)));
+  }
+
+  private static Stream<JsonNode> items(JsonNode node) {
+    return node.isArray() ? IntStream.range(0, node.size()).mapToObj(node::get) : Stream.of(node);
+  }
+
+  private static boolean equal(JsonNode a, JsonNode b) {
+    return JsonOrder.INSTANCE.compare(a, b) == 0;
+  }
+
+  public static JsonNode patched(JsonNode target, JsonNode patch) {
+    if (!patch.isObject()) {
+      return patch;
+    }
+    ObjectNode result = target.isObject() ? (ObjectNode) target : NODES.objectNode();
+    for (String name : JsonText.keys(patch)) {
+      JsonNode value = patch.get(name);
+      if (value.isNull()) {
+        result.remove(name);
+      } else {
+        result.set(name, patched(result.path(name), value));
+      }
+    }
+    return result;
+  }
+
+  public static JsonNode merged(JsonNode a, JsonNode b) {
+    if (a instanceof ObjectNode object && b.isObject()) {
+      for (String name : JsonText.keys(b)) {
+        object.set(name, object.has(name) ? merged(object.get(name), b.get(name)) : b.get(name));
+      }
+      return object;
+    }
+    ArrayNode array = NODES.arrayNode();
+    for (JsonNode part : List.of(a, b)) {
+      if (part.isArray()) {
+        part.forEach(array::add);
+      } else {
+        array.add(part);
+      }
+    }
+    return array;
+  }
+}

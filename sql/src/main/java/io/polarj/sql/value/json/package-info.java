@@ -1,0 +1,2 @@
+/** JSON documents as MySQL reads, orders, prints and addresses them. */
+package io.polarj.sql.value.json;

@@ -1,0 +1,2 @@
+/** SQL values: types, character sets, dates and times, JSON, geometry and full-text queries. */
+package io.polarj.sql.value;

@@ -1,9 +1,0 @@
-package io.polarj.sql.variable;
-
-/** The scope of a system variable. */
-public enum VariableScope {
-  GLOBAL,
-  SESSION,
-  /** Each session has its own value, initialized from the global value. */
-  BOTH
-}

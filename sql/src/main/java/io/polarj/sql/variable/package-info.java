@@ -1,2 +1,0 @@
-/** System variables: their declarations, types and values. */
-package io.polarj.sql.variable;

@@ -1,2 +1,0 @@
-/** The stored definitions of views. */
-package io.polarj.sql.view;
