@@ -1,5 +1,4 @@
 /**
- * Backups, the redo archive and point-in-time restore. docs/operators/BACKUP.md describes the
- * design.
+ * Backups, the redo archive and point-in-time restore. The module's README describes the design.
  */
 package io.polarj.backup;

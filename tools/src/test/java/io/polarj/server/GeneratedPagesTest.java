@@ -6,13 +6,19 @@ import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.Repository;
+import io.polarj.server.config.Keys;
+import io.polarj.server.config.Setting;
 import io.polarj.server.config.Settings;
 import io.polarj.sql.bind.validate.BuiltInFunctions;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Properties;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -23,13 +29,14 @@ import picocli.CommandLine;
 class GeneratedPagesTest {
   private static final String MARKER =
       "<!-- The rest of this page is generated. To update it, run docs/regenerate. -->\n\n";
+  private static final Pattern DURATION_UNIT = Pattern.compile("a duration \\((\\w+)");
 
   @Test
   void theCommandReferenceIsCurrent() throws IOException {
     String reference = CommandReference.of(new CommandLine(PolarJ.class));
 
-    assertThat(reference).contains("### polarj branch list").doesNotContain("branch serve");
-    check("docs/operators/COMMANDS.md", reference);
+    assertThat(reference).contains("`branch list`").doesNotContain("branch serve");
+    check("docs/reference/COMMANDS.md", reference);
   }
 
   @Test
@@ -44,7 +51,7 @@ class GeneratedPagesTest {
 
     assertThat(BuiltInFunctions.scalar()).contains("IF", "ST_X").doesNotContain("ST_AREA", "DIV");
     check(
-        "docs/users/FUNCTIONS.md",
+        "docs/reference/FUNCTIONS.md",
         String.join(
             "\n",
             "## Scalar functions\n",
@@ -57,7 +64,27 @@ class GeneratedPagesTest {
 
   @Test
   void theSettingsReferenceIsCurrent() throws IOException {
-    check("docs/operators/SETTINGS.md", "```properties\n" + Settings.describe() + "```\n");
+    // Some defaults follow other settings, and so differ from their declarations.
+    Properties defaults = new Properties();
+    defaults.load(new StringReader(Settings.describe()));
+    check(
+        "docs/reference/SETTINGS.md",
+        Keys.all().stream()
+            .map(key -> line(key, defaults.getProperty(key.name())))
+            .collect(joining()));
+  }
+
+  /** Names the choices of a setting and the unit of a plain number, but not its range. */
+  private static String line(Setting<?> setting, String value) {
+    String allowed = setting.type().allowed();
+    Matcher duration = DURATION_UNIT.matcher(allowed);
+    String note = "";
+    if (duration.lookingAt() && value.matches("\\d+")) {
+      note = " (" + duration.group(1) + ")";
+    } else if (!allowed.matches("(an?|the) .*|on or off")) {
+      note = " (" + allowed + ")";
+    }
+    return "- `%s=%s`%s: %s\n".formatted(setting.name(), value, note, setting.description());
   }
 
   /** Lists the names, wrapped at 100 columns. */

@@ -33,7 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The HTTP server of the admin API; docs/operators/ADMIN_API.md lists its routes. A GET changes
+ * The HTTP server of the admin API; docs/reference/ADMIN_API.md lists its routes. A GET changes
  * nothing. A POST requires {@code Content-Type: application/json}, which a foreign web page cannot
  * send without a preflight request. {@link TokenPolicy} authenticates requests.
  */

@@ -29,7 +29,7 @@ import java.util.Map;
 
 /**
  * Every setting with its type, default and description. Validation, {@code polarj settings} and the
- * reference in docs/operators/SETTINGS.md derive from these declarations.
+ * reference in docs/reference/SETTINGS.md derive from these declarations.
  */
 public final class Keys {
   private static final Map<String, Setting<?>> ALL = new LinkedHashMap<>();
@@ -660,8 +660,7 @@ public final class Keys {
           "process.heap",
           size(),
           "384M",
-          "Heap of each role's process under `up --processes`. ChunkServers get more for a"
-              + " large disk.");
+          "Base heap of each role's process under `up --processes`. Roles that handle data get more.");
   public static final Setting<String> LOOPS =
       declare(
           "loops",
@@ -729,7 +728,7 @@ public final class Keys {
     return ALL.get(name);
   }
 
-  static List<Setting<?>> all() {
+  public static List<Setting<?>> all() {
     return List.copyOf(ALL.values());
   }
 }
