@@ -1,6 +1,7 @@
 package io.polarj.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.polarj.server.cluster.TestPorts;
 import io.polarj.server.config.Settings;
@@ -8,12 +9,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The package as a user installs it: read-only, under a path with a space, called through a symlink
@@ -22,14 +24,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class PackageIT {
   private static final boolean ROOT = System.getProperty("user.name").equals("root");
   private static final String NOBODY = "65534";
+  private static final String STOP = "polarj down";
 
   @TempDir static Path root;
+  private static Path installation;
   private static Path commands;
   private Path home;
 
   @BeforeAll
   static void install() throws Exception {
-    Path installation = Files.createDirectory(root.resolve("polarj package"));
+    installation = Files.createDirectory(root.resolve("polarj package"));
     String archive = System.getProperty("polarj.package");
     Program.run("tar", "-xzf", archive, "--strip-components=1", "-C", installation.toString());
     assertThat(installation.resolve("prometheus/alerts.yml")).content().contains("alert:");
@@ -40,10 +44,13 @@ final class PackageIT {
         .doesNotContain("io.polarj", "junit");
     commands = Files.createDirectory(root.resolve("commands"));
     Files.createSymbolicLink(commands.resolve("polarj"), installation.resolve("bin/polarj"));
-    for (String tool : List.of("bash", "uname", "dirname", "readlink", "sed")) {
+    for (String tool :
+        List.of("bash", "uname", "dirname", "readlink", "sed", "nproc", "grep", "tr", "rm")) {
       Path found = Path.of(Program.run("sh", "-c", "command -v " + tool).strip());
       Files.createSymbolicLink(commands.resolve(tool), found);
     }
+    // At its usual low priority, the backup would starve on a busy machine.
+    Files.createSymbolicLink(commands.resolve("nice"), Path.of("/usr/bin/env"));
     Program.run("chmod", "755", root.toString(), commands.toString(), installation.toString());
     Program.run("chmod", "-R", "a-w", installation.toString());
   }
@@ -53,34 +60,60 @@ final class PackageIT {
     Program.run("chmod", "-R", "u+w", root.toString());
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"", " --processes"})
-  void startsAClusterAndRunsQueriesAndBenchmarks(String mode) throws Exception {
-    home = Files.createTempDirectory(root, "home");
+  /** The page runs as written, except that its cluster is smaller and uses free ports. */
+  @Test
+  void theTutorialPrintsWhatItShows() throws Exception {
+    home = Files.createDirectory(root.resolve("home"));
     Path data = Files.createDirectory(home.resolve("polarj-data"));
     Files.writeString(data.resolve(Settings.FILE), Tool.SMALL.replace("256M", "512M"));
     if (ROOT) {
       Program.run("chown", "-R", NOBODY, home.toString());
     }
     int port = TestPorts.freeBase();
-    String target = " --table-size 100 --url jdbc:mariadb://127.0.0.1:" + port + "/bench";
+    String page =
+        Files.readString(installation.resolve("docs/TUTORIAL.md"))
+            .replaceAll("\\b3406\\b", String.valueOf(port))
+            .replaceAll("\\b3407\\b", String.valueOf(port + 1));
+    List<TutorialStep> steps = TutorialStep.parse(page);
+    assertThat(steps).hasSize((int) page.lines().filter(line -> line.startsWith("$ ")).count());
 
-    polarj("up --detach --readers 1 --port " + port + mode);
+    // The tutorial's first cluster has a process per role, and its second has one process.
+    Iterator<Executable> beforeEachStop =
+        List.<Executable>of(
+                this::assertLargeLiteralFitsTheDefaultHeap, () -> assertBenchmarkRuns(port))
+            .iterator();
     try {
-      polarj("sql -e", "CREATE DATABASE bench");
-      polarj("bench sysbench oltp_read_write prepare" + target);
-      assertThat(polarj("bench sysbench oltp_read_write run --time 1" + target))
-          .contains("transactions");
-      assertThat(polarj("sql -N -e", "SELECT COUNT(*) FROM bench.sbtest1")).isEqualTo("100\n");
-      assertThat(Program.run("find", data.toString(), "-perm", "/077", "!", "-name", Settings.FILE))
-          .as("files that other users can access")
-          .isEmpty();
-      if (mode.contains("processes")) {
-        assertLargeLiteralFitsTheDefaultHeap();
+      for (TutorialStep step : steps) {
+        if (step.command().equals(STOP)) {
+          assertDoesNotThrow(beforeEachStop.next());
+          assertThat(
+                  Program.run(
+                      "find",
+                      data.toString(),
+                      "-ignore_readdir_race",
+                      "-perm",
+                      "/077",
+                      "!",
+                      "-name",
+                      Settings.FILE))
+              .as("files that other users can access")
+              .isEmpty();
+        }
+        assertThat(shell(step.command())).as(step.command()).matches(step::shows, step.shown());
       }
     } finally {
-      polarj("down");
+      shell(STOP);
     }
+    assertThat(beforeEachStop).isExhausted();
+  }
+
+  private void assertBenchmarkRuns(int port) throws IOException, InterruptedException {
+    String sysbench =
+        "polarj bench sysbench oltp_read_write --table-size 100 --url jdbc:mariadb://127.0.0.1:%d/shop "
+            .formatted(port);
+    shell(sysbench + "prepare");
+    assertThat(shell(sysbench + "run --time 1")).contains("transactions");
+    assertThat(shell("polarj sql -N -e 'SELECT COUNT(*) FROM shop.sbtest1'")).isEqualTo("100\n");
   }
 
   private void assertLargeLiteralFitsTheDefaultHeap() throws IOException, InterruptedException {
@@ -88,17 +121,15 @@ final class PackageIT {
         "CREATE TABLE big (v LONGBLOB); INSERT INTO big VALUES (_binary'%s'); SELECT LENGTH(v) FROM big"
             .formatted("blob €\\0\\'".repeat(5_000_000));
     Files.writeString(home.resolve("big.sql"), script);
-    assertThat(polarj("sql -N -D bench big.sql")).isEqualTo("50000000\n");
+    assertThat(shell("polarj sql -N -D shop big.sql")).isEqualTo("50000000\n");
   }
 
-  private String polarj(String words, String... more) throws IOException, InterruptedException {
+  private String shell(String line) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     if (ROOT) {
       command.addAll(List.of("setpriv", "--reuid", NOBODY, "--regid", NOBODY, "--clear-groups"));
     }
-    command.add(commands.resolve("polarj").toString());
-    command.addAll(List.of(words.split(" ")));
-    command.addAll(List.of(more));
+    command.addAll(List.of(commands.resolve("bash").toString(), "-o", "pipefail", "-c", line));
     ProcessBuilder builder = new ProcessBuilder(command).directory(home.toFile());
     builder.environment().clear();
     builder.environment().put("PATH", commands.toString());
