@@ -22,7 +22,7 @@ class VariableAuditTest {
     StringBuilder text = new StringBuilder();
     try (Stream<Path> files = Files.walk(Path.of("src/main"))) {
       for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
-        if (file.getParent().endsWith("variable") == declarations) {
+        if (file.getParent().endsWith("metadata/variable") == declarations) {
           text.append(Files.readString(file));
         }
       }
