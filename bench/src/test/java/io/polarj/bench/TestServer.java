@@ -59,6 +59,7 @@ public final class TestServer implements AutoCloseable {
                 new SqlEngine(engine, ServerInfo.NONE),
                 Accounts.of(Map.of("root", "")),
                 AuthPlugin.NATIVE,
+                null,
                 null));
     port = server.listen(new Listener("127.0.0.1", 0, false));
     readOnlyPort = server.listen(new Listener("127.0.0.1", 0, true));

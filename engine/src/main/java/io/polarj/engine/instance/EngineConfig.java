@@ -74,29 +74,7 @@ public record EngineConfig(
         lockWaitSeconds,
         KernelSettings.DEFAULT_PENDING_REDO_BYTES,
         SpillSpace.inSystemDirectory().directory(),
-        0);
-  }
-
-  public EngineConfig(
-      long bufferPoolBytes,
-      long redoFileBytes,
-      int logBufferBytes,
-      long maxCheckpointAgeBytes,
-      int dirtyPercent,
-      int lockWaitSeconds,
-      long pendingRedoBytes,
-      Path spillDirectory,
-      long changeBufferBytes) {
-    this(
-        bufferPoolBytes,
-        redoFileBytes,
-        logBufferBytes,
-        maxCheckpointAgeBytes,
-        dirtyPercent,
-        lockWaitSeconds,
-        pendingRedoBytes,
-        spillDirectory,
-        changeBufferBytes,
+        0,
         ColdSettings.NONE);
   }
 

@@ -25,28 +25,9 @@ public record CtrlSettings(
     Objects.requireNonNull(moves, "moves");
   }
 
-  /** Uses the default settings for moves. */
-  public CtrlSettings(
-      long clusterId,
-      int nodeTimeoutMillis,
-      int serviceLeaseMillis,
-      int writerLeaseMillis,
-      int retryMillis,
-      int requestTimeoutMillis,
-      int callsInFlight) {
-    this(
-        clusterId,
-        nodeTimeoutMillis,
-        serviceLeaseMillis,
-        writerLeaseMillis,
-        retryMillis,
-        requestTimeoutMillis,
-        callsInFlight,
-        MoveSettings.DEFAULT);
-  }
-
   public static CtrlSettings forCluster(long clusterId) {
-    return new CtrlSettings(clusterId, 5_000, 5_000, 10_000, 300, 60_000, 128);
+    return new CtrlSettings(
+        clusterId, 5_000, 5_000, 10_000, 300, 60_000, 128, MoveSettings.DEFAULT);
   }
 
   public CtrlSettings withMoves(MoveSettings changed) {

@@ -59,30 +59,4 @@ public record ServiceInfo(
     Objects.requireNonNull(state, "state");
     details = Collections.unmodifiableMap(new TreeMap<>(details));
   }
-
-  /** A service without details. */
-  public ServiceInfo(
-      String name,
-      ServiceKind kind,
-      long incarnation,
-      Address address,
-      int replicationPort,
-      long volume,
-      long durableLsn,
-      long appliedLsn,
-      long epoch,
-      String state) {
-    this(
-        name,
-        kind,
-        incarnation,
-        address,
-        replicationPort,
-        volume,
-        durableLsn,
-        appliedLsn,
-        epoch,
-        state,
-        Map.of());
-  }
 }

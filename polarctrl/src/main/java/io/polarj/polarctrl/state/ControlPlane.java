@@ -70,6 +70,7 @@ import io.polarj.storage.protocol.StorageMessage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
@@ -348,7 +349,8 @@ public final class ControlPlane {
             0,
             0,
             0,
-            state.substring(0, Math.min(state.length(), MAX_STATE_CHARS)));
+            state.substring(0, Math.min(state.length(), MAX_STATE_CHARS)),
+            Map.of());
     return new ServiceStatus(self, true, 0);
   }
 

@@ -11,6 +11,7 @@ import io.polarj.storage.protocol.DiskState;
 import io.polarj.storage.protocol.GroupMember;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -18,7 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class CtrlCodecTest {
   private static final VolumeInfo VOLUME = new VolumeInfo(1, "v", 5, 6, 7, 3, 9, "wrïter");
   private static final ServiceInfo SERVICE =
-      new ServiceInfo("n", ServiceKind.REPLICA, 1, new Address("h", 2), 3, 4, 5, 6, 7, "up");
+      new ServiceInfo(
+          "n", ServiceKind.REPLICA, 1, new Address("h", 2), 3, 4, 5, 6, 7, "up", Map.of());
   private final CtrlCodec codec = new CtrlCodec();
 
   static Stream<CtrlMessage> messages() {

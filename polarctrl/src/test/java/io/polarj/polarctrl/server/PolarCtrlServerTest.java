@@ -13,6 +13,7 @@ import io.polarj.polarctrl.client.CtrlException;
 import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.polarctrl.client.WriterLease;
 import io.polarj.polarctrl.config.CtrlSettings;
+import io.polarj.polarctrl.config.MoveSettings;
 import io.polarj.polarctrl.jdbc.JdbcCtrlStore;
 import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.polarctrl.protocol.VolumeInfo;
@@ -23,6 +24,7 @@ import io.polarj.storage.protocol.DiskState;
 import io.polarj.storage.protocol.FenceEpoch;
 import io.polarj.storage.protocol.NodeHeartbeat;
 import io.polarj.storage.protocol.NodeHeartbeatReply;
+import io.polarj.storage.protocol.NodeMetrics;
 import io.polarj.storage.protocol.Status;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -39,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class PolarCtrlServerTest {
   private static final Address CTRL = new Address("ctrl", 1);
   private static final CtrlSettings SETTINGS =
-      new CtrlSettings(1, 5_000, 5_000, 300, 300, 60_000, 128);
+      new CtrlSettings(1, 5_000, 5_000, 300, 300, 60_000, 128, MoveSettings.DEFAULT);
   @TempDir Path directory;
 
   @Test
@@ -136,7 +138,20 @@ final class PolarCtrlServerTest {
     loop.execute(() ->
         ctrl.send(
             new NodeHeartbeat(
-                1, node, 1, 1, address, "r", DiskState.HEALTHY, "", 9, 9, 0, List.of())));
+                1,
+                node,
+                1,
+                1,
+                address,
+                "r",
+                DiskState.HEALTHY,
+                "",
+                9,
+                9,
+                0,
+                Integer.MAX_VALUE,
+                List.of(),
+                NodeMetrics.NONE)));
     return known;
   }
 }

@@ -37,14 +37,18 @@ import io.polarj.storage.protocol.CreateChunk;
 import io.polarj.storage.protocol.DiskState;
 import io.polarj.storage.protocol.FenceEpoch;
 import io.polarj.storage.protocol.GroupMember;
+import io.polarj.storage.protocol.IoCounters;
 import io.polarj.storage.protocol.NodeHeartbeat;
 import io.polarj.storage.protocol.NodeMetrics;
+import io.polarj.storage.protocol.SnapshotReport;
 import io.polarj.storage.protocol.Status;
 import io.polarj.storage.protocol.StorageMessage;
+import io.polarj.storage.protocol.VolumeLabel;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -254,9 +258,14 @@ final class ControlPlaneTest {
         0,
         0,
         0,
-        0,
+        new ChunkReport.Health(0, 0, 0, 0, 0, 0, 0),
         List.of(1, 2, 3),
-        List.of());
+        List.of(),
+        0,
+        0,
+        VolumeLabel.UNKNOWN,
+        IoCounters.ZERO,
+        SnapshotReport.NONE);
   }
 
   private VolumeInfo find(String name) {
@@ -478,7 +487,17 @@ final class ControlPlaneTest {
     volume("data", 2);
     ServiceInfo primary =
         new ServiceInfo(
-            "db1", ServiceKind.PRIMARY, 1, new Address("h", 3306), 3307, 1, 500, 500, 1, "running");
+            "db1",
+            ServiceKind.PRIMARY,
+            1,
+            new Address("h", 3306),
+            3307,
+            1,
+            500,
+            500,
+            1,
+            "running",
+            Map.of());
     ask(new ServiceHeartbeat(++requestId, CLUSTER, primary));
     onlyReply();
     ask(new ServiceHeartbeat(++requestId, CLUSTER + 1, primary));
@@ -569,6 +588,23 @@ final class ControlPlaneTest {
 
   private static ChunkReport report(ChunkId chunk, ChunkRole role, long term) {
     return new ChunkReport(
-        chunk, MIB, role, term, 0, 0, 0, 0, 0, 0, 0, List.of(1, 2, 3), List.of());
+        chunk,
+        MIB,
+        role,
+        term,
+        0,
+        0,
+        0,
+        0,
+        0,
+        0,
+        new ChunkReport.Health(0, 0, 0, 0, 0, 0, 0),
+        List.of(1, 2, 3),
+        List.of(),
+        0,
+        0,
+        VolumeLabel.UNKNOWN,
+        IoCounters.ZERO,
+        SnapshotReport.NONE);
   }
 }

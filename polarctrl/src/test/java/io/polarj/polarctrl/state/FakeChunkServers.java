@@ -20,6 +20,7 @@ import io.polarj.storage.protocol.GroupMember;
 import io.polarj.storage.protocol.IoCounters;
 import io.polarj.storage.protocol.NameSnapshots;
 import io.polarj.storage.protocol.NodeHeartbeat;
+import io.polarj.storage.protocol.NodeMetrics;
 import io.polarj.storage.protocol.SnapshotName;
 import io.polarj.storage.protocol.SnapshotReport;
 import io.polarj.storage.protocol.Status;
@@ -566,7 +567,9 @@ final class FakeChunkServers {
         1000,
         node.freeBlocks,
         node.replicas.size(),
-        reports);
+        Integer.MAX_VALUE,
+        reports,
+        NodeMetrics.NONE);
   }
 
   private ChunkReport report(Node node, ChunkId chunk, Replica replica) {

@@ -318,7 +318,12 @@ public final class ProxySession {
     Leg leg = legs.open(backend, clock.nanoTime());
     leg.link.send(
         new LinkFrame.Open(
-            purpose, connectionId, client.address(), client.tlsOffered(), leg.state.catchUp()));
+            purpose,
+            connectionId,
+            client.address(),
+            client.tlsOffered(),
+            leg.state.catchUp(),
+            true));
     return leg;
   }
 

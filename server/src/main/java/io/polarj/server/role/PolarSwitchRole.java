@@ -13,6 +13,7 @@ import io.polarj.server.config.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** The PolarSwitch daemon, through which all processes of a host access volumes. */
 public final class PolarSwitchRole implements Role {
@@ -57,7 +58,8 @@ public final class PolarSwitchRole implements Role {
     String name = cluster.hosts().serviceName("polarswitch", "" + cluster.hosts().self().id());
     Address host = new Address(cluster.host(), 0);
     String state = daemon.describe().join();
-    return new ServiceInfo(name, ServiceKind.POLARSWITCH, incarnation, host, 0, 0, 0, 0, 0, state);
+    return new ServiceInfo(
+        name, ServiceKind.POLARSWITCH, incarnation, host, 0, 0, 0, 0, 0, state, Map.of());
   }
 
   @Override

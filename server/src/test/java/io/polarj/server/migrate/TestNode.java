@@ -87,7 +87,7 @@ final class TestNode implements AutoCloseable {
     server =
         new MySqlServer(
             new ServerContext(
-                services, sql, Accounts.of(Map.of("root", "")), AuthPlugin.NATIVE, null));
+                services, sql, Accounts.of(Map.of("root", "")), AuthPlugin.NATIVE, null, null));
     follower = BinlogFollower.open(services, sql, identity);
     port = server.listen(new Listener("127.0.0.1", port, false));
     follower.resume();

@@ -14,6 +14,7 @@ import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceKind;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,17 @@ final class ReporterTest {
   private static final Address CTRL = new Address("ctrl", 1);
   private static final ServiceInfo STATE =
       new ServiceInfo(
-          "replica-1", ServiceKind.REPLICA, 1, new Address("r", 1), 0, 1, 0, 0, 1, "serving");
+          "replica-1",
+          ServiceKind.REPLICA,
+          1,
+          new Address("r", 1),
+          0,
+          1,
+          0,
+          0,
+          1,
+          "serving",
+          Map.of());
 
   @Test
   void reportingContinuesAfterAFailure() {

@@ -189,7 +189,7 @@ final class SimClient {
     }
     long oldest = writes.firstKey();
     return request.payload == null
-        ? new DiscardRequest(SimNode.CHUNK, epoch, id, request.number, oldest, offset, length)
+        ? new DiscardRequest(SimNode.CHUNK, epoch, id, request.number, oldest, offset, length, 0)
         : new WriteRequest(
             SimNode.CHUNK, epoch, id, request.number, oldest, offset, request.payload);
   }

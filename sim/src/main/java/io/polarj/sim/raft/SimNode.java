@@ -1,5 +1,6 @@
 package io.polarj.sim.raft;
 
+import io.polarj.storage.raft.copy.CopyRateLimiter;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Link;
 import io.polarj.platform.net.Message;
@@ -116,27 +117,17 @@ final class SimNode implements SimHost.Program {
         log -> {
           RaftReplica made =
               new RaftReplica(
-                  new ReplicaSetup(
-                      CHUNK,
-                      id,
-                      members,
-                      incarnation.loop(),
-                      incarnation.random().split("raft"),
-                      settings,
-                      log,
-                      log.recovered(),
-                      new DiskStore(
+                  new ReplicaSetup(CHUNK, id, members, incarnation.loop(), incarnation.random().split("raft"), settings, log, log.recovered(), new DiskStore(
                           incarnation.disk(),
                           0,
                           chunkBytes,
                           buffers,
                           log,
-                          () -> replica.appliedEntries()),
-                      (to, message) ->
+                          () -> replica.appliedEntries()), (to, message) ->
                           links
                               .computeIfAbsent(
                                   to, n -> incarnation.network().connect(address(n), (l, m) -> {}))
-                              .send(message)),
+                              .send(message), new CopyRateLimiter(0)),
                   new Listener());
           replica = made;
           made.start();
@@ -180,13 +171,7 @@ final class SimNode implements SimHost.Program {
               m.length(),
               (outcome, bytes) ->
                   from.send(
-                      new ReadReply(
-                          m.chunk(),
-                          m.requestId(),
-                          status(outcome),
-                          hint(),
-                          bytes == null ? new byte[0] : bytes,
-                          "")));
+                      new ReadReply(m.chunk(), m.requestId(), status(outcome), hint(), bytes == null ? new byte[0] : bytes, "", 0)));
       case FenceEpoch m ->
           replica.fence(
               m.epoch(),

@@ -16,6 +16,7 @@ import io.polarj.storage.raft.RaftSettings;
 import io.polarj.storage.raft.RequestId;
 import io.polarj.storage.raft.WriteRequest;
 import io.polarj.storage.raft.apply.ChunkStore;
+import io.polarj.storage.raft.copy.CopyRateLimiter;
 import io.polarj.storage.raft.log.AppliedEntries;
 import io.polarj.storage.raft.log.EntryHeader;
 import io.polarj.storage.raft.log.HardState;
@@ -237,7 +238,8 @@ final class RaftScript {
                   log,
                   log.recovered(),
                   store,
-                  (to, message) -> network.add(new Sent(id, to, message))),
+                  (to, message) -> network.add(new Sent(id, to, message)),
+                  new CopyRateLimiter(0)),
               this);
       replica.start();
       run();

@@ -21,14 +21,6 @@ public record ServerContext(
     AuthPlugin defaultPlugin,
     SslContext tls,
     SslContext standbyTls) {
-  public ServerContext(
-      SessionServices services,
-      SqlEngine engine,
-      Accounts accounts,
-      AuthPlugin defaultPlugin,
-      SslContext tls) {
-    this(services, engine, accounts, defaultPlugin, tls, null);
-  }
 
   /** Creates the handler for a client that has asked for TLS. */
   ChannelHandler newTlsHandler(ByteBufAllocator allocator) {

@@ -56,6 +56,7 @@ class EventSchedulerTest {
                   new SqlEngine(fixture.engine, ServerInfo.NONE),
                   Accounts.of(Map.of("root", "")),
                   AuthPlugin.NATIVE,
+                  null,
                   null));
       scheduler = new EventScheduler(server, Runnable::run);
     }

@@ -84,7 +84,8 @@ public final class ServerFixture implements AutoCloseable {
                 new SqlEngine(engine, new Info(sessions), pool, space),
                 Accounts.of(Map.of("root", "", "ann", PASSWORD)),
                 plugin,
-                tls));
+                tls,
+                null));
     this.port = server.listen(new Listener("127.0.0.1", port, false));
     this.readOnlyPort = server.listen(new Listener("127.0.0.1", 0, true));
     engine.createSchema("test");

@@ -413,6 +413,6 @@ final class ClientCalls {
 
   private static void refuse(
       Link from, ReadRequest request, Status status, int hint, String message) {
-    from.send(new ReadReply(request.chunk(), request.requestId(), status, hint, NOTHING, message));
+    from.send(new ReadReply(request.chunk(), request.requestId(), status, hint, NOTHING, message, 0));
   }
 }

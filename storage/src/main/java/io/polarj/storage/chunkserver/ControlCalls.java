@@ -127,7 +127,10 @@ final class ControlCalls {
             request.epoch(),
             request.members(),
             request.volume(),
-            request.generation());
+            request.generation(),
+            0,
+            0,
+            List.of());
       } catch (IllegalArgumentException e) {
         answer.end(Status.INVALID, 0, e.getMessage());
         return;

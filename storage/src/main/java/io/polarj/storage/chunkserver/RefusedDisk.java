@@ -7,6 +7,7 @@ import io.polarj.platform.net.Link;
 import io.polarj.platform.net.Network;
 import io.polarj.storage.protocol.DiskState;
 import io.polarj.storage.protocol.NodeHeartbeat;
+import io.polarj.storage.protocol.NodeMetrics;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -72,7 +73,9 @@ public final class RefusedDisk {
             0,
             0,
             0,
-            List.of());
+            Integer.MAX_VALUE,
+            List.of(),
+            NodeMetrics.NONE);
     controllers.forEach(link -> link.send(heartbeat));
     reporting = loop.schedule(config.heartbeatMillis() * 1_000_000L, this::report);
   }

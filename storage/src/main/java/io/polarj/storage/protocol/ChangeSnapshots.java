@@ -37,11 +37,6 @@ public record ChangeSnapshots(
     }
   }
 
-  /** Takes or deletes a snapshot. */
-  public ChangeSnapshots(long requestId, ChunkId chunk, Action action, int snapshot) {
-    this(requestId, chunk, action, snapshot, snapshot);
-  }
-
   public ChangeSnapshots {
     Objects.requireNonNull(chunk, "chunk");
     Objects.requireNonNull(action, "action");

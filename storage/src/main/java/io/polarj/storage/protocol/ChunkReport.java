@@ -68,42 +68,6 @@ public record ChunkReport(
     Objects.requireNonNull(snapshots, "snapshots");
   }
 
-  /** Reports an original replica in the initial configuration, without a label or counters. */
-  public ChunkReport(
-      ChunkId chunk,
-      long chunkBytes,
-      ChunkRole role,
-      long term,
-      int leaderHint,
-      long epoch,
-      long lastIndex,
-      long commitIndex,
-      long appliedIndex,
-      long allocatedBlocks,
-      long corruptSectors,
-      List<Integer> voters,
-      List<Integer> learners) {
-    this(
-        chunk,
-        chunkBytes,
-        role,
-        term,
-        leaderHint,
-        epoch,
-        lastIndex,
-        commitIndex,
-        appliedIndex,
-        allocatedBlocks,
-        new Health(corruptSectors, 0, 0, 0, 0, 0, 0),
-        voters,
-        learners,
-        0,
-        0,
-        VolumeLabel.UNKNOWN,
-        IoCounters.ZERO,
-        SnapshotReport.NONE);
-  }
-
   public int newestSnapshot() {
     return snapshots.newest();
   }

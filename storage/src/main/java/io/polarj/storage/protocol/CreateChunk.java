@@ -53,21 +53,17 @@ public record CreateChunk(
     members = List.copyOf(members);
   }
 
-  /** Creates an empty replica. */
-  public CreateChunk(
-      long requestId,
-      ChunkId chunk,
-      long chunkBytes,
-      long epoch,
-      List<GroupMember> members,
-      VolumeLabel volume,
-      long generation) {
-    this(requestId, chunk, chunkBytes, epoch, members, volume, generation, Origin.NONE);
-  }
-
   /** Creates an original replica without a volume label. */
   public CreateChunk(
       long requestId, ChunkId chunk, long chunkBytes, long epoch, List<GroupMember> members) {
-    this(requestId, chunk, chunkBytes, epoch, members, VolumeLabel.UNKNOWN, 0);
+    this(
+        requestId,
+        chunk,
+        chunkBytes,
+        epoch,
+        members,
+        VolumeLabel.UNKNOWN,
+        0,
+        CreateChunk.Origin.NONE);
   }
 }

@@ -19,17 +19,6 @@ public record DiscardRequest(
     int length,
     int snapshot)
     implements StorageMessage {
-  /** Creates a discard by a client that knows of no snapshot. */
-  public DiscardRequest(
-      ChunkId chunk,
-      long epoch,
-      long clientId,
-      long sequence,
-      long oldestPending,
-      long offset,
-      int length) {
-    this(chunk, epoch, clientId, sequence, oldestPending, offset, length, 0);
-  }
 
   public DiscardRequest {
     Objects.requireNonNull(chunk, "chunk");

@@ -31,36 +31,6 @@ public record NodeHeartbeat(
     List<ChunkReport> reports,
     NodeMetrics metrics)
     implements StorageMessage {
-  /** Creates a heartbeat without metrics or a chunk limit. */
-  public NodeHeartbeat(
-      long clusterId,
-      int node,
-      long incarnation,
-      long beat,
-      Address address,
-      String failureDomain,
-      DiskState disk,
-      String diskMessage,
-      long totalBlocks,
-      long freeBlocks,
-      int chunkCount,
-      List<ChunkReport> reports) {
-    this(
-        clusterId,
-        node,
-        incarnation,
-        beat,
-        address,
-        failureDomain,
-        disk,
-        diskMessage,
-        totalBlocks,
-        freeBlocks,
-        chunkCount,
-        Integer.MAX_VALUE,
-        reports,
-        NodeMetrics.NONE);
-  }
 
   public NodeHeartbeat {
     Objects.requireNonNull(metrics, "metrics");

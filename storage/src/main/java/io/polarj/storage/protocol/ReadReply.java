@@ -17,15 +17,6 @@ public record ReadReply(
     String message,
     int snapshot)
     implements StorageMessage {
-  public ReadReply(
-      ChunkId chunk,
-      long requestId,
-      Status status,
-      int leaderHint,
-      byte[] payload,
-      String message) {
-    this(chunk, requestId, status, leaderHint, payload, message, 0);
-  }
 
   public ReadReply {
     Objects.requireNonNull(chunk, "chunk");

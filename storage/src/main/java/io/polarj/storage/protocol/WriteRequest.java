@@ -36,21 +36,9 @@ public record WriteRequest(
       long oldestPending,
       long offset,
       byte[] payload) {
-    this(chunk, epoch, clientId, sequence, oldestPending, offset, payload, 0);
+    this(chunk, epoch, clientId, sequence, oldestPending, offset, payload, 0, false);
   }
 
-  /** Creates a write of all sectors. */
-  public WriteRequest(
-      ChunkId chunk,
-      long epoch,
-      long clientId,
-      long sequence,
-      long oldestPending,
-      long offset,
-      byte[] payload,
-      int snapshot) {
-    this(chunk, epoch, clientId, sequence, oldestPending, offset, payload, snapshot, false);
-  }
 
   public WriteRequest {
     Objects.requireNonNull(chunk, "chunk");

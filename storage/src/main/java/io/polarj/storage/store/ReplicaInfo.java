@@ -34,18 +34,6 @@ public record ReplicaInfo(
     List<SnapshotName> names) {
   private static final long MAX_CHUNK_BYTES = 1L << 40;
 
-  /** Describes a replica that is not a clone. */
-  public ReplicaInfo(
-      long number,
-      ChunkId chunk,
-      long chunkBytes,
-      long epoch,
-      List<GroupMember> members,
-      VolumeLabel volume,
-      long generation) {
-    this(number, chunk, chunkBytes, epoch, members, volume, generation, 0, 0, List.of());
-  }
-
   /** The metadata of a clone after it has been detached. */
   ReplicaInfo detached() {
     return new ReplicaInfo(

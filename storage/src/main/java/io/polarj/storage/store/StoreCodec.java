@@ -156,7 +156,8 @@ final class StoreCodec {
       members.add(new GroupMember(in.getInt(), new Address(in.getString(), in.getInt())));
     }
     if (version == 0) {
-      return new ReplicaInfo(number, chunk, bytes, epoch, members, VolumeLabel.UNKNOWN, 0);
+      return new ReplicaInfo(
+          number, chunk, bytes, epoch, members, VolumeLabel.UNKNOWN, 0, 0, 0, List.of());
     }
     VolumeLabel volume = new VolumeLabel(in.getString(), in.getInt());
     long generation = in.getLong();

@@ -128,7 +128,14 @@ class AcceptLossTest {
     ask(
         SPARE,
         new CreateChunk(
-            6, CHUNK, VirtualCluster.CHUNK_BYTES, 1, List.of(), VolumeLabel.UNKNOWN, 1));
+            6,
+            CHUNK,
+            VirtualCluster.CHUNK_BYTES,
+            1,
+            List.of(),
+            VolumeLabel.UNKNOWN,
+            1,
+            CreateChunk.Origin.NONE));
     ask(survivor, new ChangeMembers(7, CHUNK, List.of(left), List.of(added)));
     cluster.loop.advance(5 * SECOND);
     ask(survivor, new ChangeMembers(8, CHUNK, List.of(left, added), List.of()));

@@ -363,7 +363,8 @@ class CopyTest {
   private void startEmptySpare() {
     cluster.startSpare();
     cluster.links[VirtualCluster.SPARE].send(
-        new CreateChunk(6, CHUNK, CHUNK_BYTES, 1, List.of(), VolumeLabel.UNKNOWN, 1));
+        new CreateChunk(
+            6, CHUNK, CHUNK_BYTES, 1, List.of(), VolumeLabel.UNKNOWN, 1, CreateChunk.Origin.NONE));
     cluster.loop.advance(SECOND);
   }
 

@@ -75,7 +75,7 @@ class DetachTest {
   }
 
   private static ChangeSnapshots snapshot(ChunkId chunk, int number) {
-    return new ChangeSnapshots(7, chunk, ChangeSnapshots.Action.TAKE, number);
+    return new ChangeSnapshots(7, chunk, ChangeSnapshots.Action.TAKE, number, number);
   }
 
   private int leader() {
@@ -188,7 +188,8 @@ class DetachTest {
     byte[] expected = makeClone();
     cluster.startSpare();
     CreateChunk create =
-        new CreateChunk(9, CLONE, CHUNK_BYTES, 1, List.of(), VolumeLabel.UNKNOWN, 1);
+        new CreateChunk(
+            9, CLONE, CHUNK_BYTES, 1, List.of(), VolumeLabel.UNKNOWN, 1, CreateChunk.Origin.NONE);
     assertThat(ask(VirtualCluster.SPARE, create)).isEqualTo(Status.OK);
     List<GroupMember> all =
         IntStream.rangeClosed(1, VirtualCluster.SPARE)
@@ -251,7 +252,7 @@ class DetachTest {
   }
 
   private static ChangeSnapshots snapshots(ChangeSnapshots.Action action) {
-    return new ChangeSnapshots(7, CHUNK, action, 1);
+    return new ChangeSnapshots(7, CHUNK, action, 1, 1);
   }
 
   private void assertUsedBlocks(int count) {

@@ -106,7 +106,7 @@ final class FullDiskTest {
     for (int i = 0; i < 30; i++) {
       sequence++;
       cluster.links[leader(id(0))].send(
-          new DiscardRequest(id(0), 1, 8, sequence, sequence, (255L - i) * PIECE, PIECE));
+          new DiscardRequest(id(0), 1, 8, sequence, sequence, (255L - i) * PIECE, PIECE, 0));
       cluster.loop.advance(VirtualCluster.SECOND / 5);
     }
     cluster.settle();

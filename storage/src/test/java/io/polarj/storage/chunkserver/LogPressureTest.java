@@ -123,7 +123,7 @@ class LogPressureTest {
     writers.forEach(Writer::next);
     for (int number = 1; number <= 20; number++) {
       links[leader(0)].send(
-          new DiscardRequest(chunk(0), 1, DISCARDER, number, number, CHUNK_BYTES / 2, 1 << 16));
+          new DiscardRequest(chunk(0), 1, DISCARDER, number, number, CHUNK_BYTES / 2, 1 << 16, 0));
       loop.advance(10 * MILLI);
     }
     assertThat(pending).as("writes in progress").isNotEmpty();

@@ -53,7 +53,8 @@ class SnapshotNameTest {
   private void change(Action action, int snapshot) {
     for (int node = 1; node <= NODES; node++) {
       if (cluster.servers[node].replica(FIRST).status().serving()) {
-        assertThat(ask(node, new ChangeSnapshots(2, FIRST, action, snapshot))).isEqualTo(Status.OK);
+        assertThat(ask(node, new ChangeSnapshots(2, FIRST, action, snapshot, snapshot)))
+            .isEqualTo(Status.OK);
         cluster.loop.advance(SECOND); // followers learn that it is committed
         return;
       }

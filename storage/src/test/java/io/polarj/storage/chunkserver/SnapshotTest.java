@@ -275,7 +275,7 @@ class SnapshotTest {
     sequence++;
     cluster.answers.clear();
     cluster.links[cluster.leader()].send(
-        new WriteRequest(CHUNK, 1, 9, sequence, sequence, offset, payload, snapshot));
+        new WriteRequest(CHUNK, 1, 9, sequence, sequence, offset, payload, snapshot, false));
     cluster.loop.advance(SECOND / 10);
     return (WriteReply) cluster.answers.getFirst();
   }

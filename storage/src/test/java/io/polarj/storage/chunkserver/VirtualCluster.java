@@ -204,7 +204,7 @@ final class VirtualCluster {
   WriteReply discard(long offset, int length) {
     sequence++;
     answers.clear();
-    links[leader()].send(new DiscardRequest(CHUNK, 1, 8, sequence, sequence, offset, length));
+    links[leader()].send(new DiscardRequest(CHUNK, 1, 8, sequence, sequence, offset, length, 0));
     loop.advance(SECOND / 10);
     assertThat(answers).hasSize(1);
     return (WriteReply) answers.getFirst();

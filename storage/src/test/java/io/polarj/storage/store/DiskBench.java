@@ -114,14 +114,28 @@ final class DiskBench {
             payload.length,
             0,
             0,
-            Hashes.crc32c(payload)),
+            Hashes.crc32c(payload),
+            1,
+            0),
         payload);
   }
 
   static LogEntry discard(long index, long offset, int length) {
     return new LogEntry(
         new EntryHeader(
-            index, 1, 1, EntryKind.DISCARD, new RequestId(9, index, 1), 1, offset, length, 0, 0, 0),
+            index,
+            1,
+            1,
+            EntryKind.DISCARD,
+            new RequestId(9, index, 1),
+            1,
+            offset,
+            length,
+            0,
+            0,
+            0,
+            1,
+            0),
         new byte[0]);
   }
 

@@ -89,18 +89,6 @@ public sealed interface MetadataObject {
       extents = List.copyOf(extents);
     }
 
-    public Inode(
-        long id,
-        boolean directory,
-        int links,
-        long size,
-        long modifiedMillis,
-        int extentCount,
-        List<Extent> extents,
-        Access access) {
-      this(id, directory, links, size, modifiedMillis, extentCount, extents, access, false);
-    }
-
     /** Without permissions. */
     public Inode(
         long id,
@@ -110,7 +98,7 @@ public sealed interface MetadataObject {
         long modifiedMillis,
         int extentCount,
         List<Extent> extents) {
-      this(id, directory, links, size, modifiedMillis, extentCount, extents, Access.UNSET);
+      this(id, directory, links, size, modifiedMillis, extentCount, extents, Access.UNSET, false);
     }
 
     /** Returns a copy with the given total of extents, and those stored in the inode itself. */

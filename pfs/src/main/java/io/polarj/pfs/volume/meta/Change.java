@@ -48,7 +48,7 @@ public final class Change {
   public long createInode(boolean directory, long nowMillis, Access access) {
     int objectNo = reserveObject();
     long id = idFor(objectNo);
-    images.put(objectNo, new Inode(id, directory, 1, 0, nowMillis, 0, List.of(), access));
+    images.put(objectNo, new Inode(id, directory, 1, 0, nowMillis, 0, List.of(), access, false));
     return id;
   }
 
@@ -56,7 +56,8 @@ public final class Change {
   public long createInode(long nowMillis, long size, Extent content, Access access) {
     int objectNo = reserveObject();
     long id = idFor(objectNo);
-    images.put(objectNo, new Inode(id, false, 1, size, nowMillis, 1, List.of(content), access));
+    images.put(
+        objectNo, new Inode(id, false, 1, size, nowMillis, 1, List.of(content), access, false));
     return id;
   }
 
@@ -122,7 +123,8 @@ public final class Change {
             modifiedMillis,
             image.extentCount(),
             image.extents(),
-            access));
+            access,
+            false));
   }
 
   /** Fills holes of a file with blocks. A transaction may call this or {@link #takeBlocks} once. */

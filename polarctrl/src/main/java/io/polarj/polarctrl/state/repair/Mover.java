@@ -325,7 +325,8 @@ public final class Mover {
               volume.info().epoch(),
               List.of(),
               new VolumeLabel(volume.info().name(), volume.info().replicas()),
-              stored.id()));
+              stored.id(),
+              CreateChunk.Origin.NONE));
     } else {
       send.accept(
           address,

@@ -8,7 +8,11 @@ import io.polarj.storage.protocol.ChunkReport;
 import io.polarj.storage.protocol.ChunkRole;
 import io.polarj.storage.protocol.DiskState;
 import io.polarj.storage.protocol.GroupTerm;
+import io.polarj.storage.protocol.IoCounters;
 import io.polarj.storage.protocol.NodeHeartbeat;
+import io.polarj.storage.protocol.NodeMetrics;
+import io.polarj.storage.protocol.SnapshotReport;
+import io.polarj.storage.protocol.VolumeLabel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +35,24 @@ final class ReportTableTest {
     beat++;
     ChunkReport report =
         new ChunkReport(
-            CHUNK, 1 << 20, role, term, 0, 1, index, index, index, 1, 0, voters, List.of());
+            CHUNK,
+            1 << 20,
+            role,
+            term,
+            0,
+            1,
+            index,
+            index,
+            index,
+            1,
+            new ChunkReport.Health(0, 0, 0, 0, 0, 0, 0),
+            voters,
+            List.of(),
+            0,
+            0,
+            VolumeLabel.UNKNOWN,
+            IoCounters.ZERO,
+            SnapshotReport.NONE);
     return reports.onHeartbeat(
         new NodeHeartbeat(
             1,
@@ -45,7 +66,9 @@ final class ReportTableTest {
             10,
             5,
             chunkCount,
-            List.of(report)),
+            Integer.MAX_VALUE,
+            List.of(report),
+            NodeMetrics.NONE),
         beat);
   }
 

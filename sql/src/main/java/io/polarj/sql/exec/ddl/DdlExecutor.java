@@ -207,6 +207,7 @@ public final class DdlExecutor {
                 List.of(),
                 TableOptions.withCollation(create.options(), collation),
                 create.collated(),
+                null,
                 null),
             schema,
             session);

@@ -132,28 +132,6 @@ public sealed interface Statement {
       Rows rows,
       PartitionClause partitioning)
       implements Ddl {
-    public CreateTable(
-        TableName name,
-        boolean ifNotExists,
-        boolean temporary,
-        List<ColumnDef> columns,
-        List<IndexSpec> indexes,
-        List<Constraint> constraints,
-        Map<String, String> options,
-        Set<String> collated,
-        Rows rows) {
-      this(
-          name,
-          ifNotExists,
-          temporary,
-          columns,
-          indexes,
-          constraints,
-          options,
-          collated,
-          rows,
-          null);
-    }
 
     public CreateTable withRows(Rows newRows) {
       return new CreateTable(
@@ -201,7 +179,8 @@ public sealed interface Statement {
               new ArrayList<>(),
               options,
               new HashSet<>(),
-              rows);
+              rows,
+              null);
       elements.forEach(table::add);
       return table;
     }

@@ -62,16 +62,7 @@ public sealed interface LinkFrame {
       boolean tls,
       List<StateChange> state,
       boolean compression)
-      implements LinkFrame {
-    public Open(
-        Purpose purpose,
-        long connectionId,
-        InetAddress client,
-        boolean tls,
-        List<StateChange> state) {
-      this(purpose, connectionId, client, tls, state, true);
-    }
-  }
+      implements LinkFrame {}
 
   /**
    * The client compresses from now on, and expects that of all bytes after the next {@link Data}.

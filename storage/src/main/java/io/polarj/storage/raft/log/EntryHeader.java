@@ -33,35 +33,6 @@ public record EntryHeader(
     int era,
     int argument) {
 
-  /** An entry of the first era. */
-  public EntryHeader(
-      long index,
-      long segment,
-      long ballot,
-      EntryKind kind,
-      RequestId request,
-      long epoch,
-      long offset,
-      int length,
-      long conflicts,
-      int lookBehind,
-      int crc) {
-    this(
-        index,
-        segment,
-        ballot,
-        kind,
-        request,
-        epoch,
-        offset,
-        length,
-        conflicts,
-        lookBehind,
-        crc,
-        1,
-        0);
-  }
-
   public static EntryHeader noop(long index, long segment, long ballot) {
     return new EntryHeader(
         index, segment, ballot, EntryKind.NOOP, RequestId.NONE, 0, 0, 0, 0, 0, 0, 0, 0);

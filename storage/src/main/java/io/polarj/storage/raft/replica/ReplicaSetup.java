@@ -32,31 +32,6 @@ public record ReplicaSetup(
     ChunkStore store,
     RaftTransport transport,
     CopyRateLimiter pace) {
-  /** Creates a setup without a rate limit for full copies. */
-  public ReplicaSetup(
-      ChunkId group,
-      int self,
-      Membership members,
-      EventLoop loop,
-      RandomStream random,
-      RaftSettings settings,
-      RaftLog log,
-      RecoveredLog recovered,
-      ChunkStore store,
-      RaftTransport transport) {
-    this(
-        group,
-        self,
-        members,
-        loop,
-        random,
-        settings,
-        log,
-        recovered,
-        store,
-        transport,
-        new CopyRateLimiter(0));
-  }
 
   public ReplicaSetup {
     if (self <= 0 || (!members.unknown() && !members.votes(self))) {

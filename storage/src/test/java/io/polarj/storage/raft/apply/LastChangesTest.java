@@ -50,6 +50,6 @@ final class LastChangesTest {
   }
 
   private static EntryHeader entry(int index, EntryKind kind, long offset, int length) {
-    return new EntryHeader(index, 1, 1, kind, RequestId.NONE, 1, offset, length, 0, 0, 0);
+    return new EntryHeader(index, 1, 1, kind, RequestId.NONE, 1, offset, length, 0, 0, 0, 1, 0);
   }
 }

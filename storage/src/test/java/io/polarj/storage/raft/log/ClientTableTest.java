@@ -23,6 +23,8 @@ class ClientTableTest {
         4096,
         0,
         0,
+        0,
+        1,
         0);
   }
 

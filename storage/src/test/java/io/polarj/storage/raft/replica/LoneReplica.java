@@ -12,6 +12,7 @@ import io.polarj.storage.protocol.GroupMember;
 import io.polarj.storage.raft.RaftSettings;
 import io.polarj.storage.raft.RequestId;
 import io.polarj.storage.raft.apply.ChunkStore;
+import io.polarj.storage.raft.copy.CopyRateLimiter;
 import io.polarj.storage.raft.log.EntryHeader;
 import io.polarj.storage.raft.log.EntryKind;
 import io.polarj.storage.raft.log.HardState;
@@ -76,7 +77,8 @@ final class LoneReplica {
               new MemoryLog(),
               RecoveredLog.EMPTY,
               new Blocks(),
-              this::sent),
+              this::sent,
+              new CopyRateLimiter(0)),
           new RaftListener() {
             @Override
             public void roleChanged(ReplicaStatus status) {}
@@ -189,7 +191,7 @@ final class LoneReplica {
     int length = bytes.length;
     int crc = Hashes.crc32c(bytes);
     return new LogEntry(
-        new EntryHeader(index, 1, 1, EntryKind.WRITE, request, 1, offset, length, 0, 64, crc),
+        new EntryHeader(index, 1, 1, EntryKind.WRITE, request, 1, offset, length, 0, 64, crc, 1, 0),
         bytes);
   }
 
