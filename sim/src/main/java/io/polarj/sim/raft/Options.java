@@ -3,6 +3,7 @@ package io.polarj.sim.raft;
 import io.polarj.sim.fault.CrashPoint;
 import io.polarj.sim.fault.FaultPlan;
 import io.polarj.storage.raft.InjectedBug;
+import java.util.EnumSet;
 import java.util.Set;
 
 /**
@@ -14,10 +15,6 @@ import java.util.Set;
  * @param plan which of the seed's faults are injected
  * @param crash an additional power failure
  * @param injectedBugs the bugs to inject into the replicas
- * @param skipFlush whether the log acknowledges writes before they are durable
- * @param reconfigures whether membership changes and leadership transfers happen
- * @param replacesDisks whether reconfiguration also replaces disks with empty ones
- * @param targetsElections whether most faults target elections, with frequent split votes
  */
 public record Options(
     int chaosMillis,
@@ -26,103 +23,61 @@ public record Options(
     FaultPlan plan,
     CrashPoint crash,
     Set<InjectedBug> injectedBugs,
-    boolean skipFlush,
-    boolean reconfigures,
-    boolean replacesDisks,
-    boolean targetsElections) {
+    Set<Mode> modes) {
+  /** An optional part of the scenario. */
+  public enum Mode {
+    /** The log acknowledges writes before they are durable. */
+    SKIP_FLUSH,
+    /** Membership changes and leadership transfers happen. */
+    RECONFIGURE,
+    /** Reconfiguration also replaces disks with empty ones. */
+    REPLACE_DISKS,
+    /** Most faults target elections, with frequent split votes. */
+    TARGET_ELECTIONS
+  }
+
   public static final Options DEFAULT =
-      new Options(
-          4_000, 4, 6, FaultPlan.ALL, CrashPoint.NONE, Set.of(), false, false, false, false);
+      new Options(4_000, 4, 6, FaultPlan.ALL, CrashPoint.NONE, Set.of(), Set.of());
 
   /** Returns reduced options, for minimizing a failing run. */
   public Options reduced(FaultPlan newPlan, int newClients, int newChaosMillis) {
-    return new Options(
-        newChaosMillis,
-        newClients,
-        blocks,
-        newPlan,
-        crash,
-        injectedBugs,
-        skipFlush,
-        reconfigures,
-        replacesDisks,
-        targetsElections);
+    return new Options(newChaosMillis, newClients, blocks, newPlan, crash, injectedBugs, modes);
   }
 
   /** Adds a power failure at the given point. */
   public Options crashing(CrashPoint point) {
-    return new Options(
-        chaosMillis,
-        clients,
-        blocks,
-        plan,
-        point,
-        injectedBugs,
-        skipFlush,
-        reconfigures,
-        replacesDisks,
-        targetsElections);
+    return new Options(chaosMillis, clients, blocks, plan, point, injectedBugs, modes);
   }
 
   public Options withInjectedBugs(Set<InjectedBug> bugs) {
-    return new Options(
-        chaosMillis,
-        clients,
-        blocks,
-        plan,
-        crash,
-        bugs,
-        skipFlush,
-        reconfigures,
-        replacesDisks,
-        targetsElections);
+    return new Options(chaosMillis, clients, blocks, plan, crash, bugs, modes);
   }
 
   public Options skippingFlush() {
-    return new Options(
-        chaosMillis,
-        clients,
-        blocks,
-        plan,
-        crash,
-        injectedBugs,
-        true,
-        reconfigures,
-        replacesDisks,
-        targetsElections);
+    return with(Mode.SKIP_FLUSH);
   }
 
   public Options reconfiguring() {
-    return new Options(
-        chaosMillis,
-        clients,
-        blocks,
-        plan,
-        crash,
-        injectedBugs,
-        skipFlush,
-        true,
-        replacesDisks,
-        targetsElections);
+    return with(Mode.RECONFIGURE);
   }
 
   public Options replacingDisks() {
-    return new Options(
-        chaosMillis,
-        clients,
-        blocks,
-        plan,
-        crash,
-        injectedBugs,
-        skipFlush,
-        true,
-        true,
-        targetsElections);
+    return reconfiguring().with(Mode.REPLACE_DISKS);
   }
 
   /** Uses few blocks and many clients, so that a stale read is detected quickly. */
   public Options targetingElections() {
-    return new Options(
-        chaosMillis, 6, 3, plan, crash, injectedBugs, skipFlush, reconfigures, replacesDisks, true);
+    return new Options(chaosMillis, 6, 3, plan, crash, injectedBugs, modes)
+        .with(Mode.TARGET_ELECTIONS);
+  }
+
+  boolean has(Mode mode) {
+    return modes.contains(mode);
+  }
+
+  private Options with(Mode mode) {
+    Set<Mode> all = EnumSet.of(mode);
+    all.addAll(modes);
+    return new Options(chaosMillis, clients, blocks, plan, crash, injectedBugs, Set.copyOf(all));
   }
 }

@@ -14,6 +14,7 @@ import io.polarj.sim.fault.TargetedFaults;
 import io.polarj.sim.history.Operation;
 import io.polarj.sim.history.RegisterChecker;
 import io.polarj.sim.history.Violation;
+import io.polarj.sim.raft.Options.Mode;
 import io.polarj.storage.protocol.GroupMember;
 import io.polarj.storage.protocol.codec.StorageCodec;
 import io.polarj.storage.raft.RaftProbe;
@@ -70,7 +71,7 @@ public final class Scenario {
     this.settings = draw(random.split("knobs"), options);
     this.blocks = 2 + random.split("blocks").nextInt(options.blocks() - 1);
     List<DurableLogState> truths = new ArrayList<>();
-    int[] ids = options.reconfigures() ? WITH_NEWCOMERS : FIRST_VOTERS;
+    int[] ids = options.has(Mode.RECONFIGURE) ? WITH_NEWCOMERS : FIRST_VOTERS;
     for (int ignored : ids) {
       truths.add(new DurableLogState());
     }
@@ -111,9 +112,9 @@ public final class Scenario {
             hosts(),
             options.plan(),
             2_500 * MILLI,
-            options.targetsElections() ? targetedFaults.specials() : List.of());
+            options.has(Mode.TARGET_ELECTIONS) ? targetedFaults.specials() : List.of());
     nodes.forEach(node -> node.onElection(nemesis::elected));
-    if (options.targetsElections() || options.replacesDisks()) {
+    if (options.has(Mode.TARGET_ELECTIONS) || options.has(Mode.REPLACE_DISKS)) {
       scheduler.watch(this::reached);
     }
     SimLoop changing = scheduler.newLoop("reconfigurer", 0);
@@ -124,7 +125,7 @@ public final class Scenario {
             random.split("reconfigurer"),
             checker,
             nodes,
-            options.replacesDisks(),
+            options.has(Mode.REPLACE_DISKS),
             (host, others, wipe) -> targetedFaults.scheduleDiskLoss(nemesis, host, others, wipe));
   }
 
@@ -134,7 +135,9 @@ public final class Scenario {
         targetedFaults.copied(nemesis, node.host());
       } else if (node.runsOn(loop) && probe == RaftProbe.COPY_BEGUN) {
         targetedFaults.copying();
-      } else if (node.runsOn(loop) && probe == RaftProbe.VOTE_GIVEN && options.targetsElections()) {
+      } else if (node.runsOn(loop)
+          && probe == RaftProbe.VOTE_GIVEN
+          && options.has(Mode.TARGET_ELECTIONS)) {
         targetedFaults.voted(nemesis, node.host());
       }
     }
@@ -161,12 +164,12 @@ public final class Scenario {
     int window = 1 << (2 + knobs.nextInt(5));
     int few = 1 << (1 + knobs.nextInt(6));
     // Retain enough entries for a lagging replica to merge, or it cannot be a candidate.
-    int retained = options.targetsElections() && knobs.chance(0.6) ? 4096 : few;
+    int retained = options.has(Mode.TARGET_ELECTIONS) && knobs.chance(0.6) ? 4096 : few;
     int drawn = knobs.nextInt(electionMaxima.length);
     return RaftSettings.DEFAULT.with(builder -> {
       builder.heartbeatMillis = heartbeat;
       builder.electionMinMillis = 150;
-      builder.electionMaxMillis = electionMaxima[options.targetsElections() ? 0 : drawn];
+      builder.electionMaxMillis = electionMaxima[options.has(Mode.TARGET_ELECTIONS) ? 0 : drawn];
       builder.leaseReads = knobs.chance(0.7);
       builder.lookBehind = lookBehinds[knobs.nextInt(lookBehinds.length)];
       builder.window = window;
@@ -204,7 +207,7 @@ public final class Scenario {
               nodes.stream().mapToInt(SimNode::id).toArray(),
               random.split("client" + id),
               blocks,
-              options.targetsElections(),
+              options.has(Mode.TARGET_ELECTIONS),
               history);
       clients.add(client);
       client.start();
@@ -216,7 +219,7 @@ public final class Scenario {
     addClients(1, 1);
     nemesis.start();
     options.crash().arm(hosts(), scheduler.newLoop("power", 0));
-    if (options.reconfigures()) {
+    if (options.has(Mode.RECONFIGURE)) {
       reconfigurer.start();
     }
     advance(options.chaosMillis() * MILLI);

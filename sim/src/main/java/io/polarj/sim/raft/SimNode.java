@@ -1,6 +1,5 @@
 package io.polarj.sim.raft;
 
-import io.polarj.storage.raft.copy.CopyRateLimiter;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Link;
 import io.polarj.platform.net.Message;
@@ -10,6 +9,7 @@ import io.polarj.platform.sim.SimLoop;
 import io.polarj.platform.sim.SimScheduler;
 import io.polarj.sim.fault.SimHost;
 import io.polarj.sim.history.Violation;
+import io.polarj.sim.raft.Options.Mode;
 import io.polarj.storage.disk.BufferPool;
 import io.polarj.storage.protocol.ChangeMembers;
 import io.polarj.storage.protocol.ChunkId;
@@ -24,6 +24,7 @@ import io.polarj.storage.protocol.WriteRequest;
 import io.polarj.storage.raft.Outcome;
 import io.polarj.storage.raft.RaftSettings;
 import io.polarj.storage.raft.RequestId;
+import io.polarj.storage.raft.copy.CopyRateLimiter;
 import io.polarj.storage.raft.log.Membership;
 import io.polarj.storage.raft.message.RaftMessage;
 import io.polarj.storage.raft.replica.RaftListener;
@@ -113,21 +114,32 @@ final class SimNode implements SimHost.Program {
         LOG_BYTES,
         truth,
         buffers,
-        options.skipFlush(),
+        options.has(Mode.SKIP_FLUSH),
         log -> {
           RaftReplica made =
               new RaftReplica(
-                  new ReplicaSetup(CHUNK, id, members, incarnation.loop(), incarnation.random().split("raft"), settings, log, log.recovered(), new DiskStore(
+                  new ReplicaSetup(
+                      CHUNK,
+                      id,
+                      members,
+                      incarnation.loop(),
+                      incarnation.random().split("raft"),
+                      settings,
+                      log,
+                      log.recovered(),
+                      new DiskStore(
                           incarnation.disk(),
                           0,
                           chunkBytes,
                           buffers,
                           log,
-                          () -> replica.appliedEntries()), (to, message) ->
+                          () -> replica.appliedEntries()),
+                      (to, message) ->
                           links
                               .computeIfAbsent(
                                   to, n -> incarnation.network().connect(address(n), (l, m) -> {}))
-                              .send(message), new CopyRateLimiter(0)),
+                              .send(message),
+                      new CopyRateLimiter(0)),
                   new Listener());
           replica = made;
           made.start();
@@ -171,7 +183,14 @@ final class SimNode implements SimHost.Program {
               m.length(),
               (outcome, bytes) ->
                   from.send(
-                      new ReadReply(m.chunk(), m.requestId(), status(outcome), hint(), bytes == null ? new byte[0] : bytes, "", 0)));
+                      new ReadReply(
+                          m.chunk(),
+                          m.requestId(),
+                          status(outcome),
+                          hint(),
+                          bytes == null ? new byte[0] : bytes,
+                          "",
+                          0)));
       case FenceEpoch m ->
           replica.fence(
               m.epoch(),

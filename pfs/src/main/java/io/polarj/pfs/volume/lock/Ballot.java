@@ -33,13 +33,13 @@ record Ballot(LockBlock block, boolean accepting, LockOwner candidate) {
 
   /** Starts from the host's current block, keeping any value that it accepted in this term. */
   static Ballot begin(LockBlock mine, long term, long number, LockOwner candidate) {
-    boolean same = mine.term() == term;
-    if (mine.term() > term || (same && mine.ballot() >= number)) {
+    boolean same = mine.vote().term() == term;
+    if (mine.vote().term() > term || (same && mine.vote().ballot() >= number)) {
       throw new IllegalArgumentException(
           "ballot " + number + " of term " + term + " after " + mine);
     }
-    long accepted = same ? mine.accepted() : 0;
-    LockOwner value = same ? mine.value() : LockOwner.NONE;
+    long accepted = same ? mine.vote().accepted() : 0;
+    LockOwner value = same ? mine.vote().value() : LockOwner.NONE;
     return new Ballot(mine.voting(term, number, accepted, value), false, candidate);
   }
 
@@ -50,28 +50,32 @@ record Ballot(LockBlock block, boolean accepting, LockOwner candidate) {
 
   /** Evaluates the blocks of all other hosts. */
   Outcome read(Iterable<LockBlock> others) {
-    long accepted = block.accepted();
-    LockOwner value = block.value();
+    long accepted = block.vote().accepted();
+    LockOwner value = block.vote().value();
     for (LockBlock other : others) {
-      if (other.decidedTerm() >= block.term() || other.term() > block.term()) {
+      if (other.decision().term() >= block.vote().term()
+          || other.vote().term() > block.vote().term()) {
         return new Over();
       }
-      if (other.term() == block.term()) {
-        if (other.ballot() > block.ballot()) {
-          return new Preempted(other.ballot());
+      if (other.vote().term() == block.vote().term()) {
+        if (other.vote().ballot() > block.vote().ballot()) {
+          return new Preempted(other.vote().ballot());
         }
-        if (other.accepted() > accepted) {
-          accepted = other.accepted();
-          value = other.value();
+        if (other.vote().accepted() > accepted) {
+          accepted = other.vote().accepted();
+          value = other.vote().value();
         }
       }
     }
     if (accepting) {
-      return new Chosen(block.value());
+      return new Chosen(block.vote().value());
     }
     LockOwner proposed = accepted > 0 ? value : candidate;
     return new Continue(
         new Ballot(
-            block.voting(block.term(), block.ballot(), block.ballot(), proposed), true, candidate));
+            block.voting(
+                block.vote().term(), block.vote().ballot(), block.vote().ballot(), proposed),
+            true,
+            candidate));
   }
 }

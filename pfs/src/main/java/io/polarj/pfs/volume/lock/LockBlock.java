@@ -17,9 +17,7 @@ import java.util.Arrays;
  * string name, u32 crc32c of all before
  * </pre>
  *
- * @param term the consensus instance of {@code ballot}, {@code accepted} and {@code value}; there
- *     is one per change of owner
- * @param decidedTerm the newest term whose outcome the host knows
+ * @param decision the newest outcome that the host knows
  * @param releasedTerm the newest term that the host held and released
  */
 record LockBlock(
@@ -29,18 +27,23 @@ record LockBlock(
     long epoch,
     int leaseMillis,
     String name,
-    long term,
-    long ballot,
-    long accepted,
-    LockOwner value,
-    long decidedTerm,
-    LockOwner decidedOwner,
+    Vote vote,
+    Decision decision,
     long releasedTerm) {
   private static final long MAGIC = 0x3130584150534650L; // "PFSPAX01"
 
+  /** A host's promise and accepted value in a term. Each change of owner has its own term. */
+  record Vote(long term, long ballot, long accepted, LockOwner value) {
+    static final Vote NONE = new Vote(0, 0, 0, LockOwner.NONE);
+  }
+
+  record Decision(long term, LockOwner owner) {
+    static final Decision NONE = new Decision(0, LockOwner.NONE);
+  }
+
   /** The block of a slot that has never been used. */
   static LockBlock unused(int slot) {
-    return new LockBlock(slot, 0, 0, 0, 0, "", 0, 0, 0, LockOwner.NONE, 0, LockOwner.NONE, 0);
+    return new LockBlock(slot, 0, 0, 0, 0, "", Vote.NONE, Decision.NONE, 0);
   }
 
   LockOwner identity() {
@@ -50,19 +53,7 @@ record LockBlock(
   /** Assigns the slot to a host. Its earlier promises stay in force. */
   LockBlock claimedBy(String host, long newIncarnation, int lease) {
     return new LockBlock(
-        slot,
-        newIncarnation,
-        generation,
-        epoch,
-        lease,
-        host,
-        term,
-        ballot,
-        accepted,
-        value,
-        decidedTerm,
-        decidedOwner,
-        releasedTerm);
+        slot, newIncarnation, generation, epoch, lease, host, vote, decision, releasedTerm);
   }
 
   /** The next generation of the block, to be written to the volume. */
@@ -74,47 +65,21 @@ record LockBlock(
         underEpoch,
         leaseMillis,
         name,
-        term,
-        ballot,
-        accepted,
-        value,
-        decidedTerm,
-        decidedOwner,
+        vote,
+        decision,
         releasedTerm);
   }
 
-  LockBlock voting(long newTerm, long newBallot, long newAccepted, LockOwner newValue) {
+  LockBlock voting(long term, long ballot, long accepted, LockOwner value) {
+    Vote next = new Vote(term, ballot, accepted, value);
     return new LockBlock(
-        slot,
-        incarnation,
-        generation,
-        epoch,
-        leaseMillis,
-        name,
-        newTerm,
-        newBallot,
-        newAccepted,
-        newValue,
-        decidedTerm,
-        decidedOwner,
-        releasedTerm);
+        slot, incarnation, generation, epoch, leaseMillis, name, next, decision, releasedTerm);
   }
 
-  LockBlock decided(long newTerm, LockOwner owner) {
+  LockBlock decided(long term, LockOwner owner) {
+    Decision next = new Decision(term, owner);
     return new LockBlock(
-        slot,
-        incarnation,
-        generation,
-        epoch,
-        leaseMillis,
-        name,
-        term,
-        ballot,
-        accepted,
-        value,
-        newTerm,
-        owner,
-        releasedTerm);
+        slot, incarnation, generation, epoch, leaseMillis, name, vote, next, releasedTerm);
   }
 
   /** Releases the slot. {@code heldTerm} is the term that was held, or 0. */
@@ -126,12 +91,8 @@ record LockBlock(
         epoch,
         leaseMillis,
         name,
-        term,
-        ballot,
-        accepted,
-        value,
-        decidedTerm,
-        decidedOwner,
+        vote,
+        decision,
         Math.max(releasedTerm, heldTerm));
   }
 
@@ -139,9 +100,10 @@ record LockBlock(
     MessageWriter out = new MessageWriter(LockArea.SECTOR);
     out.putLong(MAGIC).putLong(volumeId).putLong(LockArea.offsetOf(slot, generation)).putInt(slot);
     out.putLong(incarnation).putLong(generation).putLong(epoch).putInt(leaseMillis);
-    out.putLong(term).putLong(ballot).putLong(accepted);
-    out.putInt(value.slot()).putLong(value.incarnation());
-    out.putLong(decidedTerm).putInt(decidedOwner.slot()).putLong(decidedOwner.incarnation());
+    out.putLong(vote.term()).putLong(vote.ballot()).putLong(vote.accepted());
+    putOwner(out, vote.value());
+    out.putLong(decision.term());
+    putOwner(out, decision.owner());
     out.putLong(releasedTerm).putString(name);
     out.putInt(Hashes.crc32c(out.array(), 0, out.length()));
     return Arrays.copyOf(out.toByteArray(), LockArea.SECTOR);
@@ -159,12 +121,8 @@ record LockBlock(
       long generation = in.getLong();
       long epoch = in.getLong();
       int lease = in.getInt();
-      long term = in.getLong();
-      long ballot = in.getLong();
-      long accepted = in.getLong();
-      LockOwner value = new LockOwner(in.getInt(), in.getLong());
-      long decidedTerm = in.getLong();
-      LockOwner decidedOwner = new LockOwner(in.getInt(), in.getLong());
+      Vote vote = new Vote(in.getLong(), in.getLong(), in.getLong(), getOwner(in));
+      Decision decision = new Decision(in.getLong(), getOwner(in));
       long releasedTerm = in.getLong();
       String name = in.getString();
       boolean intact =
@@ -174,22 +132,18 @@ record LockBlock(
               && LockArea.offsetOf(slot, generation) == offset;
       return intact
           ? new LockBlock(
-              slot,
-              incarnation,
-              generation,
-              epoch,
-              lease,
-              name,
-              term,
-              ballot,
-              accepted,
-              value,
-              decidedTerm,
-              decidedOwner,
-              releasedTerm)
+              slot, incarnation, generation, epoch, lease, name, vote, decision, releasedTerm)
           : null;
     } catch (MalformedMessageException torn) {
       return null;
     }
+  }
+
+  private static void putOwner(MessageWriter out, LockOwner owner) {
+    out.putInt(owner.slot()).putLong(owner.incarnation());
+  }
+
+  private static LockOwner getOwner(MessageReader in) {
+    return new LockOwner(in.getInt(), in.getLong());
   }
 }

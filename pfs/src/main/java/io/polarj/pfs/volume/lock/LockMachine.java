@@ -254,20 +254,20 @@ final class LockMachine {
       return;
     }
     LockBlock newest = newestDecision(blocks);
-    LockOwner owner = newest.decidedOwner();
-    if (newest.decidedTerm() > 0 && owner.equals(identity)) {
-      term = newest.decidedTerm(); // another host completed this host's ballot
+    LockOwner owner = newest.decision().owner();
+    if (newest.decision().term() > 0 && owner.equals(identity)) {
+      term = newest.decision().term(); // another host completed this host's ballot
       mine = mine.decided(term, identity);
       won(nowNanos);
       return;
     }
-    if (newest.decidedTerm() > 0 && !ownerIsGone(newest, blocks, nowNanos)) {
+    if (newest.decision().term() > 0 && !ownerIsGone(newest, blocks, nowNanos)) {
       return;
     }
     if (!claimed) {
       mine = slot.claimedBy(me.name(), identity.incarnation(), settings.leaseMillis());
     }
-    mine = mine.decided(newest.decidedTerm(), owner);
+    mine = mine.decided(newest.decision().term(), owner);
     if (claimed || newestEpochIsMine) {
       claimed = true;
       vote(blocks, nowNanos);
@@ -292,9 +292,9 @@ final class LockMachine {
 
   /** If the owner may be alive, starts to wait or refuses, and returns false. */
   private boolean ownerIsGone(LockBlock newest, List<LockBlock> blocks, long nowNanos) {
-    LockOwner owner = newest.decidedOwner();
+    LockOwner owner = newest.decision().owner();
     LockBlock block = blocks.get(owner.slot() - 1);
-    boolean released = block.releasedTerm() >= newest.decidedTerm();
+    boolean released = block.releasedTerm() >= newest.decision().term();
     boolean gone =
         released
             || block.incarnation() != owner.incarnation()
@@ -343,7 +343,7 @@ final class LockMachine {
   private static LockBlock newestDecision(List<LockBlock> blocks) {
     LockBlock newest = blocks.getFirst();
     for (LockBlock block : blocks) {
-      newest = block.decidedTerm() > newest.decidedTerm() ? block : newest;
+      newest = block.decision().term() > newest.decision().term() ? block : newest;
     }
     return newest;
   }
@@ -366,10 +366,10 @@ final class LockMachine {
   // ---- voting
 
   private void vote(List<LockBlock> blocks, long nowNanos) {
-    term = mine.decidedTerm() + 1;
+    term = mine.decision().term() + 1;
     for (LockBlock block : blocks) {
-      if (block.term() == term) {
-        highestBallot = Math.max(highestBallot, block.ballot());
+      if (block.vote().term() == term) {
+        highestBallot = Math.max(highestBallot, block.vote().ballot());
       }
     }
     ballot = Ballot.begin(mine, term, Ballot.numberAbove(highestBallot, me.id()), identity);
@@ -405,7 +405,7 @@ final class LockMachine {
   }
 
   private void decisionWritten(long nowNanos) {
-    if (mine.decidedOwner().equals(identity)) {
+    if (mine.decision().owner().equals(identity)) {
       won(nowNanos);
     } else {
       observe();
@@ -438,8 +438,8 @@ final class LockMachine {
     LockBlock newest = newestDecision(blocks);
     if (slot.generation() != mine.generation() || slot.incarnation() != mine.incarnation()) {
       lose("host id " + me.id() + " is in use by another host too, '" + slot.name() + "'");
-    } else if (newest.decidedTerm() > term) {
-      LockBlock owner = blocks.get(newest.decidedOwner().slot() - 1);
+    } else if (newest.decision().term() > term) {
+      LockBlock owner = blocks.get(newest.decision().owner().slot() - 1);
       lose("'" + owner.name() + "' (host id " + owner.slot() + ") took the volume over");
     } else {
       if (!announced && nowNanos - usableAtNanos >= 0) {
@@ -499,7 +499,7 @@ final class LockMachine {
   }
 
   private boolean decidedForMe() {
-    return mine.decidedTerm() == term && mine.decidedOwner().equals(identity);
+    return mine.decision().term() == term && mine.decision().owner().equals(identity);
   }
 
   private void endRefused() {

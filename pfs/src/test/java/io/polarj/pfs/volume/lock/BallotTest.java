@@ -90,8 +90,8 @@ final class BallotTest {
       state.hosts().forEach(host -> chosen.add(host.chosen()));
       chosen.remove(null);
       LockBlock third = state.volume().get(2);
-      if (third.accepted() > 0) {
-        chosen.add(third.value()); // it ran alone, so its ballot may have succeeded
+      if (third.vote().accepted() > 0) {
+        chosen.add(third.vote().value()); // it ran alone, so its ballot may have succeeded
       }
       if (chosen.size() > 1) {
         broken.add(chosen);
@@ -167,7 +167,7 @@ final class BallotTest {
   private static HostState begin(HostState host, List<LockBlock> volume) {
     long highest = 0;
     for (LockBlock block : volume) {
-      highest = Math.max(highest, block.ballot());
+      highest = Math.max(highest, block.vote().ballot());
     }
     int slot = host.known().slot();
     Ballot ballot =
@@ -187,7 +187,7 @@ final class BallotTest {
   private static HostState count(HostState host, Mutant mutant) {
     List<LockBlock> others = new ArrayList<>(host.read());
     if (mutant == Mutant.IGNORE_ACCEPTED) {
-      others.replaceAll(o -> o.voting(o.term(), o.ballot(), 0, LockOwner.NONE));
+      others.replaceAll(o -> o.voting(o.vote().term(), o.vote().ballot(), 0, LockOwner.NONE));
     }
     LockBlock durable = host.ballot().block();
     return switch (host.ballot().read(others)) {

@@ -107,7 +107,7 @@ final class LockMachineTest {
     one.step(); // finds its claim intact
     one.step(); // its vote is durable
     assertThat(volume.get(2).name()).isEqualTo("one");
-    assertThat(volume.get(2).ballot()).isPositive();
+    assertThat(volume.get(2).vote().ballot()).isPositive();
     twin.step(); // resumes and overwrites the vote with its claim
     assertThat(volume.get(2).name()).isEqualTo("twin");
     one.step(); // counts the votes and finds its own missing

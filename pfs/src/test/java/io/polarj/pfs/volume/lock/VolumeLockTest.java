@@ -320,7 +320,7 @@ final class VolumeLockTest {
     area = volume.memory().asSlice(LockArea.OFFSET, LockArea.BYTES).toArray(ValueLayout.JAVA_BYTE);
     LockBlock older = LockArea.decode(area, VOLUME).getFirst();
     assertThat(older.generation()).isEqualTo(newest.generation() - 1);
-    assertThat(older.decidedTerm()).isEqualTo(first.term());
+    assertThat(older.decision().term()).isEqualTo(first.term());
     assertThat(got(new Host(2, "beta").nonPreemptive()).term()).isEqualTo(2);
   }
 
