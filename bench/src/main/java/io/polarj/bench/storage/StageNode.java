@@ -14,7 +14,6 @@ import io.polarj.storage.chunkserver.ChunkServer;
 import io.polarj.storage.chunkserver.ChunkServerConfig;
 import io.polarj.storage.chunkserver.PeerCodec;
 import io.polarj.storage.disk.DiskGeometry;
-import io.polarj.storage.disk.Outcome;
 import io.polarj.storage.disk.Superblock;
 import io.polarj.storage.protocol.codec.StorageCodec;
 import io.polarj.storage.raft.message.RaftCodec;
@@ -31,7 +30,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
  * A ChunkServer process of {@link StageBench}, with a {@link StageTrace}. Reads the commands {@code
@@ -68,7 +66,7 @@ public final class StageNode {
             loop,
             DeviceMode.parse(arguments[3]));
     DiskGeometry geometry = DiskGeometry.of(DEVICE_BYTES, WAL_BYTES, 1 << 20);
-    StageNode.<Superblock>await(
+    StorageStack.<Superblock>await(
         loop,
         done ->
             new DiskFormatter(device).format(node * 7919L, CLUSTER, node, geometry, false, done));
@@ -82,7 +80,7 @@ public final class StageNode {
     ChunkServer server =
         new ChunkServer(
             config, loop, network, trace.watch(device), new RandomStream(System.nanoTime()));
-    StageNode.<ChunkServer>await(loop, server::start);
+    StorageStack.<ChunkServer>await(loop, server::start);
     System.out.println("ready");
     runCommands(loop, trace);
     System.exit(0);
@@ -114,18 +112,5 @@ public final class StageNode {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  private static <T> void await(ThreadLoop loop, Consumer<Outcome<T>> start) throws Exception {
-    CompletableFuture<T> future = new CompletableFuture<>();
-    loop.execute(() ->
-        start.accept((value, error) -> {
-          if (error != null) {
-            future.completeExceptionally(error);
-          } else {
-            future.complete(value);
-          }
-        }));
-    future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 }

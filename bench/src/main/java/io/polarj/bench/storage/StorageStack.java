@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -225,10 +226,10 @@ final class StorageStack implements AutoCloseable {
     return routes.chunk(index);
   }
 
-  private static <T> void await(ThreadLoop loop, Start<T> start) throws Exception {
+  static <T> void await(ThreadLoop loop, Consumer<Outcome<T>> start) throws Exception {
     CompletableFuture<T> future = new CompletableFuture<>();
     loop.execute(() ->
-        start.begin((value, error) -> {
+        start.accept((value, error) -> {
           if (error != null) {
             future.completeExceptionally(error);
           } else {
@@ -236,11 +237,6 @@ final class StorageStack implements AutoCloseable {
           }
         }));
     future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-  }
-
-  @FunctionalInterface
-  private interface Start<T> {
-    void begin(Outcome<T> done);
   }
 
   @Override

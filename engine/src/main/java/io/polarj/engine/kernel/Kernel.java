@@ -322,7 +322,6 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     return pages;
   }
 
-  @Override
   public TreeLatches treeLatches() {
     return treeLatches;
   }

@@ -238,7 +238,6 @@ public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, A
     return new PageMtr(pool, null, null, hooks);
   }
 
-  @Override
   public TreeLatches treeLatches() {
     return treeLatches;
   }

@@ -8,6 +8,7 @@ import io.polarj.pfs.file.OpenMode;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.file.PolarFile;
 import io.polarj.pfs.file.SpaceStat;
+import io.polarj.platform.disk.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -87,7 +88,7 @@ public final class LocalFileSystem implements FileSystem {
     try {
       FileChannel channel = FileChannel.open(local, options);
       if (!existed) {
-        syncDirectory(local.getParent());
+        PrivateFiles.sync(local.getParent());
       }
       return new LocalFile(path, local, statOf(local), channel, writable, executor);
     } catch (IOException e) {
@@ -101,7 +102,7 @@ public final class LocalFileSystem implements FileSystem {
     requireWritable(path);
     try {
       Files.createDirectory(local);
-      syncDirectory(local.getParent());
+      PrivateFiles.sync(local.getParent());
     } catch (IOException e) {
       throw LocalErrors.map(path, e);
     }
@@ -133,7 +134,7 @@ public final class LocalFileSystem implements FileSystem {
   private static void remove(String path, Path local) throws IOException {
     try {
       Files.delete(local);
-      syncDirectory(local.getParent());
+      PrivateFiles.sync(local.getParent());
     } catch (IOException e) {
       throw LocalErrors.map(path, e);
     }
@@ -146,9 +147,9 @@ public final class LocalFileSystem implements FileSystem {
     requireWritable(from);
     try {
       Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
-      syncDirectory(target.getParent());
+      PrivateFiles.sync(target.getParent());
       if (!target.getParent().equals(source.getParent())) {
-        syncDirectory(source.getParent());
+        PrivateFiles.sync(source.getParent());
       }
     } catch (IOException e) {
       throw LocalErrors.map(from + " to " + to, e);
@@ -162,7 +163,7 @@ public final class LocalFileSystem implements FileSystem {
     requireWritable(path);
     try {
       Files.createLink(target, source);
-      syncDirectory(target.getParent());
+      PrivateFiles.sync(target.getParent());
     } catch (IOException e) {
       throw LocalErrors.map(path + " for " + existing, e);
     }
@@ -304,12 +305,6 @@ public final class LocalFileSystem implements FileSystem {
   private void requireWritable(String path) throws PfsException {
     if (readOnly) {
       throw new PfsException(Errno.EROFS, path + ": the mount is read-only");
-    }
-  }
-
-  private static void syncDirectory(Path directory) throws IOException {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
     }
   }
 }

@@ -175,7 +175,9 @@ final class AccountParser {
     AccountReference user = forUser();
     tokens.expectSymbol("=");
     return new AlterUser(
-        List.of(new UserSpec(user, Credentials.of(string()))), false, LoginOptions.NONE);
+        List.of(new UserSpec(user, Credentials.of(tokens.quotedString()))),
+        false,
+        LoginOptions.NONE);
   }
 
   private AccountCommand setDefaultRole() {
@@ -209,7 +211,9 @@ final class AccountParser {
       }
       if (tokens.accept("AS")) {
         String hash =
-            tokens.peek().kind() == TokenKind.BYTES ? TokenCursor.string(tokens.next()) : string();
+            tokens.peek().kind() == TokenKind.BYTES
+                ? TokenCursor.string(tokens.next())
+                : tokens.quotedString();
         return nativePlugin ? Credentials.ofNativeHash(hash) : Credentials.ofSha2Hash(hash);
       }
       if (!tokens.peek().is("BY")) {
@@ -220,14 +224,7 @@ final class AccountParser {
     if (tokens.accept("RANDOM")) {
       throw SqlError.NOT_SUPPORTED_YET.with("RANDOM PASSWORD");
     }
-    return Credentials.of(string());
-  }
-
-  private String string() {
-    if (tokens.peek().kind() != TokenKind.STRING) {
-      throw tokens.syntaxError();
-    }
-    return tokens.nameOrString();
+    return Credentials.of(tokens.quotedString());
   }
 
   private LoginOptions options() {

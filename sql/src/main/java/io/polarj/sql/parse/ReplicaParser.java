@@ -74,9 +74,9 @@ final class ReplicaParser {
 
   private ReplicaCommand setApplied() {
     tokens.expectSymbol("=");
-    StringBuilder text = new StringBuilder(string());
+    StringBuilder text = new StringBuilder(tokens.quotedString());
     while (tokens.peek().kind() == TokenKind.STRING) {
-      text.append(string());
+      text.append(tokens.quotedString());
     }
     return new ReplicaCommand.SetApplied(text.toString());
   }
@@ -103,11 +103,12 @@ final class ReplicaParser {
     tokens.expectSymbol("=");
     for (Option option : Option.values()) {
       if (option.name().equals(name) && !name.equals(written)) {
-        options.put(option, option.numeric() ? number(option) : string());
+        options.put(option, option.numeric() ? number(option) : tokens.quotedString());
         return;
       }
     }
-    String value = tokens.peek().kind() == TokenKind.STRING ? string() : tokens.next().text();
+    String value =
+        tokens.peek().kind() == TokenKind.STRING ? tokens.quotedString() : tokens.next().text();
     if (!value.equals(FIXED_OPTIONS.get(name))) {
       throw SqlError.NOT_SUPPORTED_YET.with(
           FIXED_OPTIONS.containsKey(name) ? written + " = " + value : written);
@@ -139,7 +140,7 @@ final class ReplicaParser {
   private ReplicaCommand.Start until() {
     if (tokens.accept("SQL_AFTER_GTIDS")) {
       tokens.expectSymbol("=");
-      return new ReplicaCommand.Start(null, 0, string());
+      return new ReplicaCommand.Start(null, 0, tokens.quotedString());
     }
     if (!PREFIX.matcher(tokens.peek().text().toUpperCase(Locale.ROOT)).find()) {
       throw SqlError.NOT_SUPPORTED_YET.with("UNTIL " + tokens.peek().text());
@@ -174,7 +175,7 @@ final class ReplicaParser {
   }
 
   private ReplicaCommand onChannel(ReplicaCommand command) {
-    if (tokens.acceptAll("FOR", "CHANNEL") && !string().isEmpty()) {
+    if (tokens.acceptAll("FOR", "CHANNEL") && !tokens.quotedString().isEmpty()) {
       throw SqlError.NOT_SUPPORTED_YET.with("named replication channels");
     }
     return command;
@@ -194,15 +195,8 @@ final class ReplicaParser {
       return new ReplicaCommand.ShowMigration();
     }
     tokens.expect("SET");
-    String phase = string();
+    String phase = tokens.quotedString();
     tokens.expectSymbol(",");
-    return new ReplicaCommand.SetMigration(phase, string());
-  }
-
-  private String string() {
-    if (tokens.peek().kind() != TokenKind.STRING) {
-      throw tokens.syntaxError();
-    }
-    return tokens.nameOrString();
+    return new ReplicaCommand.SetMigration(phase, tokens.quotedString());
   }
 }

@@ -285,4 +285,12 @@ final class TokenCursor {
   ParserOptions options() {
     return options;
   }
+
+  /** Consumes a string literal. A name is a syntax error. */
+  String quotedString() {
+    if (peek().kind() != TokenKind.STRING) {
+      throw syntaxError();
+    }
+    return nameOrString();
+  }
 }

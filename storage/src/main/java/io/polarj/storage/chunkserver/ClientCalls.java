@@ -10,6 +10,7 @@ import io.polarj.storage.protocol.GroupMember;
 import io.polarj.storage.protocol.ReadReply;
 import io.polarj.storage.protocol.ReadRequest;
 import io.polarj.storage.protocol.SectorPatch;
+import io.polarj.storage.protocol.SequencedRequest;
 import io.polarj.storage.protocol.Status;
 import io.polarj.storage.protocol.StorageLimits;
 import io.polarj.storage.protocol.StorageMessage;
@@ -199,30 +200,28 @@ final class ClientCalls {
   private void discard(Link from, DiscardRequest request, boolean mayWait) {
     Group group = groups.get(request.chunk());
     if (disk.failure() != null) {
-      answer(from, request, Status.DISK_FAILED, 0, 0, disk.failure().getMessage());
+      refuse(from, request, Status.DISK_FAILED, disk.failure().getMessage());
     } else if (group == null) {
       String message = "node " + config.node() + " has no replica";
-      answer(from, request, Status.NO_SUCH_CHUNK, 0, 0, message);
+      refuse(from, request, Status.NO_SUCH_CHUNK, message);
     } else if (group.failure() != null) {
-      answer(from, request, Status.ERROR, 0, 0, failureText(group));
+      refuse(from, request, Status.ERROR, failureText(group));
     } else if (!inBounds(request.offset(), request.length(), group)
         || request.offset() % StorageLimits.BLOCK_BYTES != 0
         || request.length() % StorageLimits.BLOCK_BYTES != 0) {
       String message = "discard of " + request.offset() + " + " + request.length();
-      answer(from, request, Status.INVALID, 0, 0, message + ": not whole blocks of the chunk");
+      refuse(from, request, Status.INVALID, message + ": not whole blocks of the chunk");
     } else if (mayWait && group.leads() && backlog.blocks(group, 0)) {
       await(
           group,
           0,
           () -> discard(from, request, false),
-          () -> answer(from, request, Status.BUSY, 0, 0, LOG_FULL));
+          () -> refuse(from, request, Status.BUSY, LOG_FULL));
     } else if (group.leads() && !worthDiscarding(request, group)) {
-      answer(
+      refuse(
           from,
           request,
           Status.NO_SPACE,
-          0,
-          0,
           "discarding blocks shared with the parent needs free blocks");
     } else {
       group
@@ -233,19 +232,7 @@ final class ClientCalls {
               request.offset(),
               request.length(),
               request.snapshot(),
-              outcome -> {
-                ReplicaStatus status = group.replica().status();
-                from.send(
-                    new WriteReply(
-                        request.chunk(),
-                        request.clientId(),
-                        request.sequence(),
-                        status(outcome),
-                        hint(outcome, status),
-                        outcome == Outcome.FENCED ? status.epoch() : 0,
-                        outcome == Outcome.FAILED ? failureText(group) : "",
-                        group.replica().newestSnapshot()));
-              });
+              outcome -> answer(from, request, group, outcome));
     }
   }
 
@@ -260,19 +247,12 @@ final class ClientCalls {
             && quota.ask(group.replica(), hidden) == BlockQuota.Answer.FREE);
   }
 
-  private static void answer(
-      Link from, DiscardRequest request, Status status, int hint, long epoch, String message) {
-    from.send(
-        new WriteReply(
-            request.chunk(), request.clientId(), request.sequence(), status, hint, epoch, message));
-  }
-
   private void busy(Link from, WriteRequest request, String message) {
     loop.reached(ServerProbe.BUSY);
     refuse(from, request, Status.BUSY, message);
   }
 
-  private void answer(Link from, WriteRequest request, Group group, Outcome outcome) {
+  private void answer(Link from, SequencedRequest request, Group group, Outcome outcome) {
     if (outcome == Outcome.OK) {
       from.send(WriteReply.ok(request).withSnapshot(group.replica().newestSnapshot()));
       return;
@@ -407,12 +387,13 @@ final class ClientCalls {
         && offset <= group.stored().info().chunkBytes() - length;
   }
 
-  private static void refuse(Link from, WriteRequest request, Status status, String message) {
+  private static void refuse(Link from, SequencedRequest request, Status status, String message) {
     from.send(WriteReply.of(request, status, message));
   }
 
   private static void refuse(
       Link from, ReadRequest request, Status status, int hint, String message) {
-    from.send(new ReadReply(request.chunk(), request.requestId(), status, hint, NOTHING, message, 0));
+    from.send(
+        new ReadReply(request.chunk(), request.requestId(), status, hint, NOTHING, message, 0));
   }
 }

@@ -18,7 +18,7 @@ public record DiscardRequest(
     long offset,
     int length,
     int snapshot)
-    implements StorageMessage {
+    implements StorageMessage, SequencedRequest {
 
   public DiscardRequest {
     Objects.requireNonNull(chunk, "chunk");

@@ -37,7 +37,7 @@ public record WriteReply(
     this(chunk, clientId, sequence, status, leaderHint, newestEpoch, message, 0);
   }
 
-  public static WriteReply ok(WriteRequest request) {
+  public static WriteReply ok(SequencedRequest request) {
     return of(request, Status.OK, "");
   }
 
@@ -46,7 +46,7 @@ public record WriteReply(
         chunk, clientId, sequence, status, leaderHint, newestEpoch, message, newest);
   }
 
-  public static WriteReply of(WriteRequest request, Status status, String message) {
+  public static WriteReply of(SequencedRequest request, Status status, String message) {
     return new WriteReply(
         request.chunk(), request.clientId(), request.sequence(), status, 0, 0, message);
   }

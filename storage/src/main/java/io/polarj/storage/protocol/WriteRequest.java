@@ -26,7 +26,7 @@ public record WriteRequest(
     byte[] payload,
     int snapshot,
     boolean patch)
-    implements StorageMessage {
+    implements StorageMessage, SequencedRequest {
   /** Creates a write by a client that knows of no snapshot. */
   public WriteRequest(
       ChunkId chunk,
@@ -38,7 +38,6 @@ public record WriteRequest(
       byte[] payload) {
     this(chunk, epoch, clientId, sequence, oldestPending, offset, payload, 0, false);
   }
-
 
   public WriteRequest {
     Objects.requireNonNull(chunk, "chunk");

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,7 +19,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description = "Measure the longest request while a chunk leader is killed or paused.")
 public final class FailoverCommand implements Callable<Integer> {
-  private static final long LIMIT_MILLIS = 60_000;
+  private static final long POLL_MILLIS = 50;
   private static final long WATCHED_MILLIS = 3_000;
 
   @Mixin private Trials trials;
@@ -78,9 +77,10 @@ public final class FailoverCommand implements Callable<Integer> {
   }
 
   private static RoleJvm victim(StorageProcesses processes, ClusterState state, VerifiedIo io) {
-    await("healthy", () -> state.healthy() && state.behind() == 0);
+    Pause.untilChunksAre("healthy", POLL_MILLIS, () -> state.healthy() && state.behind() == 0);
     Pause.millis(1_500); // let delayed requests finish and reports refresh
-    await("led", () -> state.leads().values().stream().anyMatch(leads -> leads > 0));
+    Pause.untilChunksAre(
+        "led", POLL_MILLIS, () -> state.leads().values().stream().anyMatch(leads -> leads > 0));
     int node =
         state.leads().entrySet().stream().max(Map.Entry.comparingByValue()).orElseThrow().getKey();
     io.writes().startInterval();
@@ -101,15 +101,5 @@ public final class FailoverCommand implements Callable<Integer> {
     System.out.printf(
         "| %s | %d rounds | median %d ms | longest %d ms |%n",
         fault, sorted.size(), sorted.get(sorted.size() / 2), sorted.getLast());
-  }
-
-  private static void await(String what, BooleanSupplier condition) {
-    long end = System.nanoTime() + LIMIT_MILLIS * 1_000_000;
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() > end) {
-        throw new StartException("the chunks are not " + what + " within a minute");
-      }
-      Pause.millis(50);
-    }
   }
 }

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,7 +24,7 @@ public final class RestartCommand implements Callable<Integer> {
   private static final long CHUNK_BYTES = 16L << 20;
   private static final int PAGES_PER_CHUNK = 256;
   private static final int WRITERS = 32;
-  private static final long LIMIT_MILLIS = 60_000;
+  private static final long POLL_MILLIS = 5;
 
   /** No round starts after this much time. */
   private static final long ROUNDS_MILLIS = 110_000;
@@ -104,7 +103,7 @@ public final class RestartCommand implements Callable<Integer> {
       throws IOException {
     List<String> options = new ArrayList<>(jvmOptions);
     options.add(INFO_LOGGING);
-    await("healthy", () -> state.healthy() && state.behind() == 0);
+    Pause.untilChunksAre("healthy", POLL_MILLIS, () -> state.healthy() && state.behind() == 0);
     long seen = Files.size(victim.log());
     long began = System.nanoTime();
     victim.kill();
@@ -112,7 +111,10 @@ public final class RestartCommand implements Callable<Integer> {
     victim.awaitReady();
     long cpu = victim.cpuNanos();
     long listens = System.nanoTime() - began;
-    await("served by " + victim.name(), () -> victim.loggedSince(seen, REJOINED_MESSAGE));
+    Pause.untilChunksAre(
+        "served by " + victim.name(),
+        POLL_MILLIS,
+        () -> victim.loggedSince(seen, REJOINED_MESSAGE));
     long serves = System.nanoTime() - began;
     return new Restart(listens / 1_000_000, serves / 1_000_000, cpu / 1_000_000);
   }
@@ -131,15 +133,5 @@ public final class RestartCommand implements Callable<Integer> {
     List<Long> sorted = restarts.stream().mapToLong(figure).sorted().boxed().toList();
     return "%d ms (%d to %d)"
         .formatted(sorted.get(sorted.size() / 2), sorted.getFirst(), sorted.getLast());
-  }
-
-  private static void await(String what, BooleanSupplier condition) {
-    long end = System.nanoTime() + LIMIT_MILLIS * 1_000_000;
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() > end) {
-        throw new StartException("the chunks are not " + what + " within a minute");
-      }
-      Pause.millis(5);
-    }
   }
 }
