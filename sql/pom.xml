@@ -28,7 +28,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The fixtures for the tests of binlog. Maven resolves this jar even under maven.test.skip. -->
+        <!-- The fixtures for the tests of other modules. Maven resolves this jar even under maven.test.skip. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
