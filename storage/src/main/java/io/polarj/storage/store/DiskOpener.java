@@ -6,6 +6,8 @@ import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.memory.LazyMemory;
 import io.polarj.platform.net.MalformedMessageException;
 import io.polarj.platform.net.MessageReader;
+import io.polarj.platform.progress.Progress;
+import io.polarj.platform.progress.ProgressDisplay;
 import io.polarj.storage.disk.DeviceRange;
 import io.polarj.storage.disk.DiskFormatException;
 import io.polarj.storage.disk.DiskGeometry;
@@ -202,6 +204,7 @@ public final class DiskOpener {
     new TablePages(disk)
         .read(
             newest.pageVersions(),
+            progress("reading the block table", 0),
             error -> {
               if (error != null) {
                 done.completed(null, error);
@@ -228,7 +231,22 @@ public final class DiskOpener {
       }
     }
     WalEnd from = new WalEnd(newest.replayFrom(), newest.session(), 0, 0, newest.generation());
-    WalScanner.scan(disk.area(), disk.buffers, from, this::replay, this::scanned);
+    // The end of the log is unknown until the scan reaches it.
+    Progress progress = progress("replaying the WAL, which may end sooner", disk.area().bytes());
+    WalScanner.scan(
+        disk.area(),
+        disk.buffers,
+        from,
+        record -> {
+          replay(record);
+          progress.advance(record.place().record() - from.position() - progress.doneBytes());
+        },
+        this::scanned);
+  }
+
+  private Progress progress(String step, long bytes) {
+    String label = "disk " + disk.superblock.nodeId() + ": " + step;
+    return new Progress(label, bytes, ProgressDisplay.log(), loop.clock());
   }
 
   private void replay(WalRecord record) {

@@ -2,6 +2,7 @@ package io.polarj.storage.store;
 
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.platform.memory.LazyMemory;
+import io.polarj.platform.progress.Progress;
 import io.polarj.storage.disk.DeviceRange;
 import io.polarj.storage.disk.DiskFormatException;
 import io.polarj.storage.disk.DiskGeometry;
@@ -31,7 +32,8 @@ final class TablePages {
   }
 
   /** Loads the pages that a checkpoint lists. */
-  void read(long[] versions, IoCallback done) {
+  void read(long[] versions, Progress progress, IoCallback done) {
+    progress.addTotal(2L * PAGE_BYTES * versions.length);
     disk.table.pageVersions(versions);
     IoWindow.run(
         Math.ceilDiv(versions.length, PAGES_PER_READ),
@@ -47,6 +49,7 @@ final class TablePages {
               error -> {
                 IOException failure = error != null ? error : decode(first, end, buffer);
                 disk.buffers.release(buffer);
+                progress.advance(2L * PAGE_BYTES * (end - first));
                 next.completed(failure);
               });
         },
