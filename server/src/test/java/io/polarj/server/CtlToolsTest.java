@@ -131,5 +131,9 @@ final class CtlToolsTest {
         .contains("raw has 192 MiB");
     assertThat(tool("ctl", "volume", "grow", "raw", "64M").err()).contains("cannot shrink");
     tool("ctl", "volume", "delete", "raw", "--yes").done();
+    assertThat(tool("ctl", "volume", "grow", "copy", "129T").err())
+        .contains("limits it to 128 TiB");
+    assertThat(tool("pfs", "growfs", "--volume", "copy", "129T").err())
+        .contains("limits it to 128 TiB");
   }
 }

@@ -50,6 +50,16 @@ public final class Mkfs {
     }
   }
 
+  /** Fails if the volume has a file system that could not use a volume of that size. */
+  public static void checkGrowth(VolumeDevice device, long volumeBytes) throws IOException {
+    SuperBlock found = superBlock(new DeviceIo(device));
+    if (found != null && volumeBytes > found.layout().maxVolumeBytes()) {
+      throw new IOException(
+          "the block size of its file system limits it to %d TiB; restore a backup into a larger volume"
+              .formatted(found.layout().maxVolumeBytes() >> 40));
+    }
+  }
+
   /** The superblock or its copy, or null if neither is valid. */
   static SuperBlock superBlock(DeviceIo io) throws IOException {
     SuperBlock first =

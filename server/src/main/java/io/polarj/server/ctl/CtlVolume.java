@@ -1,9 +1,19 @@
 package io.polarj.server.ctl;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.polarj.pfs.mount.ClusterAddress;
+import io.polarj.pfs.mount.RemoteVolume;
+import io.polarj.pfs.volume.Mkfs;
+import io.polarj.pfs.volume.format.VolumeLayout;
 import io.polarj.server.admin.CtlClient;
+import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.command.SizeArgument;
 import io.polarj.server.config.ChunkSize;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Settings;
+import io.polarj.server.config.StartException;
+import io.polarj.server.role.Networks;
+import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -114,9 +124,29 @@ final class CtlVolume {
 
     @Override
     int run(CtlClient ctrl, CtlScreen screen) {
+      if (size > VolumeLayout.ALWAYS_USABLE_BYTES) {
+        checkFileSystem();
+      }
       ctrl.post(path() + "/grow", Map.of("sizeBytes", size));
       awaitSize(ctrl, screen);
       return 0;
+    }
+
+    /** PolarCtrl does not know what a volume contains, so the limit is read from the volume. */
+    private void checkFileSystem() {
+      if (target.remote()) {
+        System.err.println(
+            "ctl volume: --ctrl cannot check that the file system can use this size; --data can");
+        return;
+      }
+      ClusterIdentity cluster = RemoteCtrl.running(target.data());
+      ClusterAddress address = new ClusterAddress(cluster.clusterId(), cluster.polarCtrl());
+      Networks networks = Networks.separate(cluster, Settings.read(target.data()));
+      try (RemoteVolume opened = RemoteVolume.device(volume, address, networks::forNode, 0)) {
+        Mkfs.checkGrowth(opened.device(), size);
+      } catch (IOException e) {
+        throw new StartException("cannot grow volume " + volume + ": " + e.getMessage(), e);
+      }
     }
   }
 

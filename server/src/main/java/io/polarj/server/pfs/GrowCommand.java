@@ -1,5 +1,6 @@
 package io.polarj.server.pfs;
 
+import io.polarj.pfs.volume.Mkfs;
 import io.polarj.pfs.volume.PfsVolume;
 import io.polarj.platform.disk.ByteSize;
 import io.polarj.polarctrl.client.BlockingPolarCtrl;
@@ -39,7 +40,9 @@ final class GrowCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    int status = target.reading(this::checkLimit);
+    int status =
+        target.mountedForReading(
+            new ViewOptions(), opened -> Mkfs.checkGrowth(opened.device(), bytes));
     if (status != 0) {
       return status;
     }
@@ -48,14 +51,6 @@ final class GrowCommand implements Callable<Integer> {
     return grown.writer().isEmpty()
         ? target.writing(GrowCommand::printSpace)
         : target.reading(files -> await(files, grown));
-  }
-
-  private void checkLimit(PfsVolume files) throws IOException {
-    if (bytes > files.maxVolumeBytes()) {
-      throw new IOException(
-          "the block size of its file system limits it to %d TiB; restore a backup into a larger volume"
-              .formatted(files.maxVolumeBytes() >> 40));
-    }
   }
 
   private VolumeInfo grow() {

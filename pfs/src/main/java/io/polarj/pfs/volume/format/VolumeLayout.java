@@ -18,6 +18,10 @@ public record VolumeLayout(
   public static final long SUPERBLOCK = 0;
   public static final long SUPERBLOCK_COPY = SECTOR;
   public static final long ANCHOR = 2L * SECTOR;
+
+  /** Every file system can use a volume of this size, even with the smallest blocks. */
+  public static final long ALWAYS_USABLE_BYTES = 32L << 40;
+
   private static final long FIRST_MIB = 1 << 20;
 
   public VolumeLayout {
