@@ -26,7 +26,7 @@ final class UpgradeTest {
   @TempDir Path data;
 
   @Test
-  void releasedDataOpensAcceptsWritesAndOpensAgain() throws Exception {
+  void releasedDataOpensAcceptsWritesGrowsAndOpensAgain() throws Exception {
     Program.run("tar", "-xzf", FIXTURE + "/868dc57e.tar.gz", "-C", data.toString());
 
     try (var cluster = EmbeddedPolarJ.start(data, 1)) {
@@ -45,6 +45,9 @@ final class UpgradeTest {
           .startsWith("ERROR 1062");
       query(
           cluster.port(), "INSERT INTO item () VALUES (); ALTER TABLE visit ADD COLUMN extra INT");
+      // Releases 0.1 to 0.3 format disks alike.
+      Tool grow = Tool.run("disk", "grow", "--size=1G", "--data", data.toString()).done();
+      assertThat(grow.out().lines()).hasSize(3).allMatch(line -> line.contains("grown from 512"));
     }
     try (var cluster = EmbeddedPolarJ.start(data)) {
       assertRows(cluster.port());
