@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # What PolarFS costs: bare chunks, library, read-only mount, FUSE and the host's own file system side by side, and a volume with a million files.
 #   bench/pfs.sh [DIRECTORY]     DIRECTORY: on the disk that counts (default: .); FUSE takes root. About 3 minutes for each part on a quiet machine.
-# It prints Markdown for bench/STORAGE_RESULTS.md; part 1 or 2 alone with PARTS=1. ROUNDS=3 MILLIS=600 FILES=1000000 MODE=uring (or file).
+# It prints Markdown tables; part 1 or 2 alone with PARTS=1. ROUNDS=3 MILLIS=600 FILES=1000000 MODE=uring (or file).
 #   ONLY='overwrite 4 KiB' measures only the lines of part 1 that this expression fits, WAYS='chunks|library$' only these columns.
 set -euo pipefail
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)

@@ -21,6 +21,9 @@ class TidyTest {
   private static final int MAX_LINES = 800;
   private static final int MAX_PACKAGE_FILES = 44;
 
+  /** The older files that NullAway does not check. This number may only fall. */
+  private static final int UNMARKED_FILES = 3407;
+
   /** Tests that may sleep, as module/path. Keep this empty: await the event instead. */
   private static final Set<String> ALLOWED_TO_SLEEP = Set.of();
 
@@ -86,6 +89,17 @@ class TidyTest {
                 .collect(Collectors.groupingBy(folder -> folder, Collectors.counting())))
         .as("files per package: add subpackages")
         .allSatisfy((_, files) -> assertThat(files).isLessThanOrEqualTo(MAX_PACKAGE_FILES));
+  }
+
+  @Test
+  void newClassesAreNullMarked() {
+    assertThat(
+            sources.stream()
+                .filter(source -> !source.path.endsWith("/package-info.java"))
+                .filter(source -> !source.text.contains("\n@NullMarked\n"))
+                .count())
+        .as("add @NullMarked to new classes; lower UNMARKED_FILES if an old one is marked or gone")
+        .isEqualTo(UNMARKED_FILES);
   }
 
   @Test

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.LongFunction;
 
 /**
- * An injected bug and the scenario that detects it: a row of docs/internals/INJECTED_BUGS.md.
+ * An injected bug and the scenario that detects it. See docs/internals/INJECTED_BUGS.md.
  *
  * @param name the {@link InjectedBug} or a description of the fault
  * @param where the scenario

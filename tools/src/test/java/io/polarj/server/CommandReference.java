@@ -3,10 +3,12 @@ package io.polarj.server;
 import static java.util.stream.Collectors.joining;
 
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Renders the visible commands as a Markdown index, with the first sentence of each one's help. */
+@NullMarked
 final class CommandReference {
   private CommandReference() {}
 

@@ -9,6 +9,8 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.session.binlog.ChangeCapture;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds one statement's changes of a table to the binary log, as full row images. Each event follows
@@ -16,6 +18,7 @@ import java.nio.ByteBuffer;
  * Cascaded changes are logged too, so the events turn off a replica's foreign keys. Not
  * thread-safe.
  */
+@NullMarked
 final class RowCapture implements ChangeCapture.Rows {
   private static final LoadingCache<TableDef, Layout> LAYOUTS =
       Caffeine.newBuilder().weakKeys().executor(Runnable::run).build(Layout::of);
@@ -25,7 +28,7 @@ final class RowCapture implements ChangeCapture.Rows {
   private final FieldWriter images = new FieldWriter();
 
   /** Null if the table has a primary key. */
-  private final KeylessUpdates keyless;
+  private final @Nullable KeylessUpdates keyless;
 
   RowCapture(TableDef table, Transaction transaction) {
     this.transaction = transaction;
@@ -34,14 +37,14 @@ final class RowCapture implements ChangeCapture.Rows {
   }
 
   @Override
-  public void inserted(Object[] row) {
+  public void inserted(@Nullable Object[] row) {
     images.clear();
     layout.writeImage(images, column -> row[column]);
     transaction.logRow(layout.tableMap(), layout.write(), images.view());
   }
 
   @Override
-  public void updated(Row before, Object[] after) {
+  public void updated(Row before, @Nullable Object[] after) {
     images.clear();
     layout.writeImage(images, before::get);
     int oldBytes = images.length();

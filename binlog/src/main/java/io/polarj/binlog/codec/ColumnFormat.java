@@ -10,6 +10,8 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a table map describes a column, and how a row image holds its values.
@@ -17,6 +19,7 @@ import java.time.LocalDateTime;
  * @param type MySQL's field type
  * @param metadata the little-endian value of the type's parameters, in {@link #metadataBytes}
  */
+@NullMarked
 record ColumnFormat(int type, int metadata, ValueWriter writer, ValueReader reader) {
   private static final long BASE_YEAR = 1900;
 
@@ -121,7 +124,7 @@ record ColumnFormat(int type, int metadata, ValueWriter writer, ValueReader read
    * strings, ENUM and SET may differ in size. The local type supplies what the log may lack:
    * signedness, character sets and members.
    */
-  static ValueReader readerOf(int type, int metadata, ColumnType local) {
+  static @Nullable ValueReader readerOf(int type, int metadata, ColumnType local) {
     ColumnFormat own = of(local);
     if (type == own.type && metadata == own.metadata) {
       return own.reader;

@@ -2,8 +2,10 @@ package io.polarj.binlog.codec;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import org.jspecify.annotations.NullMarked;
 
 /** MySQL's binary form of a DECIMAL: groups of nine digits that compare as bytes. */
+@NullMarked
 final class PackedDecimal {
   private static final int GROUP_DIGITS = 9;
   private static final int[] BYTES_OF_DIGITS = {0, 1, 1, 2, 2, 3, 3, 4, 4, 4};

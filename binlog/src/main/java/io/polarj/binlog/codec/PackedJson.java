@@ -13,12 +13,14 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Base64;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * MySQL's binary JSON. Dates, times and binary data are read as strings, as they do in PolarJ's own
  * documents. The binlog library's parser is not used: it garbles negative times and allocates by
  * unchecked counts.
  */
+@NullMarked
 final class PackedJson {
   private static final int SMALL_OBJECT = 0;
   private static final int LARGE_OBJECT = 1;

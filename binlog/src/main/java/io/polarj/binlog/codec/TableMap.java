@@ -11,8 +11,10 @@ import io.polarj.sql.protocol.reply.FieldType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
 
 /** The table that the following row events change. Immutable. */
+@NullMarked
 public final class TableMap {
   static final int ID_BYTES = 6;
   private static final int EXACT_BIT_LENGTHS = 1;

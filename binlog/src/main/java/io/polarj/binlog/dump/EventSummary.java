@@ -12,8 +12,10 @@ import io.polarj.engine.api.StoredEvent;
 import io.polarj.sql.session.BinlogFormat.Summary;
 import io.polarj.sql.session.binlog.GtidSet;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.NullMarked;
 
 /** The columns Event_type and Info of SHOW BINLOG EVENTS. */
+@NullMarked
 public final class EventSummary {
   private EventSummary() {}
 
