@@ -19,7 +19,6 @@ final class SqlFixture {
     List<ResultColumn> columns = List.of();
     final List<List<Object>> rows = new ArrayList<>();
     long affected = -1;
-    long insertId;
     String info = "";
     private boolean ended;
 
@@ -48,7 +47,6 @@ final class SqlFixture {
     @Override
     public void ok(long affectedRows, long lastInsertId, String text) {
       affected = affectedRows;
-      insertId = lastInsertId;
       info = text;
       ended = true;
     }
@@ -71,16 +69,12 @@ final class SqlFixture {
   private final StatementExecutor executor;
 
   SqlFixture(Engine engine) {
-    this(engine, false);
-  }
-
-  SqlFixture(Engine engine, boolean readOnlyPort) {
     this.engine = engine;
     this.sql = new SqlEngine(engine, ServerInfo.NONE);
     if (!engine.catalog().schemaExists("test")) {
       engine.createSchema("test");
     }
-    this.session = TestSessions.open(engine, readOnlyPort);
+    this.session = TestSessions.open(engine, /* readOnlyPort= */ false);
     this.executor = new StatementExecutor(sql, session);
   }
 

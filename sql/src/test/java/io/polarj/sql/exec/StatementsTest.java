@@ -16,10 +16,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** What the statement corpus does not show, such as examined rows, info texts and cached plans. */
 class StatementsTest {
   @TempDir static Path directory;
   @AutoClose private static Engine engine;
-  private SqlFixture db = new SqlFixture(engine);
+  private final SqlFixture db = new SqlFixture(engine);
 
   @BeforeAll
   static void start() throws IOException {
@@ -28,7 +29,7 @@ class StatementsTest {
 
   @AfterEach
   void dropTables() {
-    new SqlFixture(engine).run("DROP DATABASE test");
+    db.run("DROP DATABASE test");
   }
 
   private long rowsExamined() {
@@ -43,20 +44,19 @@ class StatementsTest {
   }
 
   @Test
-  void rowsAreInsertedReadChangedAndDeleted() {
-    db.run("CREATE TABLE t (id INT PRIMARY KEY, name VARCHAR(20) NOT NULL, n BIGINT)");
-    assertThat(db.run("INSERT INTO t VALUES (1, 'one', 10), (2, 'two', NULL)").affected)
-        .isEqualTo(2);
-    assertThat(db.query("SELECT * FROM t")).isEqualTo("1|one|10 2|two|null");
-    assertThat(db.query("SELECT name FROM t WHERE id = 2")).isEqualTo("two");
-    SqlFixture.Outcome update = db.run("UPDATE t SET n = n + 1, name = 'uno' WHERE id = 1");
-    assertThat(update.affected).isEqualTo(1);
+  void writesReportChangedRowsAndInfo() {
+    db.run("CREATE TABLE t (id INT PRIMARY KEY, v INT)");
+    assertThat(db.run("INSERT INTO t VALUES (1, 1), (2, 2)").info)
+        .isEqualTo("Records: 2  Duplicates: 0  Warnings: 0");
+    assertThat(db.run("INSERT IGNORE INTO t VALUES (1, 5), (3, 3)").info)
+        .isEqualTo("Records: 2  Duplicates: 1  Warnings: 1");
+    SqlFixture.Outcome update = db.run("UPDATE t SET v = v + 1 WHERE id = 1");
+    assertThat(update.affected).isOne();
     assertThat(update.info).isEqualTo("Rows matched: 1  Changed: 1  Warnings: 0");
-    assertThat(db.run("UPDATE t SET name = 'two'").info)
-        .isEqualTo("Rows matched: 2  Changed: 1  Warnings: 0");
-    assertThat(db.query("SELECT name, n FROM t WHERE id = 1")).isEqualTo("two|11");
-    assertThat(db.run("DELETE FROM t WHERE name = 'two' LIMIT 1").affected).isEqualTo(1);
-    assertThat(db.query("SELECT COUNT(*) FROM t")).isEqualTo("1");
+    assertThat(db.run("UPDATE t SET v = 2").info)
+        .isEqualTo("Rows matched: 3  Changed: 1  Warnings: 0");
+    assertThat(db.run("INSERT INTO t VALUES (1, 7) ON DUPLICATE KEY UPDATE v = 2").affected)
+        .isZero();
   }
 
   @Test
@@ -131,19 +131,12 @@ class StatementsTest {
   }
 
   @Test
-  void joinsOfAllKinds() {
+  void joinsApplyInequalities() {
     db.runAll(
         "CREATE TABLE a (id INT PRIMARY KEY, x INT)",
         "CREATE TABLE b (id INT PRIMARY KEY, a_id INT, y INT, KEY (a_id))",
         "INSERT INTO a VALUES (1, 10), (2, 20), (3, 30)",
         "INSERT INTO b VALUES (1, 1, 100), (2, 1, 200), (3, 3, 300), (4, NULL, 400)");
-    assertThat(db.query("SELECT a.id, y FROM a JOIN b ON a.id = a_id ORDER BY y"))
-        .isEqualTo("1|100 1|200 3|300");
-    assertThat(db.query("SELECT a.id, y FROM a LEFT JOIN b ON a.id = a_id ORDER BY a.id, y"))
-        .isEqualTo("1|100 1|200 2|null 3|300");
-    assertThat(db.query("SELECT b.id, x FROM a RIGHT JOIN b ON a.id = a_id ORDER BY b.id"))
-        .isEqualTo("1|10 2|10 3|30 4|null");
-    assertThat(db.query("SELECT COUNT(*) FROM a, b")).isEqualTo("12");
     assertThat(
             db.query(
                 "SELECT a.id FROM a LEFT JOIN b ON a.id = a_id AND y > 150 WHERE b.id IS NULL"))
@@ -153,95 +146,20 @@ class StatementsTest {
   }
 
   @Test
-  void groupsAndHavings() {
-    db.runAll(
-        "CREATE TABLE t (id INT PRIMARY KEY, g INT, v INT)",
-        "INSERT INTO t VALUES (1, 1, 5), (2, 1, 7), (3, 2, 1), (4, NULL, 2), (5, NULL, NULL)");
-    assertThat(
-            db.query(
-                "SELECT g, COUNT(*), COUNT(v), SUM(v), MIN(v), MAX(v) FROM t GROUP BY g ORDER BY g"))
-        .isEqualTo("null|2|1|2|2|2 1|2|2|12|5|7 2|1|1|1|1|1");
-    assertThat(db.query("SELECT g FROM t GROUP BY g HAVING SUM(v) > 1 ORDER BY 1"))
-        .isEqualTo("null 1");
-    assertThat(db.query("SELECT DISTINCT g FROM t ORDER BY g DESC")).isEqualTo("2 1 null");
-    assertThat(db.query("SELECT COUNT(DISTINCT g) FROM t")).isEqualTo("2");
-    assertThat(db.query("SELECT SUM(v) FROM t WHERE id > 99")).isEqualTo("null");
-  }
-
-  @Test
-  void subqueriesOfAllKinds() {
-    db.runAll(
-        "CREATE TABLE t (id INT PRIMARY KEY, v INT)",
-        "CREATE TABLE s (id INT PRIMARY KEY, t_id INT, w INT)",
-        "INSERT INTO t VALUES (1, 10), (2, 20), (3, NULL)",
-        "INSERT INTO s VALUES (1, 1, 10), (2, 1, 11), (3, 2, NULL)");
-    assertThat(db.query("SELECT id FROM t WHERE v = (SELECT MAX(w) - 1 FROM s)")).isEqualTo("1");
-    assertThat(db.query("SELECT id FROM t WHERE id IN (SELECT t_id FROM s) ORDER BY id"))
-        .isEqualTo("1 2");
-    assertThat(db.query("SELECT id FROM t WHERE id NOT IN (SELECT t_id FROM s)")).isEqualTo("3");
-    assertThat(db.query("SELECT id FROM t WHERE v NOT IN (SELECT w FROM s)")).isEqualTo("");
-    assertThat(
-            db.query(
-                "SELECT id FROM t WHERE EXISTS (SELECT 1 FROM s WHERE t_id = t.id) ORDER BY 1"))
-        .isEqualTo("1 2");
-    assertThat(db.query("SELECT id FROM t WHERE NOT EXISTS (SELECT 1 FROM s WHERE t_id = t.id)"))
-        .isEqualTo("3");
-    assertThat(db.query("SELECT id, (SELECT COUNT(*) FROM s WHERE t_id = t.id) FROM t ORDER BY id"))
-        .isEqualTo("1|2 2|1 3|0");
-    assertThat(db.query("SELECT id FROM t WHERE v > ALL (SELECT w FROM s WHERE w IS NOT NULL)"))
-        .isEqualTo("2");
-    assertThat(db.query("SELECT id FROM t WHERE v >= ANY (SELECT w FROM s) ORDER BY id"))
-        .isEqualTo("1 2");
-    fails("SELECT (SELECT id FROM t)", 1242, "more than 1 row");
-    assertThat(db.query("SELECT d.m FROM (SELECT MAX(v) m FROM t) d")).isEqualTo("20");
+  void queriesNestInUnionsAndCommonTables() {
+    db.runAll("CREATE TABLE t (id INT PRIMARY KEY)", "INSERT INTO t VALUES (1), (2), (3)");
+    assertThat(db.query("(SELECT 3) UNION (SELECT 4) ORDER BY 1 DESC LIMIT 1")).isEqualTo("4");
     assertThat(db.query("WITH c AS (SELECT id FROM t WHERE id < 3) SELECT COUNT(*) FROM c, c c2"))
         .isEqualTo("4");
   }
 
   @Test
-  void setOperations() {
-    assertThat(db.query("SELECT 1 UNION SELECT 2 UNION SELECT 1 ORDER BY 1")).isEqualTo("1 2");
-    assertThat(db.query("SELECT 1 UNION ALL SELECT 1")).isEqualTo("1 1");
-    assertThat(db.query("(SELECT 3) UNION (SELECT 4) ORDER BY 1 DESC LIMIT 1")).isEqualTo("4");
-  }
-
-  @Test
-  void autoIncrementValuesAreGenerated() {
-    db.run("CREATE TABLE t (id INT NOT NULL AUTO_INCREMENT PRIMARY KEY, v INT)");
-    SqlFixture.Outcome two = db.run("INSERT INTO t (v) VALUES (1), (2)");
-    assertThat(two.insertId).isEqualTo(1);
-    assertThat(two.info).isEqualTo("Records: 2  Duplicates: 0  Warnings: 0");
-    assertThat(db.run("INSERT INTO t VALUES (10, 3)").insertId).isEqualTo(10);
-    assertThat(db.run("INSERT INTO t VALUES (NULL, 4)").insertId).isEqualTo(11);
-    assertThat(db.run("INSERT INTO t VALUES (0, 5)").insertId).isEqualTo(12);
-    assertThat(db.session.counters().lastInsertId()).isEqualTo(12);
-    assertThat(db.query("SELECT id FROM t ORDER BY id")).isEqualTo("1 2 10 11 12");
-  }
-
-  @Test
-  void duplicateKeysAreHandledByInsertMode() {
-    db.run("CREATE TABLE t (id INT PRIMARY KEY, u INT UNIQUE, v INT)");
-    db.run("INSERT INTO t VALUES (1, 1, 1), (2, 2, 2)");
-    fails(
-        "INSERT INTO t VALUES (3, 3, 3), (1, 9, 9)",
-        1062,
-        "Duplicate entry '1' for key 't.PRIMARY'");
-    assertThat(db.query("SELECT COUNT(*) FROM t")).as("the statement is atomic").isEqualTo("2");
-    SqlFixture.Outcome ignored = db.run("INSERT IGNORE INTO t VALUES (1, 5, 5), (3, 3, 3)");
-    assertThat(ignored.affected).isEqualTo(1);
-    assertThat(ignored.info).isEqualTo("Records: 2  Duplicates: 1  Warnings: 1");
-    assertThat(
-            db.run("INSERT INTO t VALUES (1, 1, 7) ON DUPLICATE KEY UPDATE v = VALUES(v) + v")
-                .affected)
-        .isEqualTo(2);
-    assertThat(db.query("SELECT v FROM t WHERE id = 1")).isEqualTo("8");
-    assertThat(db.run("INSERT INTO t VALUES (1, 1, 7) ON DUPLICATE KEY UPDATE v = 8").affected)
-        .isEqualTo(0);
-    assertThat(db.run("INSERT INTO t VALUES (9, 9, 9) ON DUPLICATE KEY UPDATE v = 8").affected)
-        .isEqualTo(1);
-    assertThat(db.run("REPLACE INTO t VALUES (1, 2, 99)").affected).isEqualTo(3);
-    assertThat(db.query("SELECT * FROM t ORDER BY id")).isEqualTo("1|2|99 3|3|3 9|9|9");
-    fails("UPDATE t SET u = 3 WHERE id = 1", 1062, "for key 't.u'");
+  void aDuplicateKeyFailsTheWholeStatement() {
+    db.run("CREATE TABLE t (id INT PRIMARY KEY, u INT UNIQUE)");
+    db.run("INSERT INTO t VALUES (1, 1), (2, 2)");
+    fails("INSERT INTO t VALUES (3, 3), (1, 9)", 1062, "Duplicate entry '1' for key 't.PRIMARY'");
+    fails("UPDATE t SET u = 2 WHERE id = 1", 1062, "for key 't.u'");
+    assertThat(db.query("SELECT * FROM t ORDER BY id")).isEqualTo("1|1 2|2");
   }
 
   @Test
@@ -252,10 +170,6 @@ class StatementsTest {
         "INSERT INTO t SELECT id + 1, d, n FROM t",
         "INSERT INTO t SET id = 5, n = DEFAULT");
     assertThat(db.query("SELECT * FROM t ORDER BY id")).isEqualTo("1|x|7 2|x|7 5|x|7");
-    db.run("CREATE TABLE strict_one (id INT PRIMARY KEY, n INT NOT NULL)");
-    fails("INSERT INTO strict_one (id) VALUES (1)", 1364, "Field 'n' doesn't have a default value");
-    fails("INSERT INTO strict_one VALUES (1, NULL)", 1048, "Column 'n' cannot be null");
-    fails("INSERT INTO strict_one VALUES (1)", 1136, "row 1");
   }
 
   @Test
@@ -307,15 +221,6 @@ class StatementsTest {
         "DROP DATABASE other");
     fails("SELECT * FROM t2", 1146, "Table 'test.t2' doesn't exist");
     fails("CREATE TABLE mysql.x (a INT)", 1044, "Access denied");
-  }
-
-  @Test
-  void aReadOnlyPortRefusesWrites() {
-    db.run("CREATE TABLE t (id INT PRIMARY KEY)");
-    db = new SqlFixture(engine, /* readOnlyPort= */ true);
-    fails("INSERT INTO t VALUES (1)", 1290, "--read-only");
-    fails("DROP TABLE t", 1290, "--read-only");
-    assertThat(db.query("SELECT COUNT(*) FROM t")).isEqualTo("0");
   }
 
   @Test

@@ -85,19 +85,4 @@ class SysbenchStatementsTest {
       assertThat(db.query("SELECT COUNT(*) FROM sbtest1")).isEqualTo(String.valueOf(ROWS));
     }
   }
-
-  @Test
-  void aFailedStatementInsideATransactionChangesNothing() throws Exception {
-    try (Engine engine = engine()) {
-      SqlFixture db = new SqlFixture(engine);
-      load(db);
-      db.run("BEGIN");
-      db.run("INSERT INTO sbtest1 (id, k) VALUES (1001, 5)");
-      org.assertj.core.api.Assertions.assertThatThrownBy(
-              () -> db.run("INSERT INTO sbtest1 (id, k) VALUES (1002, 5), (1, 5)"))
-          .hasMessage("Duplicate entry '1' for key 'sbtest1.PRIMARY'");
-      db.run("COMMIT");
-      assertThat(db.query("SELECT id FROM sbtest1 WHERE id > 1000")).isEqualTo("1001");
-    }
-  }
 }

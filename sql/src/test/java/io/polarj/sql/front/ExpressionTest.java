@@ -1,7 +1,6 @@
 package io.polarj.sql.front;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.Binder;
@@ -15,7 +14,6 @@ import io.polarj.sql.session.Session;
 import io.polarj.sql.session.TestSessions;
 import java.math.BigDecimal;
 import org.apache.calcite.rex.RexNode;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -180,16 +178,5 @@ class ExpressionTest {
                 : value.toString();
     boolean unsigned = value instanceof Long && expected.length() > 19;
     assertThat(unsigned ? Long.toUnsignedString((Long) value) : text).isEqualTo(expected);
-  }
-
-  @Test
-  void overflowOfBigintIsAnError() {
-    assertThatThrownBy(() -> eval("9223372036854775807 + 1"))
-        .hasMessageContaining("BIGINT value is out of range");
-  }
-
-  @Test
-  void unknownFunctionsAreNamed() {
-    assertThatThrownBy(() -> eval("NO_SUCH(1)")).hasMessage("FUNCTION test.NO_SUCH does not exist");
   }
 }

@@ -106,27 +106,6 @@ class CombinedFeaturesTest {
   }
 
   @Test
-  void temporaryTableGivesNoAccessToTheTableThatItHides() throws IOException {
-    try (RawClient guest = newUser("guest", "CREATE TEMPORARY TABLES ON test.*")) {
-      fails(
-          guest,
-          1142,
-          "CREATE TEMPORARY TABLE secret SELECT * FROM secret",
-          "CREATE TEMPORARY TABLE copy LIKE secret");
-      run(
-          guest,
-          "CREATE TEMPORARY TABLE secret (n INT)",
-          "PREPARE s FROM 'SELECT n FROM secret'",
-          "EXECUTE s",
-          "TRUNCATE secret");
-      fails(guest, 1142, "RENAME TABLE secret TO other");
-      guest.run("DROP TABLE secret");
-      fails(guest, 1142, "EXECUTE s", "DROP TABLE secret");
-    }
-    assertThat(root.run("SELECT n FROM secret").values()).containsExactly("42");
-  }
-
-  @Test
   void indirectReadsNeedSelect() throws IOException {
     run(
         root,

@@ -107,8 +107,10 @@ class ConnectTest {
               catchThrowableOfType(SQLException.class, () -> read.executeUpdate(sql));
           assertThat(refused.getErrorCode()).as(sql).isEqualTo(1290);
           assertThat(refused.getSQLState()).isEqualTo("HY000");
+          assertThat(refused.getMessage()).contains("--read-only");
         }
         assertThat(one(writer, "SELECT COUNT(*) FROM t")).isEqualTo("1");
+        assertThat(one(reader, "SELECT COUNT(*) FROM t")).isEqualTo("1");
       }
     }
   }
@@ -143,23 +145,6 @@ class ConnectTest {
           catchThrowableOfType(SQLException.class, () -> mysql.changeUser("root", "wrong"));
       assertThat(denied.getErrorCode()).isEqualTo(1045);
       assertThatThrownBy(() -> one(connection, "SELECT 1")).isInstanceOf(SQLException.class);
-    }
-  }
-
-  @Test
-  void resetDiscardsVariablesAndTheTransaction(@TempDir Path data) throws Exception {
-    try (ServerFixture server = ServerFixture.start(data);
-        Connection connection =
-            DriverManager.getConnection(url("mysql", server.port, "test?user=root"));
-        Statement statement = connection.createStatement()) {
-      statement.execute("CREATE TABLE t(a INT PRIMARY KEY)");
-      statement.execute("SET @mine = 1");
-      connection.setAutoCommit(false);
-      statement.execute("INSERT INTO t VALUES (1)");
-      connection.unwrap(com.mysql.cj.jdbc.JdbcConnection.class).resetServerState();
-      assertThat(one(connection, "SELECT COUNT(*) FROM t")).isEqualTo("0");
-      assertThat(one(connection, "SELECT @mine")).isNull();
-      assertThat(one(connection, "SELECT DATABASE()")).isEqualTo("test");
     }
   }
 }

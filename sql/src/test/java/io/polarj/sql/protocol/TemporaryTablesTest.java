@@ -73,17 +73,22 @@ class TemporaryTablesTest {
     try (RawClient guest = RawClient.connect(server.port, "guest", "test")) {
       assertThat(guest.query("CREATE TEMPORARY TABLE secret SELECT * FROM secret").error())
           .isEqualTo(1142);
+      assertThat(guest.query("CREATE TEMPORARY TABLE copy LIKE secret").error()).isEqualTo(1142);
       guest.run("CREATE TEMPORARY TABLE secret SELECT 1 AS n");
       guest.run("ALTER TABLE secret ADD m INT");
       guest.run("UPDATE secret SET n = n + 1");
       guest.run("PREPARE p FROM 'SELECT n FROM secret'");
       assertThat(guest.run("DESCRIBE secret").values()).containsExactly("n", "m");
       assertThat(guest.run("EXECUTE p").values()).containsExactly("2");
+      guest.run("TRUNCATE secret");
       assertThat(guest.query("RENAME TABLE secret TO mine").error()).isEqualTo(1142);
       assertThat(guest.query("DROP TABLE secret, secret").error()).isEqualTo(1066);
       guest.run("DROP TABLE secret");
       assertThat(guest.query("EXECUTE p").error()).isEqualTo(1142);
       assertThat(guest.query("DROP TABLE secret").error()).isEqualTo(1142);
+    }
+    try (RawClient root = RawClient.connect(server.port)) {
+      assertThat(root.run("SELECT n FROM secret").values()).containsExactly("42");
     }
   }
 
