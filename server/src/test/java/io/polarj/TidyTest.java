@@ -117,6 +117,20 @@ class TidyTest {
   }
 
   @Test
+  void everyAwaitSetsItsLimit() {
+    Pattern unlimited = Pattern.compile("await\\(\\)(?![^;]*atMost)\\s*\\.");
+    assertThat(sources)
+        .filteredOn(source ->
+            source.text.contains("\nimport org.awaitility.Awaitility;")
+                || source.text.contains("\nimport static org.awaitility."))
+        .filteredOn(source -> !source.text.contains("ConditionFactory await()"))
+        .filteredOn(source -> unlimited.matcher(source.text).find())
+        .extracting(Source::path)
+        .as("Awaitility's default of 10 s is too short on a loaded machine: add atMost")
+        .isEmpty();
+  }
+
+  @Test
   void allTestsTakeTheSameSeedProperties() {
     assertThat(matching(Pattern.compile("\"(?!polarj\\.seed)[\\w.]+\\.seeds?\"")))
         .as("use polarj.seed for the first seed, and polarj.seeds for their number")

@@ -1,5 +1,6 @@
 package io.polarj.backup;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -603,7 +604,7 @@ class BackupTest {
   /** Returns once the clock has passed the returned time. */
   private static RestorePoint now() {
     long millis = System.currentTimeMillis();
-    await().until(() -> System.currentTimeMillis() > millis);
+    await().atMost(1, MINUTES).until(() -> System.currentTimeMillis() > millis);
     return new RestorePoint.Time(millis);
   }
 

@@ -1,5 +1,6 @@
 package io.polarj.server;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -71,7 +72,9 @@ class BackupClusterTest {
         newer = sql.run(CHECKSUM + "newer");
         gtids = sql.run(GTIDS);
         beforeDrop = Instant.now();
-        await().until(() -> System.currentTimeMillis() > beforeDrop.toEpochMilli());
+        await()
+            .atMost(1, MINUTES)
+            .until(() -> System.currentTimeMillis() > beforeDrop.toEpochMilli());
         sql.run("ALTER TABLE orders TRUNCATE PARTITION warm", "DROP TABLE orders");
         open.run("COMMIT");
       }

@@ -1,5 +1,6 @@
 package io.polarj.backup.store;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -67,7 +68,10 @@ final class DeadlineStoreTest {
         .hasMessageContaining("/mnt/backup has not responded");
     assertThatThrownBy(() -> store.delete("refused")).hasMessageContaining("has not responded");
     respond();
-    Awaitility.await().ignoreExceptions().untilAsserted(() -> store.delete("new"));
+    Awaitility.await()
+        .atMost(1, MINUTES)
+        .ignoreExceptions()
+        .untilAsserted(() -> store.delete("new"));
     assertThat(begun).startsWith("old", "new").doesNotContain("refused");
   }
 

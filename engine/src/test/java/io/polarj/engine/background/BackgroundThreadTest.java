@@ -1,5 +1,6 @@
 package io.polarj.engine.background;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -27,7 +28,9 @@ final class BackgroundThreadTest {
               return BackgroundThread.FINISHED;
             });
     thread.start();
-    await().until(() -> node.errors().equals(Map.of("worker", "the disk is full")));
+    await()
+        .atMost(1, MINUTES)
+        .until(() -> node.errors().equals(Map.of("worker", "the disk is full")));
     broken.set(false);
     thread.join();
     assertThat(node.errors()).isEmpty();
@@ -66,10 +69,12 @@ final class BackgroundThreadTest {
               return Long.MAX_VALUE;
             })) {
       thread.start();
-      await().until(() -> worker.join().getState() == Thread.State.TIMED_WAITING);
+      await()
+          .atMost(1, MINUTES)
+          .until(() -> worker.join().getState() == Thread.State.TIMED_WAITING);
       assertThat(steps).hasValue(1);
       thread.wake();
-      await().until(() -> steps.get() == 2);
+      await().atMost(1, MINUTES).until(() -> steps.get() == 2);
     }
     assertThat(steps).hasValue(2);
   }

@@ -1,5 +1,6 @@
 package io.polarj.engine.btree;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -89,7 +90,7 @@ class ReadAheadTest {
       BufferPool pool = restart();
       TreeCursor cursor = reverse ? tree.descending(null, null) : tree.ascending(null, null);
       skip(cursor, 3 * PER_LEAF);
-      await().until(() -> pool.pagesReadAhead() == 6);
+      await().atMost(1, MINUTES).until(() -> pool.pagesReadAhead() == 6);
       long reads = pool.reads();
       assertThat(pool.readRequests()).isEqualTo(reads + 1);
       skip(cursor, 6 * PER_LEAF);
@@ -101,7 +102,7 @@ class ReadAheadTest {
   void aPartOfAParallelScanIsReadAheadFromItsFirstLeaf() {
     BufferPool pool = restart();
     skip(tree.ascending(null, null).splitOff().get(), 1);
-    await().until(() -> pool.pagesReadAhead() == 127);
+    await().atMost(1, MINUTES).until(() -> pool.pagesReadAhead() == 127);
   }
 
   @Test
@@ -134,7 +135,10 @@ class ReadAheadTest {
           int done = steps.getAndIncrement() * (PER_LEAF + 1);
           assertThat(tree.get(key(done))).isEqualTo(value(done));
           if (done > 0) {
-            await().pollDelay(Duration.ZERO).until(() -> pool.pagesReadAhead() >= LEAVES / 2);
+            await()
+                .atMost(1, MINUTES)
+                .pollDelay(Duration.ZERO)
+                .until(() -> pool.pagesReadAhead() >= LEAVES / 2);
           }
         });
     assertThat(steps).hasValue(KEYS / (PER_LEAF + 1));
@@ -174,9 +178,9 @@ class ReadAheadTest {
     volume.holdReads(gate);
     try {
       kernel.pool().prefetch(new long[] {unwritten});
-      await().until(() -> kernel.pool().isCached(unwritten));
+      await().atMost(1, MINUTES).until(() -> kernel.pool().isCached(unwritten));
       allocator.start();
-      await().until(() -> allocator.getState() == Thread.State.WAITING);
+      await().atMost(1, MINUTES).until(() -> allocator.getState() == Thread.State.WAITING);
     } finally {
       gate.complete(null);
     }
@@ -188,7 +192,7 @@ class ReadAheadTest {
     BufferPool pool = restart();
     volume.failReads(1);
     pool.prefetch(IntStream.range(2, 12).mapToLong(page -> PageId.of(SPACE, page)).toArray());
-    await().until(() -> pool.pagesReadAhead() == 10);
+    await().atMost(1, MINUTES).until(() -> pool.pagesReadAhead() == 10);
     assertThat(tree.get(key(5))).isEqualTo(value(5));
   }
 
@@ -206,7 +210,7 @@ class ReadAheadTest {
         assertThat(cursor.next()).isTrue();
         assertThat(cursor.value()).isEqualTo(value(i + 1));
         if (i == 3 * PER_LEAF) {
-          await().until(() -> replica.pool().pagesReadAhead() > 0);
+          await().atMost(1, MINUTES).until(() -> replica.pool().pagesReadAhead() > 0);
         }
       }
     }

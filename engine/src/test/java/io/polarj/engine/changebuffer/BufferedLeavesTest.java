@@ -1,5 +1,6 @@
 package io.polarj.engine.changebuffer;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -22,7 +23,9 @@ final class BufferedLeavesTest {
         PUT,
         () -> {
           Thread reader = Thread.ofPlatform().start(count);
-          await().until(() -> count.isDone() || reader.getState() == Thread.State.BLOCKED);
+          await()
+              .atMost(1, MINUTES)
+              .until(() -> count.isDone() || reader.getState() == Thread.State.BLOCKED);
           return true;
         },
         sequence -> assertThat(sequence).isZero());

@@ -8,6 +8,7 @@ import static io.polarj.engine.instance.Fixture.locked;
 import static io.polarj.engine.instance.Fixture.n;
 import static io.polarj.engine.instance.Fixture.open;
 import static io.polarj.engine.instance.Fixture.run;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -304,7 +305,7 @@ class BulkWriteTest {
   }
 
   private void awaitWaiter() {
-    await().until(() -> engine.transactions().rowLocks().waiting() > 0);
+    await().atMost(1, MINUTES).until(() -> engine.transactions().rowLocks().waiting() > 0);
   }
 
   @Test

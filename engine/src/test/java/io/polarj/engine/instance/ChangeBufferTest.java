@@ -7,6 +7,7 @@ import static io.polarj.engine.instance.Fixture.insert;
 import static io.polarj.engine.instance.Fixture.open;
 import static io.polarj.engine.instance.Fixture.run;
 import static io.polarj.engine.instance.Fixture.setN;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -94,6 +95,7 @@ final class ChangeBufferTest {
 
   private void evict() {
     await()
+        .atMost(1, MINUTES)
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .until(() -> {
@@ -276,7 +278,9 @@ final class ChangeBufferTest {
   private void assertInsertWaitsFor(Transaction holder, long n) {
     CompletableFuture<Void> inserting =
         Fixture.later(() -> run(engine, t -> insert(engine, t, ROWS + n, n, null)));
-    await().until(() -> engine.transactions().rowLocks().waiting() == 1 || inserting.isDone());
+    await()
+        .atMost(1, MINUTES)
+        .until(() -> engine.transactions().rowLocks().waiting() == 1 || inserting.isDone());
     assertThat(inserting).isNotDone();
     holder.commit();
     inserting.join();
@@ -355,6 +359,7 @@ final class ChangeBufferTest {
     assertIndex(engine);
     engine.diagnostics().awaitRollbackOfLosers();
     await()
+        .atMost(1, MINUTES)
         .until(() ->
             engine
                     .diagnostics()

@@ -6,6 +6,7 @@ import static io.polarj.engine.instance.Fixture.begin;
 import static io.polarj.engine.instance.Fixture.open;
 import static io.polarj.engine.instance.Fixture.row;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -181,7 +182,9 @@ class EngineCrashTest {
       }
     });
     CompletableFuture<Void> deletion = Fixture.later(deleter::commit);
-    Awaitility.await().until(() -> !engine.transactions().table().running(deleter.id()));
+    Awaitility.await()
+        .atMost(1, MINUTES)
+        .until(() -> !engine.transactions().table().running(deleter.id()));
     Transaction reader = begin(engine);
     assertThat(Fixture.lockedIds(engine, reader, 0)).isEmpty();
     CompletableFuture<Void> answer = Fixture.later(reader::commit);

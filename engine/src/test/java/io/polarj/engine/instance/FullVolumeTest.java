@@ -7,6 +7,7 @@ import static io.polarj.engine.instance.Fixture.later;
 import static io.polarj.engine.instance.Fixture.n;
 import static io.polarj.engine.instance.Fixture.run;
 import static io.polarj.engine.instance.Fixture.setN;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -49,7 +50,7 @@ final class FullVolumeTest {
       assertThatThrownBy(() -> engine.createTable(Fixture.table("another")))
           .isInstanceOf(EngineException.NoSpace.class);
       engine.dropTable(Fixture.SCHEMA, "more", 2);
-      Awaitility.await().until(() -> canCreateTable(engine));
+      Awaitility.await().atMost(1, MINUTES).until(() -> canCreateTable(engine));
       insertUntilRefused(engine);
       volume.removeFiller();
       run(engine, transaction -> insertLong(engine, transaction, -1));
@@ -156,9 +157,9 @@ final class FullVolumeTest {
     });
     disks.full(true);
     CompletableFuture<Void> one = later(first::commit);
-    Awaitility.await().until(() -> !refused.isEmpty());
+    Awaitility.await().atMost(1, MINUTES).until(() -> !refused.isEmpty());
     CompletableFuture<Void> other = later(second::commit);
-    Awaitility.await().until(() -> refused.size() >= 4);
+    Awaitility.await().atMost(1, MINUTES).until(() -> refused.size() >= 4);
     assertThat(refused)
         .allSatisfy(
             write -> assertThat(write).usingRecursiveComparison().isEqualTo(refused.get(0)));
@@ -217,6 +218,7 @@ final class FullVolumeTest {
     creating.get(60, TimeUnit.SECONDS);
     long[] seen = new long[1];
     Awaitility.await()
+        .atMost(1, MINUTES)
         .pollInterval(Duration.ofMillis(200))
         .until(() -> {
           long before = seen[0];

@@ -13,6 +13,7 @@ import static io.polarj.engine.instance.Fixture.n;
 import static io.polarj.engine.instance.Fixture.run;
 import static io.polarj.engine.instance.Fixture.setN;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -83,7 +84,9 @@ class IsolationTest {
   }
 
   private void awaitWaiter() {
-    Awaitility.await().until(() -> engine.transactions().rowLocks().waiting() > 0);
+    Awaitility.await()
+        .atMost(1, MINUTES)
+        .until(() -> engine.transactions().rowLocks().waiting() > 0);
   }
 
   @Test
@@ -470,7 +473,9 @@ class IsolationTest {
     engine.createTable(Fixture.table(TABLE));
     run(engine, t -> insert(engine, t, 1, 1L, "a"));
     engine.diagnostics().purgeNow();
-    Awaitility.await().until(() -> !engine.fileSystem().exists("/data/t" + id + ".pjt"));
+    Awaitility.await()
+        .atMost(1, MINUTES)
+        .until(() -> !engine.fileSystem().exists("/data/t" + id + ".pjt"));
   }
 
   @Test

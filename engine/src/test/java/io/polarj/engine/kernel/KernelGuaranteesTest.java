@@ -1,5 +1,6 @@
 package io.polarj.engine.kernel;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -134,6 +135,7 @@ final class KernelGuaranteesTest {
     first.commit();
     AtomicLong value = new AtomicLong();
     await()
+        .atMost(1, MINUTES)
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(1))
         .until(() -> {
@@ -345,7 +347,7 @@ final class KernelGuaranteesTest {
     fs.failReads(1);
     Kernel again = Kernel.open(fs, KernelSettings.small(), Kernel.Environment.STANDALONE);
     again.start();
-    await().until(() -> again.pagesToRecover() == 0);
+    await().atMost(1, MINUTES).until(() -> again.pagesToRecover() == 0);
     assertThat(again.flushAndCheckpoint()).isGreaterThanOrEqualTo(again.redo().recoveredLsn());
     again.close();
   }

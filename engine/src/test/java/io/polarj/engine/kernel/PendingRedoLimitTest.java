@@ -1,5 +1,6 @@
 package io.polarj.engine.kernel;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -134,7 +135,9 @@ final class PendingRedoLimitTest {
     assertThat(kernel.redo().recoveredLsn()).isEqualTo(endLsn);
     assertPages(kernel);
     kernel.start();
-    await().until(() -> counter(kernel, "memory_bytes") + counter(kernel, "spilled_bytes") == 0);
+    await()
+        .atMost(1, MINUTES)
+        .until(() -> counter(kernel, "memory_bytes") + counter(kernel, "spilled_bytes") == 0);
     assertPages(kernel);
   }
 

@@ -1,5 +1,6 @@
 package io.polarj.engine.kernel;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -195,6 +196,7 @@ final class ReplicaKernelTest {
     assertThat(reader.fix(pageId, Latch.SHARED).getLong(200)).isZero();
     Thread applying = Thread.ofPlatform().start(() -> replica.applyTo(end));
     await()
+        .atMost(1, MINUTES)
         .pollInterval(java.time.Duration.ofMillis(1))
         .until(() -> applying.getState() == Thread.State.WAITING);
     assertThat(replica.appliedLsn()).as("while a page waits for its reader").isEqualTo(before);

@@ -6,6 +6,7 @@ import static io.polarj.engine.lock.MetadataMode.SHARED_READ;
 import static io.polarj.engine.lock.MetadataMode.SHARED_READ_ONLY;
 import static io.polarj.engine.lock.MetadataMode.SHARED_UPGRADABLE;
 import static io.polarj.engine.lock.MetadataMode.SHARED_WRITE;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -37,7 +38,10 @@ class MetadataLocksTest {
     long before = graph.blocked().count();
     CompletableFuture<Void> result =
         CompletableFuture.runAsync(request, Thread::startVirtualThread);
-    await().pollInterval(Duration.ofMillis(1)).until(() -> graph.blocked().count() > before);
+    await()
+        .atMost(1, MINUTES)
+        .pollInterval(Duration.ofMillis(1))
+        .until(() -> graph.blocked().count() > before);
     return result;
   }
 

@@ -1,5 +1,6 @@
 package io.polarj.engine.lock;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -72,6 +73,7 @@ class RowLocksTest {
           }
         });
     Awaitility.await()
+        .atMost(1, MINUTES)
         .until(() -> done.isDone() || graph.blocked().anyMatch(wait -> wait.owner.equals(owner)));
     return done;
   }

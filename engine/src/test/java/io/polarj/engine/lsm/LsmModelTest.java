@@ -1,5 +1,6 @@
 package io.polarj.engine.lsm;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.engine.api.IsolationLevel;
@@ -283,6 +284,7 @@ class LsmModelTest {
     engine.diagnostics().withoutLsmMaintenance(() -> IntStream.range(0, 900).forEach(this::remove));
     engine.diagnostics().flushMemtables();
     Awaitility.await()
+        .atMost(1, MINUTES)
         .until(() -> shape().runs().stream().mapToLong(SortedRun::records).sum() == 100);
   }
 

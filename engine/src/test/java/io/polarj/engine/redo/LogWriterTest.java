@@ -1,6 +1,7 @@
 package io.polarj.engine.redo;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -65,16 +66,16 @@ final class LogWriterTest {
             new FileLog(volume, 256 << 10).append(1, RedoFormat.FIRST_LSN, new byte[0]);
         LogWriter log = new LogWriter(files, 4 << 20)) {
       Thread first = startCommit(log);
-      await().until(blockingWrites::hasQueuedThreads);
+      await().atMost(1, MINUTES).until(blockingWrites::hasQueuedThreads);
       Thread second = parkedCommit(log);
       blockingWrites.release(Integer.MAX_VALUE);
       first.join();
       Thread third = parkedCommit(log);
-      await().until(() -> !held.isEmpty());
+      await().atMost(1, MINUTES).until(() -> !held.isEmpty());
       held.remove().finish().completed(null);
       second.join();
       // If another thread held the writer's lock just then, that one or the waiter writes.
-      await().until(() -> !held.isEmpty() || !third.isAlive());
+      await().atMost(1, MINUTES).until(() -> !held.isEmpty() || !third.isAlive());
       held.forEach(write -> write.finish().completed(null));
       third.join();
       assertThat(log.durableLsn()).isEqualTo(log.newestLsn());
@@ -87,7 +88,7 @@ final class LogWriterTest {
 
   private static Thread parkedCommit(LogWriter log) {
     Thread thread = startCommit(log);
-    await().until(() -> LockSupport.getBlocker(thread) == log);
+    await().atMost(1, MINUTES).until(() -> LockSupport.getBlocker(thread) == log);
     return thread;
   }
 

@@ -1,5 +1,6 @@
 package io.polarj.engine.storage;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -194,7 +195,7 @@ class LogStoreContractTest {
             .toList()
             .forEach(CompletableFuture::join);
       }
-      await().until(() -> announced.get() == RedoFormat.lsn(8 * 300 * 64));
+      await().atMost(1, MINUTES).until(() -> announced.get() == RedoFormat.lsn(8 * 300 * 64));
     }
   }
 

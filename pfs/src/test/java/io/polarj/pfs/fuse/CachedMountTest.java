@@ -1,5 +1,6 @@
 package io.polarj.pfs.fuse;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -68,7 +69,7 @@ final class CachedMountTest {
         FileChannel.open(f, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
       channel.write(ByteBuffer.wrap(new byte[] {1, 2, 3}));
       mounted.mount().unmount();
-      Awaitility.await().until(() -> volume.mounted().stat("/f").size() == 3);
+      Awaitility.await().atMost(1, MINUTES).until(() -> volume.mounted().stat("/f").size() == 3);
       assertThat(onVolume("/f")).containsExactly(1, 2, 3);
     }
   }

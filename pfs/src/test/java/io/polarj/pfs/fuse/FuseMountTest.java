@@ -1,5 +1,6 @@
 package io.polarj.pfs.fuse;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -125,7 +126,7 @@ final class FuseMountTest {
       }
     }
     // The kernel sends RELEASE asynchronously.
-    Awaitility.await().until(() -> volume.mounted().space().freeBytes() == free);
+    Awaitility.await().atMost(1, MINUTES).until(() -> volume.mounted().space().freeBytes() == free);
   }
 
   /** A shell script that reopens an unlinked file through its descriptor. */
@@ -149,7 +150,7 @@ final class FuseMountTest {
     String said = run("sh", "-c", NAMELESS, "sh", directory.toString());
     assertThat(said.lines()).containsExactly("one", "two", "three", "another");
     // The root directory and the other file remain. The kernel sends RELEASE asynchronously.
-    Awaitility.await().until(() -> volume.mounted().space().files() == 2);
+    Awaitility.await().atMost(1, MINUTES).until(() -> volume.mounted().space().files() == 2);
   }
 
   @Test
@@ -185,7 +186,7 @@ final class FuseMountTest {
       }
     }
     // The root directory and the file remain. The kernel sends FORGET asynchronously.
-    Awaitility.await().until(() -> volume.mounted().space().files() == 2);
+    Awaitility.await().atMost(1, MINUTES).until(() -> volume.mounted().space().files() == 2);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.polarj.pfs.fuse;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -96,7 +97,7 @@ final class MountControlTest {
         .as("the kernel allows it, but the file system refuses")
         .hasMessageContaining("Read-only file system");
     Files.setAttribute(directory, "user:polarfs.access", wanted);
-    Awaitility.await().until(() -> attribute("polarfs.access").equals("ro"));
+    Awaitility.await().atMost(1, MINUTES).until(() -> attribute("polarfs.access").equals("ro"));
     assertThat(attribute("polarfs.refusal")).isEqualTo("it is the test's");
     assertThat(asked).containsExactly(true);
   }

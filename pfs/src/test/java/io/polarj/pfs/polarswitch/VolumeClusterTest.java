@@ -1,5 +1,6 @@
 package io.polarj.pfs.polarswitch;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -105,7 +106,9 @@ final class VolumeClusterTest {
             .atMost(Duration.ofSeconds(30))
             .until(() -> cluster.snapshotNames(node).size() == 1);
       }
-      Awaitility.await().until(() -> cluster.operator(VolumeClusterTest::snapshotIsReady));
+      Awaitility.await()
+          .atMost(1, MINUTES)
+          .until(() -> cluster.operator(VolumeClusterTest::snapshotIsReady));
       List<SnapshotView> before = cluster.operator(operator -> operator.snapshots("data"));
       cluster.stopPolarCtrl();
       cluster.loseDatabase();
@@ -181,7 +184,7 @@ final class VolumeClusterTest {
         }
       }
       int blocks = (5 << 20) / StorageLimits.BLOCK_BYTES;
-      Awaitility.await().until(() -> allocated(cluster) >= before + 3 * blocks);
+      Awaitility.await().atMost(1, MINUTES).until(() -> allocated(cluster) >= before + 3 * blocks);
       files.unlink("/table");
       Awaitility.await()
           .atMost(Duration.ofSeconds(30))

@@ -6,6 +6,7 @@ import static io.polarj.pfs.volume.TestMounts.lock;
 import static io.polarj.pfs.volume.TestMounts.read;
 import static io.polarj.pfs.volume.TestMounts.reader;
 import static io.polarj.pfs.volume.TestMounts.writer;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -88,6 +89,7 @@ final class AppendTest {
     looped.holds = offset -> !looped.inJournal(offset);
     Background append = Background.start(() -> file.append(bytes(what, count)));
     Awaitility.await()
+        .atMost(1, MINUTES)
         .pollInterval(Duration.ofMillis(1))
         .until(() -> looped.held != null && looped.batches.get() > before);
     return append;
@@ -102,7 +104,7 @@ final class AppendTest {
   @Test
   void journalIsWrittenWhileTheDataIsInFlight() throws Exception {
     Background append = appendHeld('b', 5_000);
-    Awaitility.await().until(() -> reader(device).stat("/f").size() == 9_096);
+    Awaitility.await().atMost(1, MINUTES).until(() -> reader(device).stat("/f").size() == 9_096);
     assertThat(append.done()).isFalse();
     assertHas(reader(device), "0a 4096b 9096");
     releaseHeld(append);
@@ -112,7 +114,7 @@ final class AppendTest {
   @Test
   void newWriterAppliesJournaledData() throws Exception {
     Background append = appendHeld('b', 5_000);
-    Awaitility.await().until(() -> reader(device).stat("/f").size() == 9_096);
+    Awaitility.await().atMost(1, MINUTES).until(() -> reader(device).stat("/f").size() == 9_096);
     MemoryVolumeDevice other = device.reopen(false);
     PfsVolume next = writer(other);
     assertHas(next, "0a 4096b 9096");
@@ -151,7 +153,7 @@ final class AppendTest {
   @Test
   void fsckAppliesJournaledData() throws Exception {
     Background append = appendHeld('b', 4096);
-    Awaitility.await().until(() -> reader(device).stat("/f").size() == 8192);
+    Awaitility.await().atMost(1, MINUTES).until(() -> reader(device).stat("/f").size() == 8192);
     MemoryVolumeDevice other = device.reopen(false);
     assertThat(Fsck.verify(other, true).findings()).isEmpty();
     assertHas(PfsVolume.mountDamaged(other, SystemClock.INSTANCE, what -> {}), "0a 4096b 8192");
@@ -239,7 +241,7 @@ final class AppendTest {
   @Test
   void asyncReadSeesJournaledData() throws Exception {
     Background append = appendHeld('b', 4096);
-    Awaitility.await().until(() -> reader(device).stat("/f").size() == 8192);
+    Awaitility.await().atMost(1, MINUTES).until(() -> reader(device).stat("/f").size() == 8192);
     try (PolarFile seen = reader(device).open("/f", Set.of());
         Arena arena = Arena.ofShared()) {
       MemorySegment sector = arena.allocate(4096, 4096);

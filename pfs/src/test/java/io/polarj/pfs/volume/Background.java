@@ -1,5 +1,7 @@
 package io.polarj.pfs.volume;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
+
 import io.polarj.pfs.volume.journal.JournalWriter;
 import java.io.IOException;
 import java.util.Arrays;
@@ -50,7 +52,7 @@ final class Background {
 
   /** Returns whether the operation blocks in the given class instead of completing. */
   boolean waitsIn(Class<?> where) {
-    Awaitility.await().until(() -> done() || isWaitingIn(where));
+    Awaitility.await().atMost(1, MINUTES).until(() -> done() || isWaitingIn(where));
     return !done();
   }
 

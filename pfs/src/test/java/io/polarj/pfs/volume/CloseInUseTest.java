@@ -5,6 +5,7 @@ import static io.polarj.pfs.volume.TestMounts.formatted;
 import static io.polarj.pfs.volume.TestMounts.read;
 import static io.polarj.pfs.volume.TestMounts.write;
 import static io.polarj.pfs.volume.TestMounts.writer;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
@@ -65,7 +66,7 @@ final class CloseInUseTest {
     inode.growth().lock(); // simulates another change in progress
     try {
       changes = Background.start(() -> change.on(file));
-      Awaitility.await().until(inode.growth()::hasQueuedThreads);
+      Awaitility.await().atMost(1, MINUTES).until(inode.growth()::hasQueuedThreads);
       file.close();
       write(fs, "/next", 0, 7, 2 * BLOCK); // reuses the blocks
     } finally {

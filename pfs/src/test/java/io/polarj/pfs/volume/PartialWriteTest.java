@@ -3,6 +3,7 @@ package io.polarj.pfs.volume;
 import static io.polarj.pfs.volume.TestMounts.NEW;
 import static io.polarj.pfs.volume.TestMounts.formatted;
 import static io.polarj.pfs.volume.TestMounts.writer;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.pfs.device.MemoryVolumeDevice;
@@ -43,7 +44,7 @@ final class PartialWriteTest {
     file.allocate(0, 8 * SECTOR);
     looped.holds = offset -> true;
     part = Background.start(() -> file.write(100, bytes(1, 100)));
-    Awaitility.await().until(() -> looped.held != null);
+    Awaitility.await().atMost(1, MINUTES).until(() -> looped.held != null);
   }
 
   @AfterEach
@@ -131,7 +132,7 @@ final class PartialWriteTest {
   @Test
   void truncateWaitsForThePartialWrite() throws Exception {
     Background cut = Background.start(() -> file.truncate(0));
-    Awaitility.await().until(() -> cut.done() || cut.waits());
+    Awaitility.await().atMost(1, MINUTES).until(() -> cut.done() || cut.waits());
     assertThat(cut.done()).isFalse();
     endPart();
     cut.join();

@@ -4,6 +4,7 @@ import static io.polarj.pfs.volume.TestMounts.NEW;
 import static io.polarj.pfs.volume.TestMounts.formatted;
 import static io.polarj.pfs.volume.TestMounts.reader;
 import static io.polarj.pfs.volume.TestMounts.writer;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -51,7 +52,7 @@ final class PendingChangesTest {
   private Background holdUp(Background.Step step) {
     looped.holds = looped::inJournal;
     Background begun = Background.start(step);
-    Awaitility.await().until(() -> looped.held != null);
+    Awaitility.await().atMost(1, MINUTES).until(() -> looped.held != null);
     return begun;
   }
 

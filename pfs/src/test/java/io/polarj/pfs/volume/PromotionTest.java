@@ -4,6 +4,7 @@ import static io.polarj.pfs.volume.TestMounts.NEW;
 import static io.polarj.pfs.volume.TestMounts.formatted;
 import static io.polarj.pfs.volume.TestMounts.lock;
 import static io.polarj.pfs.volume.TestMounts.writer;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,7 +35,7 @@ final class PromotionTest {
     PfsVolume fs = PfsVolume.mountReadOnly(looped, SystemClock.INSTANCE);
     looped.holds = looped::inJournal;
     Background promotion = Background.start(() -> fs.promote(lock(own)));
-    Awaitility.await().until(() -> looped.held != null);
+    Awaitility.await().atMost(1, MINUTES).until(() -> looped.held != null);
     own.failNextWrite();
     looped.loop.execute(looped.held);
     assertThatThrownBy(promotion::join).hasStackTraceContaining("this write failed");

@@ -6,6 +6,7 @@ import static io.polarj.pfs.volume.TestMounts.read;
 import static io.polarj.pfs.volume.TestMounts.reader;
 import static io.polarj.pfs.volume.TestMounts.write;
 import static io.polarj.pfs.volume.TestMounts.writer;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -103,6 +104,7 @@ final class VolumeMetadataTest {
               }));
     }
     Awaitility.await()
+        .atMost(1, MINUTES)
         .until(() -> threads.stream().allMatch(t -> t.getState() == Thread.State.WAITING));
     assertThat(reader(device).readdir("/")).as("not visible before it is durable").isEmpty();
     gate.open.countDown();
@@ -340,9 +342,9 @@ final class VolumeMetadataTest {
       device.grow();
       looped.holds = looped::inJournal;
       Background grows = Background.start(fs::grow);
-      Awaitility.await().until(() -> looped.held != null);
+      Awaitility.await().atMost(1, MINUTES).until(() -> looped.held != null);
       Background takes = Background.start(() -> file.allocate(free, 16384));
-      Awaitility.await().until(() -> takes.done() || takes.waits());
+      Awaitility.await().atMost(1, MINUTES).until(() -> takes.done() || takes.waits());
       looped.loop.execute(looped.held);
       grows.join();
       takes.join();

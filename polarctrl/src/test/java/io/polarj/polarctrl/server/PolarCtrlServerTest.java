@@ -1,5 +1,6 @@
 package io.polarj.polarctrl.server;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -86,6 +87,7 @@ final class PolarCtrlServerTest {
       assertThat(server.ask(Operator::cluster)).succeedsWithin(60, TimeUnit.SECONDS);
       statement.execute("UPDATE store_owner SET generation = generation + 1, holder = 'next'");
       Awaitility.await()
+          .atMost(1, MINUTES)
           .until(() -> server.ask(Operator::cluster).handle((_, e) -> e != null).get());
       network.close();
     }

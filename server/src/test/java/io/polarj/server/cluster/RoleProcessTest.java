@@ -1,5 +1,6 @@
 package io.polarj.server.cluster;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -18,7 +19,7 @@ final class RoleProcessTest {
     List<String> command = List.of("sh", "-c", "echo >> \"$0\"; echo ready x", starts.toString());
     try (RoleProcess role = new RoleProcess("role", command, directory.resolve("gone/log"), null)) {
       assertThat(role.awaitReady()).isEqualTo("x");
-      Awaitility.await().until(() -> Files.size(starts) > 1);
+      Awaitility.await().atMost(1, MINUTES).until(() -> Files.size(starts) > 1);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.server.config;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -27,7 +28,9 @@ class StopProgressTest {
       StopProgress.Exit afterTwoLines =
           _ -> {
             if (lines.size() < 2) {
-              await().until(() -> Files.exists(file) && !Files.readString(file).equals(reported()));
+              await()
+                  .atMost(1, MINUTES)
+                  .until(() -> Files.exists(file) && !Files.readString(file).equals(reported()));
             }
             return lines.size() == 2;
           };

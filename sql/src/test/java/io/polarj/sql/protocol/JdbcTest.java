@@ -1,5 +1,6 @@
 package io.polarj.sql.protocol;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -391,7 +392,9 @@ class JdbcTest {
         awaitRunning(kill, id, "UPDATE t SET v");
         kill.execute("KILL " + id);
         assertThat(ended.get(30, TimeUnit.SECONDS).getSQLState()).matches("08...|70100");
-        Awaitility.await().until(() -> !rows(kill, "SHOW PROCESSLIST").contains(id + "|root"));
+        Awaitility.await()
+            .atMost(1, MINUTES)
+            .until(() -> !rows(kill, "SHOW PROCESSLIST").contains(id + "|root"));
       }
       blocker.rollback();
       assertThat(rows(kill, "SELECT v FROM t")).isEqualTo("1");
@@ -424,6 +427,7 @@ class JdbcTest {
 
   private static void awaitRunning(Statement statement, String id, String text) {
     Awaitility.await()
+        .atMost(1, MINUTES)
         .until(() ->
             rows(statement, "SHOW FULL PROCESSLIST").contains(text)
                 && rows(statement, "SHOW FULL PROCESSLIST").contains(id + "|root"));
@@ -467,6 +471,7 @@ class JdbcTest {
       assertThat(after - before).isLessThan(32L << 20);
       slow.unwrap(com.mysql.cj.jdbc.JdbcConnection.class).abortInternal();
       Awaitility.await()
+          .atMost(1, MINUTES)
           .until(() -> !rows(probe, "SHOW FULL PROCESSLIST").contains("numbers a, numbers b"));
     }
   }

@@ -1,5 +1,6 @@
 package io.polarj.platform.net.rdma;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -206,7 +207,7 @@ final class RdmaNetworkTest extends NetworkContract {
     RdmaNetwork client = (RdmaNetwork) open(clientLoop);
     Link link = client.connect(address, (from, message) -> answers.add(message));
     send(link, new Ping(1, new byte[0]));
-    Awaitility.await().until(() -> client.droppedMessages() == 1);
+    Awaitility.await().atMost(1, MINUTES).until(() -> client.droppedMessages() == 1);
     assertThat(fabric.openPairs).isZero();
   }
 
@@ -218,7 +219,7 @@ final class RdmaNetworkTest extends NetworkContract {
     RdmaNetwork client = (RdmaNetwork) open(clientLoop);
     Link link = client.connect(address, (from, message) -> answers.add(message));
     send(link, new Ping(1, new byte[0]));
-    Awaitility.await().until(() -> client.droppedMessages() == 1);
+    Awaitility.await().atMost(1, MINUTES).until(() -> client.droppedMessages() == 1);
     assertThat(received).isEmpty();
   }
 
@@ -263,7 +264,7 @@ final class RdmaNetworkTest extends NetworkContract {
     RdmaNetwork thirdClient = (RdmaNetwork) open(clientLoop);
     Link third = thirdClient.connect(address, (from, message) -> answers.add(message));
     send(third, new Ping(2, new byte[0]));
-    Awaitility.await().until(() -> thirdClient.droppedMessages() == 1);
+    Awaitility.await().atMost(1, MINUTES).until(() -> thirdClient.droppedMessages() == 1);
     secondClient.close();
     answersAgain(third, 3);
   }
@@ -290,6 +291,7 @@ final class RdmaNetworkTest extends NetworkContract {
           return answer != null;
         });
     Awaitility.await()
+        .atMost(1, MINUTES)
         .pollDelay(Duration.ofMillis(30))
         .until(() -> {
           Message late = answers.poll(10, TimeUnit.MILLISECONDS);
