@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.polarj.engine.api.TableStore;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.temporary.TemporaryTables;
 import io.polarj.sim.fault.EnabledBugs;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -313,6 +315,18 @@ class ArchitectureTest {
         call ->
             call.getTargetOwner().getName().matches(owners)
                 && call.getTarget().getName().matches(methods));
+  }
+
+  @Test
+  void noEngineInheritsAReleasedDefaultOfAGuard() {
+    assertThat(
+            CLASSES.get(TableStore.class).getAllSubclasses().stream()
+                .filter(type -> !type.isInterface())
+                .flatMap(type -> Stream.of(type.reflect().getMethods()))
+                .filter(method -> method.getName().matches("runDdl|block.*|awaitLatestCommit"))
+                .map(method -> method.getDeclaringClass().getSimpleName()))
+        .isNotEmpty()
+        .doesNotContain("Engine", "TableStore");
   }
 
   @Test

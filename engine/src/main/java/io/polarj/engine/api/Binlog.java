@@ -59,9 +59,6 @@ public interface Binlog {
    * call, the outer event takes precedence.
    */
   default void logDdl(Supplier<BinlogEvent> event, Runnable ddl) {
-    if (enabled()) {
-      throw ReadOnlyEngine.refused();
-    }
     ddl.run();
   }
 

@@ -75,17 +75,16 @@ public interface DdlEngine extends EngineInfo, TableStore {
    * current. The DDL methods that it calls on this thread upgrade these locks and follow the
    * request's limits. All locks are held until it returns. A nested call adds more locks.
    */
-  default <T> T runDdl(DdlRequest request, Supplier<T> statement) {
-    throw new EngineException.NotSupported("metadata locks for DDL");
-  }
+  <T> T runDdl(DdlRequest request, Supplier<T> statement);
 
   /**
    * Locks writers and other DDL out of these tables until the enclosing {@link #runDdl} returns.
    */
   @Override
-  default void blockWriters(List<ObjectName> tables, int waitSeconds) {
-    throw new EngineException.NotSupported("metadata locks for DDL");
-  }
+  void blockWriters(List<ObjectName> tables, int waitSeconds);
+
+  @Override
+  void blockDdl(List<ObjectName> tables, int waitSeconds);
 
   /**
    * Changes several tables atomically. They stay writable while rows are copied or indexed, unless

@@ -1,6 +1,5 @@
 package io.polarj.engine.api;
 
-import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.TableDef;
 import java.util.List;
 
@@ -17,9 +16,7 @@ public interface TableStore {
   void blockWriters(List<ObjectName> tables, int waitSeconds);
 
   /** Blocks other DDL on these tables until the statement ends. */
-  default void blockDdl(List<ObjectName> tables, int waitSeconds) {
-    throw new EngineException.NotSupported("metadata locks for DDL");
-  }
+  default void blockDdl(List<ObjectName> tables, int waitSeconds) {}
 
   /** Whether columns can be added to the table or dropped from it without a copy. */
   default boolean hasFreeRowVersion(TableDef table) {

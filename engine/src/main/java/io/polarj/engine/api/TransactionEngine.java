@@ -62,11 +62,7 @@ public interface TransactionEngine extends EngineInfo {
    * Waits, like {@link #awaitPosition}, until new snapshots include every commit that was
    * acknowledged before this call. A primary returns at once.
    */
-  default void awaitLatestCommit(Duration timeout, Runnable cancelCheck) {
-    if (readOnly()) {
-      throw new EngineException.NotSupported("strict reads on this replica");
-    }
-  }
+  void awaitLatestCommit(Duration timeout, Runnable cancelCheck);
 
   /** Whether this is a replica that knows of redo which it has not applied yet. */
   default boolean lagging() {

@@ -70,6 +70,11 @@ public final class PrimaryEngine extends PrimaryDdl implements Engine {
   }
 
   @Override
+  public void awaitLatestCommit(Duration timeout, Runnable cancelCheck) {
+    // The primary has every commit.
+  }
+
+  @Override
   public boolean readOnly() {
     return false;
   }

@@ -44,6 +44,7 @@ import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.FormatLevel;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -398,6 +399,11 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   @Override
   public Binlog binlog() {
     return binlog;
+  }
+
+  @Override
+  public void awaitLatestCommit(Duration timeout, Runnable cancelCheck) {
+    throw new EngineException.NotSupported("strict reads on a replica without a primary");
   }
 
   @Override
