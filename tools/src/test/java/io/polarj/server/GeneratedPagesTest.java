@@ -19,6 +19,7 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -36,7 +37,7 @@ class GeneratedPagesTest {
     String reference = CommandReference.of(new CommandLine(PolarJ.class));
 
     assertThat(reference).contains("`branch list`").doesNotContain("branch serve");
-    check("docs/reference/COMMANDS.md", reference);
+    check("docs/reference/COMMANDS.md", wrapped(reference.lines()));
   }
 
   @Test
@@ -69,9 +70,7 @@ class GeneratedPagesTest {
     defaults.load(new StringReader(Settings.describe()));
     check(
         "docs/reference/SETTINGS.md",
-        Keys.all().stream()
-            .map(key -> line(key, defaults.getProperty(key.name())))
-            .collect(joining()));
+        wrapped(Keys.all().stream().map(key -> line(key, defaults.getProperty(key.name())))));
   }
 
   /** Names the choices of a setting and the unit of a plain number, but not its range. */
@@ -84,7 +83,19 @@ class GeneratedPagesTest {
     } else if (!allowed.matches("(an?|the) .*|on or off")) {
       note = " (" + allowed + ")";
     }
-    return "- `%s=%s`%s: %s\n".formatted(setting.name(), value, note, setting.description());
+    return "- `%s=%s`%s: %s".formatted(setting.name(), value, note, setting.description());
+  }
+
+  /** Wraps list items at 100 columns, with a hanging indent. */
+  private static String wrapped(Stream<String> items) {
+    return items
+        .map(item -> {
+          int indent = item.indexOf('-') + 2;
+          String text =
+              item.substring(indent).replaceAll("(.{1," + (100 - indent) + "})(?: |$)", "$1\n");
+          return item.substring(0, indent) + text.indent(indent).stripLeading();
+        })
+        .collect(joining());
   }
 
   /** Lists the names, wrapped at 100 columns. */
