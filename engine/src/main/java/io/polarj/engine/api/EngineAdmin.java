@@ -18,6 +18,10 @@ public interface EngineAdmin extends EngineInfo, PageCache {
     return Binlog.OFF;
   }
 
+  default Flashback flashback() {
+    return Flashback.OFF;
+  }
+
   /** The granted and pending metadata locks of this node. */
   default List<MetadataLockInfo> metadataLocks() {
     return List.of();

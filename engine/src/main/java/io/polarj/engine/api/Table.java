@@ -1,8 +1,10 @@
 package io.polarj.engine.api;
 
+import io.polarj.engine.error.EngineException;
 import io.polarj.engine.error.EngineException.DuplicateKey;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import java.time.Instant;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.ToIntFunction;
@@ -84,6 +86,20 @@ public interface Table {
    */
   default RowBatch batch(Transaction transaction, Consumer<DuplicateKey> onLateDuplicate) {
     return RowBatch.immediate(this, transaction);
+  }
+
+  /**
+   * A read-only view with exactly the changes that were committed by that time, under the current
+   * definition. Only this transaction may read it, and holds back purge for it until it ends.
+   * Throws {@code HistoryUnavailable}.
+   */
+  default Table asOf(Transaction transaction, Instant time) {
+    throw new EngineException.NotSupported("AS OF on a temporary table");
+  }
+
+  /** False if this is a view of a time before the index was built. */
+  default boolean canRead(IndexDef index) {
+    return true;
   }
 
   /**

@@ -2,7 +2,9 @@ package io.polarj.engine.error;
 
 import io.polarj.platform.FormatLevel;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** A failure of an engine operation that the caller must handle or report. */
 public sealed class EngineException extends RuntimeException {
@@ -149,6 +151,29 @@ public sealed class EngineException extends RuntimeException {
 
     public SnapshotTooOld(String message) {
       super(message);
+    }
+  }
+
+  /** A table cannot be read exactly as it was at the requested time. */
+  public static final class HistoryUnavailable extends EngineException {
+    private static final long serialVersionUID = 1L;
+
+    private final String reason;
+    private final Instant oldest;
+
+    public HistoryUnavailable(String reason, Optional<Instant> oldest) {
+      super(reason + oldest.map(time -> "; the oldest time available is " + time).orElse(""));
+      this.reason = reason;
+      this.oldest = oldest.orElse(null);
+    }
+
+    /** The message without the oldest time. */
+    public String reason() {
+      return reason;
+    }
+
+    public Optional<Instant> oldest() {
+      return Optional.ofNullable(oldest);
     }
   }
 

@@ -64,7 +64,8 @@ public final class EngineErrors {
             missing.getMessage().substring(0, Math.max(0, dot)),
             missing.getMessage().substring(dot + 1));
       }
-      case EngineException.BinlogUnavailable _ -> error(e, SqlError.UNKNOWN, e.getMessage());
+      case EngineException.BinlogUnavailable _, EngineException.HistoryUnavailable _ ->
+          error(e, SqlError.UNKNOWN, e.getMessage());
       case EngineException.NoSuchSchema missing -> error(e, SqlError.BAD_DB, missing.getMessage());
       case EngineException.AlreadyExists exists ->
           error(e, SqlError.TABLE_EXISTS, exists.getMessage());
