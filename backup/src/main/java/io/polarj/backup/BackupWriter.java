@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.polarj.backup.cold.ColdMember;
 import io.polarj.backup.cold.ColdTarget;
+import io.polarj.backup.encryption.Encryption;
 import io.polarj.backup.repository.BlockWriter;
 import io.polarj.backup.repository.Contents;
+import io.polarj.backup.repository.Extent;
 import io.polarj.backup.repository.KnownStore;
 import io.polarj.backup.repository.KnownStores;
 import io.polarj.backup.repository.Manifest;
@@ -96,6 +98,9 @@ public final class BackupWriter {
       throw new IOException("the cluster has no complete database yet; wait until it is ready");
     }
     Checkpoint checkpoint = CheckpointFile.read(snapshot);
+    if (repository.store().encrypts()) {
+      Encryption.requireLevel(repository.store(), formatLevel(checkpoint));
+    }
     repository.claim(checkpoint, known, options.init());
     try (RepositoryLock lock = RepositoryLock.acquire(repository, "backup")) {
       BlockWriter blocks = new BlockWriter(repository, options.checkReused(), output);
@@ -141,6 +146,19 @@ public final class BackupWriter {
       repository.write(manifest, level);
       return manifest;
     }
+  }
+
+  /** Scans the redo only if the pages forbid encryption, because it may hold a recent upgrade. */
+  private FormatLevel formatLevel(Checkpoint checkpoint) throws IOException {
+    ColdReferences metadata =
+        new ColdReferences(first -> storage.copyPages(first, Extent.PAGES, checkpoint.lsn()));
+    if (!metadata.formatLevel().atLeast(Encryption.LEVEL)) {
+      try (RedoTail tail =
+          new RedoTail(storage.log(checkpoint), checkpoint.lsn(), metadata::apply)) {
+        tail.finish();
+      }
+    }
+    return metadata.formatLevel();
   }
 
   /** Returns null if the manifest names no cold store. */

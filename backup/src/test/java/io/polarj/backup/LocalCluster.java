@@ -163,12 +163,13 @@ final class LocalCluster implements AutoCloseable {
     if (origin != null) {
       cold.beginAsBranch();
     } else {
-      cold.beginAsPrimary(engine.catalog(), archive.stream().toList());
+      cold.beginAsPrimary(engine, archive.stream().toList());
     }
   }
 
   private ColdMember nodeMember() {
-    return new ColdMember(ColdTarget.open(mounts.cold, S3Settings.NONE), name, known);
+    return new ColdMember(
+        ColdTarget.open(mounts.cold, S3Settings.NONE, mounts.encryption), name, known);
   }
 
   ColdMember commandMember() {
@@ -274,7 +275,10 @@ final class LocalCluster implements AutoCloseable {
       int count = (int) Math.min(Extent.PAGES, filePages - PageId.pageNo(first));
       assertThat(extent.hash())
           .as("extent %s", PageId.toString(first))
-          .isEqualTo(Repository.hash(BaseCopy.read(snapshot, first, count)));
+          .isEqualTo(
+              repository
+                  .store()
+                  .concealHash(Repository.hash(BaseCopy.read(snapshot, first, count))));
     }
   }
 

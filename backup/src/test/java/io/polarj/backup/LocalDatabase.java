@@ -6,6 +6,7 @@ import io.polarj.backup.archive.RedoArchive;
 import io.polarj.backup.cold.ColdMember;
 import io.polarj.backup.cold.ColdTarget;
 import io.polarj.backup.cold.ColdUsers;
+import io.polarj.backup.encryption.Encryption;
 import io.polarj.backup.repository.KnownStores;
 import io.polarj.backup.repository.Manifest;
 import io.polarj.backup.repository.Repository;
@@ -143,10 +144,10 @@ final class LocalDatabase implements AutoCloseable {
   void useColdStore(String location) {
     ColdMember member =
         new ColdMember(
-            ColdTarget.open(location, S3Settings.NONE),
+            ColdTarget.open(location, S3Settings.NONE, Encryption.OFF),
             ColdUsers.Cluster.of(1, "local"),
             KnownStores.on(files));
-    member.beginAsPrimary(engine.catalog(), List.of());
+    member.beginAsPrimary(engine, List.of());
     cold = Optional.of(member);
     config = config.withCold(new ColdSettings(() -> member, 0));
     crash();

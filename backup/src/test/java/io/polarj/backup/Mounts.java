@@ -3,10 +3,14 @@ package io.polarj.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.backup.cold.StoreAccess;
+import io.polarj.backup.encryption.Encryption;
+import io.polarj.backup.encryption.KeySource;
+import io.polarj.backup.encryption.MasterKeys;
 import io.polarj.backup.repository.Repository;
 import io.polarj.backup.repository.Workers;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.backup.store.S3Settings;
+import io.polarj.platform.disk.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +53,7 @@ final class Mounts {
   final List<String> targets;
   private final Set<String> missing = new TreeSet<>();
   volatile Fault fault = Fault.NONE;
+  volatile Encryption encryption = Encryption.OFF;
 
   Mounts(Path root) throws IOException {
     this.root = root;
@@ -86,6 +91,14 @@ final class Mounts {
     fault = Fault.NONE;
   }
 
+  /** Writes the key file. Stores that are opened from now on share no cache with earlier ones. */
+  void useKeys(String... keys) throws IOException {
+    Path file = root.resolve("key");
+    PrivateFiles.write(file, String.join("\n", keys));
+    encryption =
+        new Encryption(Optional.of(new MasterKeys(new KeySource.FromFile(file))), List.of());
+  }
+
   StoreAccess access() {
     return new StoreAccess(Optional.of(cold), this::open);
   }
@@ -97,7 +110,7 @@ final class Mounts {
   /** The action sees no faults, and other requests wait for it. */
   synchronized void ifMounted(String target, Workers.Task<Repository> action) throws IOException {
     Repository repository =
-        new Repository(ObjectStore.open(target, S3Settings.NONE, Duration.ZERO));
+        new Repository(encryption.apply(ObjectStore.open(target, S3Settings.NONE, Duration.ZERO)));
     if (repository.exists()) {
       action.run(repository);
     }
@@ -105,6 +118,10 @@ final class Mounts {
 
   /** The store as a command sees it: subject to the {@link #fault}. */
   ObjectStore open(String location) {
+    return encryption.apply(withFaults(location));
+  }
+
+  private ObjectStore withFaults(String location) {
     ObjectStore store = ObjectStore.open(location, S3Settings.NONE, Duration.ZERO);
     return new ObjectStore() {
       @Override

@@ -66,6 +66,7 @@ final class OperatorHistory implements AutoCloseable {
   /** A cluster cannot tell a missing mount from a new target until it has used that target. */
   private final Set<Map.Entry<LocalCluster, String>> used = new HashSet<>();
 
+  private final boolean encrypted;
   private FormatLevel level;
   private long nextId = 2;
 
@@ -75,6 +76,7 @@ final class OperatorHistory implements AutoCloseable {
     mounts = new Mounts(root);
     oracle = new RestoreOracle(mounts, random.nextLong());
     this.counts = counts;
+    encrypted = seed % 3 == 0;
     weigh(10, this::statement);
     weigh(3, this::backUp);
     weigh(4, this::archive);
@@ -98,6 +100,10 @@ final class OperatorHistory implements AutoCloseable {
 
   void run() throws IOException {
     level = random.nextInt(4) == 0 ? FormatLevel.V0_3 : FormatLevel.NEWEST;
+    if (encrypted) {
+      level = FormatLevel.NEWEST;
+      mounts.useKeys("5a".repeat(32));
+    }
     clusters.add(LocalCluster.create(mounts, level, anyArchive()));
     clusters.getFirst().register();
     statement(clusters.getFirst());

@@ -207,7 +207,9 @@ final class RestoreOracle {
       }
       PrimaryEngine engine =
           StoredDatabase.open(
-              files, LocalCluster.config(mounts, ColdTarget.open(cold, S3Settings.NONE)));
+              files,
+              LocalCluster.config(
+                  mounts, ColdTarget.open(cold, S3Settings.NONE, mounts.encryption)));
       try {
         assertThat(ModelTables.read(engine)).as(offer.description).isIn(offer.allowed);
         return engine.diagnostics().coldUse().objects().stream()

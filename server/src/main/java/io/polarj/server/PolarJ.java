@@ -3,6 +3,7 @@ package io.polarj.server;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.backup.command.BackupCommand;
 import io.polarj.server.backup.command.ColdCommand;
+import io.polarj.server.backup.command.KeyCommand;
 import io.polarj.server.backup.command.RestoreCommand;
 import io.polarj.server.branch.BranchCommand;
 import io.polarj.server.check.CheckCommand;
@@ -155,6 +156,7 @@ public final class PolarJ implements Runnable {
             BackupCommand.class,
             RestoreCommand.class,
             ColdCommand.class,
+            KeyCommand.class,
             BranchCommand.class,
             MigrateCommand.class,
             UpgradeCommand.class,

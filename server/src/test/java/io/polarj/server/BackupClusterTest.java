@@ -207,7 +207,11 @@ class BackupClusterTest {
     Path data =
         configure(
             root.resolve("data"),
-            "binlog = on\nbackup.archive = " + target + "\ncold.target = " + root.resolve("cold"));
+            Tool.ENCRYPTED
+                + "binlog = on\nbackup.archive = "
+                + target
+                + "\ncold.target = "
+                + root.resolve("cold"));
     String port;
     try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(data);
         SqlSession parent = SqlSession.open(cluster.jdbcUrl("app"))) {

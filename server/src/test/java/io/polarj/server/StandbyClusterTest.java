@@ -113,7 +113,7 @@ class StandbyClusterTest {
   @Test
   void aStandbyFollowsSwapsRolesAndIsPromoted(
       @TempDir Path first, @TempDir Path second, @TempDir Path store) throws Exception {
-    String cold = "cold.target = " + store + "\n";
+    String cold = "cold.target = " + store + "\n" + Tool.ENCRYPTED;
     try (Site east = new Site(first);
         Site west = new Site(second)) {
       east.configure(cold + "standby.sync = on");

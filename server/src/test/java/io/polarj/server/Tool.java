@@ -25,6 +25,8 @@ record Tool(int code, String out, String err) {
       redo.age.max = 32M
       """;
 
+  static final String ENCRYPTED = "backup.key.command = echo " + "5a".repeat(32) + "\n";
+
   /** Any step reports its progress if the machine is slow enough. */
   private static final String PROGRESS = ".+: \\d.*(\\(\\d+%\\), .+ left| in( \\d+ (h|min|s))+)";
 

@@ -1,5 +1,6 @@
 package io.polarj.backup.archive;
 
+import io.polarj.backup.encryption.Encryption;
 import io.polarj.backup.repository.DamagedObjectException;
 import io.polarj.backup.repository.KnownStores;
 import io.polarj.backup.repository.Manifest;
@@ -167,6 +168,7 @@ public final class RedoArchive {
   /** Starts at the archive's end, or else at the earliest later point whose redo still exists. */
   private void locate() throws IOException {
     head = null; // If a step fails, the next pass begins here again.
+    Encryption.requireLevel(repository.store(), redo.formatLevel());
     repository.claim(redo.checkpoint(), known, /* init= */ false);
     Inventory inventory = Inventory.ofRanges(repository);
     long archiveEnd = ownEnds(inventory.archives().stream()).max().orElse(0);

@@ -1,5 +1,6 @@
 package io.polarj.backup.archive;
 
+import io.polarj.backup.repository.DamagedObjectException;
 import io.polarj.backup.repository.Repository;
 import io.polarj.engine.redo.RedoFormat;
 import java.io.IOException;
@@ -76,14 +77,23 @@ public record Segment(long timeline, long startLsn, long endLsn) {
    * it is repeated if a merge was announced meanwhile.
    */
   static void forEach(Repository repository, Consumer<Segment> visitor) throws IOException {
-    byte[] before = repository.store().get(LAST_MERGE).orElse(null);
+    byte[] before = lastMerge(repository);
     for (int listing = 0; listing < MAX_LISTINGS; listing++) {
       listOnce(repository, visitor);
-      byte[] after = repository.store().get(LAST_MERGE).orElse(null);
+      byte[] after = lastMerge(repository);
       if (Arrays.equals(before, after)) {
         return;
       }
       before = after;
+    }
+  }
+
+  /** Only a change matters, so a damaged announcement counts as none. */
+  private static byte[] lastMerge(Repository repository) throws IOException {
+    try {
+      return repository.store().get(LAST_MERGE).orElse(null);
+    } catch (DamagedObjectException _) {
+      return null;
     }
   }
 

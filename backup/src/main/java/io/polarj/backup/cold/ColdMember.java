@@ -1,13 +1,16 @@
 package io.polarj.backup.cold;
 
+import io.polarj.backup.encryption.Encryption;
 import io.polarj.backup.repository.KnownStore;
 import io.polarj.backup.repository.KnownStores;
 import io.polarj.backup.repository.StoreIdentity;
 import io.polarj.engine.api.Catalog;
+import io.polarj.engine.api.EngineInfo;
 import io.polarj.engine.lsm.cold.ColdStore;
 import io.polarj.engine.schema.TableStorage;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -27,7 +30,11 @@ public final class ColdMember implements ColdStore {
   private volatile KnownStore registered;
 
   /** What the writer of a volume knows when its term begins. */
-  private record Term(boolean branch, boolean storeExists, List<String> configuredTargets) {}
+  private record Term(
+      boolean branch,
+      boolean storeExists,
+      List<String> configuredTargets,
+      Optional<EngineInfo> primary) {}
 
   public ColdMember(ColdTarget target, ColdUsers.Cluster cluster, KnownStores known) {
     this.target = target;
@@ -37,17 +44,18 @@ public final class ColdMember implements ColdStore {
   }
 
   /** A database with cold tables has a store, even if a release that remembered none created it. */
-  public void beginAsPrimary(Catalog catalog, List<String> configuredTargets) {
+  public void beginAsPrimary(EngineInfo engine, List<String> configuredTargets) {
+    Catalog catalog = engine.catalog();
     boolean hasColdTables =
         catalog.schemas().stream()
             .flatMap(schema -> catalog.tables(schema).stream())
             .anyMatch(TableStorage::anyCold);
-    term = new Term(false, hasColdTables, configuredTargets);
+    term = new Term(false, hasColdTables, configuredTargets, Optional.of(engine));
   }
 
   /** A standby shares the store of its source. */
   public void beginAsStandby() {
-    term = new Term(false, true, List.of());
+    term = new Term(false, true, List.of(), Optional.empty());
   }
 
   /**
@@ -55,7 +63,7 @@ public final class ColdMember implements ColdStore {
    * which protects those objects.
    */
   public void beginAsBranch() {
-    term = new Term(true, true, List.of());
+    term = new Term(true, true, List.of(), Optional.empty());
   }
 
   /** Registers once in each term, and then verifies that the store is still in place. */
@@ -73,6 +81,9 @@ public final class ColdMember implements ColdStore {
     }
     if (term == null) {
       throw new IOException("this node is still starting");
+    }
+    if (term.primary.isPresent()) {
+      Encryption.requireLevel(target.objects(), term.primary.get().formatLevel());
     }
     if (term.storeExists && known.find(target.location()).isEmpty()) {
       known.put(KnownStore.of(target.location(), KnownStore.Role.COLD, ""));

@@ -2,6 +2,7 @@ package io.polarj.backup.cold;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.polarj.backup.encryption.Encryption;
 import io.polarj.backup.repository.DamagedObjectException;
 import io.polarj.backup.repository.Step;
 import io.polarj.backup.repository.Workers;
@@ -30,8 +31,8 @@ public record ColdTarget(ObjectStore objects) implements ColdStore {
   private static final byte[] MARKER = "PolarJ cold extents, format 1\n".getBytes(UTF_8);
 
   /** Throws {@code IllegalArgumentException} if the target or its settings are malformed. */
-  public static ColdTarget open(String target, S3Settings s3) {
-    return new ColdTarget(ObjectStore.open(target, s3, RETRY_LIMIT));
+  public static ColdTarget open(String target, S3Settings s3, Encryption encryption) {
+    return new ColdTarget(encryption.apply(ObjectStore.open(target, s3, RETRY_LIMIT)));
   }
 
   public String location() {

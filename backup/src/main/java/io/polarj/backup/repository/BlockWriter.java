@@ -40,7 +40,7 @@ public final class BlockWriter {
 
   /** Returns the hash. */
   public String store(byte[] content) throws IOException {
-    return store(Repository.hash(content), content);
+    return store(repository.store().concealHash(Repository.hash(content)), content);
   }
 
   public String store(String hash, byte[] content) throws IOException {
@@ -53,7 +53,7 @@ public final class BlockWriter {
 
   /** {@code previous} is the same extent in an earlier backup, or null. */
   public Extent storeExtent(long pageId, byte[] pages, Extent previous) throws IOException {
-    String hash = Extent.hashOf(pages);
+    String hash = Extent.hashOf(pages, repository);
     if (previous != null && previous.hash().equals(hash) && reusable(previous)) {
       return previous;
     }

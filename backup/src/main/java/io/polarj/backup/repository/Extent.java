@@ -9,7 +9,7 @@ import java.util.Arrays;
  * Up to 1 MiB of consecutive pages. A slightly changed extent is stored as its XOR with a full
  * block of an earlier backup, which compresses well. Deltas never form chains.
  *
- * @param hash the SHA-256 of the pages
+ * @param hash see {@link #hashOf}
  * @param base the full block
  * @param delta the block to XOR with it, or null
  */
@@ -21,9 +21,12 @@ public record Extent(long firstPageId, String hash, String base, String delta) {
   private static final byte[] UNUSED = new byte[BYTES];
   private static final String UNUSED_HASH = Repository.hash(UNUSED);
 
-  /** Files grow ahead of their use, and comparing is much cheaper than hashing. */
-  public static String hashOf(byte[] pages) {
-    return Arrays.equals(pages, UNUSED) ? UNUSED_HASH : Repository.hash(pages);
+  /** The name that the pages have as a full block of the repository. */
+  public static String hashOf(byte[] pages, Repository repository) throws IOException {
+    // Files grow ahead of their use, and comparing is much cheaper than hashing.
+    return repository
+        .store()
+        .concealHash(Arrays.equals(pages, UNUSED) ? UNUSED_HASH : Repository.hash(pages));
   }
 
   public byte[] read(Repository repository) throws IOException {

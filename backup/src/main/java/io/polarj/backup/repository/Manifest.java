@@ -79,7 +79,7 @@ public record Manifest(
     return cold != null && cold.included ? coldObjects(repository) : Set.of();
   }
 
-  /** Blocks and cold objects are both named by their SHA-256. */
+  /** The hash in a cold object's name is salted, so its block can have it even if encrypted. */
   public static String blockOf(String coldObject) {
     return coldObject.substring(coldObject.lastIndexOf('/') + 1);
   }

@@ -8,9 +8,6 @@ import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.platform.FormatLevel;
 import io.polarj.platform.Hashes;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -20,9 +17,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The compressed and checksummed objects of one database in a backup target. An object is the bytes
- * {@code PJB}, a format byte, a SHA-256 and a Zstandard frame. The hash covers the key too, so a
- * misplaced object is detected. Thread-safe.
+ * The compressed and checksummed objects of one database in a backup target. An object is a
+ * Zstandard frame in an {@link Envelope}. Thread-safe.
  */
 public final class Repository {
   public static final String BLOCKS = "blocks/";
@@ -36,7 +32,6 @@ public final class Repository {
   private static final byte[] MANIFEST_MAGIC = {'P', 'J', 'B', 2};
 
   private static final Pattern BLOCK_KEY = Pattern.compile(BLOCKS + "(..)/(?=\\1)([0-9a-f]{64})");
-  private static final int HEADER_BYTES = MAGIC.length + 32;
   private static final int COMPRESSION_LEVEL = 1;
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -138,13 +133,7 @@ public final class Repository {
   }
 
   private int write(String key, byte[] magic, byte[] content) throws IOException {
-    byte[] frame = Zstd.compress(content, COMPRESSION_LEVEL);
-    byte[] object =
-        ByteBuffer.allocate(HEADER_BYTES + frame.length)
-            .put(magic)
-            .put(checksum(key, magic, frame))
-            .put(frame)
-            .array();
+    byte[] object = Envelope.wrap(key, magic, Zstd.compress(content, COMPRESSION_LEVEL));
     store.put(key, object);
     responseNanos = System.nanoTime();
     return object.length;
@@ -174,15 +163,14 @@ public final class Repository {
   }
 
   private byte[] verifiedFrame(String key, byte[] object) throws IOException {
-    if (object.length <= HEADER_BYTES) {
+    if (object.length <= Envelope.HEADER_BYTES) {
       throw new DamagedObjectException(this, key, "is damaged: it is truncated");
     }
-    byte[] magic = Arrays.copyOf(object, MAGIC.length);
-    byte[] frame = Arrays.copyOfRange(object, HEADER_BYTES, object.length);
-    if (!Arrays.equals(
-        checksum(key, magic, frame), Arrays.copyOfRange(object, MAGIC.length, HEADER_BYTES))) {
-      throw new DamagedObjectException(this, key, "is damaged: its checksum is wrong");
-    }
+    byte[] frame =
+        Envelope.body(key, object)
+            .orElseThrow(
+                () -> new DamagedObjectException(this, key, "is damaged: its checksum is wrong"));
+    byte[] magic = Envelope.magic(object);
     if (!Arrays.equals(magic, MAGIC) && !Arrays.equals(magic, MANIFEST_MAGIC)) {
       throw new IOException(
           "%s/%s has backup format %d; use a newer version of PolarJ"
@@ -210,12 +198,5 @@ public final class Repository {
       throw new IOException(
           "cannot parse %s/%s: %s".formatted(location(), key, e.getOriginalMessage()), e);
     }
-  }
-
-  private static byte[] checksum(String key, byte[] magic, byte[] frame) {
-    MessageDigest digest = Hashes.sha256();
-    digest.update(key.getBytes(StandardCharsets.UTF_8));
-    digest.update(magic);
-    return digest.digest(frame);
   }
 }

@@ -71,7 +71,7 @@ public final class RepositoryLock implements AutoCloseable {
     try {
       holder = repository.readJson(other, Holder.class);
     } catch (DamagedObjectException e) {
-      if (repository.store().get(other).isEmpty()) {
+      if (!repository.store().list(PREFIX).contains(other)) {
         return; // It was released after the listing.
       }
       throw new IOException(e.getMessage() + "; delete it if no backup or prune is running", e);

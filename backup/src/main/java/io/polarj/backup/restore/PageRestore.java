@@ -124,7 +124,7 @@ public record PageRestore(Repository repository, Contents contents, Step step) {
   }
 
   private void restore(FileSystem target, Extent extent, byte[] old) throws IOException {
-    if (Extent.hashOf(old).equals(extent.hash())) {
+    if (Extent.hashOf(old, repository).equals(extent.hash())) {
       step.advance(old.length);
       return;
     }

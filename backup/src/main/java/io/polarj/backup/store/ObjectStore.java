@@ -63,6 +63,18 @@ public interface ObjectStore extends AutoCloseable {
   /** Removes the remains of interrupted writes. A concurrent {@link #put} may fail. */
   default void removePartialWrites() throws IOException {}
 
+  default boolean encrypts() {
+    return false;
+  }
+
+  /**
+   * The form of a hexadecimal SHA-256 that may appear in a key. An encrypted store returns a keyed
+   * hash of the same length, because the plain one would confirm a guess of the content.
+   */
+  default String concealHash(String hash) throws IOException {
+    return hash;
+  }
+
   /** The path or URL of the target, for messages. */
   String location();
 

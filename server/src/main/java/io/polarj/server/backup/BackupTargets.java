@@ -2,12 +2,14 @@ package io.polarj.server.backup;
 
 import io.polarj.backup.archive.RedoArchiver;
 import io.polarj.backup.cold.StoreAccess;
+import io.polarj.backup.encryption.MasterKeys;
 import io.polarj.backup.repository.KnownStores;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.storage.RedoFeed;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -42,9 +44,26 @@ public final class BackupTargets {
   public static ObjectStore open(String target, Settings settings, Duration retryLimit) {
 
     try {
-      return ObjectStore.open(target, settings.s3(), retryLimit);
+      return settings.encryption().apply(ObjectStore.open(target, settings.s3(), retryLimit));
     } catch (IllegalArgumentException e) {
       throw new StartException(e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Reports a missing key before a failover makes this host need it. An outage of the key service
+   * must not keep the database from starting.
+   */
+  public static Optional<String> keyWarning(Settings settings) {
+    Optional<MasterKeys> keys = settings.encryption().keys();
+    try {
+      if (keys.isPresent()) {
+        var _ = keys.get().ids();
+      }
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(
+          "backups, archiving and cold tables will fail on this host: " + e.getMessage());
     }
   }
 

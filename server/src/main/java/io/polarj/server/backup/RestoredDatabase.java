@@ -114,17 +114,31 @@ public final class RestoredDatabase {
       ColdRestore.Options cold = new ColdRestore.Options(access, newStore, allowMissingCold);
       RestoredFiles.Result result =
           direct ? files.prepareDirect(plan, cold, output) : files.restore(plan, cold, output);
-      if (Files.notExists(data.resolve(Settings.FILE))) {
-        PrivateFiles.write(
-            data.resolve(Settings.FILE),
-            SourceSettings.file(plan.backup().settings(), files.sizeBytes()));
-      }
+      configureLikeSource(SourceSettings.file(plan.backup().settings(), files.sizeBytes()));
       if (access.coldTarget().isEmpty() && result.coldStore().isPresent()) {
         configureColdStore(result.coldStore().get(), output);
       }
       files.finish();
       return result.end();
     }
+  }
+
+  /** The file that gives a restore its key must not cost the cluster its sizes and binary log. */
+  private void configureLikeSource(String lines) throws IOException {
+    Path file = data.resolve(Settings.FILE);
+    if (Files.notExists(file)) {
+      PrivateFiles.write(file, lines);
+    } else if (!isBundle() && Files.isWritable(file) && Settings.configuresOnlyStores(data)) {
+      appendSettings(lines);
+    }
+  }
+
+  private void appendSettings(String lines) throws IOException {
+    Files.writeString(
+        data.resolve(Settings.FILE),
+        "\n" + lines,
+        StandardOpenOption.APPEND,
+        StandardOpenOption.SYNC);
   }
 
   /** Whether {@code polarj init} created the directory. Any other has no identity to ask yet. */
@@ -138,11 +152,7 @@ public final class RestoredDatabase {
             + " = "
             + location.replace("\\", "\\\\").replace("\n", "\\n").replace("\r", "\\r");
     if (!isBundle()) {
-      Files.writeString(
-          data.resolve(Settings.FILE),
-          "\n" + line + "\n",
-          StandardOpenOption.APPEND,
-          StandardOpenOption.SYNC);
+      appendSettings(line + "\n");
       output.accept("added to " + Settings.FILE + ": " + line);
     } else {
       output.accept("the cold tables need this setting on every host: " + line);

@@ -82,6 +82,7 @@ public record ClusterStart(
     HostPlan plan = source.read(data);
     ClusterIdentity.requireMode(plan.cluster().mode(), plan.settings().get(Keys.STORAGE_MODE));
     plan.settings().warnings().forEach(LOG::warn);
+    BackupTargets.keyWarning(plan.settings()).ifPresent(LOG::warn);
     long heapBytes = processes ? Long.MAX_VALUE : Runtime.getRuntime().maxMemory();
     MemoryPlan.of(plan, processes).warnings(MemoryPlan.hostBytes(), heapBytes).forEach(LOG::warn);
     DescriptorLimit.warning(plan, processes).ifPresent(LOG::warn);

@@ -344,6 +344,24 @@ public final class Keys {
           size("1M"),
           "2G",
           "Unarchived redo that is kept before the checkpoint, capped at a quarter of the volume. A longer backlog leaves a gap in the archive.");
+  public static final Setting<String> BACKUP_KEY_FILE =
+      declare(
+          "backup.key.file",
+          inputFile().where(path -> path.isEmpty() || path.startsWith("/"), "absolute"),
+          "",
+          "Keys for encrypting backups, archived redo and cold data, one per line. New stores and rotations use the first.");
+  public static final Setting<String> BACKUP_KEY_COMMAND =
+      declare(
+          "backup.key.command",
+          text("a shell command"),
+          "",
+          "Prints the keys within 10 s, in place of backup.key.file.");
+  public static final Setting<List<String>> BACKUP_PLAIN_TARGETS =
+      declare(
+          "backup.plain.targets",
+          backupTarget().list(),
+          "",
+          "Backup targets and cold stores that stay unencrypted although a key is set.");
   public static final Setting<String> BACKUP_S3_ENDPOINT =
       declare(
           "backup.s3.endpoint",

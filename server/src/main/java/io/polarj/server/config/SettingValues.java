@@ -112,6 +112,7 @@ final class SettingValues {
   static boolean isSecret(String key, String value) {
     return (key + "=" + value).toLowerCase(Locale.ROOT).contains("password=")
         || key.endsWith(".token")
+        || key.endsWith(".key.command")
         || key.endsWith(".secret.key");
   }
 }

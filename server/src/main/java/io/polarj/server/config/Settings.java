@@ -1,6 +1,10 @@
 package io.polarj.server.config;
 
 import io.polarj.backup.cold.ColdTarget;
+import io.polarj.backup.encryption.Encryption;
+import io.polarj.backup.encryption.KeySource;
+import io.polarj.backup.encryption.MasterKeys;
+import io.polarj.backup.store.ObjectStore;
 import io.polarj.backup.store.S3Settings;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.lsm.cold.ColdSettings;
@@ -36,6 +40,7 @@ public final class Settings {
 
   private final SettingValues values;
   private final List<String> warnings;
+  private final Encryption encryption;
 
   private Settings(SettingValues values, List<String> warnings) {
     this.values = values;
@@ -55,6 +60,22 @@ public final class Settings {
         Keys.TLS_KEY,
         "set together with",
         Keys.TLS_CERTIFICATE);
+    encryption =
+        new Encryption(
+            keySource().map(MasterKeys::new),
+            get(Keys.BACKUP_PLAIN_TARGETS).stream().map(ObjectStore::locationOf).toList());
+  }
+
+  private Optional<KeySource> keySource() {
+    String file = get(Keys.BACKUP_KEY_FILE);
+    String command = get(Keys.BACKUP_KEY_COMMAND);
+    if (command.isEmpty()) {
+      return file.isEmpty() ? Optional.empty() : Optional.of(new KeySource.FromFile(Path.of(file)));
+    }
+    if (!file.isEmpty()) {
+      throw new StartException("set either backup.key.file or backup.key.command, not both");
+    }
+    return Optional.of(new KeySource.FromCommand(command, KeySource.FromCommand.DEFAULT_LIMIT));
   }
 
   public static Settings defaults() {
@@ -338,7 +359,17 @@ public final class Settings {
   public Optional<ColdTarget> coldTarget() {
     return Optional.of(get(Keys.COLD_TARGET))
         .filter(target -> !target.isEmpty())
-        .map(target -> ColdTarget.open(target, s3()));
+        .map(target -> ColdTarget.open(target, s3(), encryption));
+  }
+
+  public Encryption encryption() {
+    return encryption;
+  }
+
+  /** Whether the directory's file has only {@code backup.*} and {@code cold.*}. */
+  public static boolean configuresOnlyStores(Path dataDirectory) throws IOException {
+    return SettingsFile.read(dataDirectory.resolve(FILE)).stream()
+        .allMatch(each -> each.key().matches("(?i)(backup|cold)\\..*"));
   }
 
   /** The access to {@code s3://} targets. */

@@ -36,6 +36,18 @@ public record ValueType<T>(String allowed, Function<String, T> parser, Predicate
         allowed + ", " + rule, parser.andThen(value -> checked(value, valid)), verbatim);
   }
 
+  /** Any number of such values. */
+  ValueType<List<T>> list() {
+    return new ValueType<>(
+        allowed + "; several are separated by commas",
+        text ->
+            Arrays.stream(text.split(","))
+                .map(String::strip)
+                .filter(item -> !item.isEmpty())
+                .map(parser)
+                .toList());
+  }
+
   static ValueType<String> text(String allowed) {
     return new ValueType<>(allowed, text -> text, _ -> true);
   }

@@ -50,7 +50,7 @@ final class ColdRegistration implements AutoCloseable {
       } else if (engine.readOnly()) {
         store.beginAsStandby();
       } else {
-        store.beginAsPrimary(engine.catalog(), BackupTargets.configuredLocations(node.settings()));
+        store.beginAsPrimary(engine, BackupTargets.configuredLocations(node.settings()));
       }
       Thread.ofPlatform().daemon().name("cold-registration").start(() -> run(store));
     });
