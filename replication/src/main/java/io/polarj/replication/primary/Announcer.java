@@ -251,7 +251,9 @@ public final class Announcer {
       session.progressAtNanos = now();
     }
     session.appliedLsn = Math.max(session.appliedLsn, ack.appliedLsn());
-    session.snapshotLsn = Math.max(session.snapshotLsn, ack.oldestSnapshotLsn());
+    // Once the replica serves reads, one of a past time can lower its oldest snapshot.
+    boolean serves = ack.oldestSnapshotLsn() != 0 && ack.appliedLsn() >= session.floorLsn;
+    session.snapshotLsn = Math.max(serves ? 0 : session.snapshotLsn, ack.oldestSnapshotLsn());
     session.neededLsn = Math.max(session.neededLsn, ack.neededLsn());
     if (keepsUp(session, durable)) {
       renew(session, ack.sentNanos());

@@ -247,6 +247,21 @@ class LeaseProtocolTest {
   }
 
   @Test
+  void aReaderOfThePastLowersTheHoldOfItsReplica() {
+    SimWorld world = serving(1);
+    SimReplica replica = world.replicas.getFirst();
+    long past = replica.applied;
+    world.primary.windowLsn = past;
+    world.primary.write(1000);
+    world.run(1000 * MILLI);
+    replica.readers.add(new SimReplica.Reader(replica.gate.generation(), past));
+    world.run(1000 * MILLI);
+    world.primary.windowLsn = Long.MAX_VALUE;
+    world.run(1000 * MILLI);
+    assertThat(world.volume.purged).isEqualTo(past);
+  }
+
+  @Test
   void purgeWaitsForTheOldestReaderOfAReplica() {
     SimWorld world = new SimWorld(1, SETTINGS);
     SimReplica replica = world.addReplica(0);

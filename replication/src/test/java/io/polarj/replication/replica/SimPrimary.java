@@ -20,6 +20,7 @@ final class SimPrimary {
   final SimNetwork network;
   final Announcer announcer;
   ReplicationBounds bounds = ReplicationBounds.HOLD;
+  long windowLsn = Long.MAX_VALUE;
   private boolean ddlRunning;
 
   SimPrimary(
@@ -119,7 +120,8 @@ final class SimPrimary {
       ddlRunning = false;
     }
     volume.flushed = Math.max(volume.flushed, Math.min(bounds.flushLsn(), volume.durable));
-    volume.purged = Math.max(volume.purged, Math.min(bounds.purgeLsn(), volume.durable));
+    volume.purged =
+        Math.max(volume.purged, Math.min(bounds.purgeLsn(), Math.min(windowLsn, volume.durable)));
     volume.checkpoint = Math.max(volume.checkpoint, volume.flushed);
     volume.removed = Math.max(volume.removed, Math.min(bounds.retainLsn(), volume.checkpoint));
   }
