@@ -3,6 +3,7 @@ package io.polarj.engine.dictionary;
 import io.polarj.engine.codec.RowLayout;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -39,6 +40,26 @@ public record StoredTable(TableDef def, List<StoredIndex> indexes, RowLayout lay
 
   public int spaceId() {
     return Math.toIntExact(def.id());
+  }
+
+  /**
+   * The rows are valid for snapshots from this LSN on. That covers a partitioned table's leaves.
+   */
+  public long builtLsn() {
+    return indexes.getFirst().builtLsn();
+  }
+
+  /**
+   * Raises each index's {@code builtLsn} to that of the same index in one of the table's leaves.
+   */
+  public StoredTable builtNoEarlierThan(StoredTable leaf) {
+    List<StoredIndex> raised = new ArrayList<>();
+    for (int i = 0; i < indexes.size(); i++) {
+      StoredIndex own = indexes.get(i);
+      long lsn = Math.max(own.builtLsn(), leaf.indexes.get(i).builtLsn());
+      raised.add(new StoredIndex(own.indexId(), own.rootPageNo(), lsn));
+    }
+    return new StoredTable(def, raised, layout);
   }
 
   /** Sets {@code builtLsn} for the selected indexes. */

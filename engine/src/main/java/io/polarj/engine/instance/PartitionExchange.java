@@ -27,9 +27,14 @@ record PartitionExchange(StoredTable table, int position, StoredTable leaf, Stor
         old.withLeaves(
             i -> i == position ? old.leaves().get(i).withTableId(other.id()) : old.leaves().get(i));
     return List.of(
-        table.withDef(
-            TableDefinitions.with(
-                def.withExtension(Partitioning.class, changed), def.id(), version, def.indexes())),
+        table
+            .withDef(
+                TableDefinitions.with(
+                    def.withExtension(Partitioning.class, changed),
+                    def.id(),
+                    version,
+                    def.indexes()))
+            .withBuiltLsn(_ -> true, builtLsn),
         redefined(other, leaf.def(), version).withBuiltLsn(_ -> true, builtLsn),
         redefined(leaf, other.def(), version).withBuiltLsn(_ -> true, builtLsn));
   }

@@ -231,20 +231,25 @@ final class PreparedTable {
   /** The dictionary rows that commit the change. */
   List<StoredTable> rows(long version) {
     List<StoredTable> rows = new ArrayList<>(own.rows(version));
-    if (partitioning != null) {
-      Partitioning stored =
-          partitioning.withLeaves(
-              leaf -> partitioning.leaves().get(leaf).withTableId(tableId(leaf)));
-      rows.set(
-          0,
-          rows.getFirst().withDef(rows.getFirst().def().withExtension(Partitioning.class, stored)));
+    if (partitioning == null) {
+      return rows;
     }
-    changedLeaves.values().forEach(leaf -> rows.add(leaf.rows(version).getFirst()));
+    List<StoredTable> leaves = new ArrayList<>();
+    changedLeaves.values().forEach(leaf -> leaves.add(leaf.rows(version).getFirst()));
     // A leaf that replaces nothing is as empty for an older snapshot as it is now.
-    long builtLsn = movesRows() || !droppedLeaves.isEmpty() ? kernel.redo().newestLsn() + 1 : 0;
+    boolean replaces = movesRows() || !droppedLeaves.isEmpty();
+    long builtLsn = replaces ? kernel.redo().newestLsn() + 1 : 0;
     newLeaves
         .values()
-        .forEach(leaf -> rows.add(withVersion(leaf, version).withBuiltLsn(_ -> true, builtLsn)));
+        .forEach(leaf -> leaves.add(withVersion(leaf, version).withBuiltLsn(_ -> true, builtLsn)));
+    StoredTable table = rows.getFirst().withBuiltLsn(_ -> replaces, builtLsn);
+    for (StoredTable leaf : leaves) {
+      table = table.builtNoEarlierThan(leaf);
+    }
+    Partitioning stored =
+        partitioning.withLeaves(leaf -> partitioning.leaves().get(leaf).withTableId(tableId(leaf)));
+    rows.set(0, table.withDef(table.def().withExtension(Partitioning.class, stored)));
+    rows.addAll(leaves);
     return rows;
   }
 

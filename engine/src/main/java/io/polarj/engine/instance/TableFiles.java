@@ -45,10 +45,11 @@ final class TableFiles {
    * any node gets {@code TableChanged} from them.
    */
   List<StoredTable> create(List<TableDef> defs) {
+    long builtLsn = kernel.redo().newestLsn() + 1;
     StoredTable[] created = new StoredTable[defs.size()];
     List<Runnable> tasks =
         IntStream.range(0, created.length)
-            .mapToObj(i -> SpaceReserve.inherited(() -> created[i] = create(defs.get(i))))
+            .mapToObj(i -> SpaceReserve.inherited(() -> created[i] = create(defs.get(i), builtLsn)))
             .toList();
     try {
       FileTasks.forEach(tasks, Runnable::run);
@@ -62,8 +63,7 @@ final class TableFiles {
     return List.of(created);
   }
 
-  private StoredTable create(TableDef def) {
-    long builtLsn = kernel.redo().newestLsn() + 1;
+  private StoredTable create(TableDef def, long builtLsn) {
     int spaceId = Math.toIntExact(def.id());
     kernel.spaces().create(spaceId);
     List<StoredIndex> stored = new ArrayList<>();
