@@ -82,8 +82,8 @@ class ArchitectureTest {
   private static final String ENGINE_LAYERS =
       """
       schema error api background page redo buffer mtr space recovery replay storage logservice
-      kernel codec temporary btree lsm changebuffer lock trx reclaim dictionary binlog table
-      partition statistics alter check instance
+      kernel codec temporary btree lsm changebuffer lock trx reclaim dictionary binlog history
+      table partition statistics alter check instance
       """;
 
   private static final String SQL_LAYERS =

@@ -201,6 +201,11 @@ public final class OnlineBuild implements AutoCloseable {
     return records;
   }
 
+  /** Declares that the source did not change between this LSN and the first snapshot. */
+  void unchangedSince(long lsn) {
+    builtLsn = Math.min(builtLsn, lsn);
+  }
+
   /** The trees are valid for the snapshots from this LSN up to the last {@link #catchUp}. */
   public long builtLsn() {
     return builtLsn;

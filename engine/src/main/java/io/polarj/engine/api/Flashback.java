@@ -56,8 +56,8 @@ public interface Flashback {
   }
 
   /**
-   * The bytes of undo by table id, including those of partitions. A large undo file is sampled, so
-   * a table with a small share may be missing.
+   * The bytes of undo by table id, including those of partitions. A long history is sampled, so a
+   * table with a small share may be missing.
    */
   default Map<Long, Long> bytesByTable() {
     return Map.of();

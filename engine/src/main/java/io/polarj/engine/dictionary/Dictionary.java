@@ -41,6 +41,7 @@ import java.util.function.Supplier;
  * 'A' u64 id     u64 AUTO_INCREMENT bound of a table
  * 'D' u64 id     u64 LSN of the table's drop, or NOT_YET; its file must be removed
  * 'B'            the files of the binary log, see BinlogIndex
+ * 'H'            the flashback window, see HistoryRows
  * 'O', 'P'       views, routines, triggers and accounts, see ObjectRows
  * </pre>
  */

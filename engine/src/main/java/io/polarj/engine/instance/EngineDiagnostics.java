@@ -92,7 +92,8 @@ public final class EngineDiagnostics {
   }
 
   private List<String> run(EngineCheck check, Progress progress) {
-    return components.purge.paused(() -> components.lsm.paused(() -> check.run(progress)));
+    return components.flashback.paused(
+        () -> components.purge.paused(() -> components.lsm.paused(() -> check.run(progress))));
   }
 
   /**
@@ -119,6 +120,7 @@ public final class EngineDiagnostics {
 
   /** Runs a round of purge on this thread. Returns the number of transactions purged. */
   public int purgeNow() {
+    components.flashback.runOnce();
     // Snapshots, and therefore purge, never pass the durable LSN.
     components.kernel.redo().flush();
     return components.purge.runOnce();

@@ -7,6 +7,7 @@ import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.history.PrimaryWindow;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.lsm.LsmTrees;
@@ -37,6 +38,7 @@ import io.polarj.engine.trx.Transactions;
 import io.polarj.engine.trx.UndoLog;
 import io.polarj.engine.trx.UndoSegments;
 import io.polarj.pfs.file.FileSystem;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -59,6 +61,7 @@ final class PrimaryComponents {
   final CatalogCache catalog;
   final TableRegistry tables;
   final Purge purge;
+  final PrimaryWindow flashback;
   final PrimaryBinlog binlog;
   final LsmSizes lsmSizes;
   final LsmMaintenance lsm;
@@ -92,7 +95,11 @@ final class PrimaryComponents {
 
   /** Recovers the database. If {@code held}, flushing, purge and redo removal start blocked. */
   static PrimaryComponents open(
-      DatabaseStorage storage, EngineConfig config, boolean held, WarmStart warm) {
+      DatabaseStorage storage,
+      EngineConfig config,
+      boolean held,
+      WarmStart warm,
+      InstantSource clock) {
     Hooks hooks = new Hooks();
     hooks.flushBound = held ? () -> 0 : FlushBound.NONE;
     RecoveredTransactions recovered = new RecoveredTransactions();
@@ -106,7 +113,7 @@ final class PrimaryComponents {
     try {
       recovered.checkpoint(kernel.redo().checkpoint().payload());
       PrimaryComponents components =
-          new PrimaryComponents(storage.volume(), config, held, kernel, hooks, recovered);
+          new PrimaryComponents(storage.volume(), config, held, kernel, hooks, recovered, clock);
       components.start();
       return components;
     } catch (RuntimeException e) {
@@ -121,7 +128,8 @@ final class PrimaryComponents {
       boolean held,
       Kernel kernel,
       Hooks hooks,
-      RecoveredTransactions recovered) {
+      RecoveredTransactions recovered,
+      InstantSource clock) {
     this.fileSystem = fileSystem;
     this.config = config;
     this.kernel = kernel;
@@ -143,6 +151,8 @@ final class PrimaryComponents {
     RowHistory history = new RowHistory(this::tableById, table);
     transactions.rowChanges(history);
     purge = new Purge(transactions, history, kernel.threads());
+    flashback = new PrimaryWindow(kernel, transactions, dictionary, catalog, clock);
+    purge.window(flashback::oldestView);
     lsmSizes = LsmSizes.forBufferPool(config.bufferPoolBytes());
     lsm = new LsmMaintenance(kernel, new PrimaryLsmHost(purge, maintenance.freeQueue), lsmSizes);
     LeafLocks leafLocks = new LeafLocks(transactions.rowLocks(), transactions.rowLocks()::hasLocks);
@@ -160,6 +170,7 @@ final class PrimaryComponents {
             dictionary::has,
             true);
     tables.changeBuffer(maintenance.changeBuffer);
+    tables.window(flashback);
 
     if (held) {
       purge.remoteBound(() -> 0);
@@ -202,6 +213,7 @@ final class PrimaryComponents {
     });
     rollbacks.start();
     purge.start();
+    flashback.start();
     lsm.start();
     maintenance.start(catalog.view(), transactions.rowLocks());
   }
@@ -225,7 +237,7 @@ final class PrimaryComponents {
   }
 
   private void releaseSpace() {
-    unusedFiles.removeDropped(purge.bound());
+    unusedFiles.removeDropped(purge.readerBound());
     maintenance.afterPurge(transactions.segments());
     if (rollbacks.idle() && prepared.none()) {
       kernel.spaceMaintenance().reserve().releaseInheritedClaims();
@@ -266,6 +278,7 @@ final class PrimaryComponents {
     binlog.close();
     rollbacks.close();
     purge.close();
+    flashback.close();
     lsm.close();
     try {
       maintenance.close();
@@ -282,6 +295,7 @@ final class PrimaryComponents {
     binlog.stop();
     rollbacks.stop();
     purge.stop();
+    flashback.stop();
     abortWaits();
     try {
       if (idle && kernel.redo().healthy()) {
@@ -298,6 +312,7 @@ final class PrimaryComponents {
     binlog.stop();
     rollbacks.stop();
     purge.stop();
+    flashback.stop();
     maintenance.abandon();
     tables.lsmTrees().close();
     lsm.close();
@@ -305,5 +320,6 @@ final class PrimaryComponents {
     binlog.close();
     rollbacks.close();
     purge.close();
+    flashback.close();
   }
 }

@@ -3,6 +3,7 @@ package io.polarj.engine.instance;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.EngineStatus;
+import io.polarj.engine.api.Flashback;
 import io.polarj.engine.api.HotPages;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.LockMonitor;
@@ -175,6 +176,11 @@ public final class PrimaryEngine extends PrimaryDdl implements Engine {
     return table.autoIncrementColumn() < 0
         ? Optional.empty()
         : Optional.of(tables.nextAutoIncrement(table.id()));
+  }
+
+  @Override
+  public Flashback flashback() {
+    return components.flashback;
   }
 
   @Override

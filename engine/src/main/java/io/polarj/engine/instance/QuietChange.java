@@ -1,5 +1,6 @@
 package io.polarj.engine.instance;
 
+import io.polarj.engine.alter.SettledTables;
 import io.polarj.engine.error.EngineException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -12,9 +13,9 @@ import java.util.function.LongSupplier;
  * waits for its lock only briefly and tries again. It commits only when its copy is valid for every
  * open snapshot, so none of them gets {@code TableChanged}.
  *
- * @param oldestSnapshot on any node
+ * @param oldestSnapshot on any node, or of the flashback window
  */
-record QuietChange(LongSupplier oldestSnapshot, BooleanSupplier cancelled) {
+record QuietChange(LongSupplier oldestSnapshot, SettledTables settled, BooleanSupplier cancelled) {
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   void checkNotCancelled() {

@@ -1,15 +1,17 @@
 package io.polarj.engine.instance;
 
+import io.polarj.engine.alter.SettledTables;
 import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableChange;
+import io.polarj.engine.trx.ReadView;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Runs the {@linkplain QuietChange quiet} rebuilds of background threads. Thread-safe. */
-record QuietRebuilds(PrimaryComponents components, PrimaryDdl ddl) {
+record QuietRebuilds(PrimaryComponents components, PrimaryDdl ddl, SettledTables settled) {
   /** Statements that queue behind a rebuild's lock request wait about this long at most. */
   private static final int LOCK_WAIT_SECONDS = 1;
 
@@ -34,13 +36,15 @@ record QuietRebuilds(PrimaryComponents components, PrimaryDdl ddl) {
           Optional<TableChange> change = due.get();
           statement.owner().yieldInDeadlocks();
           QuietChange terms =
-              new QuietChange(this::oldestSnapshot, () -> cancelled.test(statement));
+              new QuietChange(this::oldestSnapshot, settled, () -> cancelled.test(statement));
           change.ifPresent(rebuild -> ddl.alterQuietly(statement, rebuild, terms));
           return change.isPresent();
         });
   }
 
   private long oldestSnapshot() {
-    return Math.min(components.transactions.snapshots().oldest(), components.purge.remoteHorizon());
+    long window = components.flashback.oldestView().map(ReadView::lsn).orElse(Long.MAX_VALUE);
+    long local = Math.min(window, components.transactions.snapshots().oldest());
+    return Math.min(local, components.purge.remoteHorizon());
   }
 }

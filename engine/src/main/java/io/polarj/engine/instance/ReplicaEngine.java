@@ -3,6 +3,7 @@ package io.polarj.engine.instance;
 import io.polarj.engine.api.Binlog;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.EngineStatus;
+import io.polarj.engine.api.Flashback;
 import io.polarj.engine.api.HotPages;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.LsmIndexStatus;
@@ -20,6 +21,7 @@ import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.history.ReplicaWindow;
 import io.polarj.engine.kernel.ReplicaKernel;
 import io.polarj.engine.kernel.ReplicaRedo;
 import io.polarj.engine.lock.DdlLock;
@@ -78,6 +80,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   private final LsmTrees lsmTrees;
   private final StatisticsStore statistics;
   private final ReplicaBinlog binlog;
+  private final ReplicaWindow flashback;
 
   /** The tables whose statistics have changed and are not reloaded yet. */
   private final Set<Long> analyzedTables = new HashSet<>();
@@ -150,6 +153,8 @@ public final class ReplicaEngine implements ReadOnlyEngine {
             id -> new AutoIncrement(dictionary.autoIncrement(id), bound -> refuse()),
             dictionary::has,
             false);
+    flashback = new ReplicaWindow(dictionary, catalog, transactions.snapshots());
+    tables.window(flashback);
     droppedTables = new DroppedTables(tables, kernel, this::oldestSnapshot);
   }
 
@@ -394,6 +399,11 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   @Override
   public Statistics statistics() {
     return statistics;
+  }
+
+  @Override
+  public Flashback flashback() {
+    return flashback;
   }
 
   @Override

@@ -17,6 +17,7 @@ import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.OpenMode;
 import io.polarj.platform.FormatLevel;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -58,7 +59,8 @@ public final class StoredDatabase {
 
   public static PrimaryEngine open(DatabaseStorage storage, EngineConfig config) {
     return new PrimaryEngine(
-        PrimaryComponents.open(storage, config, /* held= */ false, WarmStart.cold()));
+        PrimaryComponents.open(
+            storage, config, /* held= */ false, WarmStart.cold(), InstantSource.system()));
   }
 
   /**
@@ -74,7 +76,8 @@ public final class StoredDatabase {
    */
   public static PrimaryEngine openHeld(
       DatabaseStorage storage, EngineConfig config, WarmStart warm) {
-    return new PrimaryEngine(PrimaryComponents.open(storage, config, /* held= */ true, warm));
+    return new PrimaryEngine(
+        PrimaryComponents.open(storage, config, /* held= */ true, warm, InstantSource.system()));
   }
 
   /** Whether the volume has a database whose creation was completed. */

@@ -85,6 +85,9 @@ final class TableBuilds implements AutoCloseable {
     OnlineBuild build =
         new OnlineBuild(target, new RowLog(transactions), this::openSnapshot, space, progress);
     online.put(change, build);
+    if (quiet != null) {
+      quiet.settled().coverWindow(build, target.source().data(), progress);
+    }
     build.load();
     if (statement.blocksWriters(change.oldName())) {
       complete(change);

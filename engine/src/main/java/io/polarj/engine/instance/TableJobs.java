@@ -1,5 +1,6 @@
 package io.polarj.engine.instance;
 
+import io.polarj.engine.alter.SettledTables;
 import io.polarj.engine.statistics.StatisticsRefresher;
 import org.jspecify.annotations.NullMarked;
 
@@ -8,7 +9,9 @@ import org.jspecify.annotations.NullMarked;
 public record TableJobs(
     StatisticsRefresher statisticsRefresher, PartitionArchiver archiver, LsmShrinker lsmShrinker) {
   static TableJobs of(PrimaryEngine engine, PrimaryComponents components) {
-    QuietRebuilds rebuilds = new QuietRebuilds(components, engine);
+    QuietRebuilds rebuilds =
+        new QuietRebuilds(
+            components, engine, new SettledTables(components.purge, components.flashback));
     StatisticsRefresher refresher =
         new StatisticsRefresher(
             engine,

@@ -20,6 +20,7 @@ import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.table.TableRegistry;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -89,6 +90,11 @@ public final class PartitionedTable implements Table {
   @Override
   public TableDef def() {
     return parent.def();
+  }
+
+  @Override
+  public Table asOf(Transaction transaction, Instant time) {
+    return parent.window().asOf(this, transaction, time);
   }
 
   /** The table without its rows. */

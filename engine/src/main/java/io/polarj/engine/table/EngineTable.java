@@ -15,11 +15,13 @@ import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.codec.KeyCodec;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.error.EngineException.DuplicateKey;
+import io.polarj.engine.history.FlashbackWindow;
 import io.polarj.engine.schema.AutoIncrementSequence;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.Transactions;
+import java.time.Instant;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
@@ -41,14 +43,20 @@ public final class EngineTable implements Table {
   private final Transactions transactions;
   private final VersionReader reader;
   private final RowWriter writer;
+  private final FlashbackWindow window;
   private final RowCounts counts;
   private final LongAdder changedRows = new LongAdder();
   private final boolean writable;
   private final AutoIncrementSequence sequence;
 
   public EngineTable(
-      TableData table, Transactions transactions, Definitions definitions, RowCounts counts) {
+      TableData table,
+      Transactions transactions,
+      Definitions definitions,
+      RowCounts counts,
+      FlashbackWindow window) {
     this.table = table;
+    this.window = window;
     this.transactions = transactions;
     this.reader = new VersionReader(table, transactions, definitions);
     this.writer = new RowWriter(table);
@@ -73,6 +81,15 @@ public final class EngineTable implements Table {
   @Override
   public TableDef def() {
     return table.def();
+  }
+
+  public FlashbackWindow window() {
+    return window;
+  }
+
+  @Override
+  public Table asOf(Transaction transaction, Instant time) {
+    return window.asOf(this, transaction, time);
   }
 
   private static EngineTransaction engine(Transaction transaction) {

@@ -7,6 +7,7 @@ import io.polarj.engine.schema.AutoIncrementSequence;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * Reads the latest row versions without a transaction. They are all committed as long as the caller
@@ -85,5 +86,13 @@ public record TableContents(TableData table) implements TableChange.Contents {
       }
     }
     return null;
+  }
+
+  /** Visits the transaction id of each row's latest version, including those of deleted rows. */
+  public void forEachWriter(LongConsumer action) {
+    IndexCursor records = table.clustered().tree().ascending(null, null);
+    while (records.next()) {
+      action.accept(Version.trx(Version.checked(records.value())));
+    }
   }
 }

@@ -6,6 +6,7 @@ import io.polarj.engine.changebuffer.ChangeBuffer;
 import io.polarj.engine.codec.KeyCodec;
 import io.polarj.engine.codec.RowCodec;
 import io.polarj.engine.dictionary.StoredTable;
+import io.polarj.engine.history.FlashbackWindow;
 import io.polarj.engine.lsm.LsmTrees;
 import io.polarj.engine.lsm.block.RecordFormat;
 import io.polarj.engine.mtr.MtrSource;
@@ -38,6 +39,7 @@ public final class TableRegistry {
   private final EngineTable.RowCounts counts = EngineTable.RowCounts.zero();
   private final LongAdder opened = new LongAdder();
   private volatile ChangeBuffer changeBuffer;
+  private volatile FlashbackWindow window;
 
   /**
    * @param autoIncrements creates the AUTO_INCREMENT counter for a table id
@@ -63,6 +65,11 @@ public final class TableRegistry {
   /** Call it before any table is opened. */
   public void changeBuffer(ChangeBuffer buffer) {
     changeBuffer = buffer;
+  }
+
+  /** Call it before any table is opened. */
+  public void window(FlashbackWindow flashback) {
+    window = flashback;
   }
 
   public EngineTable.RowCounts counts() {
@@ -115,7 +122,7 @@ public final class TableRegistry {
     if (before == null && counted) {
       data.initializeCounters();
     }
-    return new EngineTable(data, transactions, definitions, counts);
+    return new EngineTable(data, transactions, definitions, counts, window);
   }
 
   private IndexTree indexTree(

@@ -35,6 +35,12 @@ public final class EngineTransaction implements Transaction {
   private long snapshot;
   private boolean snapshotProvisional;
   private EngineTransaction snapshotSource;
+  private int pastSlot = -1;
+  private PastSnapshot heldPast;
+
+  /** Replaces the snapshot in a {@linkplain #readerOf reader of the past}; otherwise null. */
+  private ReadView pastView;
+
   private long id;
   private UndoLease lease;
   private EventBuffer events;
@@ -138,7 +144,52 @@ public final class EngineTransaction implements Transaction {
     return snapshot;
   }
 
+  /** The oldest past snapshot that this transaction holds, or null. */
+  public PastSnapshot heldPast() {
+    return heldPast;
+  }
+
+  /**
+   * Holds back purge for a past snapshot until this transaction ends. {@code check} runs once the
+   * hold is in place, and cancels it by throwing.
+   */
+  public void holdPast(PastSnapshot past, Runnable check) {
+    PastSnapshot before = heldPast;
+    if (before == null || past.view().lsn() < before.view().lsn()) {
+      setHeldPast(past);
+    }
+    try {
+      check.run();
+    } catch (RuntimeException e) {
+      setHeldPast(before);
+      throw e;
+    }
+  }
+
+  private void setHeldPast(PastSnapshot past) {
+    heldPast = past;
+    if (past != null) {
+      pastSlot = pastSlot < 0 ? shared.snapshots().acquireSlot(owner) : pastSlot;
+      shared.snapshots().hold(pastSlot, past.view().lsn());
+    } else if (pastSlot >= 0) {
+      shared.snapshots().releaseSlot(pastSlot);
+      pastSlot = -1;
+    }
+  }
+
+  /** A transaction for consistent reads of a held snapshot. It is valid until this one ends. */
+  public EngineTransaction readerOf(PastSnapshot past) {
+    EngineTransaction reader = new EngineTransaction(shared, IsolationLevel.REPEATABLE_READ, true);
+    reader.snapshotSource = this;
+    reader.snapshot = past.view().lsn();
+    reader.pastView = past.view();
+    return reader;
+  }
+
   public boolean visible(long trxId, long snapshotLsn) {
+    if (pastView != null) {
+      return pastView.sees(trxId);
+    }
     return readsUncommitted || ownOrEndedBy(trxId, snapshotLsn);
   }
 
@@ -335,6 +386,7 @@ public final class EngineTransaction implements Transaction {
   }
 
   private void closeSnapshot() {
+    setHeldPast(null);
     if (slot >= 0) {
       shared.snapshots().releaseSlot(slot);
       slot = -1;
@@ -410,6 +462,9 @@ public final class EngineTransaction implements Transaction {
 
   /** Throws unless the transaction may continue. Rolls it back if a replica revoked its locks. */
   public void requireActive() {
+    if (pastView != null) {
+      snapshotSource.requireActive();
+    }
     requireOpen();
     String revocation = owner.metadata().revocation();
     if (revocation != null) {

@@ -3,6 +3,7 @@ package io.polarj.engine.trx;
 import io.polarj.engine.api.PurgeStatus;
 import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.background.BackgroundThreads;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
@@ -12,7 +13,7 @@ import java.util.function.Supplier;
 /**
  * Removes delete-marked rows and index entries, undo pages and long undo bodies once no snapshot on
  * any node needs them. A transaction's undo is purged when its end LSN is at or below the purge
- * horizon, which {@link PurgeHorizon} and {@code remoteBound} determine.
+ * horizon, which {@link PurgeHorizon}, {@code remoteBound} and the flashback window determine.
  *
  * <p>Segments can be purged in any order, because a reader never follows the undo of a transaction
  * that it sees. While storage is out of space, only the files of dropped tables are removed.
@@ -39,6 +40,8 @@ public final class Purge implements AutoCloseable {
   private volatile Runnable afterRound = () -> {};
   private volatile boolean idle;
 
+  private volatile Supplier<Optional<ReadView>> window = Optional::empty;
+  private volatile long readerBound;
   private volatile long bound;
   private final AtomicLong loggedBound = new AtomicLong();
 
@@ -70,6 +73,16 @@ public final class Purge implements AutoCloseable {
 
   public long remoteBound() {
     return remoteBound.getAsLong();
+  }
+
+  /** Sets the source of the flashback window's oldest view, which purge does not pass. */
+  public void window(Supplier<Optional<ReadView>> oldestView) {
+    window = oldestView;
+  }
+
+  /** Like {@link #bound}, but it disregards the flashback window. */
+  public long readerBound() {
+    return readerBound;
   }
 
   /** Sets an action that runs after each round, when the new horizon is published. */
@@ -170,8 +183,17 @@ public final class Purge implements AutoCloseable {
   private long advanceBound() {
     // Read first: replication registers its hold with the horizon before it lifts the bound.
     LongSupplier applied = remoteBound;
-    long limit = Math.min(advanceHorizon(), applied.getAsLong());
+    // In this order: a window that opens later starts at or after the current LSN, and a reader of
+    // the past registers its snapshot before it checks the window.
+    long current = transactions.snapshots().current();
+    Optional<ReadView> oldest = window.get();
+    long readers = Math.min(advanceHorizon(), applied.getAsLong());
+    long limit = Math.min(readers, oldest.map(ReadView::lsn).orElse(current));
+    readerBound = Math.max(readerBound, readers);
     bound = Math.max(bound, limit);
+    oldest
+        .filter(view -> view.lsn() == bound)
+        .ifPresent(view -> transactions.table().learnHorizon(view, transactions.snapshots()));
     return limit;
   }
 

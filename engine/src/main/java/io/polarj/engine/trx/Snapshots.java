@@ -100,6 +100,11 @@ public final class Snapshots {
     return lsn;
   }
 
+  /** Sets the slot to a past LSN. The caller must then verify that purge has not passed it. */
+  void hold(int slot, long lsn) {
+    block(slot).lsns.set(offset(slot), lsn);
+  }
+
   public void close(int slot) {
     block(slot).lsns.setRelease(offset(slot), FREE);
   }
@@ -118,7 +123,7 @@ public final class Snapshots {
     return current.getAsLong();
   }
 
-  /** No unexpired snapshot, open now or opened later, is older than this. */
+  /** No unexpired snapshot is older than this, and only {@link #hold} can add one that is. */
   public long oldest() {
     long oldest = current.getAsLong();
     for (Block block : blocks) {

@@ -244,6 +244,24 @@ public final class TransactionTable {
     }
   }
 
+  /** The view at the newest end. */
+  synchronized ReadView newestView() {
+    State state = state();
+    return new ReadView(
+        newestEnd, state.nextId, state.activeIds.stream().mapToLong(Long::longValue).toArray());
+  }
+
+  /** Learns the view of the purge horizon, which may precede this table's first LSN. */
+  void learnHorizon(ReadView horizon, Snapshots snapshots) {
+    synchronized (pruning) {
+      if (knownLsn(horizon.lsn()) != horizon.lsn()) {
+        rebase(
+            window.base,
+            window.older.update(List.of(horizon), snapshots.openLsns(), horizon.lsn()));
+      }
+    }
+  }
+
   private synchronized void rebase(ReadView base, ReadViews older) {
     Window w = window;
     window =

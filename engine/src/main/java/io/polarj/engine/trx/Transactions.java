@@ -14,13 +14,17 @@ import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.space.SpaceReserve;
+import io.polarj.engine.trx.EndListener.TimedEnd;
 import io.polarj.platform.Invariant;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * The state that the transactions of an engine share, and the core of its multiversion concurrency
@@ -84,6 +88,7 @@ public final class Transactions {
   private final LongAdder commits = new LongAdder();
   private final LongAdder rollbacks = new LongAdder();
   private volatile RowChanges rowChanges;
+  private volatile EndListener endListener;
   private volatile Runnable ended = () -> {};
   private volatile long lockWaitMillis = 50_000;
 
@@ -129,6 +134,18 @@ public final class Transactions {
   /** Sets an action that runs after each writing transaction has ended. It must not block. */
   public void onEnd(Runnable action) {
     ended = action;
+  }
+
+  /** Sets the listener, or removes it with null. */
+  public void endListener(EndListener listener) {
+    endListener = listener;
+  }
+
+  /** Passes the newest view to a short action, during which no transaction ends. */
+  public <T> T betweenEnds(Function<ReadView, T> action) {
+    synchronized (endOrder) {
+      return action.apply(table.newestView());
+    }
   }
 
   public void lockWaitMillis(long millis) {
@@ -233,6 +250,7 @@ public final class Transactions {
   /** Leases a segment for a transaction's first write, with space reserved for its END record. */
   UndoSegment leaseSegment() {
     UndoSegment segment = segments.lease();
+    segment.undoBytes = endListener == null ? null : new HashMap<>(4);
     try {
       undoLog.reserveEndRecord(segment);
       return segment;
@@ -249,7 +267,8 @@ public final class Transactions {
     boolean undone = rolledBack || lease.undone();
     long lsn;
     try (Mtr mtr = undoLog.begin()) {
-      undoLog.appendEnd(mtr, segment, trxId, rolledBack, undone);
+      long micros = endMicros();
+      undoLog.appendEnd(mtr, segment, trxId, rolledBack, undone, micros);
       mtr.logical(
           rolledBack ? LogicalType.TRX_ROLLBACK : LogicalType.TRX_COMMIT,
           LogicalPayload.of(trxId, System.currentTimeMillis()));
@@ -257,8 +276,12 @@ public final class Transactions {
       synchronized (segment) {
         lsn =
             mtr.commit(
-                endOrder, endLsn -> publishEnd(trxId, endLsn, rolledBack ? 0 : lease.firstEvent()));
-        segment.ended(new UndoEnds.End(trxId, lsn, undone, segment.end()), lease.records());
+                endOrder,
+                endLsn -> {
+                  publishEnd(trxId, endLsn, rolledBack ? 0 : lease.firstEvent());
+                  reportEnd(trxId, endLsn, micros, segment.undoBytes);
+                });
+        segment.ended(new UndoEnds.End(trxId, lsn, micros, undone, segment.end()), lease.records());
       }
     }
     segments.release(segment);
@@ -272,6 +295,18 @@ public final class Transactions {
     }
     durableEnds.add(lsn, log.durableLsn());
     table.end(trxId, lsn);
+  }
+
+  private long endMicros() {
+    EndListener listener = endListener;
+    return listener == null ? 0 : listener.nowMicros();
+  }
+
+  private void reportEnd(long trxId, long lsn, long micros, Map<Long, Long> undoBytes) {
+    EndListener listener = endListener;
+    if (listener != null) {
+      listener.ended(new TimedEnd(trxId, lsn, micros), undoBytes == null ? Map.of() : undoBytes);
+    }
   }
 
   void signalEnd() {
@@ -390,7 +425,10 @@ public final class Transactions {
   public void advance(long lsn) {
     synchronized (endOrder) {
       durableEnds.add(lsn, log.durableLsn());
-      table.advance(lsn);
+      if (lsn > table.newestEnd()) {
+        table.advance(lsn);
+        reportEnd(0, lsn, endMicros(), Map.of());
+      }
     }
   }
 

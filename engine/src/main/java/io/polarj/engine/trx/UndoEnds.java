@@ -15,7 +15,7 @@ import java.util.function.ObjLongConsumer;
  */
 final class UndoEnds {
   /** An END record. {@code next} is the position after it. */
-  record End(long trxId, long lsn, boolean undone, long next) {}
+  record End(long trxId, long lsn, long micros, boolean undone, long next) {}
 
   /**
    * The records from a position to the end of its page.
@@ -44,7 +44,9 @@ final class UndoEnds {
           int body = at + UndoLayout.RECORD_BODY;
           boolean undone = (page.getByte(body) & UndoLayout.END_UNDONE) != 0;
           long next = UndoLayout.position(UndoLayout.page(position), at + length);
-          ends.add(new End(trxId, page.getLong(body + 1), undone, next));
+          long micros =
+              length == UndoLayout.END_BYTES ? page.getLong(at + UndoLayout.END_MICROS) : 0;
+          ends.add(new End(trxId, page.getLong(at + UndoLayout.END_LSN), micros, undone, next));
           trailing = 0;
         }
         at += length;

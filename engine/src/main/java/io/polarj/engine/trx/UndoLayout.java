@@ -24,7 +24,8 @@ import io.polarj.engine.page.PageLayout;
  *   kind 11:   the event of committed DDL, see LoggedDdl; 10 until the dictionary has changed
  *   kind 12:   explicit row locks of a prepared transaction, see PrepareRecord
  *   kind 13:   the transaction is prepared, see PrepareRecord; 14 once its rollback has begun
- *   kind 15:   end of the transaction {u8 flags: 1 rolled back, 2 something was undone; u64 LSN}
+ *   kind 15:   end of the transaction {u8 flags: 1 rolled back, 2 something was undone; u64 LSN},
+ *     followed by u64 epoch microseconds while the flashback window is on
  * page of a long body (OVERFLOW), linked by NEXT: 32 u32 bytes, 64 the bytes
  * </pre>
  */
@@ -53,7 +54,11 @@ final class UndoLayout {
   static final int KIND_END = 15;
   static final int END_ROLLED_BACK = 1;
   static final int END_UNDONE = 2;
-  static final int END_BYTES = FRAME + 9;
+  static final int END_LSN = RECORD_BODY + 1;
+  static final int END_MICROS = END_LSN + Long.BYTES;
+
+  /** The size of an END record with a time. */
+  static final int END_BYTES = FRAME + 1 + 2 * Long.BYTES;
 
   /** The largest body that leaves space for the transaction's END record on the same page. */
   static final int MAX_BODY = PageLayout.PAGE_BYTES - PageLayout.BODY - FRAME - END_BYTES;

@@ -68,10 +68,17 @@ public final class UndoLog {
 
   /** Appends a record in an mtr of its own and returns its position. */
   long append(UndoSegment segment, UndoRecord record) {
-    return append(segment, record.kind().code, record.trxId(), record.encode());
+    byte[] body = record.encode();
+    segment.charge(record.tableId(), body);
+    return write(segment, record.kind().code, record.trxId(), body);
   }
 
   long append(UndoSegment segment, int kind, long trxId, byte[] content) {
+    segment.charge(EndListener.NO_TABLE, content);
+    return write(segment, kind, trxId, content);
+  }
+
+  private long write(UndoSegment segment, int kind, long trxId, byte[] content) {
     byte[] body = content;
     int flags = 0;
     if (body.length > UndoLayout.MAX_BODY) {
@@ -90,12 +97,13 @@ public final class UndoLog {
     ByteBuffer run = ByteBuffer.allocate(PageLayout.PAGE_BYTES).order(ByteOrder.LITTLE_ENDIAN);
     for (UndoRecord record : records) {
       byte[] body = record.encode();
+      segment.charge(record.tableId(), body);
       int end = segment.used + run.position() + UndoLayout.FRAME + body.length;
       if (end + UndoLayout.END_BYTES <= PageLayout.PAGE_BYTES) {
         frame(run, record.kind().code, 0, record.trxId(), body);
       } else {
         appendRun(segment, run, positions);
-        positions.accept(append(segment, record.kind().code, record.trxId(), body));
+        positions.accept(write(segment, record.kind().code, record.trxId(), body));
       }
     }
     appendRun(segment, run, positions);
@@ -141,15 +149,23 @@ public final class UndoLog {
     mtr.putByte(page, offset(position) + UndoLayout.RECORD_KIND, kind);
   }
 
-  /** Appends a transaction's END record, which is stamped with the mini-transaction's end LSN. */
-  void appendEnd(Mtr mtr, UndoSegment segment, long trxId, boolean rolledBack, boolean undone) {
-    byte[] body = new byte[9];
-    body[0] =
-        (byte)
-            ((rolledBack ? UndoLayout.END_ROLLED_BACK : 0) | (undone ? UndoLayout.END_UNDONE : 0));
+  /**
+   * Appends a transaction's END record, which is stamped with the mini-transaction's end LSN. A
+   * time of 0 is omitted.
+   */
+  void appendEnd(
+      Mtr mtr, UndoSegment segment, long trxId, boolean rolledBack, boolean undone, long micros) {
+    int flags =
+        (rolledBack ? UndoLayout.END_ROLLED_BACK : 0) | (undone ? UndoLayout.END_UNDONE : 0);
+    byte[] body = new byte[1 + (micros == 0 ? 1 : 2) * Long.BYTES];
+    body[0] = (byte) flags;
+    if (micros != 0) {
+      ByteBuffer.wrap(body).order(ByteOrder.LITTLE_ENDIAN).putLong(1 + Long.BYTES, micros);
+    }
+    segment.charge(EndListener.NO_TABLE, body);
     long at = append(mtr, segment, UndoLayout.KIND_END, 0, trxId, body);
     PageRef page = fix(mtr, page(at), PageType.UNDO, Latch.EXCLUSIVE);
-    mtr.stampLsn(page, offset(at) + UndoLayout.RECORD_BODY + 1);
+    mtr.stampLsn(page, offset(at) + UndoLayout.END_LSN);
   }
 
   /**

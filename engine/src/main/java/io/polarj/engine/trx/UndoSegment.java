@@ -4,6 +4,7 @@ import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.trx.UndoEnds.End;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -32,6 +33,9 @@ final class UndoSegment {
 
   int used;
 
+  /** The leaseholder's undo by table id, or null if it is not counted. */
+  Map<Long, Long> undoBytes;
+
   /** The position of the first record that is not purged. Changed by purge. */
   volatile long head;
 
@@ -59,6 +63,13 @@ final class UndoSegment {
 
   long end() {
     return UndoLayout.position(lastPage, used);
+  }
+
+  /** Counts a record with this body. */
+  void charge(long tableId, byte[] body) {
+    if (undoBytes != null) {
+      undoBytes.merge(tableId, (long) UndoLayout.FRAME + body.length, Long::sum);
+    }
   }
 
   /** The first page that has not been freed. */

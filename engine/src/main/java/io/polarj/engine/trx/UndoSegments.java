@@ -8,9 +8,12 @@ import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.page.PageSet;
 import io.polarj.engine.page.PageType;
+import io.polarj.engine.trx.EndListener.TimedEnd;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The rollback segments of the undo tablespace. A segment is leased by one transaction at a time.
@@ -245,6 +248,37 @@ public final class UndoSegments {
       length += segment.backlog();
     }
     return length;
+  }
+
+  /** The latest time of the segments' last END records, or 0. */
+  public long newestEndMicros() {
+    return all().stream()
+        .map(UndoSegment::newestEnd)
+        .filter(Objects::nonNull)
+        .mapToLong(UndoEnds.End::micros)
+        .max()
+        .orElse(0);
+  }
+
+  /**
+   * The ends above one LSN and up to another, in order. If there are more than {@code limit}, any
+   * of them may be missing. Purge must not pass the lower LSN.
+   */
+  public List<TimedEnd> endsBetween(long aboveLsn, long upToLsn, int limit) {
+    List<TimedEnd> ends = new ArrayList<>();
+    for (UndoSegment segment : all()) {
+      UndoEnds.forEachAbove(
+          log,
+          segment,
+          aboveLsn,
+          (end, _) -> {
+            if (end.lsn() <= upToLsn && ends.size() < limit) {
+              ends.add(new TimedEnd(end.trxId(), end.lsn(), end.micros()));
+            }
+          });
+    }
+    ends.sort(Comparator.comparingLong(TimedEnd::lsn));
+    return ends;
   }
 
   /** All pages in use. */

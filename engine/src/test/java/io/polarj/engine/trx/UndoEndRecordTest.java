@@ -40,7 +40,7 @@ final class UndoEndRecordTest {
   private static void endsWithoutAPage(Kernel kernel, UndoLog log, UndoSegment segment) {
     int page = segment.lastPage;
     Mtr mtr = kernel.begin();
-    log.appendEnd(mtr, segment, 1, false, false);
+    log.appendEnd(mtr, segment, 1, false, false, /* micros= */ 1);
     mtr.commit();
     assertThat(segment.lastPage).isEqualTo(page);
   }

@@ -4,6 +4,7 @@ import io.polarj.engine.api.Binlog;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.EngineStatus;
+import io.polarj.engine.api.Flashback;
 import io.polarj.engine.api.HotPages;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.LogPosition;
@@ -155,6 +156,11 @@ final class LeasedEngine implements ReadOnlyEngine {
   @Override
   public Statistics statistics() {
     return statistics;
+  }
+
+  @Override
+  public Flashback flashback() {
+    return instance().engine().flashback();
   }
 
   @Override

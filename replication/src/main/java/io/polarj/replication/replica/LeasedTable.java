@@ -9,6 +9,7 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -29,6 +30,17 @@ final class LeasedTable implements Table {
   @Override
   public TableDef def() {
     return inner.def();
+  }
+
+  @Override
+  public Table asOf(Transaction transaction, Instant time) {
+    LeasedTransaction own = leased(transaction);
+    return new LeasedTable(opener, own.read(() -> inner.asOf(own.inner(), time)));
+  }
+
+  @Override
+  public boolean canRead(IndexDef index) {
+    return inner.canRead(index);
   }
 
   @Override

@@ -1,0 +1,71 @@
+package io.polarj.engine.history;
+
+import io.polarj.engine.api.ReadOnlyEngine;
+import io.polarj.engine.dictionary.CatalogCache;
+import io.polarj.engine.dictionary.Dictionary;
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.trx.EngineTransaction;
+import io.polarj.engine.trx.Snapshots;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.NullMarked;
+
+/** The window of a replica or a standby, whose points arrive with the redo. Thread-safe. */
+@NullMarked
+public final class ReplicaWindow extends FlashbackWindow {
+  private static final Duration MAX_WAIT = Duration.ofSeconds(5);
+  private static final long POLL_NANOS = 2_000_000;
+
+  private final Snapshots snapshots;
+
+  public ReplicaWindow(Dictionary dictionary, CatalogCache catalog, Snapshots snapshots) {
+    super(dictionary, catalog);
+    this.snapshots = snapshots;
+  }
+
+  @Override
+  public void configure(Limits limits) {
+    throw ReadOnlyEngine.refused();
+  }
+
+  @Override
+  public boolean shorten() {
+    throw ReadOnlyEngine.refused();
+  }
+
+  @Override
+  void recordUpTo(long micros) {
+    // Only the primary records.
+  }
+
+  @Override
+  void awaitRecorded(long micros, EngineTransaction reader) {
+    if (micros < Micros.of(Instant.now().plus(MAX_WAIT))) {
+      await(() -> rows.lastMicros(rows.state()) >= micros, reader);
+    }
+  }
+
+  @Override
+  void awaitVisible(long lsn, EngineTransaction reader) {
+    if (!await(() -> snapshots.current() >= lsn, reader)) {
+      throw new EngineException.ReplicaBehind("LSN " + lsn, MAX_WAIT);
+    }
+  }
+
+  private static boolean await(BooleanSupplier condition, EngineTransaction reader) {
+    long begin = System.nanoTime();
+    while (!condition.getAsBoolean()) {
+      reader.requireActive();
+      if (reader.lockOwner().takeInterrupt() || reader.lockOwner().killed()) {
+        throw new EngineException.Interrupted();
+      }
+      if (System.nanoTime() - begin >= MAX_WAIT.toNanos()) {
+        return false;
+      }
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    return true;
+  }
+}
