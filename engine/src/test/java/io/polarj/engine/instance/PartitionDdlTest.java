@@ -1,8 +1,10 @@
 package io.polarj.engine.instance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.Flashback;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.ObjectName;
@@ -26,6 +28,8 @@ import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -79,7 +83,7 @@ class PartitionDdlTest {
   }
 
   /** The table with a leaf for each table id. */
-  private static TableDef partitioned(TableDef table, long... tableIds) {
+  static TableDef partitioned(TableDef table, long... tableIds) {
     Partitioning.Method method =
         new Partitioning.Method(
             Partitioning.Kind.HASH, false, "id", List.of(), false, Partitioning.Listing.NAMED);
@@ -203,6 +207,28 @@ class PartitionDdlTest {
       }
     }
     return rows;
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"DROP_TABLE", "DROP_SCHEMA", "RENAME"})
+  void thePastIsReadExactlyOrRefused(Change change) {
+    try (PrimaryEngine engine = filled(new FaultyFileSystem())) {
+      engine.flashback().configure(new Flashback.Limits(Duration.ofHours(1), 0));
+      Instant time = Instant.now();
+      apply(engine, change);
+      Transaction reader = engine.begin(IsolationLevel.REPEATABLE_READ, true);
+      Table table = engine.openTable(reader, SCHEMA, T.table());
+      if (Set.of(Change.CREATE, Change.ADD, Change.ADD_INDEX, Change.PARTITION_BY)
+          .contains(change)) {
+        assertThat(rows(reader, table.asOf(reader, time), table.def().primary())).hasSize(60);
+      } else {
+        assertThatThrownBy(() -> table.asOf(reader, time))
+            .isInstanceOf(EngineException.HistoryUnavailable.class);
+      }
+      reader.commit();
+    }
   }
 
   private static long flushLog(PrimaryEngine engine) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.Flashback;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.mtr.LogicalType;
@@ -24,8 +26,10 @@ import io.polarj.platform.FormatLevel;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -286,5 +290,34 @@ class StandbyStorageTest {
         .hasMessageContaining("the base copy was stopped");
     copy(() -> {});
     assertSamePages();
+  }
+
+  @Test
+  void thePastCanBeReadOnAStandbyAndAfterItsPromotion() throws IOException {
+    start(Mode.VOLUME, Mode.VOLUME);
+    source.flashback().configure(new Flashback.Limits(Duration.ofHours(1), 0));
+    write(2);
+    Instant time = Instant.now();
+    Consumer<Engine> check =
+        engine ->
+            Fixture.run(
+                engine,
+                t ->
+                    assertThat(Fixture.ids(Fixture.open(engine, t).asOf(t, time), t, 1))
+                        .hasSize(40));
+    copy(() -> {});
+    standby.bounds(() -> 0, () -> 0);
+    source.diagnostics().purgeNow();
+    ship();
+    try (ReplicaEngine reader = ReplicaEngine.open(standbySite.reader(), CONFIG)) {
+      reader.applyTo(standby.received().endLsn());
+      reader.serve();
+      check.accept(reader);
+    }
+    stopStandby();
+    try (PrimaryEngine promoted = StoredDatabase.open(standbySite.writer(), CONFIG)) {
+      promoted.diagnostics().purgeNow();
+      check.accept(promoted);
+    }
   }
 }
