@@ -88,7 +88,7 @@ class ArchitectureTest {
 
   private static final String SQL_LAYERS =
       """
-      error value lex metadata parse session expr bind operator catalog plan exec dispatch
+      error value lex metadata parse audit session expr bind operator catalog plan exec dispatch
       protocol scheduler reference
       """;
 

@@ -1,0 +1,91 @@
+package io.polarj.sql.audit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.polarj.platform.clock.Clock;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** An audit log in memory, whose disk, clock and writer the test drives. */
+@NullMarked
+public final class TestAudit implements AuditSink, Clock {
+  private static final ObjectMapper JSON =
+      new ObjectMapper()
+          .enable(
+              DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
+              DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY);
+
+  public final AuditLog log;
+  public boolean full;
+  volatile long nanos;
+  int unsyncedBytes;
+  private final AuditWriter writer;
+  private final ByteArrayOutputStream disk = new ByteArrayOutputStream();
+
+  public TestAudit(String classes, AuditLog.OnFailure onFailure) {
+    log = new AuditLog("n", AuditClass.parse(classes), onFailure, this);
+    writer = new AuditWriter(log, this);
+  }
+
+  /** Runs one period of the writer, and returns what it has written. */
+  public List<JsonNode> flush() throws IOException {
+    disk.reset();
+    writer.flush();
+    return parse(disk.toByteArray());
+  }
+
+  /** Requires valid UTF-8, and ends a line wherever any reader might. */
+  static List<JsonNode> parse(byte[] bytes) throws IOException {
+    String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    List<JsonNode> records = new ArrayList<>();
+    for (String line : text.replaceAll("[\\v\\x00-\\x1f\\x7f-\\x9f]", "\n").lines().toList()) {
+      records.add(JSON.readTree(line));
+    }
+    return records;
+  }
+
+  /** Each record as the values that it has for the fields. */
+  public static List<String> show(List<JsonNode> records, String... fields) {
+    return records.stream()
+        .map(record ->
+            Stream.of(fields)
+                .filter(record::has)
+                .map(record::get)
+                .map(value -> value.isArray() ? value.toString() : value.asText())
+                .collect(Collectors.joining(" ")))
+        .toList();
+  }
+
+  @Override
+  public void write(byte[] lines) throws IOException {
+    if (full) {
+      throw new IOException("No space left on device");
+    }
+    disk.writeBytes(lines);
+    unsyncedBytes += lines.length;
+  }
+
+  @Override
+  public void sync() {
+    unsyncedBytes = 0;
+  }
+
+  @Override
+  public long nanoTime() {
+    return nanos;
+  }
+
+  @Override
+  public long wallMillis() {
+    return nanos / 1_000_000;
+  }
+}
