@@ -19,6 +19,7 @@ import io.polarj.sql.exec.interpreter.ProgramRuntime;
 import io.polarj.sql.exec.interpreter.StatementHost;
 import io.polarj.sql.exec.load.FileSource;
 import io.polarj.sql.exec.load.ServerFiles;
+import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.StatementKind;
 import io.polarj.sql.lex.StatementLimits;
@@ -136,7 +137,19 @@ public final class StatementExecutor {
   }
 
   public void execute(Event event) {
-    around(event.body(), false, () -> programs.runEvent(event));
+    around(
+        event.body(),
+        false,
+        () -> {
+          session
+              .audit()
+              .runsQuery(
+                  "EVENT "
+                      + Identifiers.quote(event.schema())
+                      + "."
+                      + Identifiers.quote(event.name()));
+          programs.runEvent(event);
+        });
   }
 
   public PreparedPlan prepare(String sql) {
@@ -160,6 +173,7 @@ public final class StatementExecutor {
   }
 
   private void runPlanned(String sql, StatementKind kind, ResultSink sink) {
+    session.audit().runsQuery(sql);
     try {
       engine.execute(session, sql, sink);
     } catch (SqlException e) {
@@ -197,6 +211,7 @@ public final class StatementExecutor {
     }
     Statement statement = prepared.statement();
     if (statement instanceof Statement.Query || statement instanceof Statement.Dml) {
+      session.audit().runs(statement, prepared.outline(), parameters, prepared.schema());
       engine.execute(session, prepared, parameters, sink);
     } else if (statement instanceof SessionCommand.Use) {
       run(prepared.sql(), statement, prepared.outline(), parameters, sink);
@@ -213,6 +228,7 @@ public final class StatementExecutor {
     if (!runsOnReplicas(statement)) {
       session.placement().requirePrimary();
     }
+    session.audit().runs(statement, outline, parameters, session.currentSchema());
     new Authorizer(session).check(statement);
     // The plan of any other statement has its warnings.
     if (statement instanceof Statement.Ddl || statement instanceof Statement.Command) {
@@ -314,6 +330,17 @@ public final class StatementExecutor {
   }
 
   private void around(String sql, boolean keepWarnings, Runnable body) {
+    session.audit().begin(sql);
+    try {
+      runAndEnd(sql, keepWarnings, body);
+    } catch (RuntimeException | Error e) {
+      session.audit().end(e);
+      throw e;
+    }
+    session.audit().end(null);
+  }
+
+  private void runAndEnd(String sql, boolean keepWarnings, Runnable body) {
     boolean failed = true;
     session.beginStatement(sql, keepWarnings);
     try {

@@ -271,6 +271,7 @@ public enum SqlError implements ErrorCode {
   PLUGIN_IS_NOT_LOADED(1524, "HY000", "Plugin '%s' is not loaded"),
   PASSWORD_FORMAT(1827, "HY000", "The password hash doesn't have the expected format."),
   ACCOUNT_LOCKED(3118, "HY000", "Access denied for user %s. Account is locked."),
+  AUDIT_API_ABORT(3164, "HY000", "Aborted by the audit log: %s."),
   UNKNOWN_AUTHID(3523, "HY000", "Unknown authorization ID %s"),
   ROLE_NOT_GRANTED(3530, "HY000", "%s is not granted to %s"),
   ROLE_GRANTED_TO_ITSELF(

@@ -99,6 +99,7 @@ public final class ClientSession {
         LOG.error("connection {}: rollback on disconnect failed", session.connectionId(), e);
       }
     } finally {
+      session.audit().disconnected(closed);
       server.services().sessions().remove(session);
     }
   }
@@ -130,6 +131,7 @@ public final class ClientSession {
       }
       commands.completeHandshake(standby.isPresent() ? "" : client.schema());
     } catch (SqlException e) {
+      session.audit().loginEnded(e);
       new ReplyWriter(packets.writer(), Capabilities.OFFERED)
           .error(session, e.code(), e.sqlState(), e.getMessage());
       return null;
@@ -150,6 +152,7 @@ public final class ClientSession {
   /** Continues a session that has logged in on another node. */
   public CommandPhase resume(PacketChannel packets, Handshake handshake, int capabilities) {
     server.services().sessions().slots().resume(session);
+    session.audit().resumed();
     session.security().configuredUsers(server.accounts().configuredUsers());
     beginCommands(packets, handshake, capabilities);
     abort = StatusCounter.ABORTED_CLIENTS;

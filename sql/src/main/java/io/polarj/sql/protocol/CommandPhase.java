@@ -6,6 +6,7 @@ import io.polarj.sql.dispatch.StatementExecutor;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.ServerInfo;
+import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.lex.StatementSplitter;
 import io.polarj.sql.metadata.account.Resource;
 import io.polarj.sql.metadata.variable.CharsetVariables;
@@ -108,6 +109,7 @@ public final class CommandPhase implements AutoCloseable {
     if (!schema.isEmpty()) {
       session.database().use(schema);
     }
+    session.audit().loginEnded(null);
     reply.ok(session, 0, 0, 0, "");
     channel.flush();
   }
@@ -249,14 +251,25 @@ public final class CommandPhase implements AutoCloseable {
       case STMT_FETCH -> prepared.fetch(in);
       case PING -> reply.ok(session, 0, 0, 0, "");
       case INIT_DB -> {
-        session.database().use(clientCodec().decode(in.readRest()));
+        String schema = clientCodec().decode(in.readRest());
+        session
+            .audit()
+            .command("USE " + Identifiers.quote(schema), () -> session.database().use(schema));
         reply.ok(session, 0, 0, 0, "");
       }
-      case FIELD_LIST -> fieldList(in);
+      case FIELD_LIST -> {
+        String table = in.readNulTerminated(clientCodec());
+        session.audit().command("DESCRIBE " + Identifiers.quote(table), () -> fieldList(table));
+      }
       case STATISTICS -> statistics();
       case REFRESH -> refresh(in.readByte());
       case PROCESS_KILL -> {
-        session.services().sessions().kill(in.readInt() & 0xffffffffL, true, session.privileges());
+        long id = in.readInt() & 0xffffffffL;
+        session
+            .audit()
+            .command(
+                "KILL " + id,
+                () -> session.services().sessions().kill(id, true, session.privileges()));
         reply.ok(session, 0, 0, 0, "");
       }
       case SET_OPTION -> {
@@ -274,18 +287,27 @@ public final class CommandPhase implements AutoCloseable {
         BinlogDump.register(session, in);
         reply.ok(session, 0, 0, 0, "");
       }
-      case BINLOG_DUMP, BINLOG_DUMP_GTID ->
-          dump = new BinlogDump(channel, reply, session, in, command == BINLOG_DUMP_GTID);
+      case BINLOG_DUMP, BINLOG_DUMP_GTID -> requestDump(in, command == BINLOG_DUMP_GTID);
       case DEBUG -> reply.eof(session, 0);
       default -> throw SqlError.UNKNOWN_COM.with();
     }
+  }
+
+  private void requestDump(PacketReader in, boolean byGtid) {
+    Runnable request = () -> dump = new BinlogDump(channel, reply, session, in, byGtid);
+    session.audit().command("BINLOG DUMP", request);
   }
 
   /** A failure closes the connection, because it no longer has an authenticated user. */
   private void changeUser(PacketReader in) throws PacketChannel.Closed {
     prepared.clear();
     ended = true;
-    completeHandshake(handshake.changeUser(in));
+    try {
+      completeHandshake(handshake.changeUser(in));
+    } catch (SqlException e) {
+      session.audit().loginEnded(e);
+      throw e;
+    }
     ended = false;
   }
 
@@ -311,7 +333,7 @@ public final class CommandPhase implements AutoCloseable {
       String statement = MySqlParser.nextStatement(statements, session.variables().parserOptions());
       more = statements.hasNext();
       if (more && !multiStatements) {
-        throw SqlError.syntax(text, statement.length() + 1);
+        throw session.audit().rejected(text, SqlError.syntax(text, statement.length() + 1));
       }
       TextCodec before = clientCodec();
       if (!first) {
@@ -330,8 +352,7 @@ public final class CommandPhase implements AutoCloseable {
     }
   }
 
-  private void fieldList(PacketReader in) {
-    String table = in.readNulTerminated(clientCodec());
+  private void fieldList(String table) {
     String schema = session.currentSchema();
     if (schema == null) {
       throw SqlError.NO_DB.with();

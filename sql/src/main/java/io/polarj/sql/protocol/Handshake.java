@@ -69,6 +69,7 @@ public final class Handshake {
     this.server = server;
     this.session = session;
     this.client = client;
+    session.audit().client(client);
   }
 
   InetAddress clientAddress() {
@@ -98,6 +99,7 @@ public final class Handshake {
    */
   private void logIn(String user, AuthPlugin named, byte[] firstAnswer)
       throws PacketChannel.Closed {
+    session.audit().loginBegan(user);
     if (!encrypted && session.variable(Variables.REQUIRE_SECURE_TRANSPORT)) {
       throw SqlError.SECURE_TRANSPORT_REQUIRED.with();
     }
@@ -128,6 +130,7 @@ public final class Handshake {
         channel.writer().begin().writeByte(1).writeByte(3).end(); // fast authentication succeeded
       }
       session.security().logIn(account.name(), server.accounts().configuredUsers());
+      session.audit().admitLogin();
     } catch (EngineException e) {
       throw EngineErrors.translated(e, "", "");
     }

@@ -39,6 +39,7 @@ public final class Session implements EvalSettings {
   private final SessionPlacement placement = new SessionPlacement(this);
   private final SessionBinlog binlog = new SessionBinlog(this);
   private final SessionTracker tracker;
+  private final SessionAudit audit;
   private final SessionStatistics statistics = new SessionStatistics();
   private final Client client = new SessionClient(this);
   private final SessionPlanKey planKey = new SessionPlanKey();
@@ -72,6 +73,7 @@ public final class Session implements EvalSettings {
         new SessionTransaction(
             engine, client, tableLocks, consistency, variables, temporaryTables, placement, writes);
     this.xa = new SessionXa(this, transactions);
+    this.audit = new SessionAudit(this, services.sessions().audit());
   }
 
   public long connectionId() {
@@ -152,6 +154,10 @@ public final class Session implements EvalSettings {
 
   public SessionStatistics statistics() {
     return statistics;
+  }
+
+  public SessionAudit audit() {
+    return audit;
   }
 
   Client client() {

@@ -24,6 +24,7 @@ public final class SessionPlacement {
           SqlError.SERVER_SHUTDOWN,
           SqlError.TABLE_DEF_CHANGED,
           SqlError.LOCK_WAIT_TIMEOUT,
+          SqlError.AUDIT_API_ABORT,
           SqlError.INTERNAL);
 
   /** The global variables that tell a client which node has answered. */

@@ -2,6 +2,8 @@ package io.polarj.sql.session;
 
 import io.polarj.engine.api.LockMonitor;
 import io.polarj.engine.api.TransactionStatus;
+import io.polarj.sql.audit.AuditClass;
+import io.polarj.sql.audit.AuditLog;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.metadata.account.Privilege;
@@ -35,6 +37,19 @@ public final class SessionRegistry {
   private final NodeStatistics statistics = new NodeStatistics();
   private final AtomicLong nextId = new AtomicLong(1);
   private final ConcurrentSkipListMap<Long, Entry> sessions = new ConcurrentSkipListMap<>();
+  private final AuditLog audit;
+
+  public SessionRegistry() {
+    this(AuditLog.off());
+  }
+
+  public SessionRegistry(AuditLog audit) {
+    this.audit = audit;
+  }
+
+  public AuditLog audit() {
+    return audit;
+  }
 
   /** The databases that only replicating sessions may change. */
   Set<String> migratingSchemas() {
@@ -123,6 +138,9 @@ public final class SessionRegistry {
   /** KILL [QUERY] by an operator of the cluster. Returns false if there is no such client. */
   public boolean killAsOperator(long id, boolean connection) {
     Entry entry = id < 0 ? null : sessions.get(id);
+    if (entry != null && audit.records(AuditClass.LOGIN)) {
+      audit.append(audit.line(connection ? "kill" : "kill_query").put("connection", id), false);
+    }
     kill(entry, connection);
     return entry != null;
   }

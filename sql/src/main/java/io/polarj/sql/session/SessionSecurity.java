@@ -75,6 +75,12 @@ public final class SessionSecurity {
     return own.allowsGlobal(Privilege.CONNECTION_ADMIN, Privilege.SUPER);
   }
 
+  /** Whether the account that logged in may work while the audit log fails. */
+  boolean isExemptFromAuditRefusal() {
+    return (asDefiner ? own : privileges())
+        .allowsGlobal(Privilege.AUDIT_ABORT_EXEMPT, Privilege.SUPER);
+  }
+
   /** {@code name@host} as USER() returns it. Thread-safe. */
   public String user() {
     return user;

@@ -2,6 +2,7 @@ package io.polarj.sql.exec.admin;
 
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.audit.AuditClass;
 import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.catalog.SystemTables;
 import io.polarj.sql.catalog.system.GrantTable;
@@ -112,6 +113,10 @@ public final class SystemTableWrites {
       ResultSink sink) {
     GrantTable grants = GrantTable.of(table);
     if (grants != null) {
+      if (inserts && grants == GrantTable.USER) {
+        session.audit().hideValues();
+      }
+      session.audit().reclassify(AuditClass.ACCOUNT);
       sink.ok(new GrantTableWrites(engine, session).change(grants, inserts, statement), 0, "");
     } else if (inserts && isLoadable(table)) {
       warnComputed(table);

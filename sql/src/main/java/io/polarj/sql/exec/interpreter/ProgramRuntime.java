@@ -290,6 +290,7 @@ public final class ProgramRuntime implements StoredPrograms {
 
   /** Returns the value as {@link StoreConversion} takes it. */
   Object evaluate(Expression expression, Object... parameters) {
+    session.audit().evaluates(expression.text());
     RowCollector result = new RowCollector();
     session
         .transactions()

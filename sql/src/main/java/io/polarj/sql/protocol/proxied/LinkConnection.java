@@ -263,9 +263,11 @@ final class LinkConnection implements ServedConnection {
     }
     if (!packets.writer().rewind(mark)) {
       session.warnings().add(Warnings.Entry.of(redirect.error()));
+      session.audit().redirectEnded(redirect.error());
       commands.fail(redirect.error());
       return Outcome.DONE;
     }
+    session.audit().redirectEnded(null);
     state.revert();
     return switch (redirect.reason()) {
       case NEEDS_PRIMARY -> Outcome.NEEDS_PRIMARY;
@@ -306,6 +308,7 @@ final class LinkConnection implements ServedConnection {
       server.services().sessions().userLocks().move(session.connectionId());
     }
     report(Outcome.LEAVING);
+    session.audit().disconnected(true);
     client.endsInOrder();
     LinkFrame frame;
     do {

@@ -44,7 +44,7 @@ public final class MeasuredStatements {
     String schema = session.currentSchema();
     begin(sql);
     try {
-      quota.charge(sql, lexer);
+      charge(sql);
       executor.execute(sql, sink);
     } catch (SqlException e) {
       end(sql, digest(schema).failedWith(e.error()), true, 0);
@@ -60,7 +60,7 @@ public final class MeasuredStatements {
     String sql = handle.statement().sql();
     begin(sql);
     try {
-      quota.charge(sql, lexer);
+      charge(sql);
       executor.execute(handle.statement(), parameters, sink);
     } catch (SqlException e) {
       end(sql, handle.digest(), true, 0);
@@ -70,6 +70,14 @@ public final class MeasuredStatements {
       throw e;
     }
     end(sql, handle.digest(), false, sink.affectedRows());
+  }
+
+  private void charge(String sql) {
+    try {
+      quota.charge(sql, lexer);
+    } catch (SqlException e) {
+      throw session.audit().rejected(sql, e);
+    }
   }
 
   private StatementDigest digest(String schema) {

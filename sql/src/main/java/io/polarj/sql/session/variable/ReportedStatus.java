@@ -55,6 +55,7 @@ public final class ReportedStatus {
     EngineStatus engine = services.engine().status();
     Map<String, Long> values = new TreeMap<>(engine.counters());
     values.putAll(services.sessions().statistics().status());
+    values.putAll(services.sessions().audit().status());
     values.put("Uptime", services.uptimeSeconds());
     values.put("Polarj_newest_lsn", engine.newestLsn());
     values.put("Polarj_durable_lsn", engine.durableLsn());
