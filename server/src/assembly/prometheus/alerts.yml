@@ -69,6 +69,14 @@ groups:
           summary: "{{ $labels.node }} refuses new clients"
           description: "End sessions in the console, or raise max.connections."
 
+      - alert: PolarJAuditLogFailing
+        expr: polarj_db_audit_failing == 1 or increase(polarj_db_audit_lost_records_total[10m]) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.node }} cannot write its audit log, or has lost records"
+          description: "Free space on the log's disk, or set audit.directory to a faster one."
+
       - alert: PolarJArchiveFailing
         expr: polarj_db_archive_failing == 1
         for: 10m

@@ -18,6 +18,8 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 
 import io.polarj.platform.disk.DeviceMode;
 import io.polarj.platform.loop.IdleMode;
+import io.polarj.sql.audit.AuditClass;
+import io.polarj.sql.audit.AuditLog;
 import io.polarj.sql.protocol.auth.AuthPlugin;
 import io.polarj.storage.disk.DiskGeometry;
 import java.io.File;
@@ -26,6 +28,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Every setting with its type, default and description. Validation, {@code polarj settings} and the
@@ -206,6 +209,28 @@ public final class Keys {
           duration(SECONDS, "0", "365d"),
           "10s",
           "Duration from which a statement is slow: the default of long_query_time.");
+
+  public static final Setting<Set<AuditClass>> AUDIT_LOG =
+      declare(
+          "audit.log",
+          new ValueType<>(
+              "off, all, or some of login,account,ddl,query", AuditClass::parse, _ -> false),
+          "off",
+          "Events that each node writes to its audit log.");
+  public static final Setting<String> AUDIT_DIRECTORY =
+      declare(
+          "audit.directory",
+          ValueType.directoryOrEmpty(),
+          "",
+          "Directory for audit logs, with a subdirectory per cluster. If empty, they are in the subdirectory audit of the data directory.");
+  public static final Setting<Long> AUDIT_SIZE_MAX =
+      declare("audit.size.max", size("1M"), "1G", "Size of the audit files that each node keeps.");
+  public static final Setting<AuditLog.OnFailure> AUDIT_FAILURE =
+      declare(
+          "audit.failure",
+          oneOf(AuditLog.OnFailure.class),
+          "drop",
+          "While the audit log cannot be written, drop counts the lost records, and refuse fails audited logins and statements.");
 
   // Failover
 

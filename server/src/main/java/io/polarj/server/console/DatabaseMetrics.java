@@ -25,7 +25,7 @@ final class DatabaseMetrics {
   private static final String COMMAND = "Com_";
   private static final Pattern GAUGE =
       Pattern.compile(
-          "Uptime|Max_used.*|Threads_.*|Open_.*|Prepared_stmt_count|.*_(lsn|length|size|total|free|dirty|current_waits|avg|max|backlog|seconds|millis|bytes|leaves|serving)");
+          "Uptime|Max_used.*|Threads_.*|Open_.*|Prepared_stmt_count|.*_(lsn|length|size|total|free|dirty|current_waits|avg|max|backlog|seconds|millis|bytes|leaves|serving|failing)");
 
   private final Map<String, GaugeSnapshot.Builder> gauges = new HashMap<>();
   private final Map<String, CounterSnapshot.Builder> counters = new HashMap<>();

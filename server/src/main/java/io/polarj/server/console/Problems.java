@@ -75,6 +75,10 @@ final class Problems {
       found.add(
           new Problem(Kind.NODE, Severity.WARNING, text, "End sessions, or raise the limit."));
     }
+    if (details.containsKey(NodeReport.AUDIT_FAILING)) {
+      String text = "Node " + node.name() + " cannot write its audit log";
+      found.add(new Problem(Kind.NODE, Severity.ERROR, text, "Check the log's disk."));
+    }
     long heldSeconds = Long.parseLong(details.getOrDefault(NodeReport.PURGE_HELD_SECONDS, "0"));
     if (heldSeconds >= LONG_PURGE_HOLD_SECONDS) {
       String text = "Purge is held back by " + details.get(NodeReport.PURGE_HELD_BY);

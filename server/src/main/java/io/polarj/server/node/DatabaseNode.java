@@ -59,6 +59,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   private final PolarCtrlClient polarCtrl;
   private final long volumeId;
   private final ReplicationPort port;
+  private final AuditSetup audit;
   private final SqlFront front;
   private final LocalReplica replica;
   private final NodeAgent agent;
@@ -87,7 +88,8 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
             ? VolumeAccess.findOrCreate(polarCtrl, cluster, settings)
             : VolumeAccess.find(polarCtrl, cluster);
     volumeId = volume.id();
-    front = new SqlFront(node);
+    audit = new AuditSetup(node);
+    front = new SqlFront(node, audit.log());
     replica = new LocalReplica(node, front);
     port = new ReplicationPort(network);
     if (!cluster.isBranch()) {
@@ -139,6 +141,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
 
   /** Joins the cluster and waits until the node serves in either role. */
   public void join() {
+    audit.start();
     if (!node.cluster().isBranch() && Epoll.isAvailable()) {
       LinkServer links =
           new LinkServer(
@@ -210,7 +213,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   }
 
   private ServiceInfo describe(NodeReport ofRole) {
-    NodeReport report = front.addConnectionLimit(ofRole);
+    NodeReport report = audit.addFailure(front.addConnectionLimit(ofRole));
     return Stream.concat(
             node.networks().certificateExpiry().stream(), front.certificateExpiry().stream())
         .min(Comparator.naturalOrder())
@@ -397,6 +400,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
     try {
       CompletableFuture.runAsync(this::stopServices, worker).join();
     } finally {
+      audit.stop();
       CompletableFuture.runAsync(agent::stop, node.loop()::execute).join();
       worker.shutdown();
       stopLinks.run();

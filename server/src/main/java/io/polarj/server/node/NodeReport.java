@@ -23,6 +23,9 @@ public record NodeReport(
   /** The detail with the value of max_connections, while that many clients are logged in. */
   public static final String CONNECTION_LIMIT_REACHED = "connection_limit_reached";
 
+  /** The detail that is present while the node cannot write its audit log. */
+  public static final String AUDIT_FAILING = "audit_failing";
+
   /** The detail that names the reader with the oldest snapshot, while it holds purge back. */
   public static final String PURGE_HELD_BY = "purge_held_by";
 

@@ -14,6 +14,7 @@ import io.polarj.server.config.NodeSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.security.SqlTls;
+import io.polarj.sql.audit.AuditLog;
 import io.polarj.sql.exec.ReplicationSource;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.exec.SqlEngine;
@@ -44,7 +45,7 @@ import java.util.function.Supplier;
  */
 final class SqlFront {
   private final NodeEnvironment node;
-  private final SessionRegistry sessions = new SessionRegistry();
+  private final SessionRegistry sessions;
   private final GlobalVariables globals = new GlobalVariables();
   private final long startedMillis = SystemClock.INSTANCE.wallMillis();
   private final Accounts accounts;
@@ -54,8 +55,9 @@ final class SqlFront {
   private Member primary;
   private volatile long primaryChangedMillis;
 
-  SqlFront(NodeEnvironment node) {
+  SqlFront(NodeEnvironment node, AuditLog audit) {
     this.node = node;
+    sessions = new SessionRegistry(audit);
     Settings settings = node.settings();
     accounts = Accounts.of(settings.users());
     binlog = new BinlogSetup(settings, globals);

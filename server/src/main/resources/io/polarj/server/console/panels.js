@@ -32,6 +32,7 @@ export function showHealth({nodes, writable, statistics}, cluster, servers) {
         ? node.pid && !statistics[node.name] && `Node ${node.name} did not report its statistics.`
         : `Node ${node.name} is ${node.role}.`,
       node.archive_error && `Redo archiving is failing: ${node.archive_error}`,
+      node.audit_failing && `Node ${node.name} cannot write its audit log. Check its disk.`,
       node.connection_limit_reached
         && `Node ${node.name} has reached its limit of ${node.connection_limit_reached} connections.`,
       node.certificate_days < CERTIFICATE_WARNING_DAYS
