@@ -26,8 +26,8 @@ public interface TransactionEngine extends EngineInfo {
 
   /**
    * Locks a table for LOCK TABLES until the holder ends. Other sessions cannot write the table or,
-   * with {@code write}, use it at all. The holder is a transaction that does nothing else, and its
-   * lock wait timeout applies. Throws {@code NoSuchTable}.
+   * with {@code write}, use it at all. The holder's own use is not restricted, and its lock wait
+   * timeout applies. Throws {@code NoSuchTable}.
    */
   default void lockTable(Transaction holder, String schema, String table, boolean write) {
     throw new EngineException.NotSupported("LOCK TABLES");
@@ -38,6 +38,14 @@ public interface TransactionEngine extends EngineInfo {
    */
   default void lockAllTables(Transaction holder) {
     throw new EngineException.NotSupported("FLUSH TABLES WITH READ LOCK");
+  }
+
+  /**
+   * Waits until new snapshots include the earlier writers of the tables that the holder has locked.
+   * A commit releases its locks before it is durable, and snapshots see it only then.
+   */
+  default void awaitVisibleCommits(Transaction holder) {
+    throw new EngineException.NotSupported("waiting for commits");
   }
 
   default XaBranches xaBranches() {

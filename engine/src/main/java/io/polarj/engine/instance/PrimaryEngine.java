@@ -136,7 +136,11 @@ public final class PrimaryEngine extends PrimaryDdl implements Engine {
     for (String schema : catalog.schemas()) {
       catalog.tables(schema).forEach(table -> lockTable(holder, schema, table.name(), false));
     }
-    // A commit releases its locks before it is durable, and snapshots see it only then.
+    awaitVisibleCommits(holder);
+  }
+
+  @Override
+  public void awaitVisibleCommits(Transaction holder) {
     kernel
         .redo()
         .waitDurable(
