@@ -337,6 +337,11 @@ SqlNode TableRef3(ExprContext exprContext, boolean lateral) :
     (
         name = CompoundTableIdentifier() { table = reference = new TableReference(name); }
         [ LOOKAHEAD(1) PartitionNames(reference) ]
+        {
+            if (skipWords("AS", "OF", "TIMESTAMP")) {
+                reference.asOf(Expression(ExprContext.ACCEPT_SUB_QUERY));
+            }
+        }
     |
         table = JsonTableReference()
     |

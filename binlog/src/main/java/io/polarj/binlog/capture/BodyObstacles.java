@@ -23,7 +23,7 @@ final class BodyObstacles {
   /** The first words of the statements that MySQL lacks, or refuses in a program. */
   private static final Pattern OWN_STATEMENT =
       Pattern.compile(
-          "(SHOW MASTER|(SHOW|START|STOP|RESET) SLAVE|(RESET|CHANGE|PURGE) MASTER|FLUSH HOSTS|ALTER VIEW|CHECK TABLE|MIGRATION)\\b");
+          "(SHOW MASTER|(SHOW|START|STOP|RESET) SLAVE|(RESET|CHANGE|PURGE) MASTER|FLUSH HOSTS|ALTER VIEW|CHECK TABLE|MIGRATION|FLASHBACK)\\b");
 
   private final StatementText text;
   private final List<String> obstacles = new ArrayList<>();
@@ -58,6 +58,8 @@ final class BodyObstacles {
     if (token.kind() == TokenKind.SYSTEM_VARIABLE) {
       checkVariable(token.text().substring(token.text().indexOf('.') + 1));
       checkScope(token.text());
+    } else if (token.is("AS") && text.at(position + 1).is("OF")) {
+      refuse("AS OF");
     } else if (token.is("ARRAY") && text.at(position + 1).isOperator(")")) {
       refuse("a cast to an array");
     } else if (text.isAny(position, "DATE", "TIMESTAMP")

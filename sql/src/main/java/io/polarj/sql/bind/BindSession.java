@@ -47,7 +47,8 @@ final class BindSession {
   /** The user variables that the statement assigns, in lower case. Their reads are volatile. */
   final Set<String> assignedVariables = new HashSet<>();
 
-  private final List<PolarTable> lockedTables = new ArrayList<>();
+  private final List<PolarTable> references = new ArrayList<>();
+  private final AsOfBinder times = new AsOfBinder(this);
   private boolean cacheable = true;
 
   BindSession(TableLookup lookup, Session session, List<ParameterType> parameterTypes) {
@@ -71,20 +72,28 @@ final class BindSession {
     return MySqlTypes.columnType(validator.typeOf(expression));
   }
 
+  /** Validates and binds an expression over no table. */
+  RexNode scalar(SqlNode expression) {
+    RowScope scope = new RowScope(this, null, null, null, null);
+    SqlNode validated = validator.expressions(List.of(expression), null).getFirst();
+    return new ExpressionBinder(this, new QueryBinder(this), scope).bind(validated);
+  }
+
   /** The table as a name in FROM refers to it. */
   PolarTable reference(PolarTable table, SqlIdentifier name) {
     PolarTable referenced = table.referencedBy(name);
     PartitionNames.leaves(table.def(), referenced.partitions());
     validator.extensions().table(referenced);
-    if (referenced.lockingClause() != null && !table.virtual()) {
-      lockedTables.add(referenced);
+    referenced = referenced.at(times.bind(referenced));
+    if (referenced.asOf() != null || (referenced.lockingClause() != null && !table.virtual())) {
+      references.add(referenced);
     }
     return referenced;
   }
 
-  /** All tables, followed by their references that have a locking clause. */
+  /** All tables, followed by their references that have a locking clause or a past time. */
   List<PolarTable> tables() {
-    return Stream.concat(validator.tables().stream(), lockedTables.stream()).toList();
+    return Stream.concat(validator.tables().stream(), references.stream()).toList();
   }
 
   void notCacheable() {

@@ -112,11 +112,7 @@ public final class Binder {
 
   /** Binds an expression over no table, as in SET and in column defaults. */
   public RexNode bindScalar(SqlNode expression, Session session) {
-    BindSession bind = new BindSession(tables, session, List.of());
-    RowScope scope = new RowScope(bind, null, null, null, null);
-    QueryBinder queries = new QueryBinder(bind);
-    SqlNode validated = bind.validator.expressions(List.of(expression), null).get(0);
-    return new ExpressionBinder(bind, queries, scope).bind(validated);
+    return new BindSession(tables, session, List.of()).scalar(expression);
   }
 
   /** Binds a condition over a row of the table, which need not exist. */

@@ -1,8 +1,10 @@
 package io.polarj.sql.bind;
 
 import io.polarj.engine.api.LockMode;
+import io.polarj.sql.bind.validate.AsOf;
 import io.polarj.sql.bind.validate.PolarTable;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.calcite.rex.RexNode;
@@ -22,6 +24,11 @@ public sealed interface BoundStatement
   /** Conversions of constants that must succeed even if no row needs them. */
   default List<RexNode> narrowedConstants() {
     return List.of();
+  }
+
+  /** The tables that are read at past times, in the order of their ordinals. */
+  default List<AsOf> pastTables() {
+    return tables().stream().map(PolarTable::asOf).filter(Objects::nonNull).distinct().toList();
   }
 
   default boolean hasLockingClause() {

@@ -53,6 +53,9 @@ record ChangeTarget(List<Source> views, Source base) {
           ? SqlError.NON_INSERTABLE_TABLE.with(named.alias())
           : SqlError.NON_UPDATABLE_TABLE.with(source.alias(), verb);
     }
+    if (source.table().asOf() != null) {
+      throw AsOfBinder.misuse(source.table(), verb);
+    }
     DmlBinder.writable(source.table());
     return new ChangeTarget(views, source);
   }

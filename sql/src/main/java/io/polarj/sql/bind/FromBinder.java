@@ -100,8 +100,8 @@ final class FromBinder {
     }
     PolarTable table = bind.validator.table(name);
     if (table != null) {
-      FromResult scan =
-          scan(bind.reference(rowIds ? table.withRowId(bind.types) : table, name), alias);
+      PolarTable scanned = bind.reference(rowIds ? table.withRowId(bind.types) : table, name);
+      FromResult scan = scan(scanned, alias);
       return FromResult.of(
           scan.rel(),
           new Source(
@@ -109,7 +109,7 @@ final class FromBinder {
               alias,
               0,
               scan.sources().getFirst().fields(),
-              table.referencedBy(name),
+              table.referencedBy(name).at(scanned.asOf()),
               null));
     }
     SqlWithItem common = bind.validator.commonTable(name);

@@ -10,6 +10,7 @@ import io.polarj.sql.bind.validate.Expressions;
 import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.MatchFunction;
+import io.polarj.sql.value.fulltext.SearchRequest;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,14 +43,17 @@ record MatchBinder(BindSession bind, RowScope scope, ExpressionBinder expression
     if (origins.stream().map(Origin::scan).distinct().count() > 1) {
       throw SqlError.WRONG_ARGUMENTS.with("MATCH");
     }
-    TableDef table = origins.getFirst().scan().getTable().unwrap(PolarTable.class).def();
+    PolarTable searched = origins.getFirst().scan().getTable().unwrap(PolarTable.class);
+    TableDef table = searched.def();
+    int past = searched.asOf() == null ? SearchRequest.CURRENT : searched.asOf().ordinal();
     List<Integer> ordinals = origins.stream().map(Origin::column).toList();
     IndexDef index = index(table, ordinals);
     List<RexNode> operands = new ArrayList<>(List.of(searchText(call.operand(0))));
     for (IndexColumn part : index.columns()) {
       operands.add(expressions.bind(columns.get(ordinals.indexOf(part.column()))));
     }
-    return bind.rex.makeCall(new MatchFunction(Expressions.function(call), table, index), operands);
+    return bind.rex.makeCall(
+        new MatchFunction(Expressions.function(call), table, past, index), operands);
   }
 
   private RexNode searchText(SqlNode written) {

@@ -276,6 +276,10 @@ final class Authorizer {
           maintain.tables().forEach(name -> privileges.requireVisible(tableOrTemporary(name)));
       case SessionCommand.Maintain maintain ->
           maintain.tables().forEach(name -> maintain(tableOrTemporary(name)));
+      case SessionCommand.Flashback flashback ->
+          flashback
+              .tables()
+              .forEach(name -> require(name, SELECT, INSERT, Privilege.UPDATE, Privilege.DELETE));
       case SessionCommand.Checksum checksum ->
           checksum.tables().forEach(name -> privileges.require(SELECT, tableOrTemporary(name)));
       case SessionCommand.Standby _ -> {

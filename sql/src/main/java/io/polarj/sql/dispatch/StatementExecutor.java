@@ -287,6 +287,7 @@ public final class StatementExecutor {
       case SessionCommand.Kill _,
           SessionCommand.LockTables _,
           SessionCommand.Flush _,
+          SessionCommand.Flashback _,
           SessionCommand.ResetPersist _,
           SessionCommand.ResetList _,
           SessionCommand.Maintain _,

@@ -28,6 +28,7 @@ import io.polarj.sql.session.spill.MemoryPool;
 import io.polarj.sql.session.spill.RowQueue;
 import io.polarj.sql.session.spill.StatementMemory;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Opens a plan's tables and runs it. Requests a new plan if a table definition has changed or the
@@ -79,6 +80,7 @@ final class PlanRunner {
           continue;
         }
         Execution execution = new Execution(parameters, session, transaction, tables);
+        execution.openPastTables(plan.basis().pastTimes());
         ValueEstimates estimates = plan.basis().estimates();
         if (sizeClasses.isEmpty() && plan.basis().cacheable()) {
           String otherClasses = estimates.otherClasses(execution);
@@ -145,6 +147,22 @@ final class PlanRunner {
     }
   }
 
+  /** See {@link SqlEngine#change}. */
+  void change(Session session, Consumer<Execution> work) {
+    requireWritable(session);
+    Transaction transaction = session.transactions().beginStatement();
+    Savepoint before = session.transactions().beforeWrites();
+    try (StatementMemory kept = StatementMemory.ofStatement(memory, spillSpace, session)) {
+      Execution execution = new Execution(null, session, transaction, null);
+      execution.memory(kept);
+      execution.countRowsIn(activity);
+      work.accept(execution);
+    } catch (RuntimeException e) {
+      undo(transaction, before);
+      throw e;
+    }
+  }
+
   /** Returns the storage for a cursor, which the caller must close. */
   RowQueue newCursorRows(Session session) {
     return new RowQueue(StatementMemory.ofCursor(memory, spillSpace, session));
@@ -156,12 +174,16 @@ final class PlanRunner {
       changes |= Store.of(table).has(Capability.DURABILITY) && plan.locksToWrite(table);
     }
     if (changes) {
-      session.writes().requireAllowed();
+      requireWritable(session);
     }
-    if (changes && session.writes().readOnlyEndpoint()) {
+  }
+
+  private void requireWritable(Session session) {
+    session.writes().requireAllowed();
+    if (session.writes().readOnlyEndpoint()) {
       throw EngineErrors.readOnly(null, server.primaryAddress());
     }
-    if (changes && session.transactions().require().readOnly()) {
+    if (session.transactions().require().readOnly()) {
       throw SqlError.CANT_EXECUTE_IN_READ_ONLY_TRANSACTION.with();
     }
   }

@@ -3,6 +3,7 @@ package io.polarj.sql.exec;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.TableDef;
 import io.polarj.platform.spill.SpillSpace;
 import io.polarj.sql.bind.Binder;
 import io.polarj.sql.bind.ViewQuery;
@@ -17,10 +18,12 @@ import io.polarj.sql.exec.statement.Explanation;
 import io.polarj.sql.exec.statement.InsertPlan;
 import io.polarj.sql.exec.statement.LoadPlan;
 import io.polarj.sql.exec.statement.StatementPlan;
+import io.polarj.sql.exec.write.RowChecks;
 import io.polarj.sql.lex.Digest;
 import io.polarj.sql.lex.DigestedStatement;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.StatementLimits;
+import io.polarj.sql.operator.Execution;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.parse.ast.LoadData;
@@ -35,6 +38,7 @@ import io.polarj.sql.session.spill.MemoryPool;
 import io.polarj.sql.session.spill.RowQueue;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.calcite.sql.SqlNode;
 
@@ -178,6 +182,15 @@ public final class SqlEngine {
         sink,
         (_, _) ->
             new LoadPlan(load, (InsertPlan) plans.create(session, insert, Parameters.NONE), files));
+  }
+
+  /** Runs a statement that changes durable tables without a plan, and opens them itself. */
+  public void change(Session session, Consumer<Execution> work) {
+    runner.change(session, work);
+  }
+
+  public RowChecks rowChecks(TableDef table, Session session) {
+    return RowChecks.of(table, binder, session);
   }
 
   private void explain(

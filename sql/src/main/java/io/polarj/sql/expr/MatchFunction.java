@@ -24,19 +24,22 @@ public final class MatchFunction extends SqlFunction {
   public static final String BOOLEAN = "MATCH AGAINST IN BOOLEAN MODE";
 
   private final long tableId;
+  private final int past;
   private final IndexDef index;
   private final boolean booleanMode;
 
-  public MatchFunction(String mode, TableDef table, IndexDef index) {
+  /** {@link SearchRequest} describes {@code past}. */
+  public MatchFunction(String mode, TableDef table, int past, IndexDef index) {
     // Calcite compares operators by name.
     super(
-        mode + " #" + index.id(),
+        mode + " #" + index.id() + "@" + past,
         SqlKind.OTHER_FUNCTION,
         _ -> MySqlTypes.of(MySqlTypes.DOUBLE, true),
         null,
         OperandTypes.VARIADIC,
         SqlFunctionCategory.USER_DEFINED_FUNCTION);
     this.tableId = table.id();
+    this.past = past;
     this.index = index;
     this.booleanMode = mode.equals(BOOLEAN);
   }
@@ -50,7 +53,7 @@ public final class MatchFunction extends SqlFunction {
     if (!(context instanceof SearchContext statement)) {
       throw SqlError.WRONG_ARGUMENTS.with("MATCH");
     }
-    return statement.search(new SearchRequest(tableId, index, booleanMode, (String) text));
+    return statement.search(new SearchRequest(tableId, past, index, booleanMode, (String) text));
   }
 
   public Expr compile(List<Expr> operands) {

@@ -38,6 +38,9 @@ public final class Digest {
   private boolean literalNext;
   private boolean afterAsOrComma;
 
+  /** In AS OF TIMESTAMP, the keyword precedes an expression and does not begin a literal. */
+  private boolean afterOf;
+
   private Digest(String sql, LexerOptions options) {
     this.sql = sql;
     this.lexer = new Lexer(sql, options);
@@ -191,10 +194,12 @@ public final class Digest {
             || lexer.isWord("STR_TO_DATE")
             || lexer.isWord("JSON_TABLE")
             || lexer.isWord("JSON_VALUE"));
+    boolean followsAs = afterAsOrComma;
     afterAsOrComma = lexer.isWord("AS");
     boolean qualifiedName = lexer.start() > 0 && sql.charAt(lexer.start() - 1) == '.';
     signAllowed = !qualifiedName && clause();
     literalNext |= odbcEscape;
+    afterOf = followsAs && lexer.isWord("OF");
     // A subquery in the select list names its column with its text.
     literal[depth] |= depth > 0 && literal[depth - 1];
   }
@@ -250,7 +255,7 @@ public final class Digest {
         return lexer.isWord("BETWEEN");
       }
       case 't' -> {
-        literalNext = lexer.isWord("TIMESTAMP") || lexer.isWord("TIME");
+        literalNext = (lexer.isWord("TIMESTAMP") && !afterOf) || lexer.isWord("TIME");
         return lexer.isWord("THEN");
       }
       case 'c' -> literalNext = lexer.isWord("COLLATE");

@@ -5,6 +5,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.EvalContext;
+import io.polarj.sql.expr.Expr;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Store;
 import io.polarj.sql.session.Store.Capability;
@@ -15,6 +16,7 @@ import io.polarj.sql.value.fulltext.SearchContext;
 import io.polarj.sql.value.fulltext.SearchRequest;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -40,6 +42,7 @@ public final class Execution extends EvalContext implements SearchContext {
   private final long[] workerCounts;
 
   private TableActivity activity;
+  private int pastTables;
   private boolean parallelScans;
   private Object[] slots = NO_ROW;
   private long ticks;
@@ -59,6 +62,14 @@ public final class Execution extends EvalContext implements SearchContext {
     this.tables = parent.tables;
     this.activity = parent.activity;
     this.workerCounts = new long[COUNTERS.length];
+  }
+
+  /** Replaces the first tables with their state at these times, before any row is read. */
+  public void openPastTables(List<Expr> times) {
+    pastTables = times.size();
+    for (int i = 0; i < pastTables; i++) {
+      tables[i] = PastTables.open(tables[i], times.get(i), this);
+    }
   }
 
   /** For a statement that changes no rows, since workers read through its transaction. */
@@ -159,14 +170,15 @@ public final class Execution extends EvalContext implements SearchContext {
       searches = new HashMap<>();
     }
     return searches.computeIfAbsent(
-        request, _ -> new FullTextSearch(request, searchedTable(request.tableId()), this));
+        request, _ -> new FullTextSearch(request, searchedTable(request), this));
   }
 
   /** Expressions in definitions, such as CHECK, run without tables and cannot search. */
-  private Table searchedTable(long id) {
+  private Table searchedTable(SearchRequest request) {
     return Stream.ofNullable(tables)
         .flatMap(Arrays::stream)
-        .filter(table -> table.def().id() == id)
+        .skip(request.past() == SearchRequest.CURRENT ? pastTables : request.past())
+        .filter(table -> table.def().id() == request.tableId())
         .findFirst()
         .orElseThrow(() -> SqlError.WRONG_ARGUMENTS.with("MATCH"));
   }

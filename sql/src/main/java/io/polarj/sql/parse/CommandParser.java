@@ -106,6 +106,7 @@ final class CommandParser {
       case "LOAD" -> new LoadDataParser(tokens)::parse;
       case "STANDBY" -> this::standby;
       case "CHECKSUM" -> this::checksum;
+      case "FLASHBACK" -> this::flashback;
       case "HANDLER", "RESET", "SHUTDOWN", "INSTALL", "UNINSTALL", "HELP" ->
           throw SqlError.NOT_SUPPORTED_YET.with(first);
       default -> null;
@@ -200,6 +201,14 @@ final class CommandParser {
       checkMode(tokens);
     }
     return new SessionCommand.Maintain(operation, tables);
+  }
+
+  private SessionCommand flashback() {
+    expectTables();
+    List<TableName> tables = tokens.list(tokens::tableName);
+    tokens.expect("TO");
+    tokens.expect("TIMESTAMP");
+    return new SessionCommand.Flashback(tables, tokens.expression());
   }
 
   private SessionCommand checksum() {

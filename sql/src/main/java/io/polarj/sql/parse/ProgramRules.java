@@ -44,6 +44,8 @@ public final class ProgramRules {
           throw SqlError.SP_NO_RETSET.with(kind);
       case NamedCommand _ -> throw SqlError.STMT_NOT_ALLOWED_IN_SF_OR_TRG.with("Dynamic SQL");
       case SessionCommand.Flush _ -> throw SqlError.STMT_NOT_ALLOWED_IN_SF_OR_TRG.with("FLUSH");
+      case SessionCommand.Flashback _ ->
+          throw SqlError.STMT_NOT_ALLOWED_IN_SF_OR_TRG.with("FLASHBACK");
       case SessionCommand.SetVariables set ->
           set.assignments().forEach(ProgramRules::requireAllowedAssignment);
       case Statement.Ddl ddl when ddl.temporary() -> {}

@@ -89,6 +89,8 @@ public enum Store {
     LOCKS,
     /** Changes need a writable node, and enter the binary log. */
     DURABILITY,
+    /** Past rows can be read. */
+    HISTORY,
     FOREIGN_KEYS,
     FULLTEXT_INDEXES,
     PARTITIONS,

@@ -34,6 +34,12 @@ class DigestTest {
   }
 
   @Test
+  void theTimeOfAsOfIsAParameter() {
+    assertThat(digest("SELECT a FROM t AS OF TIMESTAMP '2020-01-01'").text())
+        .isEqualTo("SELECT a FROM t AS OF TIMESTAMP ?");
+  }
+
+  @Test
   void subtractionKeepsItsSign() {
     DigestedStatement digest = digest("UPDATE t SET a=a-1, b=-2 WHERE c IN (-3, 4)");
     assertThat(digest.text()).isEqualTo("UPDATE t SET a=a-?, b=? WHERE c IN (?, ?)");

@@ -23,6 +23,7 @@ import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.sql.SqlAccessType;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.validate.SqlModality;
 import org.apache.calcite.sql.validate.SqlMonotonicity;
 import org.apache.calcite.sql2rel.InitializerContext;
@@ -44,6 +45,7 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
   private final TableReference reference;
   private final ViewAccess viewAccess;
   private final String alias;
+  private final AsOf asOf;
 
   /** {@code names} holds the database and table names that were looked up. */
   PolarTable(TableDef def, boolean virtual, RelDataTypeFactory types, List<String> names) {
@@ -54,10 +56,11 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
     this.reference = null;
     this.viewAccess = null;
     this.alias = def.name();
+    this.asOf = null;
   }
 
   private PolarTable(
-      PolarTable table, TableReference reference, ViewAccess viewAccess, String alias) {
+      PolarTable table, TableReference reference, ViewAccess viewAccess, String alias, AsOf asOf) {
     super(null, table.def.name(), table.getRowType());
     this.names = table.names;
     this.def = table.def;
@@ -65,15 +68,16 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
     this.reference = reference;
     this.viewAccess = viewAccess;
     this.alias = alias;
+    this.asOf = asOf;
   }
 
   /** This table as the target of a statement that names a view. */
   public PolarTable through(ViewAccess access) {
-    return new PolarTable(this, reference, access, alias);
+    return new PolarTable(this, reference, access, alias, asOf);
   }
 
   public PolarTable as(String newAlias) {
-    return new PolarTable(this, reference, viewAccess, newAlias);
+    return new PolarTable(this, reference, viewAccess, newAlias, asOf);
   }
 
   public String alias() {
@@ -88,8 +92,22 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
   /** This table with the locking clause and index hints of a name in FROM. */
   public PolarTable referencedBy(SqlIdentifier name) {
     return name instanceof TableReference written
-        ? new PolarTable(this, written, viewAccess, alias)
+        ? new PolarTable(this, written, viewAccess, alias, asOf)
         : this;
+  }
+
+  /** The expression of AS OF on this reference or on a view that contains it, or null. */
+  public SqlNode asOfClause() {
+    return reference == null ? null : reference.asOf();
+  }
+
+  /** Null if the current rows are read. */
+  public AsOf asOf() {
+    return asOf;
+  }
+
+  public PolarTable at(AsOf time) {
+    return time == asOf ? this : new PolarTable(this, reference, viewAccess, alias, time);
   }
 
   /** The mode of the locking clause, or null if there is none. */
@@ -162,9 +180,16 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
     return virtual;
   }
 
+  /** Calcite takes scans with equal names for equal, so this includes all that selects rows. */
   @Override
   public List<String> getQualifiedName() {
-    return names;
+    if (asOf == null && partitions().isEmpty()) {
+      return names;
+    }
+    List<String> parts = new ArrayList<>(names);
+    parts.add(asOf == null ? "current" : "past " + asOf.ordinal());
+    parts.addAll(partitions());
+    return parts;
   }
 
   @Override

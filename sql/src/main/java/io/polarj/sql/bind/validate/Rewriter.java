@@ -51,6 +51,9 @@ final class Rewriter extends SqlShuttle {
     if (id instanceof TableReference common && !common.partitions().isEmpty()) {
       throw PartitionError.PARTITION_CLAUSE_ON_NONPARTITIONED.with();
     }
+    if (id instanceof TableReference common && common.asOf() != null) {
+      throw SqlError.WRONG_USAGE.with("AS OF", "a common table expression");
+    }
     return id.clone(id.getParserPosition());
   }
 

@@ -36,6 +36,12 @@ final class StoredFunctions {
     if (function == null) {
       throw SqlError.SP_DOES_NOT_EXIST.with("FUNCTION", name);
     }
+    // The function's statements would read current rows, beside the view's past ones.
+    if (views.asOf() != null
+        && !function.function().characteristics().dataAccess().equals("NO SQL")) {
+      throw SqlError.WRONG_USAGE.with(
+          "AS OF", "a view that calls a stored function. Set polarj_as_of_timestamp instead");
+    }
     if (call.getFunctionQuantifier() != null) {
       throw SqlError.PARSE.with("DISTINCT and ALL are allowed only in aggregates");
     }

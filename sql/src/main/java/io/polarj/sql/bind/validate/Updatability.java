@@ -1,6 +1,7 @@
 package io.polarj.sql.bind.validate;
 
 import io.polarj.sql.metadata.view.ViewDefinition;
+import io.polarj.sql.parse.ast.TableReference;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
@@ -47,6 +48,8 @@ public record Updatability(MySqlValidator validator) {
       return updatable(source, alias.view().algorithm());
     }
     PolarTable table = source instanceof SqlIdentifier name ? validator.table(name) : null;
-    return table != null && !table.virtual();
+    return table != null
+        && !table.virtual()
+        && !(source instanceof TableReference reference && reference.asOf() != null);
   }
 }

@@ -13,12 +13,14 @@ public final class ViewAlias extends SqlIdentifier {
   private final ViewDefinition view;
   private final Privileges caller;
   private final Privileges owner;
+  private final SqlNode asOf;
 
-  ViewAlias(String alias, ViewDefinition view, Privileges caller, Privileges owner) {
+  ViewAlias(String alias, ViewDefinition view, Privileges caller, Privileges owner, SqlNode asOf) {
     super(alias, SqlParserPos.ZERO);
     this.view = view;
     this.caller = caller;
     this.owner = owner;
+    this.asOf = asOf;
   }
 
   /** The alias of an item of FROM that is a view, or else null. */
@@ -42,7 +44,12 @@ public final class ViewAlias extends SqlIdentifier {
     return owner;
   }
 
+  /** The expression of AS OF on this view or on one that contains it, or null. */
+  public SqlNode asOf() {
+    return asOf;
+  }
+
   ViewAlias renamed(String alias) {
-    return new ViewAlias(alias, view, caller, owner);
+    return new ViewAlias(alias, view, caller, owner, asOf);
   }
 }

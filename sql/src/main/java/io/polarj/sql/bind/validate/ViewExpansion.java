@@ -105,6 +105,11 @@ public final class ViewExpansion {
         .orElse(null);
   }
 
+  /** The expression of AS OF that applies to the innermost open view, or null. */
+  SqlNode asOf() {
+    return open.isEmpty() ? null : open.getLast().asOf();
+  }
+
   Privileges privileges() {
     return open.isEmpty() ? lookup.privileges(session) : open.getLast().owner();
   }
@@ -146,8 +151,11 @@ public final class ViewExpansion {
     if (open.isEmpty() && name.lock() != null && name.lock().lock() == LockMode.EXCLUSIVE) {
       requireLockable(resource(name));
     }
+    SqlNode time = name.asOf() == null ? asOf() : name.asOf();
     if (view == null) {
-      return name.clone(name.getParserPosition());
+      TableReference copy = SqlNode.clone(name);
+      copy.asOf(time);
+      return copy;
     }
     if (open.stream().anyMatch(alias -> alias.view().equals(view))) {
       throw SqlError.VIEW_RECURSIVE.with(view.schema(), view.name());
@@ -172,7 +180,8 @@ public final class ViewExpansion {
             privileges(),
             view.security() == ViewDefinition.Security.INVOKER
                 ? privileges()
-                : definerPrivileges(view));
+                : definerPrivileges(view),
+            time);
     SqlNode query = parse(view);
     ProgramTables.inherit(name, query);
     if (name.hinted()) {

@@ -54,6 +54,7 @@ public final class InformationSchema {
     TimeZoneViews.tables().forEach(this::add);
     LockViews.tables().forEach(this::add);
     add(new LsmViews(engine).table());
+    add(new FlashbackViews(engine).table());
     new TablespaceRows(engine).tables().forEach(this::add);
   }
 

@@ -278,7 +278,8 @@ public final class QueryText {
     SqlIdentifier alias = (SqlIdentifier) operands.get(1);
     String label = Identifiers.quote(alias.getSimple());
     if (alias instanceof ViewAlias view) {
-      return table(view.view().schema(), view.view().name(), List.of(), alias.getSimple());
+      return table(
+          view.view().schema(), view.view().name(), List.of(), view.asOf(), alias.getSimple());
     }
     if (source instanceof SqlIdentifier id) {
       PolarTable table = validator.table(id);
@@ -288,6 +289,7 @@ public final class QueryText {
                   table.def().schema(),
                   table.def().name(),
                   table.referencedBy(id).partitions(),
+                  table.referencedBy(id).asOfClause(),
                   alias.getSimple())
               + hints(table.referencedBy(id));
     }
@@ -324,13 +326,20 @@ public final class QueryText {
         + ")";
   }
 
-  private String table(String schema, String table, List<String> partitions, String alias) {
+  private String table(
+      String schema, String table, List<String> partitions, SqlNode time, String alias) {
     if (alias.equals(table)) {
       unaliased.add(List.of(schema, table));
     }
     return object(schema, table)
         + (partitions.isEmpty() ? "" : " PARTITION" + nameList(partitions))
+        + (time == null ? "" : asOf(time))
         + (alias.equals(table) ? "" : " " + Identifiers.quote(alias));
+  }
+
+  private String asOf(SqlNode time) {
+    SqlNode validated = validator.expressions(List.of(time), null).getFirst();
+    return " AS OF TIMESTAMP " + new ExpressionText(this, null).of(validated);
   }
 
   private static String hints(PolarTable table) {

@@ -12,6 +12,8 @@ import io.polarj.sql.catalog.SystemTables;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.metadata.variable.QueryVariables;
+import io.polarj.sql.operator.PastTables;
 import io.polarj.sql.parse.ast.SessionCommand;
 import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.session.Session;
@@ -19,6 +21,7 @@ import io.polarj.sql.session.Store;
 import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.session.Warnings;
 import io.polarj.sql.session.result.ResultSink;
+import io.polarj.sql.value.temporal.PointInTime;
 import java.util.function.ToLongFunction;
 
 /** CHECKSUM TABLE: the sum of the rows' checksums in the session's snapshot, modulo 2^32. */
@@ -69,6 +72,10 @@ final class ChecksumStatement {
     }
     Transaction transaction = session.transactions().beginStatement();
     Table table = Store.of(named).open(session, named);
+    String time = session.variable(QueryVariables.AS_OF_TIMESTAMP);
+    if (!time.isEmpty() && Store.of(named).has(Capability.HISTORY)) {
+      table = PastTables.open(table, PointInTime.of(time, session.timeZone()), session);
+    }
     ToLongFunction<Object[]> checksum =
         session
             .services()

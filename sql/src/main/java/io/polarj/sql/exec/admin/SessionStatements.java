@@ -15,6 +15,8 @@ import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.session.result.RowCollector;
 import io.polarj.sql.session.variable.GlobalAssignments;
 import io.polarj.sql.session.variable.ReportedVariables;
+import io.polarj.sql.value.temporal.PointInTime;
+import java.time.Instant;
 import java.util.Objects;
 
 /** Runs the statements that control a session. Used by the connection's thread only. */
@@ -34,6 +36,10 @@ public final class SessionStatements {
           new TableMaintenance(session, engine.engine(), engine.views()).run(maintain, sink);
       case SessionCommand.Checksum checksum ->
           new ChecksumStatement(engine, session).run(checksum, sink);
+      case SessionCommand.Flashback flashback -> {
+        Instant time = PointInTime.of(evaluate(flashback.time()).value(), session.timeZone());
+        new FlashbackStatement(engine, session).run(flashback.tables(), time, sink);
+      }
       case SessionCommand.Standby request ->
           StandbyStatement.run(request, engine.server(), session.security().tls(), sink);
       case SessionCommand.XaRecover recover ->

@@ -14,12 +14,16 @@ import java.util.Set;
 
 /** A statement ready to run. Immutable and shared by sessions through the plan cache. */
 public interface StatementPlan extends Explainable {
-  /** The properties common to all plans. An execution opens {@code tables} in this order. */
+  /**
+   * The properties common to all plans. An execution opens {@code tables} in this order, and reads
+   * the first ones at {@code pastTimes}.
+   */
   record Basis(
       CatalogUsed catalog,
       StatisticsUsed statistics,
       ValueEstimates estimates,
       List<TableDef> tables,
+      List<Expr> pastTimes,
       Set<Long> tablesForUpdate,
       HintEffects hints,
       List<SubQueryPlan> subQueries,

@@ -103,6 +103,7 @@ public final class StatementPlanner {
             engine,
             def -> StatementTables.reopen(session, def),
             informationSchema::source);
+    bound.pastTables().forEach(past -> context.addPastTable(past, toStore(past.time(), context)));
     return switch (bound) {
       case BoundQuery query
           when !query.targets().isEmpty()
@@ -122,6 +123,7 @@ public final class StatementPlanner {
         context.statisticsUsed(),
         context.valueEstimates(),
         context.tables(),
+        context.pastTimes(),
         bound.tablesForUpdate(),
         origin.hints(),
         context.subQueryPlans(),

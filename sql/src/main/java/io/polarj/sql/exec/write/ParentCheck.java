@@ -37,7 +37,12 @@ final class ParentCheck {
   /** Locks the row's parent. Returns false if the row needs a parent and has none. */
   boolean lockParent(Object[] row) {
     Object[] key = childColumns.of(column -> row[column]);
-    return key == null || (openParent() && parentColumns.lockIfPresent(parent, transaction, key));
+    return key == null || lockKey(key);
+  }
+
+  /** Locks a parent with this key. Returns false if there is none. */
+  boolean lockKey(Object[] key) {
+    return openParent() && parentColumns.lockIfPresent(parent, transaction, key);
   }
 
   /** Whether a parent finds its children through this index. */

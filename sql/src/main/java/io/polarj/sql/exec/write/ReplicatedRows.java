@@ -6,7 +6,6 @@ import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
-import io.polarj.engine.schema.AutoIncrementSequence;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.sql.operator.Execution;
 import java.util.List;
@@ -21,14 +20,12 @@ public final class ReplicatedRows {
   private final Transaction transaction;
   private final Placement placement;
   private final RowStore store;
-  private final int idColumn;
 
   public ReplicatedRows(Engine engine, Table table, Execution execution) {
     this.table = table;
     transaction = execution.transaction();
     placement = Placement.of(table.def(), null, execution);
     store = new RowStore(engine, placement.writable(table), execution);
-    idColumn = table.def().autoIncrementColumn();
   }
 
   /** Locks and returns the row with this key of a unique index, or returns null. */
@@ -44,14 +41,14 @@ public final class ReplicatedRows {
     }
     for (Object[] row : rows) {
       write(() -> store.insert(row, LockMode.SHARED));
-      observeId(row);
+      store.observeId(row);
     }
     store.finish();
   }
 
   public void update(Row current, Object[] row) {
     write(() -> store.update(current, row));
-    observeId(row);
+    store.observeId(row);
   }
 
   public void delete(Row current) {
@@ -63,13 +60,6 @@ public final class ReplicatedRows {
       change.run();
     } catch (ConstraintViolation e) {
       throw e.toError();
-    }
-  }
-
-  private void observeId(Object[] row) {
-    if (idColumn >= 0 && row[idColumn] != null) {
-      long following = AutoIncrementSequence.of(table.def()).after(row[idColumn]);
-      table.advanceAutoIncrement(_ -> following);
     }
   }
 }

@@ -12,6 +12,7 @@ import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException.DuplicateKey;
+import io.polarj.engine.schema.AutoIncrementSequence;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.ForeignKey.Action;
 import io.polarj.engine.schema.IndexDef;
@@ -75,10 +76,17 @@ final class RowStore {
   }
 
   RowStore(Engine engine, Table table, Placement placement) {
-    this(engine, placement.writable(table), placement.execution(), null);
+    this(engine, placement.writable(table), placement.execution(), null, true);
   }
 
-  private RowStore(Engine engine, Table table, Execution execution, RowStore cause) {
+  /** A store that neither checks foreign keys nor applies their actions. */
+  static RowStore withoutForeignKeys(Engine engine, Table table, Execution execution) {
+    Table writable = Placement.of(table.def(), null, execution).writable(table);
+    return new RowStore(engine, writable, execution, null, false);
+  }
+
+  private RowStore(
+      Engine engine, Table table, Execution execution, RowStore cause, boolean foreignKeys) {
     this.engine = engine;
     this.table = table;
     this.execution = execution;
@@ -89,7 +97,8 @@ final class RowStore {
     batch = RowBatch.immediate(table, transaction);
     logged = execution.session().binlog().capture().rows(table.def(), transaction);
     enforced =
-        Store.of(table.def()).has(Capability.FOREIGN_KEYS)
+        foreignKeys
+            && Store.of(table.def()).has(Capability.FOREIGN_KEYS)
             && execution.session().variable(Variables.FOREIGN_KEY_CHECKS);
     if (enforced) {
       for (ForeignKey key : table.def().foreignKeys()) {
@@ -134,6 +143,15 @@ final class RowStore {
     }
     if (logged != null) {
       logged.inserted(row);
+    }
+  }
+
+  /** Raises the AUTO_INCREMENT counter above the value of a row that is written as given. */
+  void observeId(Object[] row) {
+    int column = table.def().autoIncrementColumn();
+    if (column >= 0 && row[column] != null) {
+      long following = AutoIncrementSequence.of(table.def()).after(row[column]);
+      table.advanceAutoIncrement(_ -> following);
     }
   }
 
@@ -290,7 +308,7 @@ final class RowStore {
       if (!columns.canMatch(oldKey)) {
         return;
       }
-      RowStore store = new RowStore(engine, child, execution, RowStore.this);
+      RowStore store = new RowStore(engine, child, execution, RowStore.this, true);
       try (RowCursor rows =
           child.scan(
               transaction,

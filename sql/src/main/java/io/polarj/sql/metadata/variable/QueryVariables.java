@@ -5,7 +5,7 @@ import static io.polarj.sql.metadata.variable.VariableScope.BOTH;
 
 import java.util.List;
 
-/** The system variables that limit the resources of a query. */
+/** The system variables for the resources of a query and the time that it reads. */
 public final class QueryVariables {
   /** The bytes that one sort buffer, hash table or row buffer may hold before it spills. */
   public static final SystemVariable<Long> WORK_MEMORY =
@@ -19,7 +19,15 @@ public final class QueryVariables {
           VariableTypes.integer(1, 64),
           (long) Math.min(8, Runtime.getRuntime().availableProcessors()));
 
-  static final List<SystemVariable<?>> ALL = List.of(WORK_MEMORY, PARALLEL_DEGREE);
+  /**
+   * The time of every table without an AS OF clause, or empty for the present. SET adds the offset
+   * from UTC, so that a later change of time_zone, which mysqldump makes, does not move it.
+   */
+  public static final SystemVariable<String> AS_OF_TIMESTAMP =
+      implemented("polarj_as_of_timestamp", VariableScope.SESSION, VariableTypes.TEXT, "")
+          .inPlanKey();
+
+  static final List<SystemVariable<?>> ALL = List.of(WORK_MEMORY, PARALLEL_DEGREE, AS_OF_TIMESTAMP);
 
   private QueryVariables() {}
 }

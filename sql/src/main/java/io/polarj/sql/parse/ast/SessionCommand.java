@@ -56,6 +56,8 @@ public sealed interface SessionCommand extends Statement.Command {
   /** The partitions of ANALYZE, CHECK, OPTIMIZE or REPAIR PARTITION. No names mean ALL. */
   record Partitions(List<String> names) {}
 
+  record Flashback(List<TableName> tables, Expression time) implements SessionCommand {}
+
   record Checksum(List<TableName> tables, boolean quick) implements SessionCommand {}
 
   /** SHOW WARNINGS or SHOW ERRORS, which leave the diagnostics area unchanged. */

@@ -7,10 +7,11 @@ import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.util.Litmus;
 
 /**
- * A table name in FROM, with its hints and the locking clause that applies to it. The validator
- * treats it as an ordinary identifier. Only the parser modifies it.
+ * A table name in FROM, with its hints, its time and the locking clause that applies to it. The
+ * validator treats it as an ordinary identifier. Only the parser and view expansion modify it.
  */
 public final class TableReference extends SqlIdentifier {
   private final List<IndexHint> indexHints = new ArrayList<>(0);
@@ -19,6 +20,7 @@ public final class TableReference extends SqlIdentifier {
   private final List<AccessHint> accessHints = new ArrayList<>(0);
   private TableHints hints = TableHints.NONE;
   private ReadMode lock;
+  private SqlNode asOf;
 
   public TableReference(SqlIdentifier name) {
     super(name.names, name.getParserPosition());
@@ -31,6 +33,15 @@ public final class TableReference extends SqlIdentifier {
   /** The names in the PARTITION clause. */
   public List<String> partitions() {
     return partitions;
+  }
+
+  /** The expression of AS OF TIMESTAMP, or null. */
+  public SqlNode asOf() {
+    return asOf;
+  }
+
+  public void asOf(SqlNode time) {
+    asOf = time;
   }
 
   public List<AccessHint> accessHints() {
@@ -86,6 +97,16 @@ public final class TableReference extends SqlIdentifier {
     copy.accessHints.addAll(accessHints);
     copy.hints = hints;
     copy.lock = lock;
+    copy.asOf = asOf;
     return copy;
+  }
+
+  @Override
+  public boolean equalsDeep(SqlNode node, Litmus litmus) {
+    if (node instanceof TableReference other
+        && !(partitions.equals(other.partitions) && equalDeep(asOf, other.asOf, Litmus.IGNORE))) {
+      return litmus.fail("{} and {} read different rows", this, node);
+    }
+    return super.equalsDeep(node, litmus);
   }
 }

@@ -115,7 +115,7 @@ public final class AccessPaths {
     this.table = scan.getTable().unwrap(PolarTable.class);
     this.mode = context.locking().resolve(scan);
     this.updates = context.locking().updates(scan);
-    this.choice = IndexChoice.of(table);
+    this.choice = IndexChoice.of(table, context.unreadableIndexes(table));
     this.def = table.def();
     this.keys = TableKeys.of(def);
     this.alias = table.alias();
@@ -522,7 +522,7 @@ public final class AccessPaths {
               && check.isImpossible(context.peek());
     }
     return new TableAccess(
-        context.ordinal(def),
+        context.ordinal(table),
         def,
         alias,
         path.index(),

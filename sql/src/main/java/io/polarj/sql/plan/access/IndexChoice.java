@@ -14,14 +14,16 @@ import java.util.function.Predicate;
 /**
  * The indexes and access paths that a table's hints leave to the planner. As in MySQL, an optimizer
  * hint that selects indexes overrides USE, FORCE and IGNORE INDEX.
+ *
+ * @param unreadable the ids of the indexes that no hint can make available
  */
-record IndexChoice(List<IndexHint> hints, List<AccessHint> accessHints) {
+record IndexChoice(List<IndexHint> hints, List<AccessHint> accessHints, List<Long> unreadable) {
   private static final Set<AccessHint.Kind> FOR_SEARCH =
       Set.of(AccessHint.Kind.INDEX, AccessHint.Kind.JOIN_INDEX);
   private static final Set<AccessHint.Kind> FOR_ORDER =
       Set.of(AccessHint.Kind.GROUP_INDEX, AccessHint.Kind.ORDER_INDEX);
 
-  static IndexChoice of(PolarTable table) {
+  static IndexChoice of(PolarTable table, List<Long> unreadable) {
     Optional<String> unknown = table.unknownHintedIndex();
     if (unknown.isPresent()) {
       throw SqlError.KEY_DOES_NOT_EXIST.with(unknown.get(), table.def().name());
@@ -32,7 +34,7 @@ record IndexChoice(List<IndexHint> hints, List<AccessHint> accessHints) {
                 hint -> table.def().indexes().stream().map(IndexDef::name).anyMatch(hint::covers))
             .toList();
     boolean overridden = resolved.stream().anyMatch(hint -> FOR_SEARCH.contains(hint.kind()));
-    return new IndexChoice(overridden ? List.of() : table.indexHints(), resolved);
+    return new IndexChoice(overridden ? List.of() : table.indexHints(), resolved, unreadable);
   }
 
   private boolean has(Set<AccessHint.Kind> kinds, Predicate<AccessHint> test) {
@@ -55,7 +57,8 @@ record IndexChoice(List<IndexHint> hints, List<AccessHint> accessHints) {
   }
 
   boolean allows(IndexDef index) {
-    if (!permits(FOR_SEARCH, index) && !requires(FOR_ORDER, index)) {
+    if (unreadable.contains(index.id())
+        || (!permits(FOR_SEARCH, index) && !requires(FOR_ORDER, index))) {
       return false;
     }
     boolean restricted = false;

@@ -91,9 +91,11 @@ public final class UniqueKeys {
             columns.get(part.column())
                 && part.prefixLength() == 0
                 && !def.columns().get(part.column()).nullable();
+    // Past rows may predate a unique index. A new primary key ends the history.
+    boolean current = table.asOf() == null;
     return !table.virtual()
         && def.indexes().stream()
-            .filter(index -> index.primary() ? def.hasPrimaryKey() : index.unique())
+            .filter(index -> index.primary() ? def.hasPrimaryKey() : current && index.unique())
             .anyMatch(index -> index.columns().stream().allMatch(given));
   }
 

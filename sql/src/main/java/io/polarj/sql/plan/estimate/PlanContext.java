@@ -5,10 +5,14 @@ import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.TableExpressions;
+import io.polarj.sql.bind.validate.AsOf;
 import io.polarj.sql.bind.validate.PolarTable;
+import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.Execution;
+import io.polarj.sql.operator.PastTables;
 import io.polarj.sql.operator.VirtualRows;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,6 +43,7 @@ public final class PlanContext {
   private final List<TableDef> tables = new ArrayList<>();
   private final List<Table> opened = new ArrayList<>();
   private final Map<Integer, TableEstimates> estimates = new HashMap<>();
+  private final List<Expr> pastTimes = new ArrayList<>(0);
   private final ScanLocking locking;
   private final Engine engine;
   private final SubQueryPlanner.Factory subQueries;
@@ -76,9 +81,47 @@ public final class PlanContext {
     return List.copyOf(tables);
   }
 
-  /** The ordinal of the table, added if it is new. */
+  /**
+   * Adds a table at a past time, before any current table. The plan is valid only for times at
+   * which the same indexes can be read.
+   */
+  public void addPastTable(AsOf past, Expr time) {
+    Table table = PastTables.open(opener.apply(past.table()), time, peek);
+    tables.add(past.table());
+    opened.add(table);
+    pastTimes.add(time);
+    int ordinal = past.ordinal();
+    values.assume(past, unreadableIndexes(table), run -> unreadableIndexes(run.table(ordinal)));
+  }
+
+  /** The times of the first {@link #tables}. */
+  public List<Expr> pastTimes() {
+    return List.copyOf(pastTimes);
+  }
+
+  /** The ids of the indexes that were built after the time at which the table is read. */
+  public List<Long> unreadableIndexes(PolarTable table) {
+    return table.asOf() == null ? List.of() : unreadableIndexes(opened.get(ordinal(table)));
+  }
+
+  private static List<Long> unreadableIndexes(Table table) {
+    List<Long> ids = new ArrayList<>(0);
+    for (IndexDef index : table.def().indexes()) {
+      if (!table.canRead(index)) {
+        ids.add(index.id());
+      }
+    }
+    return ids;
+  }
+
+  /** The ordinal of the table whose rows a reference reads. Estimates use the current table. */
+  public int ordinal(PolarTable table) {
+    return table.asOf() == null ? ordinal(table.def()) : table.asOf().ordinal();
+  }
+
+  /** The ordinal of the current table, added if it is new. */
   public int ordinal(TableDef def) {
-    for (int i = 0; i < tables.size(); i++) {
+    for (int i = pastTimes.size(); i < tables.size(); i++) {
       if (tables.get(i).id() == def.id() && tables.get(i).version() == def.version()) {
         return i;
       }

@@ -83,6 +83,9 @@ public final class ScanLocking {
       return ReadMode.FOR_UPDATE;
     }
     PolarTable table = scan.getTable().unwrap(PolarTable.class);
+    if (table.asOf() != null) {
+      return ReadMode.SNAPSHOT;
+    }
     LockMode lock = locking.lock(table.programLock());
     ReadMode clause = table.lockingClause();
     if (clause != null) {

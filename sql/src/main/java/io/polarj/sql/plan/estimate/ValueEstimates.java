@@ -134,8 +134,13 @@ public final class ValueEstimates {
      */
     public <T> T assume(Object subject, Function<Execution, T> question) {
       T answer = question.apply(peek);
-      assumptions.putIfAbsent(List.of(subject, answer), new Assumption(question, answer));
+      assume(subject, answer, question);
       return answer;
+    }
+
+    /** For a question about an execution's open tables, which the caller has answered. */
+    <T> void assume(Object subject, T answer, Function<Execution, T> question) {
+      assumptions.putIfAbsent(List.of(subject, answer), new Assumption(question, answer));
     }
 
     /** The value of a LIMIT or OFFSET; infinite if it is not a row count. */

@@ -3,6 +3,7 @@ package io.polarj.sql.session.variable;
 import io.polarj.engine.api.LogPosition;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.variable.BinlogVariables;
+import io.polarj.sql.metadata.variable.QueryVariables;
 import io.polarj.sql.metadata.variable.ReplicationVariables;
 import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.metadata.variable.SystemVariable;
@@ -10,6 +11,8 @@ import io.polarj.sql.metadata.variable.VariableScope;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.UserVariable;
+import io.polarj.sql.value.temporal.PointInTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -129,7 +132,13 @@ public final class VariableAssignments {
   private <T> T sessionValue(SystemVariable<T> variable, Object given) {
     return DEFAULT.equals(given)
         ? session.variables().defaults().get(variable)
-        : parse(variable, given);
+        : parse(variable, variable == QueryVariables.AS_OF_TIMESTAMP ? withOffset(given) : given);
+  }
+
+  /** NULL is refused: an unset user variable would otherwise select the present. */
+  private String withOffset(Object time) {
+    ZoneId zone = session.timeZone();
+    return "".equals(time) ? "" : PointInTime.text(PointInTime.of(time, zone), zone);
   }
 
   private <T> T parse(SystemVariable<T> variable, Object given) {

@@ -10,6 +10,8 @@ import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.codec.Tokenizer;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
 import io.polarj.sql.value.fulltext.Query.Term;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,6 +45,12 @@ public final class FullTextSearch {
   private final Map<ReadMode, List<EncodedKey>> rankings = new HashMap<>();
 
   public FullTextSearch(SearchRequest request, Table table, SearchContext context) {
+    if (!table.canRead(request.index())) {
+      throw new SqlException(
+          SqlError.TABLE_DEF_CHANGED,
+          "The FULLTEXT index '%s' was built after the requested time. Use LIKE or a later time"
+              .formatted(request.index().name()));
+    }
     this.context = context;
     this.table = table;
     this.index = request.index();

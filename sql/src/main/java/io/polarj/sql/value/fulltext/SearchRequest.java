@@ -3,8 +3,15 @@ package io.polarj.sql.value.fulltext;
 import io.polarj.engine.schema.IndexDef;
 import java.util.Objects;
 
-/** What a MATCH ... AGAINST searches for, and where. A null text matches no row. */
-public record SearchRequest(long tableId, IndexDef index, boolean booleanMode, String text) {
+/**
+ * What a MATCH ... AGAINST searches for, and where. A null text matches no row.
+ *
+ * @param past the ordinal of the table if it is read at a past time, or else {@link #CURRENT}
+ */
+public record SearchRequest(
+    long tableId, int past, IndexDef index, boolean booleanMode, String text) {
+  public static final int CURRENT = -1;
+
   public SearchRequest {
     text = Objects.requireNonNullElse(text, "");
   }
