@@ -171,6 +171,50 @@ class ChangeCaptureTest {
   }
 
   @Test
+  void aFlashbackReplicatesAndEqualsADumpOfThePast() throws Exception {
+    try (SqlSession sql = cluster.open("mariadb", "")) {
+      sql.run(
+          "SET GLOBAL polarj_flashback_window = 3600",
+          "CREATE DATABASE features",
+          "USE features",
+          "CREATE TABLE p (id INT PRIMARY KEY, u INT UNIQUE)",
+          "CREATE TABLE c (p INT, n INT, FOREIGN KEY (p) REFERENCES p (id) ON DELETE CASCADE)",
+          "INSERT INTO p VALUES (1, 1), (2, 2), (3, 3)",
+          "INSERT INTO c SELECT id, 0 FROM p");
+      String time = sql.run("SELECT CONCAT(NOW(6))");
+      String checksum = sql.run("CHECKSUM TABLE p");
+      sql.run("DELETE FROM p WHERE id = 1", "UPDATE p SET u = u - 1", "UPDATE c SET n = 1 LIMIT 1");
+      Path dump = root.resolve("past.sql");
+      Program.run(
+          client(
+              "mysqldump",
+              cluster.proxyPort(),
+              "--single-transaction",
+              "--set-gtid-purged=OFF",
+              "--init-command=SET polarj_as_of_timestamp = '" + time + "'",
+              "--result-file=" + dump,
+              "features"));
+      assertThat(dump).content().contains("(1,1),(2,2),(3,3);", "(1,0),(2,0),(3,0);");
+      assertThat(sql.run("SET polarj_as_of_timestamp = '" + time + "'", "CHECKSUM TABLE p"))
+          .isEqualTo(checksum);
+      sql.run("SET polarj_as_of_timestamp = ''");
+
+      sql.run(
+          "FLASHBACK TABLE p, c TO TIMESTAMP '" + time + "'",
+          "SET GLOBAL polarj_flashback_window = 0");
+    }
+    replica.follow(cluster.proxyPort());
+    replica.catchUp(cluster.proxyPort());
+    try (SqlSession sql = SqlSession.open(replica.mysql().url("mariadb"))) {
+      assertThat(
+              sql.run(
+                  "USE features",
+                  "SELECT GROUP_CONCAT(id, u, n ORDER BY id) FROM p JOIN c ON p = id"))
+          .isEqualTo("110,220,330");
+    }
+  }
+
+  @Test
   void aDumpAndTheStreamAfterItLoseAndRepeatNothingAcrossSwitchovers() throws Exception {
     TransferLoad load = startLoad();
     try {
