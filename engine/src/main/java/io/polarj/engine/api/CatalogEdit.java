@@ -87,7 +87,8 @@ public final class CatalogEdit implements Catalog {
     redefine(child.withConstraints(constraints));
   }
 
-  private static Constraint renamed(Constraint constraint, String from, String to) {
+  /** The constraint of a renamed table: a generated name follows the table's. */
+  public static Constraint renamed(Constraint constraint, String from, String to) {
     String prefix = constraint.generatedNamePrefix(from);
     String name = constraint.name();
     return name.startsWith(prefix)

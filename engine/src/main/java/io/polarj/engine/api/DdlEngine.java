@@ -141,4 +141,9 @@ public interface DdlEngine extends EngineInfo, TableStore {
    * statement fails with {@code Interrupted} and changes nothing.
    */
   default void interruptDefinition(Thread thread) {}
+
+  /** Throws {@code ReadOnly} except on the primary. */
+  default RecycleBin recycleBin() {
+    throw ReadOnlyEngine.refused();
+  }
 }

@@ -12,11 +12,13 @@ public record ObjectKey(Kind kind, String schema, String name) implements Compar
     TRIGGER,
     EVENT,
     ACCOUNT,
-    VARIABLES;
+    VARIABLES,
+    /** A dropped schema in the {@link RecycleBin}. */
+    RECYCLED;
 
     /** Whether an object of this kind belongs to a schema, and is dropped with it. */
     public boolean inSchema() {
-      return this != ACCOUNT && this != VARIABLES;
+      return this != ACCOUNT && this != VARIABLES && this != RECYCLED;
     }
   }
 

@@ -198,7 +198,7 @@ public final class PrimaryBinlog extends StoredBinlog {
     if (event == null) {
       return change.get();
     }
-    LoggedDdl logged = new LoggedDdl(transactions, event.get());
+    LoggedDdl logged = new LoggedDdl(transactions, List.of(event.get()));
     try {
       return dictionary.withCommitAction(logged::activate, change);
     } finally {

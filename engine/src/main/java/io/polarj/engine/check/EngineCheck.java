@@ -12,7 +12,6 @@ import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageSet;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.PartitionName;
-import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.space.SpaceMap;
 import io.polarj.engine.space.SpaceShrinker;
 import io.polarj.engine.table.TableCheck;
@@ -212,7 +211,7 @@ public final class EngineCheck {
       } else if (!reachable.contains(table.id())) {
         findings.add("tables " + table.id() + " and " + named.id() + " are both named " + name);
       }
-      Partitioning.tableIds(table.def()).stream()
+      table.withLeafIds().stream()
           .filter(id -> !view.byId().containsKey(id))
           .forEach(id -> findings.add(name + ": table " + id + " of a partition is missing"));
     }

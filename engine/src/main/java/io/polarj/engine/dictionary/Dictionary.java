@@ -1,5 +1,6 @@
 package io.polarj.engine.dictionary;
 
+import io.polarj.engine.api.BinEntry;
 import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.ObjectKey;
 import io.polarj.engine.btree.BTree;
@@ -12,6 +13,7 @@ import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.Recycled;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -35,7 +37,7 @@ import java.util.function.Supplier;
  * 'M'            u32 format: the volume is complete
  * 'N'            u64 next id of a table or an index
  * 'S' name       its collation's name, or empty for the default: a schema
- * 'X' name       (empty): the schema is being dropped, with all its tables
+ * 'X' name       the schema is being dropped, with all its tables; unless empty, into the bin
  * 'T' u64 id     a table, see TableCodec
  * 'R'            {u32 length, table}...: definitions that supersede older 'T' rows
  * 'A' u64 id     u64 AUTO_INCREMENT bound of a table
@@ -220,13 +222,31 @@ public final class Dictionary {
     for (long id : ids) {
       StoredTable row = table(id);
       StoredTable table = row == null ? batch.get(id) : newest(row, batch);
-      tables.put(id, table == null || dropping.contains(table.def().schema()) ? null : table);
+      tables.put(
+          id,
+          table != null && dropping.contains(table.def().schema())
+              ? afterSchemaDrop(table)
+              : table);
     }
     SortedMap<String, Collation> schemas = changed.schemas ? collations() : null;
     if (schemas != null) {
       schemas.keySet().removeAll(dropping);
     }
     return new CatalogChange(tables, schemas, readObjects(changed, view.objects(), dropping));
+  }
+
+  /** The table as it will be in the recycle bin, or null. */
+  private StoredTable afterSchemaDrop(StoredTable table) {
+    Recycled origin = recycledOrigin(table.def().schema());
+    return origin == null ? null : RecycledRows.of(table, origin, table.def().version());
+  }
+
+  /** Null unless the schema is moving to the recycle bin. */
+  private Recycled recycledOrigin(String schema) {
+    byte[] row = tree.get(key('X', schema));
+    return row == null || row.length == 0
+        ? null
+        : Recycled.ofSchemaKey(new String(row, StandardCharsets.UTF_8));
   }
 
   private CatalogObjects readObjects(
@@ -260,7 +280,7 @@ public final class Dictionary {
     return collations;
   }
 
-  private static Collation collation(String stored) {
+  static Collation collation(String stored) {
     Collation collation = Collation.find(stored);
     if (collation == null) {
       throw new EngineException.Corruption("dictionary: unknown collation " + stored);
@@ -386,12 +406,14 @@ public final class Dictionary {
 
   /**
    * Drops a schema and its tables. The first row written is the commit point and hides them all.
-   * After a crash, {@link #finishSchemaDrops} removes the remaining rows.
+   * After a crash, {@link #finishSchemaDrops} removes the remaining rows. With an origin, which may
+   * be null, they move to the recycle bin.
    */
-  public void dropSchema(String name, CatalogView view) {
+  public void dropSchema(String name, CatalogView view, Recycled origin) {
     finishBatch();
     ChangeScope scope = new ChangeScope(true, objects.keysIn(name));
-    tree.modify(key('X', name), new Change(scope, new byte[0]));
+    String row = origin == null ? "" : origin.schemaKey();
+    tree.modify(key('X', name), new Change(scope, row.getBytes(StandardCharsets.UTF_8)));
     removeSchema(name, view.idsIn(name));
   }
 
@@ -413,10 +435,27 @@ public final class Dictionary {
   }
 
   private void removeSchema(String name, List<Long> tableIds) {
-    tableIds.forEach(this::removeTable);
+    Recycled origin = recycledOrigin(name);
+    if (origin == null) {
+      tableIds.forEach(this::removeTable);
+    } else {
+      recycleSchema(origin, tableIds);
+    }
     objects.removeSchema(name);
     tree.modify(key('S', name), new Change(ChangeScope.SCHEMAS, null));
     tree.modify(key('X', name), new Change(ChangeScope.SCHEMAS, null));
+  }
+
+  /** It can be repeated after a crash, even if some of the objects are already removed. */
+  private void recycleSchema(Recycled origin, List<Long> tableIds) {
+    ObjectKey entry = BinEntry.keyOf(origin);
+    if (objects.load(List.of(entry)).get(entry) == null) {
+      String contents =
+          RecycledRows.encodeSchema(
+              collations().get(origin.schema()), objects.load(objects.keysIn(origin.schema())));
+      putObjects(List.of(entry), CatalogObjects.NONE.with(entry, contents));
+    }
+    tableIds.forEach(id -> putTable(RecycledRows.of(table(id), origin, nextVersion())));
   }
 
   /** Adds a table or replaces its definition. Returns the LSN. */

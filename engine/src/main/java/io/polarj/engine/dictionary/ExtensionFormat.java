@@ -4,6 +4,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.Archiving;
 import io.polarj.engine.schema.PartitionName;
 import io.polarj.engine.schema.Partitioning;
+import io.polarj.engine.schema.Recycled;
 import io.polarj.engine.schema.TableExtension;
 import io.polarj.engine.schema.TableStorage;
 import java.io.ByteArrayInputStream;
@@ -30,6 +31,7 @@ record ExtensionFormat<T extends TableExtension>(
           new ExtensionFormat<>(2, TableStorage.class, StorageCodec::write, StorageCodec::read),
           new ExtensionFormat<>(
               20, Archiving.class, StorageCodec::writeArchiving, StorageCodec::readArchiving),
+          new ExtensionFormat<>(21, Recycled.class, RecycledRows::write, RecycledRows::read),
           new ExtensionFormat<>(
               3, ColumnAttributes.class, ColumnAttributes::write, ColumnAttributes::read),
           new ExtensionFormat<>(

@@ -130,7 +130,10 @@ final class ObjectRows {
   }
 
   private Map<ObjectKey, String> pendingBatch() {
-    byte[] row = tree.get(BATCH);
+    return decodeBatch(tree.get(BATCH));
+  }
+
+  static Map<ObjectKey, String> decodeBatch(byte[] row) {
     List<String> fields = row == null ? List.of() : decode(row, 0);
     if (fields.size() % 4 != 0) {
       throw new EngineException.Corruption("dictionary: truncated batch of catalog objects");

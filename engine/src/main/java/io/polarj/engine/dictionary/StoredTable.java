@@ -6,7 +6,6 @@ import io.polarj.engine.schema.TableDef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * A table as stored in the dictionary: its definition and the roots of its trees. {@code indexes}
@@ -35,7 +34,7 @@ public record StoredTable(TableDef def, List<StoredIndex> indexes, RowLayout lay
 
   /** The table's id, followed by those of its leaves if it is partitioned. */
   public List<Long> withLeafIds() {
-    return Stream.concat(Stream.of(id()), Partitioning.tableIds(def).stream()).toList();
+    return Partitioning.withLeafIds(def);
   }
 
   public int spaceId() {

@@ -24,10 +24,11 @@ public final class EngineDiagnostics {
     this.components = components;
   }
 
-  EngineStatus status() {
+  EngineStatus status(Map<String, Long> jobCounters) {
     Kernel kernel = components.kernel;
     Transactions transactions = components.transactions;
     Map<String, Long> counters = new LinkedHashMap<>(kernel.pool().counters());
+    counters.putAll(jobCounters);
     EngineTable.RowCounts rows = components.tables.counts();
     counters.put("Innodb_rows_read", rows.read().sum());
     counters.put("Innodb_rows_inserted", rows.inserted().sum());

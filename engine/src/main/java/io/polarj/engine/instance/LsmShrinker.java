@@ -1,5 +1,6 @@
 package io.polarj.engine.instance;
 
+import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.PartitionChange;
 import io.polarj.engine.api.TableChange;
@@ -92,10 +93,11 @@ public final class LsmShrinker implements AutoCloseable {
     return replaced;
   }
 
-  /** Rebuilding a cold table would upload it again. */
+  /** Rebuilding a cold table would upload it again. A recycled table must keep its id. */
   private static boolean isCandidate(StoredTable table) {
     return IndexStructure.of(table.def()) == IndexStructure.LSM
-        && !TableStorage.of(table.def()).cold();
+        && !TableStorage.of(table.def()).cold()
+        && !table.def().schema().equals(Catalog.INTERNAL_SCHEMA);
   }
 
   private boolean isDue(TableFile file, SpaceUse earlier) {

@@ -43,7 +43,7 @@ record PartitionExchange(StoredTable table, int position, StoredTable leaf, Stor
    * Indexes are matched by name, because the two tables may have them in different orders. Each
    * keeps the format of its keys.
    */
-  private static StoredTable redefined(StoredTable storage, TableDef def, long version) {
+  static StoredTable redefined(StoredTable storage, TableDef def, long version) {
     List<String> names = storage.def().indexes().stream().map(PartitionExchange::key).toList();
     List<StoredTable.StoredIndex> trees = new ArrayList<>();
     List<IndexDef> indexes = new ArrayList<>();

@@ -8,7 +8,9 @@ import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.partition.PartitionedContents;
 import io.polarj.engine.schema.AutoIncrementSequence;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.Partition;
 import io.polarj.engine.schema.Partitioning;
+import io.polarj.engine.schema.Recycled;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TableStorage;
 import io.polarj.engine.space.SpaceReserve;
@@ -49,6 +51,9 @@ final class PreparedTable {
 
   /** The ids of the leaves that the new definition omits. */
   private final Set<Long> droppedLeaves;
+
+  /** The empty table that lists those leaves in the recycle bin; null if they are deleted. */
+  private StoredTable binEntry;
 
   PreparedTable(
       PrimaryDdl ddl,
@@ -141,6 +146,7 @@ final class PreparedTable {
     changedLeaves.values().forEach(leaf -> load(leaf, builds));
     if (!movesRows() && !droppedLeaves.isEmpty()) {
       SpaceReserve.use(this::createLeaves); // TRUNCATE PARTITION frees space.
+      SpaceReserve.use(this::createBinEntry);
     } else {
       createLeaves();
     }
@@ -173,9 +179,35 @@ final class PreparedTable {
     }
   }
 
+  private void createBinEntry() {
+    Partitioning before = Partitioning.of(old.def());
+    boolean drops = partitioning.leaves().size() < before.leaves().size();
+    Recycled origin =
+        ddl.bin.admit(
+            drops ? Recycled.Cause.DROP_PARTITION : Recycled.Cause.TRUNCATE_PARTITION,
+            old.def().schema());
+    if (origin != null) {
+      Partitioning recycled =
+          before.withLeaves(position -> {
+            Partition leaf = before.leaves().get(position);
+            return droppedLeaves.contains(leaf.tableId()) ? leaf : leaf.withTableId(0);
+          });
+      binEntry =
+          withVersion(
+              ddl.createStorage(
+                  old.def()
+                      .withExtension(Partitioning.class, recycled)
+                      .withExtension(Recycled.class, origin)),
+              0);
+    }
+  }
+
+  private Set<Long> deletedLeaves() {
+    return binEntry == null ? droppedLeaves : Set.of();
+  }
+
   private static StoredTable withVersion(StoredTable table, long version) {
-    TableDef def = table.def();
-    return table.withDef(TableDefinitions.with(def, def.id(), version, def.indexes()));
+    return table.withDef(table.def().withVersion(version));
   }
 
   private void moveRows(TableBuilds builds) {
@@ -213,6 +245,9 @@ final class PreparedTable {
   }
 
   void adjustCounter() {
+    if (binEntry != null && old.def().autoIncrementColumn() >= 0) {
+      contentsOf(binEntry).resetAutoIncrement(tables.nextAutoIncrement(old.id()));
+    }
     own.adjustCounter(() ->
         leafContents()
             .mapToLong(TableContents::lowestAutoIncrement)
@@ -222,9 +257,10 @@ final class PreparedTable {
   /** Releases whatever {@link #load} has created, even if it failed. */
   void abandon() {
     changes().forEach(PreparedChange::abandon);
-    for (StoredTable leaf : newLeaves.values()) {
-      tables.discard(leaf.id());
-      kernel.spaces().drop(leaf.spaceId());
+    for (StoredTable table :
+        Stream.concat(newLeaves.values().stream(), Stream.ofNullable(binEntry)).toList()) {
+      tables.discard(table.id());
+      kernel.spaces().drop(table.spaceId());
     }
   }
 
@@ -250,6 +286,9 @@ final class PreparedTable {
         partitioning.withLeaves(leaf -> partitioning.leaves().get(leaf).withTableId(tableId(leaf)));
     rows.set(0, table.withDef(table.def().withExtension(Partitioning.class, stored)));
     rows.addAll(leaves);
+    if (binEntry != null) {
+      rows.addAll(ddl.bin.recycledRows(binEntry, binEntry.def().extension(Recycled.class)));
+    }
     return rows;
   }
 
@@ -266,13 +305,13 @@ final class PreparedTable {
   List<Long> replacedIds() {
     return Stream.concat(
             changes().stream().filter(PreparedChange::copies).map(PreparedChange::oldId),
-            droppedLeaves.stream())
+            deletedLeaves().stream())
         .toList();
   }
 
   /** After the commit, releases the old tables and the dropped indexes. */
   void releaseOld(DdlStatement statement) {
     changes().forEach(each -> each.releaseOld(statement, catalog.byId().get(each.result().id())));
-    droppedLeaves.forEach(tables::discard);
+    deletedLeaves().forEach(tables::discard);
   }
 }

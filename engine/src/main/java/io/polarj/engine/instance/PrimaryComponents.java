@@ -69,6 +69,7 @@ final class PrimaryComponents {
   final BackgroundRollbacks rollbacks;
   final DdlRunner ddlStatements;
   final TableFiles tableFiles;
+  final SpareSpace spareSpace;
   private final UnusedFiles unusedFiles;
   final StatisticsStore statistics;
 
@@ -113,7 +114,7 @@ final class PrimaryComponents {
     try {
       recovered.checkpoint(kernel.redo().checkpoint().payload());
       PrimaryComponents components =
-          new PrimaryComponents(storage.volume(), config, held, kernel, hooks, recovered, clock);
+          new PrimaryComponents(storage, config, held, kernel, hooks, recovered, clock);
       components.start();
       return components;
     } catch (RuntimeException e) {
@@ -123,14 +124,15 @@ final class PrimaryComponents {
   }
 
   private PrimaryComponents(
-      FileSystem fileSystem,
+      DatabaseStorage storage,
       EngineConfig config,
       boolean held,
       Kernel kernel,
       Hooks hooks,
       RecoveredTransactions recovered,
       InstantSource clock) {
-    this.fileSystem = fileSystem;
+    fileSystem = storage.volume();
+    spareSpace = new SpareSpace(kernel, storage);
     this.config = config;
     this.kernel = kernel;
     this.hooks = hooks;

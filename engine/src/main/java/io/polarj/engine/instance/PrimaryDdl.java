@@ -8,6 +8,7 @@ import io.polarj.engine.api.DdlEngine;
 import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.ObjectKey;
 import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.api.RecycleBin;
 import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.TableChange.Verifier;
 import io.polarj.engine.api.TableRename;
@@ -25,6 +26,7 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.NewFeatures;
 import io.polarj.engine.schema.Partitioning;
+import io.polarj.engine.schema.Recycled;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TableStorage;
 import io.polarj.engine.space.SpaceReserve;
@@ -67,6 +69,7 @@ public abstract sealed class PrimaryDdl implements DdlEngine permits PrimaryEngi
   private final DdlRunner statements;
   private final Object dictionaryLock = new Object();
   private volatile SortSpace sortSpace;
+  final PrimaryRecycleBin bin;
 
   PrimaryDdl(PrimaryComponents components) {
     kernel = components.kernel;
@@ -79,6 +82,12 @@ public abstract sealed class PrimaryDdl implements DdlEngine permits PrimaryEngi
     files = components.tableFiles;
     statements = components.ddlStatements;
     sortSpace = SortSpace.of(SpillSpace.inSystemDirectory(), components.config.bufferPoolBytes());
+    bin = new PrimaryRecycleBin(this, components);
+  }
+
+  @Override
+  public RecycleBin recycleBin() {
+    return bin;
   }
 
   /** Durable on return. Older releases refuse the database from then on. Never lowers the level. */
@@ -144,7 +153,7 @@ public abstract sealed class PrimaryDdl implements DdlEngine permits PrimaryEngi
   }
 
   /** Changes the dictionary and returns when the change is durable and visible. */
-  private <T> T commit(DdlStatement statement, Supplier<T> work) {
+  <T> T commit(DdlStatement statement, Supplier<T> work) {
     T result;
     long lsn;
     synchronized (dictionaryLock) {
@@ -235,11 +244,12 @@ public abstract sealed class PrimaryDdl implements DdlEngine permits PrimaryEngi
     if (!catalog.schemaExists(schema)) {
       throw new EngineException.NoSuchSchema(schema);
     }
-    List<TableDef> dropped = catalog.tables(schema);
+    Recycled origin = bin.admit(Recycled.Cause.DROP_DATABASE, schema);
+    List<TableDef> dropped = origin == null ? catalog.tables(schema) : List.of();
     commit(
         statement,
         () -> {
-          dictionary.dropSchema(schema, catalog.view());
+          dictionary.dropSchema(schema, catalog.view(), origin);
           return null;
         });
     for (TableDef table : dropped) {
@@ -305,7 +315,7 @@ public abstract sealed class PrimaryDdl implements DdlEngine permits PrimaryEngi
     }
   }
 
-  private void requireNewName(TableDef given) {
+  void requireNewName(TableDef given) {
     if (!catalog.schemaExists(given.schema())) {
       throw new EngineException.NoSuchSchema(given.schema());
     }
@@ -354,7 +364,7 @@ public abstract sealed class PrimaryDdl implements DdlEngine permits PrimaryEngi
     return defs;
   }
 
-  private StoredTable require(String schema, String table) {
+  StoredTable require(String schema, String table) {
     StoredTable stored = catalog.view().table(schema, table);
     if (stored == null) {
       throw new EngineException.NoSuchTable(schema, table);
@@ -364,27 +374,38 @@ public abstract sealed class PrimaryDdl implements DdlEngine permits PrimaryEngi
 
   @Override
   public void dropTable(String schema, String table, int waitSeconds) {
-    SpaceReserve.use(() -> remove(schema, table, _ -> {}, waitSeconds));
+    SpaceReserve.use(() -> remove(schema, table, Recycled.Cause.DROP_TABLE, waitSeconds));
   }
 
   @Override
   public void truncateTable(String schema, String table, int waitSeconds) {
-    // The new rows are the commit point: of two tables with one name, the newer wins.
-    SpaceReserve.use(() ->
-        remove(schema, table, old -> dictionary.putTables(buildWithLeaves(old)), waitSeconds));
+
+    SpaceReserve.use(() -> remove(schema, table, Recycled.Cause.TRUNCATE_TABLE, waitSeconds));
   }
 
-  /** Removes a table and then its leaves, which are unreachable without it. */
-  private void remove(String schema, String table, Consumer<TableDef> before, int waitSeconds) {
+  /** Recycles a table, or removes it and then its leaves, which are unreachable without it. */
+  private void remove(String schema, String table, Recycled.Cause cause, int waitSeconds) {
     require(schema, table);
     List<Long> ids =
         change(
             waitSeconds,
             () -> {
               StoredTable stored = require(schema, table);
-              before.accept(stored.def());
-              stored.withLeafIds().forEach(dictionary::removeTable);
-              return stored.withLeafIds();
+              List<StoredTable> rows = new ArrayList<>();
+              if (cause == Recycled.Cause.TRUNCATE_TABLE) {
+                // The new rows are the commit point: of two tables with one name, the newer wins.
+                rows.addAll(buildWithLeaves(stored.def()));
+              }
+              Recycled origin = bin.admit(cause, schema);
+              if (origin != null) {
+                rows.addAll(bin.recycledRows(stored, origin));
+              }
+              if (!rows.isEmpty()) {
+                dictionary.putTables(rows);
+              }
+              List<Long> removed = origin == null ? stored.withLeafIds() : List.of();
+              removed.forEach(dictionary::removeTable);
+              return removed;
             },
             new ObjectName(schema, table));
     ids.forEach(tables::discard);
@@ -511,7 +532,7 @@ public abstract sealed class PrimaryDdl implements DdlEngine permits PrimaryEngi
   }
 
   /** Background rollbacks hold no metadata locks, but need the indexes that they have changed. */
-  private void awaitBackgroundRollbacks(DdlStatement statement, int waitSeconds) {
+  void awaitBackgroundRollbacks(DdlStatement statement, int waitSeconds) {
     transactions.backgroundRollbacks().await(waitSeconds * 1000L, statement::checkInterrupted);
   }
 

@@ -287,7 +287,7 @@ public final class PrimaryEngine extends PrimaryDdl implements Engine {
 
   @Override
   public EngineStatus status() {
-    return diagnostics.status();
+    return diagnostics.status(jobs.retention().counters());
   }
 
   public EngineBounds bounds() {

@@ -4,10 +4,16 @@ import io.polarj.engine.alter.SettledTables;
 import io.polarj.engine.statistics.StatisticsRefresher;
 import org.jspecify.annotations.NullMarked;
 
-/** The background jobs that analyze and rebuild tables. They run only if the server starts them. */
+/**
+ * The background jobs that analyze, rebuild and purge tables. They run only if the server starts
+ * them.
+ */
 @NullMarked
 public record TableJobs(
-    StatisticsRefresher statisticsRefresher, PartitionArchiver archiver, LsmShrinker lsmShrinker) {
+    StatisticsRefresher statisticsRefresher,
+    PartitionArchiver archiver,
+    LsmShrinker lsmShrinker,
+    RetentionJob retention) {
   static TableJobs of(PrimaryEngine engine, PrimaryComponents components) {
     QuietRebuilds rebuilds =
         new QuietRebuilds(
@@ -22,7 +28,8 @@ public record TableJobs(
     return new TableJobs(
         refresher,
         new PartitionArchiver(components, rebuilds),
-        new LsmShrinker(components, rebuilds, components.lsmSizes, refresher::refreshes));
+        new LsmShrinker(components, rebuilds, components.lsmSizes, refresher::refreshes),
+        new RetentionJob(components, engine.bin, engine::flashback));
   }
 
   /** Does not wait for the jobs, which may be blocked until the engine aborts their waits. */
@@ -30,11 +37,13 @@ public record TableJobs(
     statisticsRefresher.stop();
     archiver.stop();
     lsmShrinker.stop();
+    retention.stop();
   }
 
   void close() {
     statisticsRefresher.close();
     archiver.close();
     lsmShrinker.close();
+    retention.close();
   }
 }

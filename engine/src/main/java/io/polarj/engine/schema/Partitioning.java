@@ -147,4 +147,10 @@ public record Partitioning(
         .withOptions(options)
         .withExtensions(List.copyOf(extensions.values()));
   }
+
+  /** A table's id, followed by those of the leaves that have one. */
+  public static List<Long> withLeafIds(TableDef table) {
+    return Stream.concat(Stream.of(table.id()), tableIds(table).stream().filter(id -> id != 0))
+        .toList();
+  }
 }

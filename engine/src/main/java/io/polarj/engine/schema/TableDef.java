@@ -223,6 +223,11 @@ public record TableDef(
         id, version, newSchema, newName, columns, indexes, options, constraints, extensions);
   }
 
+  public TableDef withVersion(long value) {
+    return new TableDef(
+        id, value, schema, name, columns, indexes, options, constraints, extensions);
+  }
+
   public TableDef withIndexes(List<IndexDef> value) {
     return new TableDef(
         id, version, schema, name, columns, value, options, constraints, extensions);

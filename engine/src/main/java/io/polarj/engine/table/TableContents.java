@@ -8,6 +8,8 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Reads the latest row versions without a transaction. They are all committed as long as the caller
@@ -37,18 +39,20 @@ public record TableContents(TableData table) implements TableChange.Contents {
 
   /** Passes on the rows in the order of an index that has one entry for each. */
   public void forEachRow(IndexDef order, Consumer<Object[]> action) {
-    if (order.primary()) {
-      forEachRow(action);
-      return;
-    }
+    rows(order).forEach(action);
+  }
+
+  /** Reads the rows on demand, in the order of such an index. */
+  public Stream<Object[]> rows(IndexDef order) {
     IndexTree index = table.index(order);
     IndexCursor entries = index.tree().ascending(null, null);
-    while (entries.next()) {
-      if (!index.deleted(entries.value())) {
-        byte[] version = table.clustered().tree().get(index.codec().clusteredKey(entries.key()));
-        action.accept(table.rows().decode(Version.checked(version), Version.HEADER));
-      }
-    }
+    return Stream.iterate(entries, IndexCursor::next, UnaryOperator.identity())
+        .filter(entry -> !index.deleted(entry.value()))
+        .map(entry ->
+            order.primary()
+                ? entry.value()
+                : table.clustered().tree().get(index.codec().clusteredKey(entry.key())))
+        .map(version -> table.rows().decode(Version.checked(version), Version.HEADER));
   }
 
   @Override

@@ -95,10 +95,11 @@ public final class UnpublishedCommits {
     boolean changedRows = false;
     UndoLog.Entry entry = undo.forward(commit.position, false);
     for (; !entry.isEnd(); entry = undo.forward(entry.next(), false)) {
-      ddl |= entry.kind() == UndoLayout.KIND_DDL_EVENT;
       changedRows |= entry.isRowChange();
       if (entry.kind() == UndoLayout.KIND_EVENTS || entry.kind() == UndoLayout.KIND_DDL_EVENT) {
-        action.accept(EventRecord.decode(undo.withFullBody(entry).body()));
+        EventRecord record = EventRecord.decode(undo.withFullBody(entry).body());
+        ddl |= entry.kind() == UndoLayout.KIND_DDL_EVENT && !record.events().isEmpty();
+        action.accept(record);
       }
     }
     return new Outcome((entry.endFlags() & UndoLayout.END_ROLLED_BACK) != 0, ddl, changedRows);

@@ -1,0 +1,242 @@
+package io.polarj.engine.instance;
+
+import io.polarj.engine.api.BinEntry;
+import io.polarj.engine.api.Flashback;
+import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.background.BackgroundThread;
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.lock.MetadataMode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Purges the recycle bin's expired and surplus entries. When {@link SpareSpace} runs out, it also
+ * purges the oldest entries or shortens the flashback window, whichever holds more. Thread-safe.
+ */
+@NullMarked
+public final class RetentionJob implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RetentionJob.class);
+  private static final Duration IDLE_PERIOD = Duration.ofSeconds(1);
+  private static final Duration PERIOD = Duration.ofMillis(250);
+
+  /** How long released space may take to show as free on the disks. */
+  static final Duration RELEASE_DELAY = Duration.ofSeconds(15);
+
+  private static final long MIN_HISTORY_BYTES = 1 << 20;
+
+  /** Long enough for the console's samples. */
+  private static final Duration REPORT_PERIOD = Duration.ofMinutes(1);
+
+  private final PrimaryComponents components;
+  private final PrimaryRecycleBin bin;
+  private final Supplier<Flashback> flashback;
+  private final BackgroundThread thread;
+  private final AtomicBoolean started = new AtomicBoolean();
+  private final AtomicLong evictions = new AtomicLong();
+  private final AtomicLong shortenings = new AtomicLong();
+  private volatile Runnable applySettings = () -> {};
+  private volatile List<Deletion> deletions = List.of();
+  private volatile Instant lastRelease = Instant.EPOCH;
+
+  // Guarded by the monitor.
+  private long listedVersion = -1;
+  private List<Deletion> surplus = List.of();
+  private long lastShortfall;
+
+  /** What has been released, but does not show as free yet. */
+  private long pendingBytes;
+
+  RetentionJob(PrimaryComponents components, PrimaryRecycleBin bin, Supplier<Flashback> flashback) {
+    this.components = components;
+    this.bin = bin;
+    this.flashback = flashback;
+    thread = components.kernel.threads().retrying("retention", this::step);
+  }
+
+  public SpareSpace space() {
+    return components.spareSpace;
+  }
+
+  /** Starts the thread unless it is running. It runs {@code settings} after each round. */
+  public void start(Runnable settings) {
+    applySettings = settings;
+    if (started.compareAndSet(false, true)) {
+      thread.start();
+    }
+  }
+
+  private long step() {
+    runOnce(Instant.now());
+    applySettings.run();
+    return (inUse() ? PERIOD : IDLE_PERIOD).toNanos();
+  }
+
+  private boolean inUse() {
+    return !deletions.isEmpty()
+        || !bin.retention().isZero()
+        || !flashback.get().status().limits().window().isZero();
+  }
+
+  /** Runs a round on this thread. */
+  public synchronized void runOnce(Instant now) {
+    list();
+    purge(surplus, Long.MAX_VALUE);
+    list();
+    purge(
+        deletions.stream()
+            .filter(each -> !now.isBefore(each.origin().expiry(bin.retention())))
+            .toList(),
+        Long.MAX_VALUE);
+    list();
+    if (inUse()) {
+      relieve(Math.max(0, -bin.spareBytes()), now);
+      list();
+    }
+  }
+
+  /** Follows the catalog, and measures only the new entries. */
+  private void list() {
+    long version = components.catalog.version();
+    if (version == listedVersion) {
+      return;
+    }
+    Map<Long, Deletion> known = new HashMap<>();
+    deletions.forEach(each -> known.put(each.origin().micros(), each));
+    List<Deletion> current = new ArrayList<>();
+    BinEntry.all(components.catalog).stream()
+        .collect(
+            Collectors.groupingBy(
+                entry -> entry.origin().micros(), TreeMap::new, Collectors.toList()))
+        .forEach((micros, entries) -> {
+          Deletion old = known.get(micros);
+          current.add(
+              old != null && old.entries().size() == entries.size()
+                  ? old
+                  : new Deletion(entries, entries.stream().mapToLong(bin::bytes).sum()));
+        });
+    deletions = current;
+    surplus = Deletion.surplus(current);
+    listedVersion = version;
+  }
+
+  private void relieve(long shortfall, Instant now) {
+    boolean waiting = shortfall > 0 && releasedWithin(RELEASE_DELAY, now);
+    pendingBytes = waiting ? Math.max(0, pendingBytes - Math.max(0, lastShortfall - shortfall)) : 0;
+    lastShortfall = shortfall;
+    if (shortfall <= pendingBytes) {
+      return;
+    }
+    boolean released =
+        flashback.get().status().bytes() > binBytes()
+            ? shorten() || evict(shortfall - pendingBytes)
+            : evict(shortfall - pendingBytes) || shorten();
+    if (released) {
+      lastRelease = now;
+    }
+  }
+
+  private boolean evict(long bytes) {
+    List<Deletion> purged = purge(deletions, bytes);
+    for (Deletion each : purged) {
+      LOG.warn(
+          "storage is almost full: purged {} from the recycle bin",
+          new ObjectName(each.origin().schema(), each.origin().table()));
+      evictions.addAndGet(each.entries().size());
+      pendingBytes += each.bytes();
+    }
+    return !purged.isEmpty();
+  }
+
+  /** A window always has a little history, which must not keep the bin from being purged. */
+  private boolean shorten() {
+    long bytes = flashback.get().status().bytes();
+    if (bytes < MIN_HISTORY_BYTES || !flashback.get().shorten()) {
+      return false;
+    }
+    if (!givesWay()) {
+      LOG.warn("storage is almost full: shortening the flashback window");
+    }
+    shortenings.incrementAndGet();
+    pendingBytes += bytes / 2;
+    return true;
+  }
+
+  /** Purges from the first on until that much is released, in one commit. Returns the purged. */
+  private List<Deletion> purge(List<Deletion> candidates, long bytes) {
+    List<Deletion> locked = new ArrayList<>();
+    if (candidates.isEmpty()) {
+      return locked;
+    }
+    unlessLocked(() ->
+        components.ddlStatements.run(
+            0,
+            statement -> {
+              long left = bytes;
+              for (Deletion each : candidates) {
+                List<ObjectName> names = each.entries().stream().map(BinEntry::storedName).toList();
+                if (left > 0
+                    && unlessLocked(() -> statement.lock(names, MetadataMode.SHARED_UPGRADABLE))) {
+                  locked.add(each);
+                  left -= each.bytes();
+                }
+              }
+              if (!locked.isEmpty()) {
+                bin.purge(locked.stream().flatMap(each -> each.entries().stream()).toList(), 0);
+              }
+            }));
+    return locked;
+  }
+
+  /** A restore or FLUSH TABLES WITH READ LOCK postpones the work to a later round. */
+  private static boolean unlessLocked(Runnable work) {
+    try {
+      work.run();
+      return true;
+    } catch (EngineException.LockWaitTimeout | EngineException.Deadlock _) {
+      return false;
+    }
+  }
+
+  private long binBytes() {
+    return deletions.stream().mapToLong(Deletion::bytes).sum();
+  }
+
+  private boolean releasedWithin(Duration period, Instant now) {
+    return Duration.between(lastRelease, now).abs().compareTo(period) < 0;
+  }
+
+  /** Whether a lack of space has cost entries or history in the last minute. */
+  public boolean givesWay() {
+    return releasedWithin(REPORT_PERIOD, Instant.now());
+  }
+
+  Map<String, Long> counters() {
+    return Map.of(
+        "Polarj_recycle_bin_length",
+            deletions.stream().mapToLong(each -> each.entries().size()).sum(),
+        "Polarj_recycle_bin_bytes", binBytes(),
+        "Polarj_recycle_evictions", evictions.get(),
+        "Polarj_flashback_shortenings", shortenings.get());
+  }
+
+  void stop() {
+    thread.stop();
+  }
+
+  @Override
+  public void close() {
+    thread.close();
+  }
+}
