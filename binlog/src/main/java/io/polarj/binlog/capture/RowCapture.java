@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.polarj.binlog.codec.FieldWriter;
 import io.polarj.binlog.codec.RowsEvent.Layout;
 import io.polarj.engine.api.Row;
-import io.polarj.engine.api.Transaction;
+import io.polarj.engine.api.RowEvents;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.session.binlog.ChangeCapture;
 import java.nio.ByteBuffer;
@@ -23,14 +23,14 @@ final class RowCapture implements ChangeCapture.Rows {
   private static final LoadingCache<TableDef, Layout> LAYOUTS =
       Caffeine.newBuilder().weakKeys().executor(Runnable::run).build(Layout::of);
 
-  private final Transaction transaction;
+  private final RowEvents transaction;
   private final Layout layout;
   private final FieldWriter images = new FieldWriter();
 
   /** Null if the table has a primary key. */
   private final @Nullable KeylessUpdates keyless;
 
-  RowCapture(TableDef table, Transaction transaction) {
+  RowCapture(TableDef table, RowEvents transaction) {
     this.transaction = transaction;
     layout = LAYOUTS.get(table);
     keyless = table.hasPrimaryKey() ? null : new KeylessUpdates(table, layout.update());

@@ -2,6 +2,7 @@ package io.polarj.binlog.capture;
 
 import io.polarj.engine.api.BinlogEvent;
 import io.polarj.engine.api.EngineAdmin;
+import io.polarj.engine.api.RowEvents;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.TableDef;
@@ -36,6 +37,7 @@ import io.polarj.sql.session.binlog.TableEffect;
 import io.polarj.sql.value.charset.ConnectionCharsets;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A session's part in writing the binary log. Used by the session's thread only. */
@@ -78,7 +80,7 @@ public final class SessionCapture implements ChangeCapture {
     if (session.variable(BinlogVariables.FORMAT).equals("STATEMENT")) {
       throw ReplicationError.BINLOG_STMT_MODE_AND_ROW_ENGINE.with();
     }
-    return new RowCapture(table, transaction);
+    return new RowCapture(table, transaction::logRow);
   }
 
   @Override
@@ -193,9 +195,23 @@ public final class SessionCapture implements ChangeCapture {
     engine.binlog().logDdl(() -> generated(text).event(schema, CharacterSet.UTF8MB4, false), drop);
   }
 
+  @Override
+  public void logAs(String schema, String sql, Runnable ddl) {
+    PendingStatement pending = generated(sql, session.variable(Variables.SQL_MODE));
+    engine.binlog().logDdl(() -> pending.event(schema, CharacterSet.UTF8MB4, false), ddl);
+  }
+
+  @Override
+  public Consumer<Object[]> insertions(TableDef table, RowEvents events) {
+    return new RowCapture(table, events)::inserted;
+  }
+
   private PendingStatement generated(String text) {
-    SqlModes modes =
-        SqlModes.DEFAULT.with(SqlMode.ANSI_QUOTES, session.sqlMode(SqlMode.ANSI_QUOTES));
+    return generated(
+        text, SqlModes.DEFAULT.with(SqlMode.ANSI_QUOTES, session.sqlMode(SqlMode.ANSI_QUOTES)));
+  }
+
+  private PendingStatement generated(String text, SqlModes modes) {
     MySqlParser.Parsed parsed =
         MySqlParser.parse(text, new ParserOptions(modes, ConnectionCharsets.UTF8));
     return new PendingStatement(parsed.statement(), parsed.outline(), session);

@@ -27,6 +27,7 @@ import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.admin.Definers;
+import io.polarj.sql.exec.ddl.RecycleProcedures;
 import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.metadata.account.Grant;
 import io.polarj.sql.metadata.account.Privilege;
@@ -85,6 +86,9 @@ final class Authorizer {
       case BinlogCommand command -> binlog(command);
       case ReplicaCommand _ -> privileges.requireGlobal(SUPER, Privilege.REPLICATION_SLAVE_ADMIN);
       case ProgramDdl ddl -> programDdl(ddl);
+      // These check the privileges on the original of an entry.
+      case ProgramCommand.Call call
+          when RecycleProcedures.Procedure.named(call.name(), session).isPresent() -> {}
       case ProgramCommand.Call call ->
           privileges.require(Privilege.EXECUTE, routine(RoutineKind.PROCEDURE, call.name()));
       case ProgramCommand.Signal _, ProgramCommand.GetDiagnostics _ -> {}

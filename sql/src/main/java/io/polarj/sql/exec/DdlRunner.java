@@ -9,9 +9,11 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.sql.bind.Binder;
 import io.polarj.sql.bind.BoundQuery;
 import io.polarj.sql.catalog.CatalogTables;
+import io.polarj.sql.catalog.system.StoredViews;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.ddl.DdlExecutor;
+import io.polarj.sql.exec.ddl.RecycleProcedures;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.parse.ast.TableName;
@@ -116,6 +118,23 @@ public final class DdlRunner {
     } catch (EngineException e) {
       throw EngineErrors.translated(e, DdlTarget.name(ddl), server.primaryAddress());
     }
+  }
+
+  /** Runs a procedure of dbms_recycle. The sink gets only a result set. */
+  public void call(
+      Session session,
+      RecycleProcedures.Procedure procedure,
+      List<String> arguments,
+      StoredViews views,
+      ResultSink sink) {
+    if (procedure != RecycleProcedures.Procedure.SHOW_TABLES) {
+      if (session.locks().tablesLocked()) {
+        throw SqlError.LOCK_OR_ACTIVE_TRANSACTION.with();
+      }
+      begin(session);
+    }
+    new RecycleProcedures(session, new ColumnDefaults(binder), views)
+        .call(procedure, arguments, sink);
   }
 
   private DdlExecutor ddlExecutor(Session session) {

@@ -52,7 +52,7 @@ public final class SessionBinlog {
     return log().awaitPosition(snapshot, timeout, session::checkInterrupted);
   }
 
-  private boolean logsChanges() {
+  public boolean logsChanges() {
     return !session.services().engine().readOnly()
         && log().enabled()
         && session.variable(BinlogVariables.SQL_LOG_BIN);

@@ -88,7 +88,7 @@ public final class StoredViews {
   }
 
   /** The view's query, or empty if it no longer fits its tables. */
-  private Optional<ViewQuery> tryBind(ViewDefinition view, Session session) {
+  public Optional<ViewQuery> tryBind(ViewDefinition view, Session session) {
     return tryBind(view, session, binder);
   }
 

@@ -26,7 +26,7 @@ public final class PartitionText {
   private final String quote;
   private final String comment;
 
-  PartitionText(TableDef table, String quote) {
+  public PartitionText(TableDef table, String quote) {
     this.table = table;
     this.partitioning = Partitioning.of(table);
     this.quote = quote;
@@ -97,7 +97,7 @@ public final class PartitionText {
         + (method.listing() == Listing.COUNTED ? "\n" + keyword + "S " + count : "");
   }
 
-  private String partition(int position) {
+  public String partition(int position) {
     Partition partition = partitioning.partitions().get(position);
     Method method = partitioning.method();
     String values = values(partition, method);

@@ -1,12 +1,9 @@
 package io.polarj.sql.exec.admin;
 
 import io.polarj.engine.api.Catalog;
-import io.polarj.engine.schema.CharacterSet;
-import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.catalog.text.TypeText;
+import io.polarj.sql.catalog.text.ProgramText;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.event.Event;
 import io.polarj.sql.metadata.event.Schedule;
@@ -15,14 +12,11 @@ import io.polarj.sql.metadata.program.Routine;
 import io.polarj.sql.metadata.program.RoutineKind;
 import io.polarj.sql.metadata.program.TableTriggers;
 import io.polarj.sql.metadata.program.Trigger;
-import io.polarj.sql.parse.Programs;
 import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Store;
-import io.polarj.sql.value.type.MySqlTypes;
 import java.time.LocalDateTime;
 import java.util.List;
-import java.util.StringJoiner;
 
 /** The SHOW statements for routines, triggers and events. */
 final class ShowPrograms {
@@ -83,59 +77,10 @@ final class ShowPrograms {
         .row(
             routine.name(),
             context.modes().toString(),
-            routine.showsSourceTo(session.privileges()) ? definition(routine) : null,
+            routine.showsSourceTo(session.privileges()) ? ProgramText.of(routine) : null,
             context.clientCharset().sqlName(),
             context.connectionCollation(),
             context.databaseCollation());
-  }
-
-  private static String definition(Routine routine) {
-    StringJoiner lines = new StringJoiner("\n    ", "", "\n" + routine.source().body());
-    lines.add(
-        header(routine.context(), routine.kind().name(), routine.name())
-            + "("
-            + routine.source().parameters()
-            + ")"
-            + (routine.kind() == RoutineKind.FUNCTION
-                ? returns(Programs.of(routine).result().type())
-                : ""));
-    Routine.Characteristics given = routine.characteristics();
-    if (!given.dataAccess().equals(Routine.Characteristics.DEFAULT.dataAccess())) {
-      lines.add(given.dataAccess());
-    }
-    if (given.deterministic()) {
-      lines.add("DETERMINISTIC");
-    }
-    if (given.invoker()) {
-      lines.add("SQL SECURITY INVOKER");
-    }
-    if (!given.comment().isEmpty()) {
-      lines.add("COMMENT " + TypeText.quote(given.comment()));
-    }
-    return lines.toString();
-  }
-
-  private static String returns(ColumnType type) {
-    String text = " RETURNS " + TypeText.full(type);
-    if (!MySqlTypes.isText(type.kind())) {
-      return text;
-    }
-    CharacterSet charset = type.collation().characterSet();
-    return text
-        + " CHARSET "
-        + charset.sqlName()
-        + (type.collation().equals(charset.defaultCollation())
-            ? ""
-            : " COLLATE " + type.collation().sqlName());
-  }
-
-  private static String header(CreationContext context, String kind, String name) {
-    return "CREATE DEFINER="
-        + context.definer().toSql()
-        + " "
-        + kind
-        + " "
-        + Identifiers.quote(name);
   }
 
   ShowTable triggers(List<TableDef> tables) {
@@ -182,16 +127,7 @@ final class ShowPrograms {
     }
     Trigger trigger = TableTriggers.of(table).find(name.name());
     CreationContext context = trigger.context();
-    String definition =
-        String.join(
-            " ",
-            header(context, "TRIGGER", trigger.name()),
-            trigger.point().timing(),
-            trigger.point().event(),
-            "ON",
-            Identifiers.quote(table.name()),
-            "FOR EACH ROW",
-            trigger.body());
+    String definition = ProgramText.of(trigger, table);
     return new ShowTable()
         .text("Trigger", "sql_mode")
         .longText("SQL Original Statement")
@@ -252,16 +188,7 @@ final class ShowPrograms {
       throw SqlError.EVENT_DOES_NOT_EXIST.with(name.name());
     }
     CreationContext context = event.context();
-    Event.Options options = event.options();
-    String definition =
-        "%s ON SCHEDULE %s ON COMPLETION %s %s%s DO %s"
-            .formatted(
-                header(context, "EVENT", event.name()),
-                event.schedule().toSql(),
-                options.onCompletion(),
-                options.status().clause(),
-                options.comment().isEmpty() ? "" : " COMMENT " + TypeText.quote(options.comment()),
-                event.body());
+    String definition = ProgramText.of(event);
     return new ShowTable()
         .text("Event", "sql_mode", "time_zone")
         .longText("Create Event")

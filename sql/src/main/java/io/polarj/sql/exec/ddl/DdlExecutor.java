@@ -80,6 +80,9 @@ public final class DdlExecutor {
         TableDef table = existing(truncate.table());
         Store store = Store.of(table);
         rules(store).requireTruncatable(table);
+        if (store.has(Capability.DURABILITY)) {
+          RecycleProcedures.warnIfBypassed(session);
+        }
         store.tables(session).truncateTable(table.schema(), table.name(), waitSeconds);
       }
       case CreateIndex create ->
@@ -311,6 +314,7 @@ public final class DdlExecutor {
   /** Refuses to drop referenced tables, and locks the parents that lose a child. */
   private void prepareToDrop(List<TableDef> tables) {
     rules(Store.ENGINE).requireDroppable(tables);
+    RecycleProcedures.warnIfBypassed(session);
     engine.blockWriters(
         Reference.declaredBy(tables.stream()).stream().map(Reference::parent).toList(),
         waitSeconds);

@@ -79,7 +79,7 @@ record ExchangeRun(DdlEngine engine, Session session, TableDef table, TableDef o
   }
 
   /** Everything that decides how rows and keys are stored. */
-  private static List<Object> shape(TableDef def) {
+  static List<Object> shape(TableDef def) {
     List<List<Object>> columns =
         def.columns().stream()
             .map(c ->
@@ -94,7 +94,11 @@ record ExchangeRun(DdlEngine engine, Session session, TableDef table, TableDef o
         def.indexes().stream()
             .map(i ->
                 List.<Object>of(
-                    i.name().toLowerCase(Locale.ROOT), i.unique(), i.kind(), i.columns()))
+                    i.name().toLowerCase(Locale.ROOT),
+                    i.unique(),
+                    i.kind(),
+                    i.columns(),
+                    i.options().words()))
             .collect(Collectors.toSet());
     // The rows keep their storage, which archiving can change at any time.
     List<TableExtension> extensions =
@@ -108,7 +112,7 @@ record ExchangeRun(DdlEngine engine, Session session, TableDef table, TableDef o
         : type;
   }
 
-  private static Set<String> checks(TableDef def) {
+  static Set<String> checks(TableDef def) {
     return def.checks().stream()
         .filter(CheckConstraint::enforced)
         .map(CheckConstraint::condition)

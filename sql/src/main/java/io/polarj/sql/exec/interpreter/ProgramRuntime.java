@@ -5,6 +5,9 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.exec.ddl.RecycleProcedures;
+import io.polarj.sql.expr.Values;
+import io.polarj.sql.expr.convert.TypedValue;
 import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.account.Resource;
 import io.polarj.sql.metadata.event.Event;
@@ -29,6 +32,8 @@ import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.session.result.RowCollector;
 import io.polarj.sql.value.type.Collations;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Predicate;
@@ -66,7 +71,11 @@ public final class ProgramRuntime implements StoredPrograms {
   public void run(ProgramCommand command, Object[] parameters, ResultSink sink) {
     Frame.Caught caught = running() ? frames.element().caught.peek() : null;
     switch (command) {
-      case ProgramCommand.Call call -> new ProcedureCall(this, session, call).run(parameters, sink);
+      case ProgramCommand.Call call ->
+          RecycleProcedures.Procedure.named(call.name(), session)
+              .ifPresentOrElse(
+                  builtIn -> callBuiltIn(builtIn, call, parameters, sink),
+                  () -> new ProcedureCall(this, session, call).run(parameters, sink));
       case ProgramCommand.Signal signal -> {
         new Diagnostics(this, session, caught).signal(signal);
         sink.ok(0, 0, "");
@@ -76,6 +85,37 @@ public final class ProgramRuntime implements StoredPrograms {
         sink.ok(0, 0, "");
       }
     }
+  }
+
+  private void callBuiltIn(
+      RecycleProcedures.Procedure procedure,
+      ProgramCommand.Call call,
+      Object[] bound,
+      ResultSink sink) {
+    if (substatementKind != null) {
+      throw SqlError.STMT_NOT_ALLOWED_IN_SF_OR_TRG.with(procedure);
+    }
+    session.placement().requirePrimary();
+    session.consistency().awaitReadable();
+    List<String> arguments = new ArrayList<>();
+    int position = 0;
+    for (ProgramCommand.Argument argument : call.arguments()) {
+      Object value =
+          evaluate(
+              argument.value(),
+              Arrays.copyOfRange(bound, position, position + argument.parameterCount()));
+      if (value == null) {
+        throw SqlError.WRONG_ARGUMENTS.with(procedure);
+      }
+      arguments.add(Values.toText(value instanceof TypedValue typed ? typed.value() : value));
+      position += argument.parameterCount();
+    }
+    engine.ddl().call(session, procedure, arguments, engine.views(), results(sink));
+    sink.ok(0, 0, "");
+  }
+
+  private ProgramResults results(ResultSink sink) {
+    return sink instanceof ProgramResults nested ? nested : new ProgramResults(session, sink);
   }
 
   @Override
@@ -194,12 +234,7 @@ public final class ProgramRuntime implements StoredPrograms {
   private boolean interpret(Frame frame, ResultSink sink) {
     frames.push(frame);
     try {
-      return new Interpreter(
-              this,
-              session,
-              frame,
-              sink instanceof ProgramResults shared ? shared : new ProgramResults(session, sink))
-          .run();
+      return new Interpreter(this, session, frame, results(sink)).run();
     } finally {
       frames.pop();
     }

@@ -2,6 +2,8 @@ package io.polarj.sql.metadata.variable;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.CatalogObjects;
+import io.polarj.engine.api.Engine;
+import io.polarj.platform.FormatLevel;
 import io.polarj.sql.error.SqlException;
 import java.util.Comparator;
 import java.util.function.UnaryOperator;
@@ -16,6 +18,7 @@ public final class GlobalVariables {
   private static final Logger LOG = LoggerFactory.getLogger(GlobalVariables.class);
   private static final long NOT_LOADED = -1;
 
+  private final Object retentionLock = new Object();
   private volatile VariableValues values = VariableValues.DEFAULTS;
   private volatile CatalogObjects followed;
   private long persistedGeneration = NOT_LOADED;
@@ -75,6 +78,17 @@ public final class GlobalVariables {
       define(name, value);
     } catch (SqlException | IllegalArgumentException e) {
       LOG.warn("ignoring the persisted value of {}; use RESET PERSIST: {}", name, e.getMessage());
+    }
+  }
+
+  /** Passes the {@link RetentionVariables} on if the engine is a primary that supports them. */
+  public void applyRetention(Engine engine) {
+    if (!engine.readOnly() && engine.formatLevel().atLeast(FormatLevel.V0_4)) {
+      // An older value must not overtake a newer one. Unlike the monitor, this lock may wait for
+      // I/O.
+      synchronized (retentionLock) {
+        RetentionVariables.apply(values, engine);
+      }
     }
   }
 }

@@ -26,6 +26,7 @@ public final class VariableCatalog {
               CharsetVariables.ALL,
               QueryVariables.ALL,
               ReplicationVariables.ALL,
+              RetentionVariables.ALL,
               SlowLogVariables.ALL,
               TableVariables.ALL,
               ServerFacts.ALL,

@@ -1,11 +1,13 @@
 package io.polarj.sql.session.binlog;
 
 import io.polarj.engine.api.Row;
+import io.polarj.engine.api.RowEvents;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.parse.ast.Outline;
 import io.polarj.sql.parse.ast.Statement;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,16 @@ public interface ChangeCapture {
         @Override
         public void dropTable(String schema, String name, Runnable drop) {
           drop.run();
+        }
+
+        @Override
+        public void logAs(String schema, String sql, Runnable ddl) {
+          ddl.run();
+        }
+
+        @Override
+        public Consumer<Object[]> insertions(TableDef table, RowEvents events) {
+          return _ -> {};
         }
       };
 
@@ -75,4 +87,10 @@ public interface ChangeCapture {
 
   /** Drops a table. Its children may be dropped only by the next step of the statement. */
   void dropTable(String schema, String name, Runnable drop);
+
+  /** Runs DDL, and logs it as if the session had sent this statement in that schema. */
+  void logAs(String schema, String sql, Runnable ddl);
+
+  /** Logs the rows that DDL gives to a table. */
+  Consumer<Object[]> insertions(TableDef table, RowEvents events);
 }

@@ -8,6 +8,7 @@ import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.variable.GlobalVariables;
 import io.polarj.sql.metadata.variable.PersistedVariables;
+import io.polarj.sql.metadata.variable.RetentionVariables;
 import io.polarj.sql.metadata.variable.SystemVariable;
 import io.polarj.sql.metadata.variable.VariableCatalog;
 import io.polarj.sql.metadata.variable.VariableValues;
@@ -52,11 +53,19 @@ public final class GlobalAssignments {
       }
       stopsWriters |= (Boolean) value;
     }
+    requireFormat(variable, value);
     changes.add(new Change<>(variable, value));
   }
 
   <T> void persist(SystemVariable<T> variable, T value, boolean atStartOnly) {
+    requireFormat(variable, value);
     persisted.add(stored -> stored.with(variable, value, atStartOnly));
+  }
+
+  private <T> void requireFormat(SystemVariable<T> variable, T value) {
+    if (RetentionVariables.ALL.contains(variable) && !variable.initial().equals(value)) {
+      session.services().engine().requireFormat(FormatLevel.V0_4, variable.name());
+    }
   }
 
   void apply() {
@@ -76,6 +85,9 @@ public final class GlobalAssignments {
     } catch (RuntimeException e) {
       globals.update(now -> now.reverting(before, after));
       throw e;
+    }
+    if (changes.stream().map(Change::variable).anyMatch(RetentionVariables.ALL::contains)) {
+      globals.applyRetention(session.services().engine());
     }
   }
 
