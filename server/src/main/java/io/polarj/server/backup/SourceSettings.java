@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The settings that a backup carries: sizes and the binary log, but no secrets, paths or addresses.
+ * The settings that a backup carries: sizes, retention and the binary log, but no secrets, paths or
+ * addresses.
  */
 public final class SourceSettings {
   private static final List<Setting<?>> KEPT =
@@ -34,6 +35,12 @@ public final class SourceSettings {
     // A restored cluster would otherwise remove its binary log. Release 0.2 knows none of these.
     if (settings.get(Keys.BINLOG)) {
       List.of(Keys.BINLOG, Keys.BINLOG_RETENTION, Keys.BINLOG_SIZE_MAX)
+          .forEach(setting -> values.put(setting.name(), settings.text(setting)));
+    }
+    // Likewise for its history. Release 0.3 knows none of these.
+    if (!settings.get(Keys.FLASHBACK_WINDOW).isZero()
+        || !settings.get(Keys.RECYCLE_RETENTION).isZero()) {
+      List.of(Keys.RECYCLE_RETENTION, Keys.FLASHBACK_WINDOW, Keys.FLASHBACK_SIZE_MAX)
           .forEach(setting -> values.put(setting.name(), settings.text(setting)));
     }
     return values;

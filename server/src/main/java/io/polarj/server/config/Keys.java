@@ -197,6 +197,25 @@ public final class Keys {
           "0",
           "Size of the binary log above which its oldest files are removed: the default of polarj_binlog_size_max. 0 means a tenth of volume.size.");
 
+  public static final Setting<Duration> RECYCLE_RETENTION =
+      declare(
+          "recycle.retention",
+          duration(SECONDS, "0", "365d"),
+          "0",
+          "How long the recycle bin keeps dropped and truncated tables: the default of polarj_recycle_retention. 0 turns it off.");
+  public static final Setting<Duration> FLASHBACK_WINDOW =
+      declare(
+          "flashback.window",
+          duration(SECONDS, "0", "365d"),
+          "0",
+          "How far back AS OF and FLASHBACK TABLE reach: the default of polarj_flashback_window. 0 turns them off.");
+  public static final Setting<Long> FLASHBACK_SIZE_MAX =
+      declare(
+          "flashback.size.max",
+          size(),
+          "0",
+          "Size of the history above which the flashback window is shortened: the default of polarj_flashback_size_max. 0 means no limit.");
+
   public static final Setting<Boolean> SLOW_QUERY_LOG =
       declare(
           "slow.query.log",

@@ -42,6 +42,10 @@ final class Problems {
       if (writeError != null) {
         found.add(new Problem(Kind.NODE, Severity.ERROR, name + " cannot write", writeError));
       }
+      if (node.details().containsKey(NodeReport.RETENTION_SHORTENED)) {
+        String text = "Low space is emptying the recycle bin or shortening the flashback window";
+        found.add(new Problem(Kind.STORAGE, Severity.WARNING, text, "Add space, or drop tables."));
+      }
       String archiveError = node.details().get("archive_error");
       if (archiveError != null) {
         found.add(new Problem(Kind.BACKUP, Severity.ERROR, "Redo archiving fails", archiveError));

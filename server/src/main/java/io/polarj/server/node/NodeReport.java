@@ -31,6 +31,9 @@ public record NodeReport(
 
   public static final String PURGE_HELD_SECONDS = "purge_held_seconds";
 
+  /** The detail of a primary that has just given up recycled tables or history for space. */
+  public static final String RETENTION_SHORTENED = "retention_shortened";
+
   /** The detail that says why a primary's writes fail or hang. */
   static final String WRITE_ERROR = "write_error";
 

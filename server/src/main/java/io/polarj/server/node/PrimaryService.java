@@ -67,6 +67,7 @@ final class PrimaryService implements WriterService {
       engine.abandon();
       throw e;
     }
+    engine.jobs().retention().space().capacity(context.access()::capacity);
     standbyRequests = StandbyRequests.ofPrimary(context, engine, shipper);
     replication =
         PrimaryReplication.start(
@@ -155,6 +156,9 @@ final class PrimaryService implements WriterService {
     details.put(NodeReport.FORMAT_LEVEL, String.valueOf(engine.formatLevel().code()));
     if (engine.diagnostics().refusesOverwrites()) {
       details.put(ServiceInfo.OVERWRITES_REFUSED, "true");
+    }
+    if (engine.jobs().retention().givesWay()) {
+      details.put(NodeReport.RETENTION_SHORTENED, "true");
     }
     PurgeStatus purge = engine.purgeStatus().orElseThrow();
     details.put("purge_backlog", String.valueOf(purge.backlog()));

@@ -50,6 +50,7 @@ final class SqlFront {
   private final long startedMillis = SystemClock.INSTANCE.wallMillis();
   private final Accounts accounts;
   private final BinlogSetup binlog;
+  private final RetentionSetup retention;
   private final SslContext tls;
   private final SslContext standbyTls;
   private Member primary;
@@ -61,6 +62,7 @@ final class SqlFront {
     Settings settings = node.settings();
     accounts = Accounts.of(settings.users());
     binlog = new BinlogSetup(settings, globals);
+    retention = new RetentionSetup(settings, globals);
     tls = SqlTls.forClients(settings);
     standbyTls = SqlTls.forStandbys(settings);
     if (!settings.get(Keys.PERSISTED_VARIABLES)) {
@@ -156,6 +158,7 @@ final class SqlFront {
       primary.jobs().archiver().start();
       primary.jobs().lsmShrinker().start();
       binlog.applyTo(primary);
+      retention.applyTo(primary);
       primary
           .bounds()
           .purgeHorizon()

@@ -14,6 +14,7 @@ import io.polarj.platform.net.Link;
 import io.polarj.platform.net.Message;
 import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceKind;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -103,11 +104,15 @@ final class PageServerData implements LogMemberData {
     PageMessage.ServerStatus status = running.status();
     boolean seeded = status.storedLsn() != PageMessage.NO_LSN;
     String state = seeded ? ServiceInfo.SERVING : Progress.STARTING;
+    File disk = root().toFile();
+    long spareBytes = DiskHeadroom.ofDisk(disk.getTotalSpace(), disk.getUsableSpace());
     return new Progress(
         status.outOfSpace() ? ServiceInfo.OUT_OF_SPACE : state,
         Math.max(0, status.storedLsn()),
         Math.max(0, status.appliedLsn()),
-        seeded ? Map.of() : Map.of("seeded_pages", String.valueOf(status.seededPages())));
+        seeded
+            ? Map.of(DiskHeadroom.SPARE_BYTES, String.valueOf(spareBytes))
+            : Map.of("seeded_pages", String.valueOf(status.seededPages())));
   }
 
   @Override

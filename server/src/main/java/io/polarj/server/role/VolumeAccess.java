@@ -1,5 +1,6 @@
 package io.polarj.server.role;
 
+import io.polarj.engine.instance.SpareSpace;
 import io.polarj.engine.logservice.LogDirectory;
 import io.polarj.engine.logservice.LogExport;
 import io.polarj.engine.logservice.LogStorage;
@@ -62,6 +63,7 @@ public final class VolumeAccess implements AutoCloseable {
   private final ClusterIdentity cluster;
   private LogStorage logStorage;
   private VolumeGrowth growth;
+  private DiskHeadroom disks;
 
   private VolumeAccess(
       ThreadLoop loop,
@@ -145,7 +147,13 @@ public final class VolumeAccess implements AutoCloseable {
   private VolumeAccess growing(Settings settings) {
     growth = new VolumeGrowth(client, volume, mount, settings.get(Keys.VOLUME_SIZE_MAX));
     mount.whenFull(growth::growFor);
+    disks = new DiskHeadroom(client, volume.replicas(), cluster.usesLog());
     return this;
+  }
+
+  /** What limits a read-write volume apart from its present size. Does not block. */
+  public SpareSpace.Capacity capacity() {
+    return new SpareSpace.Capacity(growth.reachableBytes(), disks.bytes());
   }
 
   /** Grows a read-write volume in the background if it is filling up. */

@@ -34,6 +34,8 @@ final class VolumeGrowth {
   private final String limit;
   private final AtomicBoolean checking = new AtomicBoolean();
   private long notBeforeNanos = System.nanoTime();
+  private volatile boolean failing;
+  private volatile boolean atLimit;
 
   VolumeGrowth(PolarCtrlClient polarCtrl, VolumeInfo volume, PfsVolume mount, long maxBytes) {
     this.polarCtrl = polarCtrl;
@@ -63,7 +65,8 @@ final class VolumeGrowth {
     SpaceStat space = mount.space();
     long chunks = mount.volumeBytes() / volume.chunkBytes();
     long step = Math.min(Math.ceilDiv(chunks, 2), Math.min(MAX_STEP_CHUNKS, maxChunks - chunks));
-    if (step <= 0
+    atLimit = step <= 0;
+    if (atLimit
         || space.freeBytes() - bytes > space.totalBytes() / 4
         || System.nanoTime() - notBeforeNanos < 0) {
       return;
@@ -71,10 +74,17 @@ final class VolumeGrowth {
     try {
       report(request(chunks, step));
       mount.grow();
+      failing = false;
     } catch (StartException e) {
+      failing = true;
       notBeforeNanos = System.nanoTime() + RETRY.toNanos();
       LOG.warn("{}", e.getMessage());
     }
+  }
+
+  /** The size to which the volume can grow, or 0 if it is at its limit or the last step failed. */
+  long reachableBytes() {
+    return failing || atLimit ? 0 : maxChunks * volume.chunkBytes();
   }
 
   /** Halves a step for which the ChunkServers lack the capacity. */
