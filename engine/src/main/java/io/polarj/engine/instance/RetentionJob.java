@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
@@ -31,8 +30,11 @@ public final class RetentionJob implements AutoCloseable {
   private static final Duration IDLE_PERIOD = Duration.ofSeconds(1);
   private static final Duration PERIOD = Duration.ofMillis(250);
 
-  /** How long released space may take to show as free on the disks. */
-  static final Duration RELEASE_DELAY = Duration.ofSeconds(15);
+  /** How long the space of a deleted file may take to show as free on the disks. */
+  private static final Duration DELETION_DELAY = Duration.ofSeconds(40);
+
+  /** How long the undo file takes to shrink. It may need several steps before it does. */
+  private static final Duration UNDO_DELAY = Duration.ofSeconds(12);
 
   private static final long MIN_HISTORY_BYTES = 1 << 20;
 
@@ -41,7 +43,7 @@ public final class RetentionJob implements AutoCloseable {
 
   private final PrimaryComponents components;
   private final PrimaryRecycleBin bin;
-  private final Supplier<Flashback> flashback;
+  private final Flashback flashback;
   private final BackgroundThread thread;
   private final AtomicBoolean started = new AtomicBoolean();
   private final AtomicLong evictions = new AtomicLong();
@@ -54,14 +56,15 @@ public final class RetentionJob implements AutoCloseable {
   private long listedVersion = -1;
   private List<Deletion> surplus = List.of();
   private long lastShortfall;
+  private Duration releaseDelay = Duration.ZERO;
 
   /** What has been released, but does not show as free yet. */
   private long pendingBytes;
 
-  RetentionJob(PrimaryComponents components, PrimaryRecycleBin bin, Supplier<Flashback> flashback) {
+  RetentionJob(PrimaryComponents components, PrimaryRecycleBin bin) {
     this.components = components;
     this.bin = bin;
-    this.flashback = flashback;
+    flashback = components.flashback;
     thread = components.kernel.threads().retrying("retention", this::step);
   }
 
@@ -86,7 +89,7 @@ public final class RetentionJob implements AutoCloseable {
   private boolean inUse() {
     return !deletions.isEmpty()
         || !bin.retention().isZero()
-        || !flashback.get().status().limits().window().isZero();
+        || !flashback.status().limits().window().isZero();
   }
 
   /** Runs a round on this thread. */
@@ -132,14 +135,14 @@ public final class RetentionJob implements AutoCloseable {
   }
 
   private void relieve(long shortfall, Instant now) {
-    boolean waiting = shortfall > 0 && releasedWithin(RELEASE_DELAY, now);
+    boolean waiting = shortfall > 0 && releasedWithin(releaseDelay, now);
     pendingBytes = waiting ? Math.max(0, pendingBytes - Math.max(0, lastShortfall - shortfall)) : 0;
     lastShortfall = shortfall;
     if (shortfall <= pendingBytes) {
       return;
     }
     boolean released =
-        flashback.get().status().bytes() > binBytes()
+        flashback.status().bytes() > binBytes()
             ? shorten() || evict(shortfall - pendingBytes)
             : evict(shortfall - pendingBytes) || shorten();
     if (released) {
@@ -155,14 +158,15 @@ public final class RetentionJob implements AutoCloseable {
           new ObjectName(each.origin().schema(), each.origin().table()));
       evictions.addAndGet(each.entries().size());
       pendingBytes += each.bytes();
+      releaseDelay = DELETION_DELAY;
     }
     return !purged.isEmpty();
   }
 
   /** A window always has a little history, which must not keep the bin from being purged. */
   private boolean shorten() {
-    long bytes = flashback.get().status().bytes();
-    if (bytes < MIN_HISTORY_BYTES || !flashback.get().shorten()) {
+    long bytes = flashback.status().bytes();
+    if (bytes < MIN_HISTORY_BYTES || !flashback.shorten()) {
       return false;
     }
     if (!givesWay()) {
@@ -170,6 +174,7 @@ public final class RetentionJob implements AutoCloseable {
     }
     shortenings.incrementAndGet();
     pendingBytes += bytes / 2;
+    releaseDelay = UNDO_DELAY;
     return true;
   }
 

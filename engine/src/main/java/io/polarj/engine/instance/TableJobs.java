@@ -29,7 +29,7 @@ public record TableJobs(
         refresher,
         new PartitionArchiver(components, rebuilds),
         new LsmShrinker(components, rebuilds, components.lsmSizes, refresher::refreshes),
-        new RetentionJob(components, engine.bin, engine::flashback));
+        new RetentionJob(components, engine.bin));
   }
 
   /** Does not wait for the jobs, which may be blocked until the engine aborts their waits. */

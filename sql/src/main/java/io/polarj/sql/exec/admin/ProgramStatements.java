@@ -248,9 +248,7 @@ public final class ProgramStatements {
     session
         .ddl()
         .run(
-            List.of(
-                name,
-                new ObjectName(schema, "#trigger " + trigger.name().toLowerCase(Locale.ROOT))),
+            List.of(name, TableTriggers.lockName(schema, trigger.name())),
             true,
             () -> {
               TableDef table = catalog.table(schema, tableName);

@@ -40,7 +40,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class RecycleProcedures {
-  private static final int MAX_NAME_LENGTH = 64;
 
   /** Each procedure with its possible numbers of arguments. */
   public enum Procedure {
@@ -220,7 +219,7 @@ public final class RecycleProcedures {
   }
 
   private static ObjectName validName(String schema, String table) {
-    if (table.isEmpty() || table.length() > MAX_NAME_LENGTH || !MysqlNames.isValid(table)) {
+    if (!MysqlNames.isValid(table)) {
       throw SqlError.WRONG_ARGUMENTS.with(
           Procedure.RESTORE_TABLE + ": '" + table + "' is not a valid table name");
     }

@@ -185,6 +185,8 @@ final class TableRestore {
   private List<Trigger> missingTriggers() {
     List<Trigger> missing = new ArrayList<>();
     for (Trigger trigger : TableTriggers.of(recycled).all()) {
+      engine.blockDdl(
+          List.of(TableTriggers.lockName(target.schema(), trigger.name())), steps.waitSeconds());
       TableDef owner = TableTriggers.owner(engine.catalog(), target.schema(), trigger.name());
       if (!target.schema().equals(origin.schema())) {
         steps.warn(

@@ -3,6 +3,7 @@ package io.polarj.sql.exec.interpreter;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.audit.AuditClass;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.exec.ddl.RecycleProcedures;
@@ -96,6 +97,9 @@ public final class ProgramRuntime implements StoredPrograms {
       throw SqlError.STMT_NOT_ALLOWED_IN_SF_OR_TRG.with(procedure);
     }
     session.placement().requirePrimary();
+    if (procedure != RecycleProcedures.Procedure.SHOW_TABLES) {
+      session.audit().reclassify(AuditClass.DDL);
+    }
     session.consistency().awaitReadable();
     List<String> arguments = new ArrayList<>();
     int position = 0;

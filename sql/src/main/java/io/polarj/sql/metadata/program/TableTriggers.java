@@ -2,12 +2,14 @@ package io.polarj.sql.metadata.program;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.ObjectKey;
+import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableIndex;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.ObjectType;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 
 /**
@@ -34,6 +36,11 @@ public record TableTriggers(List<Trigger> all) {
   /** The table that has the trigger, or null. */
   public static TableDef owner(Catalog catalog, String schema, String trigger) {
     return catalog.find(BY_TRIGGER, indexKey(schema, trigger)).stream().findAny().orElse(null);
+  }
+
+  /** The metadata lock that keeps a trigger's name unique in its schema. */
+  public static ObjectName lockName(String schema, String trigger) {
+    return new ObjectName(schema, "#trigger " + trigger.toLowerCase(Locale.ROOT));
   }
 
   private static String indexKey(String schema, String trigger) {

@@ -31,12 +31,6 @@ public final class RetentionVariables {
   static void apply(VariableValues globals, Engine primary) {
     primary.recycleBin().retention(Duration.ofSeconds(globals.get(RECYCLE_SECONDS)));
     Duration window = Duration.ofSeconds(globals.get(FLASHBACK_SECONDS));
-    Flashback.Limits limits =
-        window.isZero()
-            ? Flashback.Limits.OFF
-            : new Flashback.Limits(window, globals.get(FLASHBACK_BYTES));
-    if (!limits.equals(primary.flashback().status().limits())) {
-      primary.flashback().configure(limits);
-    }
+    primary.flashback().configure(new Flashback.Limits(window, globals.get(FLASHBACK_BYTES)));
   }
 }
