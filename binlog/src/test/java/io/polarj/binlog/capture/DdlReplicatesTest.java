@@ -8,7 +8,9 @@ import io.polarj.sql.corpus.Corpus;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
+import io.polarj.sql.protocol.RecycleHistory;
 import io.polarj.sql.protocol.ServerFixture;
+import io.polarj.sql.protocol.SqlClient;
 import io.polarj.sql.reference.PrivateReplica;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -94,6 +96,19 @@ class DdlReplicatesTest {
   void ddlThatAReplicaCannotRepeatGivesAWarning(String statements) throws SQLException {
     assertThat(warningsOf(statements)).as(statements).contains(1592);
     assertThat(faultsOfReplica()).as(statements).isNotEmpty();
+  }
+
+  @Test
+  void aReplicaFollowsRestoresFromTheRecycleBin() throws SQLException {
+    warningsOf("DO 0");
+    replica.follow(server.port());
+    try (SqlClient sql = new SqlClient(server.port(), "root");
+        RecycleHistory history = new RecycleHistory(sql, Long.getLong("polarj.seed", 1))) {
+      history.undoEachStatement();
+      assertThat(replica.differences(server.port())).isEmpty();
+      history.run(40);
+      assertThat(replica.differences(server.port())).isEmpty();
+    }
   }
 
   /** MySQL parses a program before it looks for the database, so nothing is created. */

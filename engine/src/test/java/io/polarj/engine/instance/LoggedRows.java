@@ -7,6 +7,7 @@ import io.polarj.engine.api.BinlogEvent;
 import io.polarj.engine.api.BinlogFile;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.EventReader;
+import io.polarj.engine.api.RowEvents;
 import io.polarj.engine.api.StoredEvent;
 import io.polarj.engine.api.Transaction;
 import java.nio.ByteBuffer;
@@ -29,8 +30,12 @@ final class LoggedRows {
   /** {@code padding} makes the row's image larger. */
   static void insert(Engine engine, Transaction transaction, long id, int padding) {
     Fixture.insert(engine, transaction, id, id, null);
+    log(transaction::logRow, id, padding);
+  }
+
+  static void log(RowEvents events, long id, int padding) {
     ByteBuffer image = ByteBuffer.allocate(12 + padding).order(ByteOrder.LITTLE_ENDIAN);
-    transaction.logRow(TABLE_MAP, ROWS, image.putLong(0, id).putInt(8, padding));
+    events.logRow(TABLE_MAP, ROWS, image.putLong(0, id).putInt(8, padding));
   }
 
   static void commit(Engine engine, long id, int padding) {

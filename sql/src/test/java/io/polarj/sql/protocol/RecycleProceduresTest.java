@@ -1,0 +1,202 @@
+package io.polarj.sql.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.engine.instance.SpareSpace;
+import io.polarj.platform.FormatLevel;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The recycle bin as clients use it. */
+@NullMarked
+@Tag("slow")
+final class RecycleProceduresTest {
+  private static final String SHOW = "CALL dbms_recycle.show_tables()";
+
+  private final ServerFixture server;
+  private final SqlClient root;
+
+  RecycleProceduresTest(@TempDir Path directory) throws IOException, SQLException {
+    server = ServerFixture.start(directory);
+    root = new SqlClient(server.port, "root");
+    root.run("SET PERSIST polarj_recycle_retention = 3600");
+  }
+
+  @AfterEach
+  void stop() throws SQLException {
+    try (server;
+        root) {
+      assertThat(server.engine.diagnostics().check()).isEmpty();
+    }
+  }
+
+  private String newest() throws SQLException {
+    return root.rows(SHOW).getLast().split(" ", -1)[1];
+  }
+
+  private String restore(String moreArguments) throws SQLException {
+    return "CALL dbms_recycle.restore_table('" + newest() + "'" + moreArguments + ")";
+  }
+
+  @Test
+  void randomHistoriesAgreeWithTheModel() throws SQLException {
+    for (int i = 0; i < Integer.getInteger("polarj.seeds", 1); i++) {
+      try (RecycleHistory history = new RecycleHistory(root, Long.getLong("polarj.seed", 1) + i)) {
+        history.undoEachStatement();
+        history.run(300);
+      }
+    }
+  }
+
+  @Test
+  void restoreKeepsTheFileAndTheCounter() throws SQLException {
+    root.run(
+        "CREATE TABLE t (id SERIAL) AUTO_INCREMENT = 50",
+        "INSERT INTO t VALUES ()",
+        "ALTER TABLE t ADD n INT DEFAULT 7");
+    long id = server.engine.catalog().table("test", "t").id();
+    for (String accident : List.of("DROP TABLE t", "TRUNCATE t", "DROP DATABASE test")) {
+      root.run(accident, "CREATE DATABASE IF NOT EXISTS test", "USE test");
+      root.run(restore(""), "INSERT INTO t VALUES ()");
+      assertThat(server.engine.catalog().table("test", "t").id()).isEqualTo(id);
+    }
+    assertThat(root.rows("TABLE t")).containsExactly("50 7", "51 7", "52 7", "53 7");
+
+    root.run("ALTER TABLE t PARTITION BY HASH (id) PARTITIONS 2", "TRUNCATE t");
+    root.run(restore(""), "ALTER TABLE t TRUNCATE PARTITION p0");
+    root.run(restore(", 'test', 'u'"), "INSERT INTO u VALUES ()");
+    assertThat(root.rows("SELECT id FROM u ORDER BY id")).containsExactly("50", "52", "54");
+  }
+
+  @Test
+  void droppedRangeReturnsOnlyWhileItsSuccessorHasNoneOfItsRows() throws SQLException {
+    for (String key : List.of("", ", KEY (n)", ", KEY (n DESC)")) {
+      root.run(
+          "CREATE TABLE t (n INT"
+              + key
+              + ") PARTITION BY RANGE (n) (PARTITION a VALUES LESS THAN (5), PARTITION b VALUES LESS THAN MAXVALUE)",
+          "INSERT INTO t VALUES (1), (9)",
+          "ALTER TABLE t DROP PARTITION a",
+          "INSERT INTO t VALUES (2)");
+      assertThat(root.error(restore(""))).as(key).isEqualTo(1050);
+      root.run("DELETE FROM t WHERE n = 2", restore(""));
+      assertThat(root.rows("SELECT n FROM t WHERE n < 5")).containsExactly("1");
+      root.run("DROP TABLE t");
+    }
+  }
+
+  @Test
+  void entriesAreHiddenAndBindNothing() throws SQLException {
+    root.run(
+        "CREATE TABLE p (id INT PRIMARY KEY)",
+        "CREATE TABLE c (id INT, CONSTRAINT fk FOREIGN KEY (id) REFERENCES p (id))",
+        "CREATE TRIGGER g BEFORE INSERT ON c FOR EACH ROW DO 1");
+    List<String> databases = root.rows("SHOW DATABASES");
+    root.run("DROP TABLE c");
+    assertThat(root.rows("SHOW DATABASES")).isEqualTo(databases);
+    assertThat(
+            root.rows(
+                "SELECT 1 FROM information_schema.tables WHERE table_name = '" + newest() + "'"))
+        .isEmpty();
+    assertThat(root.error("TABLE `#polarj`." + newest())).isNotZero();
+    assertThat(root.error("DROP TABLE `#polarj`." + newest())).isEqualTo(1044);
+    assertThat(root.error(restore(", '#polarj', 'x'"))).isEqualTo(1044);
+
+    root.run(
+        "ALTER TABLE p MODIFY id BIGINT",
+        "CREATE TRIGGER g BEFORE INSERT ON p FOR EACH ROW DO 2",
+        restore(""));
+    assertThat(root.rows("SHOW WARNINGS").toString())
+        .contains("Trigger 'g' was not restored", "Foreign key 'fk' was not restored");
+  }
+
+  @Test
+  void privilegesOfTheOriginalApply() throws SQLException {
+    root.run(
+        "CREATE DATABASE hr",
+        "CREATE TABLE hr.pay (n INT)",
+        "DROP TABLE hr.pay",
+        "CREATE USER bob",
+        "GRANT ALL ON test.* TO bob");
+    try (SqlClient bob = new SqlClient(server.port, "bob")) {
+      String purge = "CALL dbms_recycle.purge_table('" + newest() + "')";
+      assertThat(bob.rows(SHOW)).isEmpty();
+      assertThat(bob.error(purge)).isEqualTo(1146);
+      root.run("GRANT CREATE, INSERT ON hr.* TO bob");
+      assertThat(bob.rows(SHOW)).hasSize(1);
+      assertThat(bob.error(purge)).isEqualTo(1142);
+      assertThat(bob.error(restore(""))).isEqualTo(1142);
+      root.run("GRANT ALTER, DROP ON hr.* TO bob");
+      assertThat(bob.error(restore(", 'test', 'mine'"))).isEqualTo(1142);
+      bob.run(restore(""));
+
+      root.run("CREATE PROCEDURE hr.p() DO 1", "DROP DATABASE hr");
+      assertThat(bob.error("CALL dbms_recycle.restore_db('hr')")).isEqualTo(1044);
+      bob.run("CALL dbms_recycle.purge_table('" + bob.row(SHOW).split(" ", -1)[1] + "')");
+      assertThat(root.rows(SHOW)).isEmpty();
+    }
+  }
+
+  @Test
+  void wrongCallsLeaveTheEntry() throws SQLException {
+    root.run(
+        "CREATE TABLE t (n INT)",
+        "TRUNCATE t",
+        "ALTER TABLE t ADD m INT",
+        "CREATE FUNCTION f() RETURNS INT BEGIN CALL dbms_recycle.purge_table('x'); RETURN 1; END",
+        "CREATE PROCEDURE p() " + SHOW);
+    assertThat(
+            Stream.of(
+                    restore(""),
+                    restore(", 'test'"),
+                    restore(", 'test', ''"),
+                    restore(", 'test', NULL"),
+                    restore(", 'absent', 't'"),
+                    "DO f()")
+                .map(root::error))
+        .containsExactly(1050, 1318, 1210, 1210, 1049, 1336);
+    try (SqlClient reader = new SqlClient(server.readOnlyPort, "root")) {
+      assertThat(reader.rows("CALL p()")).hasSize(1);
+      assertThat(reader.error(restore(", 'test', 'u'"))).isEqualTo(1290);
+    }
+    try (Connection connection =
+            DriverManager.getConnection(
+                server.mysqlUrl("useServerPrepStmts=true&characterEncoding=latin1"));
+        PreparedStatement call =
+            connection.prepareStatement("CALL DBMS_RECYCLE.restore_table(?, DATABASE(), ?)")) {
+      call.setString(1, newest());
+      call.setString(2, "u");
+      call.execute();
+    }
+    assertThat(root.rows("SHOW TABLES")).containsExactly("t", "u");
+  }
+
+  @Test
+  void dropWarnsIfStorageIsTooFullForTheBin() throws SQLException {
+    server.engine.jobs().retention().space().capacity(() -> new SpareSpace.Capacity(0, -1));
+    root.run("CREATE TABLE t (n INT)", "DROP TABLE t");
+    assertThat(root.row("SHOW WARNINGS")).contains("almost full");
+    assertThat(root.rows(SHOW)).isEmpty();
+  }
+
+  @Test
+  void retentionNeedsTheNewFormat(@TempDir Path other) throws IOException, SQLException {
+    try (ServerFixture old = ServerFixture.start(other, FormatLevel.V0_3);
+        SqlClient sql = new SqlClient(old.port, "root")) {
+      assertThat(sql.error("SET GLOBAL polarj_recycle_retention = 1")).isNotZero();
+      assertThat(sql.error("SET PERSIST_ONLY polarj_flashback_window = 1")).isNotZero();
+      sql.run("SET GLOBAL polarj_recycle_retention = 0");
+    }
+  }
+}
