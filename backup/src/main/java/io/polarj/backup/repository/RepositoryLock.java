@@ -4,6 +4,7 @@ import io.polarj.platform.loop.PeriodicTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -66,13 +67,35 @@ public final class RepositoryLock implements AutoCloseable {
     }
   }
 
+  /** Whether a backup or prune may be running. Writes nothing, so it cannot make one fail. */
+  public static boolean isHeld(Repository repository) throws IOException {
+    for (String key : repository.store().list(PREFIX)) {
+      if (liveHolder(repository, key).isPresent()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private void removeIfExpired(String other) throws IOException {
+    Optional<Holder> holder = liveHolder(repository, other);
+    if (holder.isPresent()) {
+      throw new IOException(
+          "%s is in use by a %s (pid %d, object %s); retry when it has finished"
+              .formatted(
+                  repository.location(), holder.get().operation(), holder.get().pid(), other));
+    }
+    repository.store().delete(other);
+  }
+
+  private static Optional<Holder> liveHolder(Repository repository, String other)
+      throws IOException {
     Holder holder;
     try {
       holder = repository.readJson(other, Holder.class);
     } catch (DamagedObjectException e) {
       if (!repository.store().list(PREFIX).contains(other)) {
-        return; // It was released after the listing.
+        return Optional.empty(); // It was released after the listing.
       }
       throw new IOException(e.getMessage() + "; delete it if no backup or prune is running", e);
     }
@@ -81,12 +104,8 @@ public final class RepositoryLock implements AutoCloseable {
             && (holder.pid() == ProcessHandle.current().pid()
                 ? !HELD.contains(other)
                 : ProcessHandle.of(holder.pid()).isEmpty());
-    if (!ended && System.currentTimeMillis() - holder.millis() < EXPIRY_MILLIS) {
-      throw new IOException(
-          "%s is in use by a %s (pid %d, object %s); retry when it has finished"
-              .formatted(repository.location(), holder.operation(), holder.pid(), other));
-    }
-    repository.store().delete(other);
+    boolean expired = System.currentTimeMillis() - holder.millis() >= EXPIRY_MILLIS;
+    return ended || expired ? Optional.empty() : Optional.of(holder);
   }
 
   /** Identifies the scope in which process ids are comparable. */

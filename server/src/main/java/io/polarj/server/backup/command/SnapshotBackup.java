@@ -6,12 +6,14 @@ import io.polarj.backup.cold.ColdTarget;
 import io.polarj.backup.repository.KnownStores;
 import io.polarj.backup.repository.Manifest;
 import io.polarj.backup.repository.Repository;
+import io.polarj.backup.repository.RepositoryLock;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.mount.ClusterAddress;
 import io.polarj.pfs.mount.RemoteVolume;
 import io.polarj.polarctrl.view.SnapshotView;
+import io.polarj.server.admin.SnapshotOwner;
 import io.polarj.server.admin.VolumeAdmin;
 import io.polarj.server.backup.SourceSettings;
 import io.polarj.server.command.RemoteCtrl;
@@ -21,17 +23,17 @@ import io.polarj.server.config.StartException;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.SnapshotStorage;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Backs up a running cluster from a temporary snapshot. */
 public final class SnapshotBackup {
-  private static final String LABEL = SnapshotView.TEMPORARY + "backup by process ";
-  private static final Pattern OWNER = Pattern.compile(LABEL + "(\\d{1,18}) on (.*)");
+  private static final String LABEL = SnapshotView.TEMPORARY + "backup ";
+
+  /** The time that a backup gets between taking its snapshot and locking the target. */
+  private static final long LOCKING_MILLIS = 300_000;
 
   private SnapshotBackup() {}
 
@@ -40,12 +42,19 @@ public final class SnapshotBackup {
       throws IOException {
     ClusterIdentity cluster = RemoteCtrl.running(data);
     Settings settings = Settings.read(data);
-    String host = Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
-    String label = LABEL + ProcessHandle.current().pid() + " on " + host;
-    Thread onInterrupt = new Thread(() -> deleteSnapshot(data, label), "backup-cleanup");
-    try (VolumeAdmin admin = new VolumeAdmin(data)) {
-      admin.deleteSnapshots(other -> abandoned(other, host));
-      admin.snapshots().forEach(other -> warnIfForeign(other, host));
+    try (SnapshotOwner owner = new SnapshotOwner(data);
+        VolumeAdmin admin = new VolumeAdmin(data)) {
+      String label = owner.label(labelPrefix(repository));
+      Thread onInterrupt = new Thread(() -> deleteSnapshot(data, label), "backup-cleanup");
+      for (SnapshotView other : admin.snapshots()) {
+        if (isAbandoned(other, owner, repository)) {
+          admin.deleteSnapshots(other.name()::equals);
+        } else if (other.name().startsWith(LABEL) && !owner.isLocal(other.name())) {
+          output.accept(
+              "warning: snapshot %1$d is labelled '%2$s'. If that backup has ended, run `polarj ctl snapshot delete db %1$d`"
+                  .formatted(other.number(), other.name()));
+        }
+      }
       Runtime.getRuntime().addShutdownHook(onInterrupt);
       try {
         SnapshotView snapshot = admin.takeSnapshot(label);
@@ -102,22 +111,21 @@ public final class SnapshotBackup {
         error -> output.accept("warning: " + error.getMessage() + "; the next backup tries again"));
   }
 
-  /** Only the host that runs a backup can tell whether its process has ended. */
-  static boolean abandoned(String label, String host) {
-    Matcher owner = OWNER.matcher(label);
-    return owner.matches()
-        && owner.group(2).equals(host)
-        && ProcessHandle.of(Long.parseLong(owner.group(1))).isEmpty();
+  static String labelPrefix(Repository repository) {
+    return LABEL + "to target " + HexFormat.of().toHexDigits(repository.location().hashCode());
   }
 
-  private static void warnIfForeign(SnapshotView snapshot, String host) {
-    Matcher owner = OWNER.matcher(snapshot.name());
-    if (owner.matches() && !owner.group(2).equals(host)) {
-      System.out.printf(
-          "warning: snapshot %1$d belongs to a backup on %2$s. If that backup has ended, run"
-              + " `polarj ctl snapshot delete db %1$d`%n",
-          snapshot.number(), owner.group(2));
+  /** A backup on another host, such as a former primary's, has ended if its target is unlocked. */
+  static boolean isAbandoned(SnapshotView snapshot, SnapshotOwner owner, Repository repository)
+      throws IOException {
+    String label = snapshot.name();
+    if (owner.isLocal(label)) {
+      return label.startsWith(LABEL) && owner.isAbandoned(label);
     }
+    return label.startsWith(labelPrefix(repository))
+        && System.currentTimeMillis() - snapshot.createdMillis() > LOCKING_MILLIS
+        && repository.exists()
+        && !RepositoryLock.isHeld(repository);
   }
 
   private static void deleteSnapshot(Path data, String label) {
