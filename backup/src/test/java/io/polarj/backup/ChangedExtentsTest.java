@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.backup.archive.Segment;
 import io.polarj.backup.repository.Contents;
+import io.polarj.backup.repository.Extent;
+import io.polarj.backup.repository.KnownStores;
+import io.polarj.backup.repository.Manifest;
 import io.polarj.backup.repository.Region;
 import io.polarj.backup.repository.Repository;
 import io.polarj.engine.api.IsolationLevel;
@@ -19,15 +22,18 @@ import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.platform.FormatLevel;
 import io.polarj.platform.disk.Directories;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -90,6 +96,46 @@ class ChangedExtentsTest {
         default -> assertThat(backUp()).contains("unchanged");
       }
     }
+  }
+
+  @Test
+  void anIncrementalBackupEqualsAFullOneOfTheSameSnapshot() throws IOException {
+    write(100, 1); // The first backup has this change only in its redo.
+    backUp();
+    write(700, 15);
+    write(ROWS, 100);
+    cluster.archive();
+    cluster.checkpoint();
+    try (SnapshotVolume snapshot = cluster.snapshot()) {
+      assertThat(contents(snapshot, target, /* full= */ false))
+          .isEqualTo(contents(snapshot, mounts.targets.getLast(), /* full= */ true));
+    }
+  }
+
+  /** Backs the snapshot up, and describes the extents and the redo that a restore would read. */
+  private List<String> contents(SnapshotVolume snapshot, String location, boolean full)
+      throws IOException {
+    Repository repository = mounts.repository(location);
+    List<String> output = new CopyOnWriteArrayList<>();
+    Manifest backup =
+        new BackupWriter(
+                repository,
+                DatabaseStorage.onVolume(snapshot.files()),
+                KnownStores.on(snapshot.files()),
+                Optional.empty(),
+                new BackupWriter.Options(0, false, false, false, full),
+                output::add)
+            .write(System.currentTimeMillis(), Map.of());
+    assertThat(output.toString().contains("unchanged")).isNotEqualTo(full);
+    Contents contents = Contents.read(repository, backup);
+    List<String> parts = new ArrayList<>(List.of(backup.start() + " to " + backup.endLsn()));
+    for (Extent extent : contents.allExtents(repository)) {
+      parts.add(extent.firstPageId() + " " + Arrays.hashCode(extent.read(repository)));
+    }
+    for (String block : contents.redo()) {
+      parts.add("redo " + Arrays.hashCode(repository.readBlock(block)));
+    }
+    return parts;
   }
 
   @Test

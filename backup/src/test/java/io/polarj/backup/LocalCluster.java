@@ -46,6 +46,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 
 /**
  * A primary, a standby or a branch in this process. It connects a real engine to this module as the
@@ -78,6 +79,9 @@ final class LocalCluster implements AutoCloseable {
 
   /** The setting {@code backup.archive}. */
   private Optional<String> archive = Optional.empty();
+
+  /** Dates the backups. */
+  LongSupplier clock = System::currentTimeMillis;
 
   ModelTables tables = ModelTables.EMPTY;
 
@@ -180,6 +184,10 @@ final class LocalCluster implements AutoCloseable {
     return volume.files();
   }
 
+  SnapshotVolume snapshot() throws IOException {
+    return volume.snapshot();
+  }
+
   PrimaryEngine engine() {
     return engine;
   }
@@ -259,7 +267,7 @@ final class LocalCluster implements AutoCloseable {
                   Optional.of(commandMember()),
                   options,
                   backupOutput::add)
-              .write(System.currentTimeMillis(), Map.of());
+              .write(clock.getAsLong(), Map.of());
       mounts.ifMounted(target, repository -> assertSamePages(repository, backup, snapshot.files()));
       return backup;
     }

@@ -35,13 +35,14 @@ public final class ScaleCommand implements Callable<Integer> {
   private enum Kind {
     DATA,
     THIN,
-    TABLES
+    TABLES,
+    INCREMENTAL
   }
 
   @Spec private CommandSpec spec;
 
   @Option(names = "--scenarios", split = ",", paramLabel = "NAME", description = "What to measure.")
-  private List<Kind> scenarios = List.of(Kind.values());
+  private List<Kind> scenarios = List.of(Kind.DATA, Kind.THIN, Kind.TABLES);
 
   @Option(names = "--sizes", split = ",", paramLabel = "MIB", description = "Sizes of the data.")
   private List<Integer> sizes = List.of(0, 1024, 4096, 12288);
@@ -87,6 +88,15 @@ public final class ScaleCommand implements Callable<Integer> {
           for (long size : sizes) {
             figures.beginColumn(size + " MiB");
             run(figures, SMALL_POOLS, operations -> LargeTableScenario.run(operations, size << 20));
+          }
+        }
+        case INCREMENTAL -> {
+          for (long size : sizes.stream().filter(size -> size > 0).toList()) {
+            figures.beginColumn(size + " MiB");
+            run(
+                figures,
+                SMALL_POOLS,
+                operations -> IncrementalBackupScenario.run(operations, size));
           }
         }
         case THIN -> {
