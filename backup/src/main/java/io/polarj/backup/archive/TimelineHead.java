@@ -57,7 +57,7 @@ public record TimelineHead(
   }
 
   /** Whether the log up to this head is a prefix of that history. */
-  boolean belongsTo(Timelines history) {
+  public boolean belongsTo(Timelines history) {
     return history.contains(timelines.idAt(endLsn), endLsn);
   }
 
