@@ -93,6 +93,30 @@ groups:
           summary: "The latest backup has failed"
           description: "The console's event log shows the error."
 
+      - alert: PolarJBackupOverdue
+        expr: polarj_db_backup_age_seconds and polarj_db_backup_overdue == 1
+        for: 1h
+        labels: {severity: critical}
+        annotations:
+          summary: "The last backup is {{ $value | humanizeDuration }} old"
+          description: "+Inf means that no backup is known. polarj status shows the cause."
+
+      - alert: PolarJBackupScheduleFailing
+        expr: polarj_db_backup_schedule_failing == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Scheduled backups or prunes fail"
+          description: "polarj status shows the error."
+
+      - alert: PolarJBackupVerificationFailed
+        expr: polarj_db_backup_verify_failed == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The backup target failed its verification"
+          description: "polarj backup verify names the damaged or missing objects."
+
       - alert: PolarJCertificateExpiring
         expr: polarj_db_certificate_days < 14
         for: 1h

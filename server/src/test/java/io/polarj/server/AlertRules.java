@@ -14,6 +14,14 @@ final class AlertRules {
   /** The one metric of the rules that needs several hosts. */
   static final String STORE_MEMBER = "polarj_ctrl_store_member_up";
 
+  /** The metrics of the rules that need {@code backup.schedule}. */
+  static final List<String> SCHEDULE =
+      List.of(
+          "polarj_db_backup_age_seconds",
+          "polarj_db_backup_overdue",
+          "polarj_db_backup_schedule_failing",
+          "polarj_db_backup_verify_failed");
+
   private AlertRules() {}
 
   /** The metrics that the rules name, with the label that they match, and a scrape lacks. */

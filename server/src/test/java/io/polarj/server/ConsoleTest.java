@@ -212,6 +212,7 @@ class ConsoleTest {
         .atMost(Duration.ofMinutes(1))
         .untilAsserted(() ->
             assertThat(AlertRules.missingIn(send("GET", "/metrics", TOKEN, "").body()))
+                .filteredOn(metric -> !AlertRules.SCHEDULE.contains(metric))
                 .containsExactly(AlertRules.STORE_MEMBER));
   }
 

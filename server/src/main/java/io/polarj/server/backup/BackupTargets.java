@@ -80,6 +80,13 @@ public final class BackupTargets {
         .map(target -> open(target, settings));
   }
 
+  /** Refuses the settings of a schedule's target now, before they could fail a promotion. */
+  public static void checkScheduled(Settings settings) {
+    if (settings.get(Keys.BACKUP_SCHEDULE).isPresent()) {
+      open(defaultTarget(settings), settings).close();
+    }
+  }
+
   /** Starts archiving if it is configured. Call this while the engine still holds all redo. */
   public static Optional<RedoArchiver> startArchiver(
       RedoFeed redo, KnownStores known, long volumeBytes, Settings settings) {

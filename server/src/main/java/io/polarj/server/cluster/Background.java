@@ -5,6 +5,7 @@ import io.polarj.platform.loop.PeriodicTask;
 import io.polarj.server.log.LogRotation;
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.foreign.Arena;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +22,9 @@ import org.slf4j.LoggerFactory;
 public final class Background {
   /** For a supervised role: Ctrl-C then reaches only the supervisor, which stops roles in order. */
   static final String OWN_GROUP = "polarj.own.group";
+
+  /** For a job: it halts when its standard input closes, as it does if the parent is killed. */
+  static final String ENDS_WITH_PARENT = "polarj.ends.with.parent";
 
   private static final Logger LOG = LoggerFactory.getLogger(Background.class);
   private static final String OUTPUT = "polarj.output";
@@ -57,6 +61,25 @@ public final class Background {
     } else if (Boolean.getBoolean(OWN_GROUP)) {
       warnIfFailed("leave the terminal's process group", Syscall.SETPGID.call(0, 0));
     }
+    if (Boolean.getBoolean(ENDS_WITH_PARENT)) {
+      haltAtEndOfInput(1);
+    }
+  }
+
+  /** Starts a thread that halts this process when standard input closes. */
+  public static Thread haltAtEndOfInput(int exitCode) {
+    return Thread.ofPlatform()
+        .name("input")
+        .daemon()
+        .start(() -> {
+          try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+            LOG.warn("standard input was closed; this process exits");
+          } catch (IOException e) {
+            LOG.error("reading standard input failed; this process exits", e);
+          }
+          Runtime.getRuntime().halt(exitCode);
+        });
   }
 
   /** Replaces the descriptors, so that the JVM's own messages reach the new file too. */

@@ -59,6 +59,7 @@ public record ClusterStart(
       HostPlan plan = ConfigurationException.checking(this::configure);
       BackupTargets.archive(plan.settings())
           .ifPresent(store -> progress.accept("redo archive " + store.location()));
+      BackupTargets.checkScheduled(plan.settings());
       prepare(directory, plan);
       Launcher launcher =
           processes

@@ -20,6 +20,20 @@ public final class JavaCommand {
     return of(List.of("-XX:+UseSerialGC"), arguments);
   }
 
+  /** The command line of a command that runs at low priority and ends with this process. */
+  static List<String> job(List<String> arguments) {
+    List<String> options =
+        List.of(
+            "-XX:+UseSerialGC",
+            "-XX:+ExitOnOutOfMemoryError",
+            "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"),
+            "-D" + Background.OWN_GROUP + "=true",
+            "-D" + Background.ENDS_WITH_PARENT + "=true");
+    List<String> command = new ArrayList<>(List.of("nice"));
+    command.addAll(of(options, arguments));
+    return command;
+  }
+
   /** This JVM's -X and -D options. */
   static List<String> inheritedOptions() {
     return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()

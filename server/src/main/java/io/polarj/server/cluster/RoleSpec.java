@@ -141,7 +141,14 @@ public sealed interface RoleSpec {
       }
       NodeRole node =
           new NodeRole(
-              in.data(), in.cluster(), in.settings(), in.networks(), in.loop(), spec, readOnlyPort);
+              in.data(),
+              in.cluster(),
+              in.settings(),
+              in.networks(),
+              in.loop(),
+              spec,
+              readOnlyPort,
+              JavaCommand::job);
       if (!supervised) {
         return node.startStandalone();
       }

@@ -1,5 +1,6 @@
 package io.polarj.server.command;
 
+import io.polarj.server.cluster.Background;
 import io.polarj.server.cluster.RoleContext;
 import io.polarj.server.cluster.RoleSpec;
 import io.polarj.server.config.ClusterIdentity;
@@ -10,11 +11,8 @@ import io.polarj.server.config.StartException;
 import io.polarj.server.proxy.ProxyRole;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.Role;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,8 +30,6 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     description = "Run one role of a cluster in this process.")
 public final class RoleCommand implements Callable<Integer> {
-  private static final Logger LOG = LoggerFactory.getLogger(RoleCommand.class);
-
   /** The roles that can be run alone. */
   enum Name {
     polarctrl,
@@ -108,7 +104,7 @@ public final class RoleCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    Thread input = Thread.ofPlatform().name("input").daemon().start(RoleCommand::haltAtEndOfInput);
+    Thread input = Background.haltAtEndOfInput(0);
     ClusterIdentity cluster = ClusterIdentity.require(data.path());
     Settings settings = Settings.read(data.path());
     RoleSpec spec = spec(cluster, settings);
@@ -157,17 +153,5 @@ public final class RoleCommand implements Callable<Integer> {
       throw new StartException("this host has no " + member.name() + "; see `polarj status`");
     }
     return new RoleSpec.LogMember(member);
-  }
-
-  private static void haltAtEndOfInput() {
-    try {
-      while (System.in.read() >= 0) {
-        // Only the end of input matters.
-      }
-      LOG.warn("standard input was closed; this role exits");
-    } catch (IOException e) {
-      LOG.error("reading standard input failed; this role exits", e);
-    }
-    Runtime.getRuntime().halt(0);
   }
 }

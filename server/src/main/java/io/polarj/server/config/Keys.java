@@ -16,6 +16,8 @@ import static java.time.temporal.ChronoUnit.HOURS;
 import static java.time.temporal.ChronoUnit.MILLIS;
 import static java.time.temporal.ChronoUnit.SECONDS;
 
+import io.polarj.backup.schedule.Policy;
+import io.polarj.backup.schedule.Schedule;
 import io.polarj.platform.disk.DeviceMode;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.sql.audit.AuditClass;
@@ -28,6 +30,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -382,6 +385,24 @@ public final class Keys {
           duration(SECONDS, "100ms", "1h"),
           "1s",
           "Pause between uploads of new redo. Losing the cluster loses the commits since the last upload.");
+  public static final Setting<Optional<Schedule>> BACKUP_SCHEDULE =
+      declare(
+          "backup.schedule",
+          ScheduleTypes.schedule(),
+          "off",
+          "When the primary creates a backup: an interval such as 6h, or times such as 02:00, in UTC unless a zone follows.");
+  public static final Setting<Optional<Policy.Keep>> BACKUP_KEEP =
+      declare(
+          "backup.keep",
+          ScheduleTypes.keep(),
+          "all",
+          "The backups that the schedule keeps: a number such as 7, or days such as 14d.");
+  public static final Setting<Optional<Duration>> BACKUP_VERIFY_PERIOD =
+      declare(
+          "backup.verify.period",
+          ScheduleTypes.period(),
+          "7d",
+          "Pause between the schedule's verifications of the whole target, or off.");
   public static final Setting<Long> BACKUP_REDO_MAX =
       declare(
           "backup.redo.max",

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The validated settings of a cluster, and the configuration of each component that follows from
@@ -44,7 +45,7 @@ public final class Settings {
 
   private Settings(SettingValues values, List<String> warnings) {
     this.values = values;
-    this.warnings = List.copyOf(warnings);
+    this.warnings = Stream.concat(warnings.stream(), scheduleWarnings()).toList();
     // PolarCtrl rounds the size up to a larger default chunk size.
     long unit = values.isGiven(Keys.CHUNK_SIZE) ? chunkBytes() : 1L << 30;
     values.require(volumeBytes() % unit == 0, Keys.VOLUME_SIZE, "a multiple of", Keys.CHUNK_SIZE);
@@ -60,6 +61,7 @@ public final class Settings {
         Keys.TLS_KEY,
         "set together with",
         Keys.TLS_CERTIFICATE);
+    checkSchedule();
     encryption =
         new Encryption(
             keySource().map(MasterKeys::new),
@@ -76,6 +78,33 @@ public final class Settings {
       throw new StartException("set either backup.key.file or backup.key.command, not both");
     }
     return Optional.of(new KeySource.FromCommand(command, KeySource.FromCommand.DEFAULT_LIMIT));
+  }
+
+  private void checkSchedule() {
+    if (get(Keys.BACKUP_SCHEDULE).isPresent()) {
+      boolean hasTarget = !(get(Keys.BACKUP_TARGET) + get(Keys.BACKUP_ARCHIVE)).isEmpty();
+      values.require(
+          hasTarget,
+          Keys.BACKUP_SCHEDULE,
+          "set together with backup.target or",
+          Keys.BACKUP_ARCHIVE);
+      values.require(
+          adminApi(), Keys.BACKUP_SCHEDULE, "off without the admin API of", Keys.CTRL_HTTP_HOST);
+    }
+  }
+
+  private Stream<String> scheduleWarnings() {
+    if (get(Keys.BACKUP_SCHEDULE).isEmpty()) {
+      return Stream.of(Keys.BACKUP_KEEP, Keys.BACKUP_VERIFY_PERIOD)
+          .filter(key -> get(key).isPresent() && !text(key).equals(key.defaultText()))
+          .map(key -> key.name() + " has no effect until backup.schedule is set");
+    }
+    String target = get(Keys.BACKUP_TARGET);
+    return target.isEmpty() || target.equals(get(Keys.BACKUP_ARCHIVE))
+        ? Stream.empty()
+        : Stream.of(
+            "scheduled backups may read the whole database; to read only the changes, set backup.archive to "
+                + target);
   }
 
   public static Settings defaults() {

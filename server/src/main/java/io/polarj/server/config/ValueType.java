@@ -182,6 +182,7 @@ public record ValueType<T>(String allowed, Function<String, T> parser, Predicate
           case "m", "min", "mins", "minute", "minutes" -> ChronoUnit.MINUTES;
           case "h", "hr", "hrs", "hour", "hours" -> ChronoUnit.HOURS;
           case "d", "day", "days" -> ChronoUnit.DAYS;
+          case "w", "week", "weeks" -> ChronoUnit.WEEKS;
           default -> throw new IllegalArgumentException("unknown unit in " + text);
         };
     BigDecimal unitMillis = BigDecimal.valueOf(unit.getDuration().toMillis());

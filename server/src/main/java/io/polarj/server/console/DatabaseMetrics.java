@@ -1,5 +1,6 @@
 package io.polarj.server.console;
 
+import io.polarj.backup.schedule.BackupScheduler;
 import io.polarj.server.node.NodeReport;
 import io.polarj.server.node.NodeRow;
 import io.polarj.sql.session.monitor.LatencyHistogram;
@@ -59,6 +60,9 @@ final class DatabaseMetrics {
     gauge("writable", "1 if the node takes writes", labels, row.takesWrites() ? 1 : 0);
     gauge("lag_bytes", "Durable redo that the node has not applied", labels, row.lagBytes());
     addDetails(row, labels);
+    if (row.role().equals("primary") && row.details().containsKey(BackupScheduler.AGE)) {
+      addSchedule(row.details(), labels);
+    }
     if (!row.isRemoteStandby()) {
       gauge(
           "connection_limit_reached",
@@ -117,6 +121,30 @@ final class DatabaseMetrics {
     }
   }
 
+  private void addSchedule(Map<String, String> details, Labels labels) {
+    String age = details.get(BackupScheduler.AGE);
+    gauge(
+        "backup_age_seconds",
+        "Age of the last backup; +Inf if none is known",
+        labels,
+        age.matches("\\d+") ? Double.parseDouble(age) : Double.POSITIVE_INFINITY);
+    gauge(
+        "backup_overdue",
+        "1 if there is no backup, or the next one is two hours late",
+        labels,
+        details.containsKey(BackupScheduler.OVERDUE) ? 1 : 0);
+    gauge(
+        "backup_schedule_failing",
+        "1 if scheduled backups or prunes fail or cannot run",
+        labels,
+        details.containsKey(BackupScheduler.ERROR) ? 1 : 0);
+    gauge(
+        "backup_verify_failed",
+        "1 if the last scheduled verification failed",
+        labels,
+        details.containsKey(BackupScheduler.VERIFY_ERROR) ? 1 : 0);
+  }
+
   private void status(String variable, Labels labels, long value) {
     if (variable.equals("Threads_created")) {
       return; // Prometheus reserves the suffix, and Connections has the same value.
@@ -136,13 +164,13 @@ final class DatabaseMetrics {
     }
   }
 
-  private void gauge(String name, String help, Labels labels, long value) {
+  private void gauge(String name, String help, Labels labels, Number value) {
     gauges
         .computeIfAbsent(name, _ -> GaugeSnapshot.builder().name(PREFIX + name).help(help))
         .dataPoint(
             GaugeSnapshot.GaugeDataPointSnapshot.builder()
                 .labels(labels)
-                .value((double) value)
+                .value(value.doubleValue())
                 .build());
   }
 

@@ -1,5 +1,6 @@
 package io.polarj.server.console;
 
+import io.polarj.backup.schedule.BackupScheduler;
 import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceStatus;
 import io.polarj.polarctrl.view.ClusterView;
@@ -38,6 +39,7 @@ final class Problems {
         continue;
       }
       found.addAll(ofSessions(node));
+      found.addAll(ofSchedule(node.details()));
       String writeError = node.details().get("write_error");
       if (writeError != null) {
         found.add(new Problem(Kind.NODE, Severity.ERROR, name + " cannot write", writeError));
@@ -67,6 +69,19 @@ final class Problems {
     if (cluster.unavailable() > 0) {
       String detail = cluster.unavailable() + " of " + cluster.chunks() + " chunks";
       found.add(new Problem(Kind.STORAGE, Severity.ERROR, "Chunks lack a majority", detail));
+    }
+    return found;
+  }
+
+  static List<Problem> ofSchedule(Map<String, String> details) {
+    List<Problem> found = new ArrayList<>();
+    String error = details.get(BackupScheduler.ERROR);
+    if (error != null) {
+      found.add(new Problem(Kind.BACKUP, Severity.ERROR, "The backup schedule fails", error));
+    }
+    String findings = details.get(BackupScheduler.VERIFY_ERROR);
+    if (findings != null) {
+      found.add(new Problem(Kind.BACKUP, Severity.ERROR, "Backup verification fails", findings));
     }
     return found;
   }

@@ -51,6 +51,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
           "io.polarj.platform.net.tls",
           "io.polarj.platform.progress",
           "io.polarj.backup",
+          "io.polarj.server.backup",
           "io.polarj.server.node",
           "io.polarj.server.security");
 

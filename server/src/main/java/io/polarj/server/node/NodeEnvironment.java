@@ -10,12 +10,15 @@ import io.polarj.server.config.NodeSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.role.Networks;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 
 /**
  * What all parts of a database node share.
  *
  * @param loop runs the node's PolarSwitch, replication and election
+ * @param jobCommand turns the arguments of {@code polarj} into a background job's command line
  */
 public record NodeEnvironment(
     Path dataDirectory,
@@ -24,6 +27,7 @@ public record NodeEnvironment(
     Networks networks,
     ThreadLoop loop,
     NodeSpec spec,
+    UnaryOperator<List<String>> jobCommand,
     SpillSpace spillSpace) {
   /** Temporary files leave this much of the data directory's disk to the ChunkServers. */
   private static final long KEEP_FREE_BYTES = 256 << 20;
@@ -34,8 +38,17 @@ public record NodeEnvironment(
       Settings settings,
       Networks networks,
       ThreadLoop loop,
-      NodeSpec spec) {
-    this(dataDirectory, cluster, settings, networks, loop, spec, spill(dataDirectory, settings));
+      NodeSpec spec,
+      UnaryOperator<List<String>> jobCommand) {
+    this(
+        dataDirectory,
+        cluster,
+        settings,
+        networks,
+        loop,
+        spec,
+        jobCommand,
+        spill(dataDirectory, settings));
   }
 
   private static SpillSpace spill(Path dataDirectory, Settings settings) {

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,13 +41,15 @@ public final class NodeRole implements Role {
       Networks networks,
       ThreadLoop shared,
       NodeSpec spec,
-      int readOnlyPort) {
+      int readOnlyPort,
+      UnaryOperator<List<String>> jobCommand) {
     ThreadLoop loop = shared;
     if (loop == null) {
       loop = ThreadLoop.start("polarswitch-" + spec.name(), settings.idleMode());
       cleanup.push(loop::close);
     }
-    environment = new NodeEnvironment(dataDirectory, cluster, settings, networks, loop, spec);
+    environment =
+        new NodeEnvironment(dataDirectory, cluster, settings, networks, loop, spec, jobCommand);
     this.readOnlyPort = readOnlyPort;
   }
 

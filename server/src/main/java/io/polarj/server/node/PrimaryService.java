@@ -15,6 +15,7 @@ import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.replication.primary.PrimaryReplication;
 import io.polarj.replication.standby.RedoSource;
 import io.polarj.server.backup.BackupTargets;
+import io.polarj.server.backup.ScheduledBackups;
 import io.polarj.server.config.CopyMarker;
 import io.polarj.server.config.StartException;
 import io.polarj.sql.scheduler.EventScheduler;
@@ -32,6 +33,7 @@ final class PrimaryService implements WriterService {
   private final PrimaryEngine engine;
   private final RedoSource shipper;
   private final Optional<RedoArchiver> archiver;
+  private final Optional<ScheduledBackups> backups;
   private final StandbyRequests standbyRequests;
   private final PrimaryReplication replication;
   private final Runnable removeLocalPrimary;
@@ -55,6 +57,13 @@ final class PrimaryService implements WriterService {
                   context.stores(),
                   context.access().volume().sizeBytes(),
                   node.settings());
+      backups =
+          ScheduledBackups.of(
+              node.dataDirectory(),
+              node.cluster(),
+              node.settings(),
+              engine.redo(),
+              node.jobCommand());
       // A standby may run an older release.
       if (node.cluster().hosts().guaranteedLevel().atLeast(FormatLevel.NEWEST)
           && shipper.standbys().isEmpty()) {
@@ -83,6 +92,7 @@ final class PrimaryService implements WriterService {
         node.networks()
             .localPrimaries()
             .add(node.replicationAddress(), context.lease()::held, engine::visiblePosition);
+    backups.ifPresent(ScheduledBackups::start);
   }
 
   private static PrimaryEngine openEngine(
@@ -171,12 +181,14 @@ final class PrimaryService implements WriterService {
       details.put("xa_prepared", String.valueOf(prepared));
     }
     archiver.map(RedoArchiver::details).ifPresent(details::putAll);
+    backups.map(ScheduledBackups::details).ifPresent(details::putAll);
     return details;
   }
 
   @Override
   public void halt(boolean idle) {
     removeLocalPrimary.run();
+    backups.ifPresent(ScheduledBackups::stop);
     try {
       engine.halt(idle);
     } finally {
@@ -187,6 +199,7 @@ final class PrimaryService implements WriterService {
   @Override
   public void abandon() {
     removeLocalPrimary.run();
+    backups.ifPresent(ScheduledBackups::stop);
     archiver.ifPresent(RedoArchiver::stop);
     shipper.close();
     engine.abandon();
@@ -203,6 +216,7 @@ final class PrimaryService implements WriterService {
   @Override
   public void close() {
     removeLocalPrimary.run();
+    backups.ifPresent(ScheduledBackups::stop);
     try (shipper) {
       engine.close();
       // With the complete log, a standby can be promoted and this cluster can then follow it.
@@ -211,6 +225,7 @@ final class PrimaryService implements WriterService {
     } finally {
       archiver.ifPresent(RedoArchiver::stop);
       replication.close();
+      backups.ifPresent(ScheduledBackups::close);
     }
   }
 }

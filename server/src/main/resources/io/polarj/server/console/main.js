@@ -102,6 +102,7 @@ async function poll() {
     database = nodes;
     merge(recorded);
     panels.showHealth(database, cluster, servers);
+    panels.showSchedule(database);
     panels.showNodes(database, current().throughput ?? {});
     plot();
     showEvents();

@@ -12,6 +12,10 @@ const TONES = {
 };
 const words = constant => constant.toLowerCase().replaceAll(/[_-]/g, ' ');
 const state = name => badge(words(name), TONES[name] ?? 'warn');
+const primaryOf = nodes => nodes.find(node => node.role === 'primary') ?? {};
+const age = seconds => duration(Math.max(1, seconds));
+const lastBackup = ({backup_age_seconds: seconds}) =>
+  seconds === 'none' ? 'No backup is known.' : `The last backup is ${age(seconds)} old.`;
 
 export function showStatus(text, tone, problems) {
   byId('health').className = `badge ${tone}`;
@@ -26,7 +30,11 @@ export function showHealth({nodes, writable, statistics}, cluster, servers) {
     cluster.unavailable && `Chunks without a majority of their replicas: ${cluster.unavailable}.`,
   ].filter(Boolean);
   const reduced = cluster.degraded + cluster.underReplicated;
+  const primary = primaryOf(nodes);
   const warnings = [
+    primary.backup_overdue && `A backup is overdue. ${lastBackup(primary)}`,
+    primary.backup_error && `The backup schedule is failing: ${primary.backup_error}`,
+    primary.backup_verify_error && `Backup verification failed: ${primary.backup_verify_error}`,
     ...nodes.flatMap(node => [
       ['primary', 'replica', 'standby'].includes(node.role)
         ? node.pid && !statistics[node.name] && `Node ${node.name} did not report its statistics.`
@@ -164,6 +172,18 @@ export function showRepairs(plans) {
     ['State', plan => state(plan.state)],
     ['Progress', plan => ended(plan) ? dateTime(plan.endedMillis) : bar(plan.percent, 100)],
   ]));
+}
+
+export function showSchedule({nodes}) {
+  const primary = primaryOf(nodes);
+  show('backup-schedule', [
+    'backup_age_seconds' in primary && lastBackup(primary),
+    primary.backup_next && `The next is due ${dateTime(Date.parse(primary.backup_next))}.`,
+    'backup_verify_age_seconds' in primary
+      && `Verified ${age(primary.backup_verify_age_seconds)} ago.`,
+    primary.backup_running && `Running: ${primary.backup_running}.`,
+    primary.backup_waiting && `Waiting ${primary.backup_waiting}.`,
+  ].filter(Boolean).join(' '));
 }
 
 export function showBackups({target, backups, windows, problems}) {

@@ -8,9 +8,11 @@ import io.polarj.backup.cold.ColdListing;
 import io.polarj.backup.repository.Manifest;
 import io.polarj.backup.repository.Repository;
 import io.polarj.backup.restore.SchemaChange;
+import io.polarj.backup.schedule.ScheduleOwner;
 import io.polarj.platform.disk.ByteSize;
 import io.polarj.server.admin.HistoryClient;
 import io.polarj.server.command.SizeArgument;
+import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.StartException;
 import io.polarj.server.ctl.TextTable;
 import java.io.IOException;
@@ -66,17 +68,28 @@ public final class BackupCommand {
       @Option(
               names = "--full",
               description = "Read every page, even if the redo shows that it is unchanged.")
-          boolean full) {
+          boolean full,
+      @Option(
+              names = "--take-over",
+              description =
+                  "Let this cluster's schedule use the target, and stop that of any other cluster.")
+          boolean takeOver) {
     if (rate.filter(limit -> limit != 0 && limit < MIN_RATE).isPresent()) {
       throw new StartException("--rate must be 0 or at least 64K");
     }
     BackupWriter.Options options =
         new BackupWriter.Options(
             rate.orElse(BackupWriter.Options.AUTOMATIC_RATE), !quick, init, includeCold, full);
-    target.run(repository -> backUp(target.data(), repository, options));
+    target.run(repository -> {
+      Manifest backup = backUp(target.data(), repository, options);
+      if (takeOver) {
+        ScheduleOwner.of(ClusterIdentity.require(target.data()).clusterId())
+            .takeOver(repository, backup);
+      }
+    });
   }
 
-  private static void backUp(Path data, Repository repository, BackupWriter.Options options)
+  private static Manifest backUp(Path data, Repository repository, BackupWriter.Options options)
       throws IOException {
     Manifest backup;
     try {
@@ -94,6 +107,7 @@ public final class BackupCommand {
                 ByteSize.format(backup.storedBytes()));
     System.out.println(summary);
     logInConsole(data, repository, true, summary);
+    return backup;
   }
 
   /**
