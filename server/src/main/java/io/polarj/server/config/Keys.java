@@ -55,8 +55,7 @@ public final class Keys {
           "max.connections",
           integer(1),
           "512",
-          "Maximum number of logged-in clients per database node. One more with CONNECTION_ADMIN may"
-              + " connect.");
+          "Maximum number of logged-in clients per database node. One more with CONNECTION_ADMIN may connect.");
   public static final Setting<Boolean> PROXY =
       declare("proxy", flag(), "on", "Whether to run the proxy, which splits reads and writes.");
   public static final Setting<Integer> PROXY_PORT =
@@ -64,8 +63,7 @@ public final class Keys {
           "proxy.port",
           integer(0, 65_535),
           "0",
-          "Port of the proxy. With 0 it is the primary's port plus 99, or on one host the next free"
-              + " port below that.");
+          "Port of the proxy. With 0 it is the primary's port plus 99, or on one host the next free port below that.");
   public static final Setting<Duration> PROXY_PRIMARY_WAIT =
       declare(
           "proxy.primary.wait",
@@ -124,62 +122,52 @@ public final class Keys {
           "redo.age.max",
           size("1M"),
           "128M",
-          "Redo since the last checkpoint at which writers wait. Page flushing targets half of it, and"
-              + " writers slow down from three quarters on. By default buffer.pool.size, limited to 1/16"
-              + " of volume.size and disk.size, and between 128M and 1G. In log mode 128M.");
+          "Redo since the last checkpoint at which writers wait. Page flushing targets half of it, and writers slow down from three quarters on. By default buffer.pool.size, limited to 1/16 of volume.size and disk.size, and between 128M and 1G. In log mode 128M.");
   public static final Setting<Long> REDO_PENDING_MEMORY =
       declare(
           "redo.pending.memory",
           size("4M"),
           "160M",
-          "Memory outside the heap for the redo since the last checkpoint, on each replica and during"
-              + " recovery. More redo goes to files in spill.directory. By default 5/4 of redo.age.max,"
-              + " between 160M and 1280M.");
+          "Memory outside the heap for the redo since the last checkpoint, on each replica and during recovery. More redo goes to files in spill.directory. By default 5/4 of redo.age.max, between 160M and 1280M.");
   public static final Setting<Long> CHANGE_BUFFER_SIZE =
       declare(
           "change.buffer.size",
           size(),
           "0",
-          "Limit on the deferred changes of uncached non-unique secondary index pages. 0 turns the"
-              + " change buffer off.");
+          "Limit on the deferred changes of uncached non-unique secondary index pages. 0 turns the change buffer off.");
   public static final Setting<Duration> LOCK_WAIT_TIMEOUT =
       declare(
           "lock.wait.timeout",
           duration(SECONDS, "1s", "1073741824s")
               .where(wait -> wait.toMillisPart() == 0, "in whole seconds"),
           "50",
-          "How long a transaction waits for a row lock: the default of"
-              + " innodb_lock_wait_timeout.");
+          "How long a transaction waits for a row lock: the default of innodb_lock_wait_timeout.");
   public static final Setting<Duration> TRANSACTION_IDLE_TIMEOUT =
       declare(
           "transaction.idle.timeout",
           duration(SECONDS, "0", "31536000s")
               .where(wait -> wait.toMillisPart() == 0, "in whole seconds"),
           "0",
-          "How long a client may be idle in a transaction before it is disconnected and rolled back:"
-              + " the default of polarj_idle_transaction_timeout. 0 disables the timeout.");
+          "How long a client may be idle in a transaction before it is disconnected and rolled back: the default of polarj_idle_transaction_timeout. 0 disables the timeout.");
 
   public static final Setting<String> SPILL_DIRECTORY =
       declare(
           "spill.directory",
           ValueType.directoryOrEmpty(),
           "",
-          "Local directory for the temporary files of queries, DDL and pending redo. If empty, tmp/"
-              + " in the data directory.");
+          "Local directory for the temporary files of queries, DDL and pending redo. If empty, tmp/ in the data directory.");
   public static final Setting<Long> SPILL_LIMIT =
       declare(
           "spill.limit",
           size(),
           "0",
-          "Total size of the temporary files of a database node's queries and DDL. 0 means no"
-              + " limit.");
+          "Total size of the temporary files of a database node's queries and DDL. 0 means no limit.");
   public static final Setting<Integer> PARALLEL_DEGREE =
       declare(
           "parallel.degree",
           integer(0, 64),
           "0",
-          "Threads that one scan may use: the default of polarj_parallel_degree. 0 means one per"
-              + " core, up to 8.");
+          "Threads that one scan may use: the default of polarj_parallel_degree. 0 means one per core, up to 8.");
 
   public static final Setting<Boolean> BINLOG =
       declare(
@@ -298,8 +286,7 @@ public final class Keys {
           duration(SECONDS, "0", "1h")
               .where(time -> time.isZero() || time.toSeconds() >= 1, "0 or at least 1s"),
           "3s",
-          "Time without any message from the primary before a replica replaces it. 0 disables the"
-              + " timeout; a primary whose process exits is always replaced at once.");
+          "Time without any message from the primary before a replica replaces it. 0 disables the timeout; a primary whose process exits is always replaced at once.");
   public static final Setting<Duration> FAILOVER_READ_WAIT =
       declare(
           "failover.read.wait",
@@ -311,8 +298,7 @@ public final class Keys {
           "drain.timeout",
           duration(SECONDS, "0", "1h"),
           "3s",
-          "Time that open transactions get to finish during a switchover or when a node or the"
-              + " proxy stops. They are rolled back after it.");
+          "Time that open transactions get to finish during a switchover or when a node or the proxy stops. They are rolled back after it.");
 
   // Readers on replicas
 
@@ -321,38 +307,33 @@ public final class Keys {
           "read.consistency",
           oneOf("auto", "eventual", "session", "strict"),
           "auto",
-          "Which commits a read on a replica must see: the default of polarj_read_consistency. auto"
-              + " is strict through the proxy, and eventual on a replica's port or a standby.");
+          "Which commits a read on a replica must see: the default of polarj_read_consistency. auto is strict through the proxy, and eventual on a replica's port or a standby.");
   public static final Setting<Duration> DDL_REPLICA_TIMEOUT =
       declare(
           "ddl.replica.timeout",
           duration(SECONDS, "0s", "31536000s")
               .where(wait -> wait.toMillisPart() == 0, "in whole seconds"),
           "50",
-          "How long DDL waits for replica transactions that use its tables: the default of"
-              + " polarj_ddl_replica_timeout.");
+          "How long DDL waits for replica transactions that use its tables: the default of polarj_ddl_replica_timeout.");
   public static final Setting<String> DDL_REPLICA_POLICY =
       declare(
           "ddl.replica.policy",
           oneOf("fail", "preempt"),
           "fail",
-          "Whether DDL fails or aborts those transactions at ddl.replica.timeout: the default of"
-              + " polarj_ddl_replica_policy.");
+          "Whether DDL fails or aborts those transactions at ddl.replica.timeout: the default of polarj_ddl_replica_policy.");
   public static final Setting<String> PURGE_REPLICA_POLICY =
       declare(
           "purge.replica.policy",
           oneOf("hold", "expire"),
           "hold",
-          "Whether snapshots on replicas and standbys hold undo purge back indefinitely or expire"
-              + " after purge.replica.timeout: the default of polarj_purge_replica_policy.");
+          "Whether snapshots on replicas and standbys hold undo purge back indefinitely or expire after purge.replica.timeout: the default of polarj_purge_replica_policy.");
   public static final Setting<Duration> PURGE_REPLICA_TIMEOUT =
       declare(
           "purge.replica.timeout",
           duration(SECONDS, "1s", "31536000s")
               .where(wait -> wait.toMillisPart() == 0, "in whole seconds"),
           "300",
-          "How long purge waits for such a snapshot under the policy expire: the default of"
-              + " polarj_purge_replica_timeout.");
+          "How long purge waits for such a snapshot under the policy expire: the default of polarj_purge_replica_timeout.");
 
   // Backup
   public static final Setting<String> BACKUP_TARGET =
@@ -529,44 +510,37 @@ public final class Keys {
                       bytes == 0 || (bytes >= 64 << 20 && bytes <= DiskGeometry.MAX_DEVICE_BYTES),
                   "0, or at least 64M and at most 128T"),
           "0",
-          "Size of a new ChunkServer disk, which is a sparse file. 0 means the size of its file"
-              + " system, between 24G and 16T; other defaults then assume 24G. `polarj disk grow`"
-              + " enlarges existing disks.");
+          "Size of a new ChunkServer disk, which is a sparse file. 0 means the size of its file system, between 24G and 16T; other defaults then assume 24G. `polarj disk grow` enlarges existing disks.");
   public static final Setting<Long> DISK_WAL_SIZE =
       declare(
           "disk.wal.size",
           size("8M"),
           "64M",
-          "Write-ahead log of each disk, at most half of disk.size. Fixed when the disk is"
-              + " created. By default 1/128 of disk.size, between 64M and 2G.");
+          "Write-ahead log of each disk, at most half of disk.size. Fixed when the disk is created. By default 1/128 of disk.size, between 64M and 2G.");
   public static final Setting<String> DISK_WAL_DIRECTORY =
       declare(
           "disk.wal.directory",
           text("the path of a directory"),
           "",
-          "Directory for separate write-ahead log files. If empty, each log is inside its"
-              + " disk file. Fixed when the disk is created.");
+          "Directory for separate write-ahead log files. If empty, each log is inside its disk file. Fixed when the disk is created.");
   public static final Setting<DeviceMode> DISK_ENGINE =
       declare(
           "disk.engine",
           oneOf(DeviceMode.class),
           "auto",
-          "Disk I/O engine. auto uses io_uring where it is available, and blocking file I/O"
-              + " elsewhere.");
+          "Disk I/O engine. auto uses io_uring where it is available, and blocking file I/O elsewhere.");
   public static final Setting<Duration> DISK_SLOW =
       declare(
           "disk.slow",
           duration(MILLIS, "0", "2147483647"),
           "500",
-          "A disk is reported as slow when half of its requests take longer. 0 disables the"
-              + " check.");
+          "A disk is reported as slow when half of its requests take longer. 0 disables the check.");
   public static final Setting<Duration> DISK_IDLE =
       declare(
           "disk.idle",
           duration(SECONDS, "0", "1d"),
           "15",
-          "Delay before free blocks of a sparse disk are released to the host. 0 disables"
-              + " the release.");
+          "Delay before free blocks of a sparse disk are released to the host. 0 disables the release.");
   public static final Setting<Duration> SCRUB_PERIOD =
       declare(
           "scrub.period",
@@ -579,15 +553,13 @@ public final class Keys {
           "scrub.rate",
           size().where(rate -> rate == 0 || rate >= 64 << 10, "0 or at least 64K"),
           "0",
-          "Maximum bytes per second that the background scrub reads. 0 means enough for the"
-              + " disk's data in half of scrub.period, and at least 32M.");
+          "Maximum bytes per second that the background scrub reads. 0 means enough for the disk's data in half of scrub.period, and at least 32M.");
   public static final Setting<Long> COPY_RATE =
       declare(
           "copy.rate",
           size().where(rate -> rate == 0 || rate >= 1 << 20, "0 or at least 1M"),
           "64M",
-          "Maximum bytes per second that a ChunkServer sends to rebuild replicas. 0 means"
-              + " no limit. By default 64M per TiB of disk.size, between 64M and 512M.");
+          "Maximum bytes per second that a ChunkServer sends to rebuild replicas. 0 means no limit. By default 64M per TiB of disk.size, between 64M and 512M.");
 
   // ParallelRaft
 
@@ -608,8 +580,7 @@ public final class Keys {
           "raft.order",
           oneOf("parallel", "strict"),
           "parallel",
-          "strict acknowledges, commits and applies entries in log order, as plain Raft"
-              + " does.");
+          "strict acknowledges, commits and applies entries in log order, as plain Raft does.");
   public static final Setting<Integer> RAFT_LOOK_BEHIND =
       declare(
           "raft.look.behind",
@@ -621,8 +592,7 @@ public final class Keys {
           "raft.reads",
           oneOf("lease", "quorum"),
           "lease",
-          "How a leader confirms its leadership before a read: by its lease, or by asking a"
-              + " majority.");
+          "How a leader confirms its leadership before a read: by its lease, or by asking a majority.");
   public static final Setting<Integer> RAFT_CLOCK_DRIFT =
       declare(
           "raft.clock.drift",
@@ -637,8 +607,7 @@ public final class Keys {
           "ctrl.database",
           jdbcUrl(),
           "",
-          "Database for PolarCtrl's state. If empty, one PolarCtrl uses H2 in the data"
-              + " directory, and several use the built-in store.");
+          "Database for PolarCtrl's state. If empty, one PolarCtrl uses H2 in the data directory, and several use the built-in store.");
   public static final Setting<String> CTRL_HTTP_HOST =
       declare("ctrl.http.host", hostOrOff(), "127.0.0.1", "Address that the admin API binds to.");
   public static final Setting<List<String>> CTRL_HTTP_NAMES =
@@ -655,15 +624,13 @@ public final class Keys {
                   token -> token.matches("|[!-~]{8,}"),
                   "at least 8 ASCII characters without spaces"),
           "",
-          "If set, every request to the admin port must carry it. The console requires it unless"
-              + " ctrl.http.host is a loopback address.");
+          "If set, every request to the admin port must carry it. The console requires it unless ctrl.http.host is a loopback address.");
   public static final Setting<Duration> CTRL_NODE_LOSS =
       declare(
           "ctrl.node.loss",
           duration(SECONDS),
           "1800",
-          "Time without a heartbeat before a ChunkServer is marked LOST and its replicas"
-              + " are rebuilt on other servers. 0 disables the timeout.");
+          "Time without a heartbeat before a ChunkServer is marked LOST and its replicas are rebuilt on other servers. 0 disables the timeout.");
   public static final Setting<Integer> CTRL_MOVES_MAX =
       declare(
           "ctrl.moves.max",
@@ -681,15 +648,13 @@ public final class Keys {
           "ctrl.rebalance",
           flag(),
           "on",
-          "Move replicas off failing or full disks and out of shared racks, and balance"
-              + " replicas and leaders across nodes.");
+          "Move replicas off failing or full disks and out of shared racks, and balance replicas and leaders across nodes.");
   public static final Setting<Boolean> CTRL_REMAKE =
       declare(
           "ctrl.remake",
           flag("majority"),
           "majority",
-          "majority rebuilds a replica automatically when it alone differs from all the"
-              + " others.");
+          "majority rebuilds a replica automatically when it alone differs from all the others.");
   public static final Setting<Boolean> CTRL_SHARED_HOSTS =
       declare("ctrl.shared.hosts", flag(), "off", "Allow two replicas of a chunk on one host.");
   public static final Setting<Double> CTRL_OVERCOMMIT =
@@ -697,8 +662,7 @@ public final class Keys {
           "ctrl.overcommit",
           factor(),
           "0",
-          "Maximum ratio of provisioned bytes to a disk's size, for new volumes. 0 means no"
-              + " limit.");
+          "Maximum ratio of provisioned bytes to a disk's size, for new volumes. 0 means no limit.");
 
   // PolarSwitch
 
@@ -719,8 +683,7 @@ public final class Keys {
           "polarswitch.rings",
           integer(0, 16),
           "0",
-          "Shared-memory rings per client of the daemon. 0 means one for every four"
-              + " processors.");
+          "Shared-memory rings per client of the daemon. 0 means one for every four processors.");
   public static final Setting<Long> POLARSWITCH_MEMORY =
       declare(
           "polarswitch.memory",
@@ -755,8 +718,7 @@ public final class Keys {
           "loop.idle",
           oneOf(IdleMode.class),
           "hybrid",
-          "How an idle event loop waits. hybrid spins briefly and then sleeps; busy never"
-              + " sleeps.");
+          "How an idle event loop waits. hybrid spins briefly and then sleeps; busy never sleeps.");
   public static final Setting<String> INTERNAL_HOST =
       declare(
           "internal.host",
@@ -768,8 +730,7 @@ public final class Keys {
           "security.directory",
           new ValueType<>("the path of a directory", text -> text, text -> new File(text).exists()),
           "",
-          "This host's files from `polarj certs`, which turn on mutual TLS. If empty, the"
-              + " subdirectory security of the data directory is used if it exists.");
+          "This host's files from `polarj certs`, which turn on mutual TLS. If empty, the subdirectory security of the data directory is used if it exists.");
   public static final Setting<Transport> NET_TRANSPORT =
       declare(
           "net.transport",
