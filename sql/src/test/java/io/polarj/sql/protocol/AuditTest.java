@@ -269,6 +269,9 @@ final class AuditTest {
               "ddl TRUNCATE t 0",
               "account CREATE USER 'a'@'%' IDENTIFIED BY ?, 'b' IDENTIFIED BY ? ACCOUNT LOCK 0",
               "account DELETE FROM mysql.user WHERE user = 'b' 0");
+      assertThat(
+              node.after("CALL dbms_recycle.purge_table('x')", "CALL dbms_recycle.show_tables()"))
+          .containsExactly("ddl CALL dbms_recycle.purge_table('x') 1146");
     }
   }
 
