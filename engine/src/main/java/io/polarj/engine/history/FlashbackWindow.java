@@ -175,8 +175,11 @@ public abstract sealed class FlashbackWindow implements Flashback
   @Override
   public Status status() {
     WindowState state = rows.state();
-    long bytes = rows.first(state).map(first -> bytesFrom(state, first)).orElse(0L);
-    return new Status(state.limits(), oldestTime(state, 0), bytes);
+    return new Status(state.limits(), oldestTime(state, 0), retainedBytes(state));
+  }
+
+  long retainedBytes(WindowState window) {
+    return rows.first(window).map(first -> bytesFrom(window, first)).orElse(0L);
   }
 
   private long bytesFrom(WindowState state, HistoryPoint first) {

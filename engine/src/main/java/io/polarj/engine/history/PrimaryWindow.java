@@ -170,10 +170,10 @@ public final class PrimaryWindow extends FlashbackWindow implements AutoCloseabl
     if (state.equals(WindowState.INITIAL)) {
       return false;
     }
+    record();
     if (kernel.throttle().refusesNewWork()) {
       return true;
     }
-    record();
     long maxBytes = state.limits().maxBytes();
     moveStart(maxBytes == 0 ? Long.MAX_VALUE : maxBytes);
     return rows.removeExpired(state);
@@ -261,18 +261,25 @@ public final class PrimaryWindow extends FlashbackWindow implements AutoCloseabl
   @Override
   public synchronized boolean shorten() {
     record();
-    CommitJournal open = journal;
     ReadView oldest = oldestView;
-    if (open == null || oldest == null || oldest.lsn() == transactions.table().newestEnd()) {
+    if (oldest == null || oldest.lsn() == transactions.table().newestEnd()) {
       return false;
     }
-    long bytes = rows.first(state).map(first -> open.totalBytes() - first.bytesBefore()).orElse(0L);
+    long bytes = retainedBytes(state);
     if (bytes < MIN_HALVED_BYTES) {
       restart();
     } else {
       moveStart(bytes / 2);
     }
     return true;
+  }
+
+  /** Includes the points that are still waiting for free space. */
+  @Override
+  long retainedBytes(WindowState window) {
+    CommitJournal open = journal;
+    long expired = rows.first(window).map(HistoryPoint::bytesBefore).orElse(0L);
+    return open == null ? 0 : Math.max(0, open.totalBytes() - expired);
   }
 
   @Override

@@ -250,7 +250,8 @@ public final class Transactions {
   /** Leases a segment for a transaction's first write, with space reserved for its END record. */
   UndoSegment leaseSegment() {
     UndoSegment segment = segments.lease();
-    segment.undoBytes = endListener == null ? null : new HashMap<>(4);
+    segment.leaseBytes = 0;
+    segment.bytesByTable = endListener == null ? null : new HashMap<>(4);
     try {
       undoLog.reserveEndRecord(segment);
       return segment;
@@ -279,7 +280,7 @@ public final class Transactions {
                 endOrder,
                 endLsn -> {
                   publishEnd(trxId, endLsn, rolledBack ? 0 : lease.firstEvent());
-                  reportEnd(trxId, endLsn, micros, segment.undoBytes);
+                  reportEnd(trxId, endLsn, micros, segment);
                 });
         segment.ended(new UndoEnds.End(trxId, lsn, micros, undone, segment.end()), lease.records());
       }
@@ -302,10 +303,12 @@ public final class Transactions {
     return listener == null ? 0 : listener.nowMicros();
   }
 
-  private void reportEnd(long trxId, long lsn, long micros, Map<Long, Long> undoBytes) {
+  /** {@code segment} is null for DDL. */
+  private void reportEnd(long trxId, long lsn, long micros, UndoSegment segment) {
     EndListener listener = endListener;
     if (listener != null) {
-      listener.ended(new TimedEnd(trxId, lsn, micros), undoBytes == null ? Map.of() : undoBytes);
+      listener.ended(
+          new TimedEnd(trxId, lsn, micros), segment == null ? Map.of() : segment.charges());
     }
   }
 
@@ -427,7 +430,7 @@ public final class Transactions {
       durableEnds.add(lsn, log.durableLsn());
       if (lsn > table.newestEnd()) {
         table.advance(lsn);
-        reportEnd(0, lsn, endMicros(), Map.of());
+        reportEnd(0, lsn, endMicros(), null);
       }
     }
   }

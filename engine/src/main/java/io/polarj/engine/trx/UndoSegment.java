@@ -33,8 +33,11 @@ final class UndoSegment {
 
   int used;
 
-  /** The leaseholder's undo by table id, or null if it is not counted. */
-  Map<Long, Long> undoBytes;
+  /** The size of the leaseholder's undo. Recovery estimates it. */
+  long leaseBytes;
+
+  /** The same by table id, or null if the lease began without a flashback window. */
+  Map<Long, Long> bytesByTable;
 
   /** The position of the first record that is not purged. Changed by purge. */
   volatile long head;
@@ -67,9 +70,15 @@ final class UndoSegment {
 
   /** Counts a record with this body. */
   void charge(long tableId, byte[] body) {
-    if (undoBytes != null) {
-      undoBytes.merge(tableId, (long) UndoLayout.FRAME + body.length, Long::sum);
+    long bytes = (long) UndoLayout.FRAME + body.length;
+    leaseBytes += bytes;
+    if (bytesByTable != null) {
+      bytesByTable.merge(tableId, bytes, Long::sum);
     }
+  }
+
+  Map<Long, Long> charges() {
+    return bytesByTable != null ? bytesByTable : Map.of(EndListener.NO_TABLE, leaseBytes);
   }
 
   /** The first page that has not been freed. */

@@ -134,6 +134,7 @@ public final class UndoSegments {
       UndoEnds.Page page = count(segment, pageNo);
       trxId = Math.max(trxId, page.lastTrxId());
       records += page.trailingRecords();
+      segment.leaseBytes += PageLayout.PAGE_BYTES;
       int previous = segment.uncountedPage();
       if (!page.ends().isEmpty() || previous == PageLayout.NO_PAGE) {
         break;

@@ -253,6 +253,17 @@ final class FlashbackWindowTest {
     assertThat(window.shorten()).isFalse();
   }
 
+  @Test
+  void theUndoOfATransactionThatACrashRolledBackIsCounted() {
+    Blobs blobs = Blobs.create(database.primary, "blobs");
+    blobs.putAll(200, 1000, 1);
+    blobs.putAll(blobs.begin(), 200, 1000, 2);
+    database.settle();
+    database.failOver(MINUTE);
+    database.settle();
+    assertThat(database.primary.flashback().status().bytes()).isBetween(200_000L, 300_000L);
+  }
+
   private long tableId(String name) {
     return database.primary.catalog().table(SCHEMA, name).id();
   }
