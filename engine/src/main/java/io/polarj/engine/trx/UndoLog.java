@@ -157,9 +157,11 @@ public final class UndoLog {
       Mtr mtr, UndoSegment segment, long trxId, boolean rolledBack, boolean undone, long micros) {
     int flags =
         (rolledBack ? UndoLayout.END_ROLLED_BACK : 0) | (undone ? UndoLayout.END_UNDONE : 0);
-    byte[] body = new byte[1 + (micros == 0 ? 1 : 2) * Long.BYTES];
+    // A transaction that release 0.3 began has reserved no space for the time.
+    boolean timed = micros != 0 && segment.used + UndoLayout.END_BYTES <= PageLayout.PAGE_BYTES;
+    byte[] body = new byte[1 + (timed ? 2 : 1) * Long.BYTES];
     body[0] = (byte) flags;
-    if (micros != 0) {
+    if (timed) {
       ByteBuffer.wrap(body).order(ByteOrder.LITTLE_ENDIAN).putLong(1 + Long.BYTES, micros);
     }
     segment.charge(EndListener.NO_TABLE, body);

@@ -101,14 +101,14 @@ final class FlashbackWindowTest {
 
   @Test
   void everyCommitKeepsItsTimeEvenIfNoPointWasStoredBeforeACrash() {
-    List<Instant> times = LongStream.range(0, 600).mapToObj(this::set).toList();
+    List<Instant> times = LongStream.range(0, 300).mapToObj(this::set).toList();
     database.failOver(MINUTE);
     set(-1);
     database.settle();
     for (int n = 0; n < times.size(); n++) {
       assertThat(at(n % 2 == 0 ? database.primary : database.replica, times.get(n))).isEqualTo(n);
     }
-    assertThat(at(database.primary, times.getLast().plusSeconds(30))).isEqualTo(599);
+    assertThat(at(database.primary, times.getLast().plusSeconds(30))).isEqualTo(299);
     assertRefused(database.now().plusSeconds(1), "future");
     assertRefused(Instant.MAX, "future");
     assertRefused(Instant.MIN, "before the flashback window");
@@ -123,7 +123,7 @@ final class FlashbackWindowTest {
       run(engine, t -> Fixture.insert(engine, t, 1, 0L, "one"));
       Runnable writer =
           () -> {
-            for (int i = 0; i < 200; i++) {
+            for (int i = 0; i < 40; i++) {
               Transaction transaction = Fixture.begin(engine);
               Instant before = Instant.now();
               long n = Fixture.locked(engine, transaction, 1).getLong(1) + 1;

@@ -34,6 +34,8 @@ final class UndoEndRecordTest {
         endsWithoutAPage(kernel, log, segment); // The next transaction, which has written nothing.
         log.reserveEndRecord(segment);
       }
+      segment.used = PageLayout.PAGE_BYTES - UndoLayout.END_BYTES + Long.BYTES;
+      endsWithoutAPage(kernel, log, segment); // With the smaller reserve of release 0.3.
     }
   }
 
