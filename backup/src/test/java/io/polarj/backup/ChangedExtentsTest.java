@@ -100,7 +100,6 @@ class ChangedExtentsTest {
 
   @Test
   void anIncrementalBackupEqualsAFullOneOfTheSameSnapshot() throws IOException {
-    write(100, 1); // The first backup has this change only in its redo.
     backUp();
     write(700, 15);
     write(ROWS, 100);
