@@ -24,7 +24,7 @@ final class AuditClusterTest {
   void aProxiedSessionIsRecordedOnceAcrossAFailedLogAndASwitchover(@TempDir Path data)
       throws Exception {
     Path logs = Files.createDirectories(data.resolve("audit"));
-    Path obstacle = Files.createDirectory(logs.resolve("node-1-000001.jsonl"));
+    Path obstacle = Files.createDirectory(logs.resolve("replica-1-000001.jsonl"));
     try (ProxiedCluster cluster =
             new ProxiedCluster(data, 1, false, "audit.log = all\naudit.failure = refuse\n");
         CtlClient admin = CtlClient.local(data)) {
@@ -32,7 +32,7 @@ final class AuditClusterTest {
         root.run("CREATE USER app", "GRANT ALL ON shop.* TO app");
       }
       ProxiedCluster.await()
-          .until(() -> admin.text("/metrics").contains("audit_failing{node=\"node-1\"} 1"));
+          .until(() -> admin.text("/metrics").contains("audit_failing{node=\"replica-1\"} 1"));
       ProxiedCluster.await().until(() -> cluster.status().findValue("audit_failing") != null);
 
       String url = "jdbc:mariadb://127.0.0.1:" + cluster.proxyPort() + "/shop?user=app";
@@ -44,9 +44,9 @@ final class AuditClusterTest {
         cluster.tool("switchover").done();
         app.run("CREATE TABLE marked (n INT)");
       }
-      ProxiedCluster.await().until(() -> read(logs, "node-1").contains("logout"));
+      ProxiedCluster.await().until(() -> read(logs, "replica-1").contains("logout"));
     }
-    assertThat(read(logs, "node-0"))
+    assertThat(read(logs, "primary"))
         .containsExactly(
             "start",
             "login",
@@ -54,7 +54,7 @@ final class AuditClusterTest {
             "SELECT @@max_connections AS marked_redirected",
             "detach",
             "stop");
-    assertThat(read(logs, "node-1"))
+    assertThat(read(logs, "replica-1"))
         .containsExactly("start", "CREATE TABLE marked (n INT)", "logout", "stop");
   }
 

@@ -45,9 +45,14 @@ public final class TestAudit implements AuditSink, Clock {
 
   /** Requires valid UTF-8, and ends a line wherever any reader might. */
   static List<JsonNode> parse(byte[] bytes) throws IOException {
-    String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    char[] text = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString().toCharArray();
+    for (int i = 0; i < text.length; i++) {
+      if (Character.isISOControl(text[i]) || text[i] == 0x2028 || text[i] == 0x2029) {
+        text[i] = '\n';
+      }
+    }
     List<JsonNode> records = new ArrayList<>();
-    for (String line : text.replaceAll("[\\v\\x00-\\x1f\\x7f-\\x9f]", "\n").lines().toList()) {
+    for (String line : new String(text).lines().toList()) {
       records.add(JSON.readTree(line));
     }
     return records;

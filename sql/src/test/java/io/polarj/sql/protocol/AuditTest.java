@@ -144,7 +144,7 @@ final class AuditTest {
               "2 login app 127.0.0.1 app@% 0",
               "2 logout app 127.0.0.1",
               "3 login ann 127.0.0.1 1045",
-              "4 login root 127.0.0.1 root@% 0",
+              "4 login root 127.0.0.1 root@localhost 0",
               "4 change_user app 127.0.0.1 app@% 0",
               "4 change_user nobody 127.0.0.1 1045",
               "4 logout app 127.0.0.1",
@@ -240,12 +240,12 @@ final class AuditTest {
       scheduler.poll();
       assertThat(node.records("depth", "user", "account", "database", "statement"))
           .containsExactly(
-              "3 app root@% test (SELECT COUNT(*) FROM t)",
-              "2 app root@% test DO f()",
-              "1 app root@% test INSERT INTO fired VALUES (1)",
+              "3 app root@localhost test (SELECT COUNT(*) FROM t)",
+              "2 app root@localhost test DO f()",
+              "1 app root@localhost test INSERT INTO fired VALUES (1)",
               "app app@% test CALL p()",
-              "1 root root@% test DELETE FROM fired",
-              "root root@% EVENT `test`.`e`");
+              "1 root root@localhost test DELETE FROM fired",
+              "root root@localhost EVENT `test`.`e`");
     }
   }
 
