@@ -18,7 +18,6 @@ import io.polarj.server.role.Networks;
 import io.polarj.server.role.Role;
 import io.polarj.server.role.VolumeAccess;
 import java.io.IOException;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The main routine of a branch's process: a single database node on the clone. */
@@ -30,9 +29,9 @@ final class BranchProcess {
     ClusterIdentity parent = RemoteCtrl.running(branch.data());
     // Without storage, a clean shutdown would only wait for timeouts.
     CompletableFuture<Void> orphaned =
-        Optional.ofNullable(DataDirectory.readPid(branch.data()))
-            .flatMap(ProcessHandle::of)
-            .orElseThrow(() -> new StartException("the cluster has stopped"))
+        DataDirectory.holder(branch.data())
+            .orElseThrow(
+                () -> new StartException("the cluster has stopped, or runs in another container"))
             .onExit()
             .thenRun(() -> Runtime.getRuntime().halt(1));
     DataDirectory directory = DataDirectory.open(branch.directory());

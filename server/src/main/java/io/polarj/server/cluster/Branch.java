@@ -175,9 +175,7 @@ public record Branch(Path data, String name) {
   }
 
   private Optional<ProcessHandle> process() {
-    return running()
-        ? Optional.ofNullable(DataDirectory.readPid(directory())).flatMap(ProcessHandle::of)
-        : Optional.empty();
+    return running() ? DataDirectory.holder(directory()) : Optional.empty();
   }
 
   private static boolean await(BooleanSupplier condition, Duration limit) {

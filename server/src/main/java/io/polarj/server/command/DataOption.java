@@ -1,5 +1,6 @@
 package io.polarj.server.command;
 
+import io.polarj.server.config.DataDirectory;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
@@ -8,8 +9,8 @@ public final class DataOption {
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      description = "The cluster's data directory (default: ./polarj-data).")
-  private Path data = Path.of("polarj-data");
+      description = "The cluster's data directory (default: POLARJ_DATA, or ./polarj-data).")
+  private Path data = DataDirectory.defaultPath();
 
   void set(Path directory) {
     data = directory;

@@ -26,12 +26,14 @@ public final class DownCommand implements Callable<Integer> {
       System.out.println("nothing runs in " + data.path());
       return 0;
     }
-    Long pid = DataDirectory.readPid(data.path());
-    ProcessHandle process = pid == null ? null : ProcessHandle.of(pid).orElse(null);
-    if (process == null) {
-      throw new StartException(
-          "the data directory " + data.path() + " is in use, but its polarj.pid names no process");
-    }
+    ProcessHandle process =
+        DataDirectory.holder(data.path())
+            .orElseThrow(() ->
+                new StartException(
+                    "the data directory "
+                        + data.path()
+                        + " is in use, but its polarj.pid names no process that holds it; if it runs in a container, stop that container"));
+    long pid = process.pid();
     process.destroy();
     CountDownLatch exited = new CountDownLatch(1);
     var _ = process.onExit().thenRun(exited::countDown);

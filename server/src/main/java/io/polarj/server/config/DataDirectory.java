@@ -3,12 +3,15 @@ package io.polarj.server.config;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.net.Address;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -34,6 +37,12 @@ public final class DataDirectory implements AutoCloseable {
     this.realPath = path.toRealPath();
     this.channel = channel;
     this.lock = lock;
+  }
+
+  /** The directory of a command without {@code --data}. */
+  public static Path defaultPath() {
+    String named = System.getenv().getOrDefault("POLARJ_DATA", "");
+    return Path.of(named.isEmpty() ? "polarj-data" : named);
   }
 
   /** Creates the directory if needed, and locks it. */
@@ -125,6 +134,32 @@ public final class DataDirectory implements AutoCloseable {
       return Long.valueOf(Files.readString(path.resolve(PID_FILE)).strip());
     } catch (IOException | NumberFormatException e) {
       return null;
+    }
+  }
+
+  /**
+   * The process that holds the directory. Empty if it runs in another container, where pids mean
+   * other processes.
+   */
+  public static Optional<ProcessHandle> holder(Path path) {
+    return Optional.ofNullable(readPid(path))
+        .filter(pid -> hasOpen(pid, path.resolve("lock")))
+        .flatMap(ProcessHandle::of);
+  }
+
+  private static boolean hasOpen(long pid, Path file) {
+    try (Stream<Path> descriptors = Files.list(Path.of("/proc/" + pid + "/fd"))) {
+      return descriptors.anyMatch(descriptor -> mayBeSame(descriptor, file));
+    } catch (IOException | UncheckedIOException e) {
+      return e instanceof AccessDeniedException; // Only the pid file can tell then.
+    }
+  }
+
+  private static boolean mayBeSame(Path descriptor, Path file) {
+    try {
+      return Files.isSameFile(descriptor, file);
+    } catch (IOException e) {
+      return e instanceof AccessDeniedException;
     }
   }
 

@@ -2,6 +2,7 @@ package io.polarj.server.ctl;
 
 import io.polarj.server.admin.AdminCredentials;
 import io.polarj.server.admin.CtlClient;
+import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.StartException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -12,9 +13,8 @@ final class CtlTarget {
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      defaultValue = "polarj-data",
-      description = "The cluster's data directory (default: ./polarj-data).")
-  private Path data;
+      description = "The cluster's data directory (default: POLARJ_DATA, or ./polarj-data).")
+  private Path data = DataDirectory.defaultPath();
 
   @Option(
       names = "--ctrl",

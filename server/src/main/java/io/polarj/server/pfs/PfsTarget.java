@@ -14,6 +14,7 @@ import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Network;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.role.Networks;
@@ -38,9 +39,8 @@ final class PfsTarget {
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      defaultValue = "polarj-data",
-      description = "The cluster's data directory (default: ./polarj-data).")
-  private Path data;
+      description = "The cluster's data directory (default: POLARJ_DATA, or ./polarj-data).")
+  private Path data = DataDirectory.defaultPath();
 
   @Option(
       names = "--volume",

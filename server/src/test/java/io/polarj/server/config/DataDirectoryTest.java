@@ -19,4 +19,16 @@ final class DataDirectoryTest {
     }
     assertThat(DataDirectory.readPid(data)).isNull();
   }
+
+  @Test
+  void aPidFromAnotherContainerIsNotTakenForTheHolder(@TempDir Path volume) throws Exception {
+    Process unrelated = new ProcessBuilder("cat").start();
+    try (DataDirectory _ = DataDirectory.open(volume)) {
+      assertThat(DataDirectory.holder(volume)).contains(ProcessHandle.current());
+      Files.writeString(volume.resolve(DataDirectory.PID_FILE), unrelated.pid() + "\n");
+      assertThat(DataDirectory.holder(volume)).isEmpty();
+    } finally {
+      unrelated.destroy();
+    }
+  }
 }
