@@ -29,7 +29,9 @@ final class ScaledDefaults {
   static String text(Setting<?> setting, SettingValues values) {
     ToLongFunction<SettingValues> rule = RULES.get(setting);
     if (rule == null) {
-      return setting.defaultText();
+      return MemoryLimit.CURRENT
+          .flatMap(limit -> limit.defaultText(setting))
+          .orElse(setting.defaultText());
     }
     return (Math.max(ByteSize.parse(setting.defaultText()), rule.applyAsLong(values)) >> 20) + "M";
   }
