@@ -21,6 +21,7 @@ import io.polarj.server.command.UpgradeCommand;
 import io.polarj.server.config.ConfigurationException;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.SupportedPlatform;
+import io.polarj.server.container.ContainerCommand;
 import io.polarj.server.ctl.CtlCommand;
 import io.polarj.server.ctl.HostCommand;
 import io.polarj.server.log.LogSetup;
@@ -57,7 +58,8 @@ public final class PolarJ implements Runnable {
   private static final Set<String> WRITE_USER_FILES = Set.of("pfs", "bench", "sim");
 
   /** Commands that log to DIR/log/COMMAND.log instead of the terminal. */
-  private static final Set<String> LOG_TO_FILE = Set.of("up", "check", "backup", "restore");
+  private static final Set<String> LOG_TO_FILE =
+      Set.of("up", "container", "check", "backup", "restore");
 
   @CommandLine.Spec private CommandSpec spec;
   private final String firstArgument;
@@ -147,6 +149,7 @@ public final class PolarJ implements Runnable {
             InitCommand.class,
             UpCommand.class,
             DownCommand.class,
+            ContainerCommand.class,
             StatusCommand.class,
             StandbyCommand.class,
             SwitchoverCommand.class,

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +53,14 @@ public record ClusterStart(
 
   /** Returns when the roles serve. {@code progress} receives each step. */
   public Cluster run(Consumer<String> progress) {
+    return run(progress, Optional.empty());
+  }
+
+  /**
+   * On one host, {@code beforeClients} gets a loopback port of the primary before any other client
+   * port opens.
+   */
+  public Cluster run(Consumer<String> progress, Optional<IntConsumer> beforeClients) {
     SupportedPlatform.require();
     DataDirectory directory = DataDirectory.open(data);
     Supervisor supervisor = null;
@@ -71,7 +80,7 @@ public record ClusterStart(
                   plan.settings().sharedLoops(),
                   plan.stopLimit());
       supervisor = new Supervisor(plan, launcher, directory, progress);
-      supervisor.start(standby);
+      supervisor.start(standby, beforeClients);
       return supervisor;
     } catch (RuntimeException e) {
       RunningRoles.closeInOrder(supervisor == null ? directory : supervisor);

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,7 +69,7 @@ final class Supervisor implements Cluster {
     proxy = new RunningRoles(launcher);
   }
 
-  void start(Optional<StandbySetup> standby) {
+  void start(Optional<StandbySetup> standby, Optional<IntConsumer> beforeClients) {
     List<Branch> branches = Branch.list(plan.data());
     if (plan.runs(Host.Role.POLARCTRL)) {
       progress.accept("polarctrl");
@@ -91,6 +92,9 @@ final class Supervisor implements Cluster {
     }
     founding.awaitDatabase(standby);
     startNodes();
+    beforeClients.ifPresent(work -> router.withPrivatePort(ports.primary(), work));
+    ports.all().forEach(router::listen);
+    serving = true;
     announce(proxy.start(plan.proxyPort().stream().mapToObj(RoleSpec.Proxy::new).toList()));
     endpoints.addAll(Branch.startAll(branches, progress));
   }
@@ -109,8 +113,6 @@ final class Supervisor implements Cluster {
     List<RoleSpec.Node> all = plan.nodes();
     startNodes(all.stream().limit(1).toList());
     startNodes(all.stream().skip(1).toList());
-    ports.all().forEach(router::listen);
-    serving = true;
   }
 
   private void startNodes(List<RoleSpec.Node> specs) {

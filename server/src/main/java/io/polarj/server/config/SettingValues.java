@@ -104,8 +104,8 @@ final class SettingValues {
   }
 
   /** Whether a value is a password or, as a JDBC URL may, contains one. */
-  boolean holdPasswords() {
-    return assignments.values().stream()
+  static boolean holdPasswords(List<Assignment> assignments) {
+    return assignments.stream()
         .anyMatch(each -> !each.value().isEmpty() && isSecret(each.key(), each.value()));
   }
 

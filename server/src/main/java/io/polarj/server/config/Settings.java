@@ -136,23 +136,28 @@ public final class Settings {
   private static Settings read(Path dataDirectory, Overlay overlay) {
     Path file = dataDirectory.resolve(FILE);
     try {
-      List<Assignment> local = Files.notExists(file) ? List.of() : SettingsFile.read(file);
-      SettingValues localValues = new SettingValues(local);
-      List<String> warnings = new ArrayList<>(localValues.warnings());
-      if (localValues.holdPasswords()) {
+      List<Assignment> written = SettingsFile.readIfPresent(file);
+      List<Assignment> local = new ArrayList<>(written);
+      local.addAll(SettingsFile.readIfPresent(dataDirectory.resolve(ContainerSettings.FILE)));
+      List<String> warnings = new ArrayList<>(new SettingValues(local).warnings());
+      if (SettingValues.holdPasswords(written)) {
         warnIfReadableByOthers(file, warnings);
       }
-      List<Assignment> configured = overlay.apply(local, warnings);
-      SettingValues values = new SettingValues(configured);
-      Optional<Path> security = SecurityDirectory.locate(dataDirectory, values);
-      if (security.isPresent()) {
-        warnIfReadableByOthers(security.get().resolve(SecurityDirectory.SECRETS_FILE), warnings);
-        values = new SettingValues(SecurityDirectory.merge(security.get(), configured));
-      }
-      return new Settings(values, warnings);
+      return withSecrets(dataDirectory, overlay.apply(local, warnings), warnings);
     } catch (IOException e) {
       throw new StartException("cannot read the settings in " + file + ": " + e, e);
     }
+  }
+
+  static Settings withSecrets(
+      Path dataDirectory, List<Assignment> configured, List<String> warnings) throws IOException {
+    SettingValues values = new SettingValues(configured);
+    Optional<Path> security = SecurityDirectory.locate(dataDirectory, values);
+    if (security.isPresent()) {
+      warnIfReadableByOthers(security.get().resolve(SecurityDirectory.SECRETS_FILE), warnings);
+      values = new SettingValues(SecurityDirectory.merge(security.get(), configured));
+    }
+    return new Settings(values, warnings);
   }
 
   static void warnIfReadableByOthers(Path file, List<String> warnings) throws IOException {

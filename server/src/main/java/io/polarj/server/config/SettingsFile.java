@@ -42,6 +42,10 @@ final class SettingsFile {
         .toList();
   }
 
+  static List<Assignment> readIfPresent(Path file) throws IOException {
+    return Files.notExists(file) ? List.of() : read(file);
+  }
+
   static String text(Path file) throws IOException {
     if (Files.size(file) > MAX_BYTES) {
       throw new StartException(file + " exceeds the limit of " + ByteSize.format(MAX_BYTES));

@@ -237,7 +237,7 @@ public final class TopologyFile {
     for (List<Assignment> section : List.of(common, hosts.get(host))) {
       warnings.addAll(new SettingValues(section).warnings());
     }
-    if (sections().anyMatch(section -> new SettingValues(section).holdPasswords())) {
+    if (sections().anyMatch(SettingValues::holdPasswords)) {
       Settings.warnIfReadableByOthers(file, warnings);
     }
     local.stream()

@@ -20,6 +20,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.polarj.platform.loop.PeriodicTask;
 import io.polarj.server.config.StartException;
 import io.polarj.sql.error.SqlError;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,23 +68,36 @@ public final class ClientRouter implements AutoCloseable {
 
   /** Opens a port unless it is open. Throws {@code StartException} if it is taken. */
   public void listen(int port) {
-    if (listeners.containsKey(port)) {
-      return;
+    if (!listeners.containsKey(port)) {
+      listeners.put(port, bind(new InetSocketAddress(host, port), port));
     }
+  }
+
+  /** Gives {@code work} a temporary loopback port that has the destinations of {@code port}. */
+  public void withPrivatePort(int port, IntConsumer work) {
+    Channel server = bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), port);
+    try {
+      work.accept(((InetSocketAddress) server.localAddress()).getPort());
+    } finally {
+      server.close().awaitUninterruptibly();
+    }
+  }
+
+  private Channel bind(InetSocketAddress address, int port) {
     Channel server =
         Epoll.isAvailable() ? new EpollServerSocketChannel() : new NioServerSocketChannel();
     server.config().setOption(ChannelOption.SO_REUSEADDR, true);
     server.pipeline().addLast(new Acceptor(port));
     loop.register(server).awaitUninterruptibly();
-    ChannelFuture bound = server.bind(new InetSocketAddress(host, port)).awaitUninterruptibly();
+    ChannelFuture bound = server.bind(address).awaitUninterruptibly();
     if (!bound.isSuccess()) {
       server.close().awaitUninterruptibly();
       throw new StartException(
           "cannot listen on %s:%d (%s); choose another port with --port"
-              .formatted(host, port, bound.cause().getMessage()),
+              .formatted(address.getHostString(), address.getPort(), bound.cause().getMessage()),
           bound.cause());
     }
-    listeners.put(port, server);
+    return server;
   }
 
   public void stopListening() {

@@ -17,6 +17,9 @@ import picocli.CommandLine.Option;
 
 /** The options that choose the server and the account. */
 public final class SqlTarget {
+  /** Holds the primary's private port in the environment of a container's init script. */
+  public static final String INIT_PORT_VARIABLE = "POLARJ_INIT_TCP_PORT";
+
   private static final int DEFAULT_PORT = 3406;
 
   @Mixin private DataOption data;
@@ -26,6 +29,7 @@ public final class SqlTarget {
 
   @Option(
       names = {"-P", "--port"},
+      defaultValue = "${env:" + INIT_PORT_VARIABLE + "}",
       description = "Connect to this port, for example a replica's (default: the primary's).")
   private Integer port;
 
