@@ -121,7 +121,8 @@ public final class PolarJ implements Runnable {
       LOG.debug("refused", e);
       err.println("polarj: " + e.getMessage());
     } else {
-      LOG.error("polarj {} failed", String.join(" ", arguments), e);
+      // The value of a container's --NAME=VALUE may be a password.
+      LOG.error("polarj {} failed", String.join(" ", arguments).replaceFirst("(?s)=.*", "=..."), e);
       err.println("polarj: internal error: " + e + " (the log has more)");
     }
     err.flush();

@@ -124,7 +124,7 @@ public final class ContainerCommand implements Runnable {
       int port, Settings settings, ServerOptions options, Optional<Initialization> initialization) {
     try (Connection root =
         SqlTls.connect(
-            new Configuration.Builder()
+            Configuration.parse("jdbc:mariadb://").toBuilder()
                 .addresses(HostAddress.from("127.0.0.1", port))
                 .user("root")
                 .password(ContainerSetup.rootPassword(settings))
