@@ -16,13 +16,21 @@ import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The certificates and the PKCS #8 private key in a PEM file. Every error names the file. */
+/** The certificates and the private key in a PEM file. Every error names the file. */
 public final class Pem {
   public static final String CERTIFICATE = "CERTIFICATE";
   public static final String PRIVATE_KEY = "PRIVATE KEY";
+
+  /** PKCS #1, which Helm and cert-manager write. */
+  private static final String RSA_PRIVATE_KEY = "RSA PRIVATE KEY";
+
+  /** The version and algorithm of an RSA key in PKCS #8. */
+  private static final String RSA_KEY_INFO = "020100300d06092a864886f70d0101010500";
+
   private static final int MAX_BYTES = 1 << 20;
 
   private final Path file;
@@ -72,10 +80,24 @@ public final class Pem {
     }
     try {
       return KeyFactory.getInstance(certificates().getFirst().getPublicKey().getAlgorithm())
-          .generatePrivate(new PKCS8EncodedKeySpec(blocks(PRIVATE_KEY).getFirst()));
+          .generatePrivate(new PKCS8EncodedKeySpec(pkcs8Key()));
     } catch (GeneralSecurityException e) {
       throw new IOException(file + " holds a damaged private key", e);
     }
+  }
+
+  /** The JDK reads only PKCS #8: a DER sequence that ends with the key as an octet string. */
+  private byte[] pkcs8Key() throws IOException {
+    if (!text.contains("BEGIN " + RSA_PRIVATE_KEY)) {
+      return blocks(PRIVATE_KEY).getFirst();
+    }
+    String key = HexFormat.of().formatHex(blocks(RSA_PRIVATE_KEY).getFirst());
+    return HexFormat.of().parseHex(derElement("30", RSA_KEY_INFO + derElement("04", key)));
+  }
+
+  /** In hexadecimal. The length of every RSA key takes two bytes. */
+  private static String derElement(String tag, String content) {
+    return tag + "82" + HexFormat.of().toHexDigits((short) (content.length() / 2)) + content;
   }
 
   private List<byte[]> blocks(String label) throws IOException {
