@@ -19,6 +19,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.DeadPeerWatch;
+import io.polarj.platform.net.HostNames;
 import io.polarj.platform.net.tls.MutualTls;
 import io.polarj.sql.protocol.link.LinkCodec;
 import io.polarj.sql.protocol.proxied.LinkServer;
@@ -31,6 +32,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,10 +65,8 @@ public final class LinkSockets {
     return replicationAddress.port() + PORT_AFTER_REPLICATION;
   }
 
-  private SocketAddress address(Address replicationAddress, String host) {
-    return tls == null
-        ? new DomainSocketAddress("\0polarj/link/" + replicationAddress)
-        : new InetSocketAddress(host, port(replicationAddress));
+  private static SocketAddress unixAddress(Address replicationAddress) {
+    return new DomainSocketAddress("\0polarj/link/" + replicationAddress);
   }
 
   /** Passes the node's incoming links to the server. Returns the action that stops listening. */
@@ -80,7 +80,10 @@ public final class LinkSockets {
         tls == null ? new EpollServerDomainSocketChannel() : new EpollServerSocketChannel();
     listener.pipeline().addLast(new Acceptor(server));
     group.register(listener).awaitUninterruptibly();
-    SocketAddress address = address(replicationAddress, bindHost);
+    SocketAddress address =
+        tls == null
+            ? unixAddress(replicationAddress)
+            : new InetSocketAddress(bindHost, port(replicationAddress));
     ChannelFuture bound = listener.bind(address).awaitUninterruptibly();
     if (!bound.isSuccess()) {
       stop.run();
@@ -96,13 +99,13 @@ public final class LinkSockets {
     Channel channel = tls == null ? new EpollDomainSocketChannel() : new EpollSocketChannel();
     var _ = loop.register(channel);
     if (tls != null) {
-      channel.pipeline().addLast(new SslHandler(tls.clientEngine()));
+      channel.pipeline().addLast(new SslHandler(tls.clientEngine(replicationAddress.host())));
     }
     channel.pipeline().addLast(new LinkCodec(), handler);
     ChannelPromise trusted = channel.newPromise();
-    var _ =
+    ChannelPromise attempt =
         channel
-            .connect(address(replicationAddress, replicationAddress.host()))
+            .newPromise()
             .addListener(connected -> {
               if (!connected.isSuccess()) {
                 trusted.setFailure(connected.cause());
@@ -112,6 +115,16 @@ public final class LinkSockets {
                 trusted.setFailure(new IOException("the peer is not trusted"));
               }
             });
+    Consumer<SocketAddress> connect =
+        address -> {
+          var _ = channel.connect(address, attempt);
+        };
+    if (tls == null) {
+      connect.accept(unixAddress(replicationAddress));
+    } else {
+      Address node = new Address(replicationAddress.host(), port(replicationAddress));
+      HostNames.SYSTEM.resolve(node, loop, connect::accept);
+    }
     return trusted;
   }
 

@@ -1,6 +1,7 @@
 package io.polarj.server;
 
 import io.polarj.platform.disk.PrivateFiles;
+import io.polarj.platform.net.HostNames;
 import io.polarj.server.backup.command.BackupCommand;
 import io.polarj.server.backup.command.ColdCommand;
 import io.polarj.server.backup.command.KeyCommand;
@@ -82,6 +83,7 @@ public final class PolarJ implements Runnable {
       PrivateFiles.restrictProcess();
     }
     Background.enterIfRequested();
+    HostNames.shortenJvmCache();
     System.exit(run(arguments));
   }
 

@@ -74,6 +74,37 @@ final class InitTest {
   }
 
   @Test
+  void installAllowsEmptyDisksOnlyWithReplace(@TempDir Path data, @TempDir Path disk)
+      throws Exception {
+    init(HOSTS + "--home " + Path.of("..").toRealPath() + " --data " + data + " --disk " + disk)
+        .done();
+    install();
+    KnownDisks disks = new KnownDisks(data, ClusterIdentity.read(data));
+    disks.markKnown(101);
+    assertThat(disks.refusal(101).orElseThrow()).contains("install --replace");
+
+    for (int run = 0; run < 2; run++) {
+      assertThat(install("--replace")).contains("try-restart polarj", "enable --now polarj");
+      assertThat(disks.refusal(101)).isEmpty();
+      assertThat(disks.missing(101)).as("waits for a majority").isTrue();
+    }
+    assertThatThrownBy(() -> install("--replcae")).hasMessageContaining("usage");
+  }
+
+  /** Runs b's script with stand-ins for the programs that would change this machine. */
+  private String install(String... options) throws Exception {
+    String script =
+        """
+        id() { :; }; install() { :; }; sync() { :; }
+        runuser() { shift 3; "$@"; }; systemctl() { echo "$@"; }
+        . "$0"
+        """;
+    ProcessBuilder shell = new ProcessBuilder("sh", "-c", script, root + "/b/install");
+    shell.command().addAll(List.of(options));
+    return Program.run(shell);
+  }
+
+  @Test
   void anAddedHostJoinsTheSameClusterUnderAnUnusedId() throws IOException {
     init(HOSTS + "d=127.0.0.4").done();
     long clusterId = ClusterIdentity.read(root.resolve("a")).clusterId();

@@ -78,21 +78,12 @@ final class ThreeHostsTest {
     aLostHostIsReplacedUnderItsName();
   }
 
-  /** The steps of HOSTS.md. */
   private void aLostHostIsReplacedUnderItsName() throws Exception {
     TestSite.await("the cluster is healthy", () -> tool(1, "host", "wait").code() == 0);
     running.remove(2).close();
     Directories.delete(data(2));
     Files.move(root.resolve("bundle"), data(2));
-    start(List.of(2));
-    Path request = disk(2).resolveSibling("format-disk");
-    assertThat(running.get(2).endpoints())
-        .anyMatch(line -> line.contains("that directory and the empty file " + request));
-
-    Files.createDirectory(request.getParent());
-    Files.createFile(request);
-    running.remove(2).close();
-    start(List.of(2));
+    start(List.of(2), /* replace= */ true);
     TestSite.await("the new host has its copies", () -> tool(2, "host", "wait").code() == 0);
     running.remove(1).close();
     verify(2);
@@ -169,7 +160,10 @@ final class ThreeHostsTest {
     }
   }
 
-  /** Neither host can see that the other lacks its disk. They return without a database node. */
+  /**
+   * Neither host can see that the other lacks its disk, and --replace does not end their wait. They
+   * return without a database node.
+   */
   private void movedDiskFilesWaitForAMajority() throws Exception {
     for (int host : List.of(2, 3)) {
       running.remove(host).close();
@@ -179,8 +173,8 @@ final class ThreeHostsTest {
           Files.readString(topology).replaceAll("(?s)(\\[host h[23]].*?), database, proxy", "$1"));
     }
     Path saved = Files.move(disk(2), root.resolve("2.img"));
-    Files.delete(disk(3));
-    start(List.of(2, 3));
+    Directories.delete(disk(3).getParent());
+    start(List.of(2, 3), /* replace= */ true);
     for (int host : List.of(2, 3)) {
       assertThat(running.get(host).endpoints())
           .anyMatch(line ->
@@ -204,13 +198,18 @@ final class ThreeHostsTest {
   }
 
   private void start(List<Integer> hosts) throws Exception {
-    for (Future<?> start : hosts.stream().map(this::launch).toList()) {
+    start(hosts, /* replace= */ false);
+  }
+
+  private void start(List<Integer> hosts, boolean replace) throws Exception {
+    for (Future<?> start : hosts.stream().map(host -> launch(host, replace)).toList()) {
       start.get(TestSite.LIMIT.toSeconds(), TimeUnit.SECONDS);
     }
   }
 
-  private Future<?> launch(int host) {
-    TopologySource bundle = TopologySource.file(data(host), Optional.empty(), Optional.empty());
+  private Future<?> launch(int host, boolean replace) {
+    TopologySource bundle =
+        TopologySource.file(data(host), Optional.empty(), Optional.empty(), replace);
     ClusterStart start = new ClusterStart(data(host), bundle, false, Optional.empty());
     return starts.submit(() -> running.put(host, start.run(_ -> {})));
   }

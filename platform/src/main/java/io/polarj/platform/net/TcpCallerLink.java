@@ -3,6 +3,7 @@ package io.polarj.platform.net;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Iterator;
 import java.util.concurrent.RejectedExecutionException;
@@ -105,7 +106,16 @@ final class TcpCallerLink implements Link {
   private void connect() {
     connecting = true;
     greeted = false;
-    connect(network.addressesOf(peer).iterator());
+    HostNames.SYSTEM.resolve(peer, socketLoop, this::resolved);
+  }
+
+  private void resolved(InetSocketAddress address) {
+    if (address.isUnresolved()) {
+      connecting = false;
+      failed("its name does not resolve");
+    } else {
+      connect(network.addressesOf(address).iterator());
+    }
   }
 
   private void connect(Iterator<SocketAddress> addresses) {

@@ -218,8 +218,7 @@ public final class TcpNetwork implements Network {
   }
 
   /** The peer's socket addresses, in order of preference. */
-  List<SocketAddress> addressesOf(Address peer) {
-    InetSocketAddress tcp = new InetSocketAddress(peer.host(), peer.port());
+  List<SocketAddress> addressesOf(InetSocketAddress tcp) {
     return usesHostSockets() && HostSockets.isOfThisHost(tcp)
         ? List.of(HostSockets.name(tcp), tcp)
         : List.of(tcp);
@@ -274,7 +273,7 @@ public final class TcpNetwork implements Network {
     if (channel instanceof EpollSocketChannel tcp) {
       SocketTuning.apply(tcp, settings);
     }
-    tls.ifPresent(security -> security.secure(channel));
+    tls.ifPresent(security -> security.secure(channel, link.remote()));
     channel
         .pipeline()
         .addLast(new FrameDecoder(codecs, settings.clusterId(), onHello))

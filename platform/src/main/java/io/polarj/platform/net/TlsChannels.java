@@ -46,10 +46,10 @@ final class TlsChannels {
     return Optional.ofNullable(channel.attr(FAILURE).get());
   }
 
-  void secure(Channel channel) {
+  void secure(Channel channel, Address peer) {
     boolean accepted = channel.parent() != null;
     SslHandler handler =
-        new SslHandler(accepted ? tls.serverEngine() : tls.clientEngine(), HANDSHAKES);
+        new SslHandler(accepted ? tls.serverEngine() : tls.clientEngine(peer.host()), HANDSHAKES);
     handler.setCloseNotifyFlushTimeoutMillis(CLOSE_MILLIS);
     handler
         .handshakeFuture()
@@ -76,6 +76,8 @@ final class TlsChannels {
       return "the peer does not use TLS; install a certificate from `polarj certs` on its host";
     } else if (message.startsWith("Empty client certificate")) {
       return "the peer presented no certificate";
+    } else if (message.matches("Unrecognized server name.*|.*unrecognized_name")) {
+      return "the name that was called leads to another host of the cluster; check DNS if this lasts";
     } else if (message.matches("Received fatal alert: .*(certificate|unknown_ca).*")) {
       return "the peer refused this host's certificate; its log has the reason";
     }

@@ -1,5 +1,6 @@
 package io.polarj.polarctrl.topology;
 
+import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.topology.TopologyMessage.MemberHeartbeat;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyCommand;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
@@ -83,7 +84,8 @@ final class Election {
     if (known.incarnation() == reported.incarnation()) {
       return known;
     }
-    Member restarted = reported.at(known.sqlAddress());
+    Member restarted =
+        reported.at(new Address(reported.sqlAddress().host(), known.sqlAddress().port()));
     return known.phase() == Member.Phase.REMOVING ? restarted.in(known.phase()) : restarted;
   }
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.UnknownHostException;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
@@ -82,6 +83,12 @@ public record Ports(String host, int primary, int readers) {
   static void checkFree(String host, int port, String remedy) {
     try {
       bind(host, port);
+    } catch (UnknownHostException e) {
+      throw new StartException(
+          "cannot listen on "
+              + host
+              + ": the name does not resolve; correct it, or bind to 0.0.0.0",
+          e);
     } catch (IOException e) {
       throw new StartException(
           "port " + port + " on " + host + " is taken (" + e.getMessage() + "); " + remedy, e);

@@ -26,10 +26,18 @@ public abstract sealed class TopologySource {
 
   /** One host of a topology file. Both default to those of the directory's previous start. */
   public static TopologySource file(Path data, Optional<Path> file, Optional<String> host) {
+    return file(data, file, host, /* replace= */ false);
+  }
+
+  /** With {@code replace}, the host's absent disks are lost, and not merely unmounted. */
+  public static TopologySource file(
+      Path data, Optional<Path> file, Optional<String> host, boolean replace) {
     TopologyFile topology =
         TopologyFile.read(file.orElse(data.resolve(TopologyFile.FILE)).toAbsolutePath());
     return new File(
-        topology, host.or(() -> ClusterIdentity.hostName(data)).orElseGet(topology::localHostName));
+        topology,
+        host.or(() -> ClusterIdentity.hostName(data)).orElseGet(topology::localHostName),
+        replace);
   }
 
   /** The options that select this source on a command line. */
@@ -90,15 +98,18 @@ public abstract sealed class TopologySource {
   private static final class File extends TopologySource {
     private final TopologyFile topology;
     private final String host;
+    private final boolean replace;
 
-    File(TopologyFile topology, String host) {
+    File(TopologyFile topology, String host, boolean replace) {
       this.topology = topology;
       this.host = host;
+      this.replace = replace;
     }
 
     @Override
     List<String> arguments() {
-      return List.of("--topology", topology.path().toString(), "--host", host);
+      return List.of(
+          "--topology", topology.path().toString(), "--host", host, "--replace=" + replace);
     }
 
     @Override
@@ -116,6 +127,14 @@ public abstract sealed class TopologySource {
     @Override
     void store(Path data) throws IOException {
       topology.copyTo(data);
+      KnownDisks disks = new KnownDisks(data, topology.identity(host));
+      if (ClusterIdentity.hostName(data).isEmpty()) {
+        // After a crash, an identity without this record would mean that the host has had disks.
+        disks.startRecord(List.of());
+      }
+      if (replace) {
+        disks.allowReplacement();
+      }
     }
   }
 }

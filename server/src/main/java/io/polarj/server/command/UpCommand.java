@@ -57,6 +57,11 @@ public final class UpCommand implements Callable<Integer> {
       description = "This host in the topology (default: the one with an address of this machine).")
   private String host;
 
+  @Option(
+      names = "--replace",
+      description = "This host replaces a lost one: rebuild its absent disks from the other hosts.")
+  private boolean replace;
+
   @Spec private CommandSpec spec;
 
   @Option(
@@ -125,6 +130,10 @@ public final class UpCommand implements Callable<Integer> {
       if (host != null) {
         throw new StartException("--host requires --topology FILE");
       }
+      if (replace) {
+        throw new StartException(
+            "--replace requires a host's bundle as --data, or --topology FILE");
+      }
       UpOptions last = UpOptions.read(data.path());
       return new ClusterStart(
           data.path(),
@@ -140,7 +149,8 @@ public final class UpCommand implements Callable<Integer> {
       }
     }
     TopologySource source =
-        TopologySource.file(data.path(), Optional.ofNullable(topology), Optional.ofNullable(host));
+        TopologySource.file(
+            data.path(), Optional.ofNullable(topology), Optional.ofNullable(host), replace);
     return new ClusterStart(
         data.path(), source, Objects.requireNonNullElse(processes, true), standby);
   }

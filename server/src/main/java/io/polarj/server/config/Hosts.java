@@ -27,6 +27,9 @@ public sealed interface Hosts permits OneHost, SeveralHosts {
     return running(Host.Role.DATABASE).getFirst();
   }
 
+  /** The addresses of all hosts but this one. */
+  List<String> otherAddresses();
+
   /** The host that an operator has named. */
   Host named(String name);
 
@@ -65,6 +68,9 @@ public sealed interface Hosts permits OneHost, SeveralHosts {
 
   /** Fails with the problems of this host's disks, one each, if chunks may lack a majority. */
   void requireMajority(List<String> diskProblems);
+
+  /** How to replace a disk whose directory is lost, if there is a way without a format request. */
+  Optional<String> lostDiskAdvice();
 
   /** Why a tool cannot open the stopped cluster's volumes from this host alone. */
   Optional<String> offlineRefusal();

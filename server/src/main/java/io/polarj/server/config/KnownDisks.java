@@ -115,6 +115,18 @@ public final class KnownDisks {
     Files.deleteIfExists(directory(node).resolve(FORMAT_REQUEST));
   }
 
+  /**
+   * Declares that the directories of all absent disks are mounted. Unlike a format request, this
+   * still makes a ChunkServer wait for a majority of the other copies.
+   */
+  public void allowReplacement() throws IOException {
+    for (int node : cluster.localChunkServers()) {
+      if (!Files.exists(file(node))) {
+        cluster.write(PrivateFiles.createDirectories(directory(node)));
+      }
+    }
+  }
+
   /** The local nodes that would format a disk as new members. */
   public List<Integer> newNodes() {
     return cluster.localChunkServers().stream()
@@ -127,7 +139,7 @@ public final class KnownDisks {
     return missing(node) && !Files.exists(directory(node).resolve(ClusterIdentity.FILE))
         ? Optional.of(
             "disk %s is missing: mount or restore its directory. %s"
-                .formatted(file(node), remedy(node)))
+                .formatted(file(node), cluster.hosts().lostDiskAdvice().orElse(remedy(node))))
         : Optional.empty();
   }
 

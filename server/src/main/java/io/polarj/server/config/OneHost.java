@@ -34,6 +34,11 @@ record OneHost(Host self) implements Hosts {
   }
 
   @Override
+  public List<String> otherAddresses() {
+    return List.of();
+  }
+
+  @Override
   public Host named(String name) {
     throw new StartException("this cluster has only one host; see docs/operators/HOSTS.md");
   }
@@ -104,6 +109,11 @@ record OneHost(Host self) implements Hosts {
     if (diskProblems.size() > 1) {
       throw new StartException(String.join("\n", diskProblems));
     }
+  }
+
+  @Override
+  public Optional<String> lostDiskAdvice() {
+    return Optional.empty();
   }
 
   @Override

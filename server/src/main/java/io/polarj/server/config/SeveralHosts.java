@@ -23,6 +23,11 @@ record SeveralHosts(List<Host> all, Host self) implements Hosts {
   }
 
   @Override
+  public List<String> otherAddresses() {
+    return all.stream().filter(host -> !host.equals(self)).map(Host::address).toList();
+  }
+
+  @Override
   public Host named(String name) {
     return named(all, name);
   }
@@ -109,6 +114,12 @@ record SeveralHosts(List<Host> all, Host self) implements Hosts {
   /** The other hosts hold the other copies of this host's chunks. */
   @Override
   public void requireMajority(List<String> diskProblems) {}
+
+  @Override
+  public Optional<String> lostDiskAdvice() {
+    return Optional.of(
+        "If it is lost, run the bundle's `install --replace`, or restart with `polarj up --replace`");
+  }
 
   @Override
   public Optional<String> offlineRefusal() {

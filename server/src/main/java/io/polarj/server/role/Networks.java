@@ -60,7 +60,7 @@ public final class Networks {
 
   private Networks(
       ClusterIdentity cluster, Settings settings, InProcessHub hub, Path switchSocket) {
-    this.tls = ClusterSecurity.tls(settings);
+    this.tls = ClusterSecurity.tls(settings, cluster.hosts().otherAddresses());
     if (settings.transport() == Transport.RDMA) {
       if (tls.isPresent()) {
         throw new StartException(

@@ -12,6 +12,7 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.DeadPeerWatch;
+import io.polarj.platform.net.HostNames;
 import io.polarj.platform.net.tls.MutualTls;
 import java.net.InetSocketAddress;
 import java.util.HashSet;
@@ -54,15 +55,14 @@ public final class RelayHandoff implements Handoff {
       local.offer(loop, client, to, onDeclined);
       return;
     }
-    Relay relay = new Relay(client, to.endpoint());
+    Relay relay = new Relay(client, remote.host(), to.endpoint());
     Channel node =
         new Bootstrap()
             .group(loop)
             .channel(EpollSocketChannel.class)
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
             .handler(relay)
-            .connect(remote.host(), remote.port())
-            .addListener(ChannelFutureListener.CLOSE_ON_FAILURE)
+            .register()
             .channel();
     if (to.endpoint() != Endpoint.REPLICA) {
       toPrimary.add(node);
@@ -77,6 +77,12 @@ public final class RelayHandoff implements Handoff {
                 onDeclined.run();
               }
             });
+    HostNames.SYSTEM.resolve(
+        remote,
+        loop,
+        address -> {
+          var _ = node.connect(address).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+        });
   }
 
   @Override
@@ -123,19 +129,21 @@ public final class RelayHandoff implements Handoff {
 
   /** The handler of the connection to the node. */
   private final class Relay extends Pump {
+    private final String host;
     private final Endpoint endpoint;
     private Future<?> timeout;
     private boolean greeted;
 
-    Relay(Channel client, Endpoint endpoint) {
+    Relay(Channel client, String host, Endpoint endpoint) {
       super(client);
+      this.host = host;
       this.endpoint = endpoint;
     }
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
       DeadPeerWatch.start(context.channel().eventLoop(), context.channel());
-      context.pipeline().addFirst(new SslHandler(tls.clientEngine()));
+      context.pipeline().addFirst(new SslHandler(tls.clientEngine(host)));
       InetSocketAddress client = (InetSocketAddress) other.remoteAddress();
       var _ = context.writeAndFlush(new RelayHeader(endpoint, client.getAddress()).encode());
     }

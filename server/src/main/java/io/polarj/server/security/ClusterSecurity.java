@@ -6,6 +6,7 @@ import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** The certificates and secrets that a host's settings name. */
@@ -17,11 +18,16 @@ public final class ClusterSecurity {
 
   /** Returns nothing for a cluster without certificates. Throws if they are unusable. */
   public static Optional<MutualTls> tls(Settings settings) {
+    return tls(settings, List.of());
+  }
+
+  /** For listeners, which refuse the connections that are meant for the other hosts. */
+  public static Optional<MutualTls> tls(Settings settings, List<String> otherHosts) {
     String directory = settings.get(Keys.SECURITY_DIRECTORY);
     try {
       return directory.isEmpty()
           ? Optional.empty()
-          : Optional.of(new MutualTls(Path.of(directory)));
+          : Optional.of(new MutualTls(Path.of(directory), otherHosts));
     } catch (IOException e) {
       throw new StartException(e.getMessage() + "; " + REMEDY, e);
     }

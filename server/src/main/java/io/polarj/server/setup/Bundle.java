@@ -68,6 +68,8 @@ record Bundle(Path directory, TopologyFile topology, Host host, Map<String, Stri
             Installation.plain(data),
             "@DIRECTORIES@",
             outside,
+            "@DISKS@",
+            diskDirectories(host, data),
             "@WRITABLE@",
             writable,
             "@MOUNTS@",
@@ -76,6 +78,13 @@ record Bundle(Path directory, TopologyFile topology, Host host, Map<String, Stri
             "" + ConfigurationException.EXIT_CODE);
     return new Bundle(
         directory, topology, host, Map.of(UNIT, fill(UNIT, values), SCRIPT, fill(SCRIPT, values)));
+  }
+
+  private static String diskDirectories(Host host, Path data) {
+    return host.disks().entrySet().stream()
+        .map(disk -> KnownDisks.diskFile(data.resolve(disk.getValue()), disk.getKey()).getParent())
+        .map(Installation::plain)
+        .collect(Collectors.joining(" "));
   }
 
   private static String fill(String template, Map<String, String> values) {

@@ -88,6 +88,16 @@ class MissingDiskTest {
   }
 
   @Test
+  void anAllowedReplacementOutlastsARestartAndStillNeedsAMajority() throws IOException {
+    unmount(1);
+    new KnownDisks(data, cluster).allowReplacement();
+
+    KnownDisks restarted = new KnownDisks(data, cluster);
+    assertThat(restarted.refusal(1)).isEmpty();
+    assertThat(restarted.missing(1)).isTrue();
+  }
+
+  @Test
   void clusterDoesNotStartWithTwoMovedDiskFiles() throws IOException {
     Files.move(disk(1), away.resolve("1.img"));
     Files.move(disk(2), away.resolve("2.img"));

@@ -18,11 +18,18 @@ import io.polarj.platform.net.Message;
 import io.polarj.platform.net.MessageCodec;
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
+import io.polarj.platform.net.Network;
 import io.polarj.platform.net.TcpNetwork;
 import io.polarj.platform.net.TcpSettings;
 import io.polarj.platform.net.tls.ClusterTrust;
 import io.polarj.platform.net.tls.MutualTls;
 import io.polarj.platform.net.tls.Pem;
+import io.polarj.server.cluster.TestPorts;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Settings;
+import io.polarj.server.role.Networks;
+import io.polarj.server.setup.InitCommand;
+import io.polarj.storage.protocol.ScrubDisk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -50,6 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
+import picocli.CommandLine;
 
 /** The transport between roles, with the certificates that the authority issues. */
 final class MutualTlsTest {
@@ -164,6 +172,26 @@ final class MutualTlsTest {
   void foreignServerGetsNoMessage() throws Exception {
     connect(serverFiles, listen(foreignFiles())).send(new Text("secret"));
     assertRefused("the certificate of stranger is not a host certificate");
+  }
+
+  @Test
+  void hostRefusesMessagesForAnotherHostWhoseNameLeadsToIt() throws Exception {
+    int port = TestPorts.freeBase();
+    Path bundles = directory.resolve("bundles");
+    new CommandLine(new InitCommand())
+        .execute("--dir=" + bundles, "a=127.0.0.1", "b=localhost", "c=127.0.0.3");
+    Path data = bundles.resolve("a");
+    try (Network network =
+        Networks.separate(ClusterIdentity.read(data), Settings.read(data)).forNode(loop)) {
+      network.listen(new Address("127.0.0.1", port), (_, message) -> heard.add(message));
+      Message request = new ScrubDisk(101);
+
+      network.connect(new Address("localhost", port), (_, _) -> {}).send(request);
+      assertRefused("leads to another host of the cluster");
+
+      network.connect(new Address("127.0.0.1", port), (_, _) -> {}).send(request);
+      await().atMost(Duration.ofMinutes(1)).until(() -> heard.contains(request));
+    }
   }
 
   @Test

@@ -5,9 +5,12 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +35,7 @@ public final class MutualTls {
   };
 
   private final Path directory;
+  private final Addressee addressee;
   private final KeyManager keys = new RenewableKeys(this::current);
   private final ClusterTrust trust = new ClusterTrust(() -> current().authorities());
   private final SSLContext context = context(keys, trust);
@@ -40,6 +44,12 @@ public final class MutualTls {
 
   /** Throws if the files are missing, damaged, expired, mismatched or open to other users. */
   public MutualTls(Path directory) throws IOException {
+    this(directory, List.of());
+  }
+
+  /** {@code otherHosts} are the addresses of the other hosts, as the topology spells them. */
+  public MutualTls(Path directory, Collection<String> otherHosts) throws IOException {
+    this.addressee = new Addressee(otherHosts);
     this.directory = directory;
     this.changes = new FileChanges(directory.resolve(HOST_FILE), directory.resolve(AUTHORITY_FILE));
     this.certificate = HostCertificate.load(directory);
@@ -71,14 +81,22 @@ public final class MutualTls {
     return trust;
   }
 
-  public SSLEngine clientEngine() {
-    return engine(true);
+  /** An engine for a connection to the host with this address in the topology. */
+  public SSLEngine clientEngine(String host) {
+    SSLEngine engine = engine(true);
+    SSLParameters parameters = engine.getSSLParameters();
+    parameters.setServerNames(List.of(Addressee.serverName(host)));
+    engine.setSSLParameters(parameters);
+    return engine;
   }
 
-  /** An engine that refuses a client without a certificate. */
+  /** An engine that refuses a client that has no certificate, or that calls another host. */
   public SSLEngine serverEngine() {
     SSLEngine engine = engine(false);
-    engine.setNeedClientAuth(true);
+    SSLParameters parameters = engine.getSSLParameters();
+    parameters.setNeedClientAuth(true);
+    parameters.setSNIMatchers(List.of(addressee));
+    engine.setSSLParameters(parameters);
     return engine;
   }
 
