@@ -40,9 +40,6 @@ public final class HostCommand {
   private static final Duration NODE_LIMIT = Duration.ofMinutes(2);
   private static final long POLL_MILLIS = 250;
 
-  /** PolarCtrl's own verdict on a silent ChunkServer takes seconds longer. */
-  private static final long MAX_SILENT_MILLIS = 1_500;
-
   /** Spans a few reports, so that none from before a restart is trusted. */
   private static final int STABLE_POLLS = 8;
 
@@ -53,6 +50,10 @@ public final class HostCommand {
   void await(
       @Mixin DataOption data,
       @Option(
+              names = "--local",
+              description = "Wait only for this host's chunks, PolarCtrl and database node.")
+          boolean local,
+      @Option(
               names = "--timeout",
               paramLabel = "SECONDS",
               defaultValue = "600",
@@ -61,11 +62,17 @@ public final class HostCommand {
       throws InterruptedException {
     try (TopologyConnection topology = RemoteCtrl.topology(data.path());
         StorageAdmin storage = new StorageAdmin(data.path())) {
-      boolean usesLog = RemoteCtrl.running(data.path()).usesLog();
+      ClusterIdentity cluster = RemoteCtrl.running(data.path());
+      if (local) {
+        LocalHealth health = new LocalHealth(cluster.hosts().self());
+        waitFor(() -> health.problem(storage, topology.view()), STABLE_POLLS, seconds);
+        System.out.println("this host has joined the cluster");
+        return;
+      }
       waitFor(
           () -> {
             String problem = storageProblem(storage);
-            if (problem.isEmpty() && usesLog) {
+            if (problem.isEmpty() && cluster.usesLog()) {
               problem = logProblem(topology);
             }
             return problem.isEmpty() ? nodeProblem(topology.view()) : problem;
@@ -78,8 +85,7 @@ public final class HostCommand {
 
   private static String storageProblem(StorageAdmin storage) {
     for (NodeView node : storage.nodes()) {
-      boolean heard = node.silentMillis() >= 0 && node.silentMillis() <= MAX_SILENT_MILLIS;
-      if (node.replicas() > 0 && !(heard && node.state() == NodeState.UP)) {
+      if (node.replicas() > 0 && !StorageAdmin.reports(node)) {
         return "chunkserver " + node.node() + " of " + node.failureDomain() + " is down";
       }
     }
