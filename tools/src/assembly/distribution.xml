@@ -17,6 +17,8 @@
         <include>CONTRIBUTING.md</include>
         <include>*/*.md</include>
         <include>docs/**</include>
+        <include>deploy/compose.yaml</include>
+        <include>deploy/helm/**</include>
       </includes>
       <excludes><exclude>docs/regenerate</exclude></excludes>
       <fileMode>0644</fileMode>

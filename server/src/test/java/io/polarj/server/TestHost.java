@@ -62,9 +62,14 @@ final class TestHost {
 
   /** The command is the same on every host, except for the directory. */
   void start(String... options) throws IOException, InterruptedException {
-    ip("link set " + name + " master " + TestSite.BRIDGE);
     ProcessBuilder builder = polarj("up", processes ? "--processes" : "--no-processes");
     builder.command().addAll(List.of(options));
+    start(builder);
+  }
+
+  /** Plugs the host in, and runs a command that ends in {@code polarj up}. */
+  void start(ProcessBuilder builder) throws IOException, InterruptedException {
+    ip("link set " + name + " master " + TestSite.BRIDGE);
     builder.environment().put("POLARJ_LOG_LEVEL", "INFO");
     up = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
   }
@@ -86,7 +91,12 @@ final class TestHost {
   }
 
   void awaitReady() throws IOException {
-    TestSite.await(name + " is ready", () -> !up.isAlive() || output().contains("\nready;"));
+    awaitOutput("\nready;");
+  }
+
+  void awaitOutput(String text) throws IOException {
+    TestSite.await(
+        name + " prints " + text.strip(), () -> !up.isAlive() || output().contains(text));
     assertThat(up.isAlive()).as(output()).isTrue();
   }
 

@@ -176,7 +176,7 @@ final class TestSite {
 
   /** Prints the end of every log, because the directory is deleted after a failure too. */
   void printLogs() throws IOException {
-    try (Stream<Path> files = Files.walk(root, 3)) {
+    try (Stream<Path> files = Files.walk(root, 4)) {
       for (Path file :
           files.filter(path -> path.toString().matches(".*\\.(log|out)")).sorted().toList()) {
         List<String> lines = Files.readAllLines(file);

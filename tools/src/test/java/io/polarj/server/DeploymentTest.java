@@ -1,0 +1,255 @@
+package io.polarj.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.polarj.platform.disk.Directories;
+import io.polarj.server.config.Settings;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs the commands and probes of the Helm chart and the Compose file in network namespaces. A name
+ * resolves only while its container runs. Other lookups wait for a DNS server that never answers.
+ */
+@Tag("system")
+@Tag("exclusive")
+@ExtendWith(JvmCaches.class)
+@NullMarked
+final class DeploymentTest implements Sandbox.Scenario {
+  private static final String SETTINGS = Tool.SMALL + TestSite.SHARED_MACHINE;
+  private static final int PRIMARY_PORT = 3306;
+  private static final int PROXY_PORT = 3405;
+
+  @Test
+  void podsRejoinWithNewAddressesAndEmptyVolumesAndComposeStarts(@TempDir Path root)
+      throws Exception {
+    String values = "processes: false\nsettings:\n" + SETTINGS.replace(" =", ":").indent(2);
+    Path file = Files.writeString(root.resolve("values.yaml"), values);
+    Files.writeString(root.resolve("chart.yaml"), RenderedChart.render("--values=" + file));
+    Files.writeString(root.resolve("defaults.yaml"), RenderedChart.render());
+    Files.writeString(
+        root.resolve("compose.json"),
+        Program.run("docker-compose", "-f", "../deploy/compose.yaml", "config", "--format=json"));
+    Sandbox.run(DeploymentTest.class, root);
+  }
+
+  @Override
+  public void run(Path root) throws Exception {
+    Names names = new Names(root);
+    TestSite site = new TestSite(root);
+    TestContainer.installPrograms(root);
+    try (var _ = new DatagramSocket(new InetSocketAddress(TestSite.OUTSIDE, 53))) {
+      new Pods(site, names).run();
+      compose(site, names);
+    } catch (Exception | AssertionError e) {
+      site.printLogs();
+      throw e;
+    }
+  }
+
+  private static String url(TestHost machine, int port, String password) {
+    return "jdbc:mariadb://%s:%d/?user=root&password=%s".formatted(machine.address, port, password);
+  }
+
+  /** The sandbox's name service. */
+  private static final class Names {
+    private final Map<TestHost, String> published = new HashMap<>();
+    private final Path hosts;
+
+    Names(Path root) throws IOException, InterruptedException {
+      hosts = root.resolve("hosts");
+      write();
+      Path resolver =
+          Files.writeString(
+              root.resolve("resolv.conf"),
+              "nameserver " + TestSite.OUTSIDE + "\nsearch .\noptions timeout:3 attempts:1\n");
+      Program.run("mount", "--bind", hosts.toString(), "/etc/hosts");
+      Program.run("mount", "--bind", resolver.toString(), "/etc/resolv.conf");
+    }
+
+    void publish(TestHost machine, String names) throws IOException {
+      published.put(machine, names);
+      write();
+    }
+
+    void withdraw(TestHost machine) throws IOException {
+      published.remove(machine);
+      write();
+    }
+
+    private void write() throws IOException {
+      List<String> lines = new ArrayList<>(List.of("127.0.0.1 localhost"));
+      published.forEach((machine, names) -> lines.add(machine.address + " " + names));
+      Files.write(hosts, lines);
+    }
+  }
+
+  /** Plays the StatefulSet's controller and the kubelet. */
+  private static final class Pods {
+    private final TestSite site;
+    private final Names names;
+    private final RenderedChart chart;
+    private final String password;
+
+    Pods(TestSite site, Names names) throws IOException {
+      this.site = site;
+      this.names = names;
+      chart = read("chart.yaml");
+      chart.project(site.root.resolve("secrets"));
+      password = chart.secret("db-identity", "root-password");
+    }
+
+    private RenderedChart read(String file) throws IOException {
+      return RenderedChart.parse(Files.readString(site.root.resolve(file)));
+    }
+
+    void run() throws Exception {
+      TestContainer first = start("db-0", site.addHost());
+      first.machine().awaitOutput("its name does not resolve");
+      TestContainer second = start("db-1", site.addHost());
+      TestContainer third = start("db-2", site.addHost());
+      for (TestHost machine : site.hosts) {
+        machine.awaitReady();
+      }
+      TransferLoad load = new TransferLoad(List.of(url(second.machine(), PRIMARY_PORT, password)));
+      awaitProbes(third);
+
+      // An update gives a pod a new address, and here a process for each role.
+      third.machine().stop();
+      remove(third);
+      load.awaitEveryWriter();
+      TestContainer moved = start("db-2", site.addHost(), read("defaults.yaml").container());
+      awaitProbes(moved);
+
+      // The founder loses its volume, and returns with the address that db-2 had.
+      remove(first);
+      Directories.delete(site.root.resolve("db-0"));
+      TestContainer replaced = start("db-0", third.machine());
+      awaitProbes(replaced);
+      load.awaitEveryWriter();
+      load.stop();
+
+      // Both returned pods are now needed, and must not wait for the lost one.
+      remove(second);
+      awaitProbes(replaced);
+      for (TestContainer pod : List.of(moved, replaced)) {
+        for (int port : List.of(PRIMARY_PORT, PROXY_PORT)) {
+          awaitWrite(url(pod.machine(), port, password));
+          try (SqlSession sql = SqlSession.open(url(pod.machine(), port, password))) {
+            assertThat(load.verify(sql)).isPositive();
+          }
+        }
+      }
+      remove(moved);
+      remove(replaced);
+    }
+
+    private TestContainer start(String name, TestHost machine) throws Exception {
+      return start(name, machine, chart.container());
+    }
+
+    private TestContainer start(String name, TestHost machine, JsonNode spec) throws Exception {
+      TestContainer pod =
+          new TestContainer(
+              machine,
+              name,
+              Map.of(
+                  spec.requiredAt("/volumeMounts/0/mountPath").asText(), site.root.resolve(name),
+                  spec.requiredAt("/volumeMounts/1/mountPath").asText(),
+                      site.root.resolve("secrets")),
+              Map.of(spec.requiredAt("/env/0/name").asText(), name));
+      String service = chart.statefulSet().path("serviceName").asText();
+      names.publish(machine, "%s.%s.shop.svc.cluster.local %s".formatted(name, service, name));
+      machine.start(pod.command(spec.required("args")));
+      return pod;
+    }
+
+    private void remove(TestContainer pod) throws Exception {
+      pod.machine().lose();
+      names.withdraw(pod.machine());
+    }
+
+    private void awaitProbes(TestContainer pod) throws Exception {
+      pod.machine().awaitReady();
+      JsonNode spec = chart.container();
+      for (String probe : List.of("startupProbe", "readinessProbe")) {
+        TestSite.await(probe, () -> pod.passes(spec.path(probe).requiredAt("/exec/command")));
+      }
+      JsonNode liveness =
+          spec.path("ports")
+              .valueStream()
+              .filter(port -> port.path("name").equals(spec.at("/livenessProbe/tcpSocket/port")))
+              .findFirst()
+              .orElseThrow();
+      new Socket(pod.machine().address, liveness.path("containerPort").asInt()).close();
+      site.log(pod.hostName() + " passes its probes at " + pod.machine().address);
+    }
+  }
+
+  private static void awaitWrite(String url) {
+    Awaitility.await()
+        .atMost(TestSite.LIMIT)
+        .ignoreExceptions()
+        .untilAsserted(() -> {
+          try (SqlSession sql = SqlSession.open(url + "&socketTimeout=30000")) {
+            sql.run("DROP DATABASE IF EXISTS written", "CREATE DATABASE written");
+          }
+        });
+  }
+
+  private static void compose(TestSite site, Names names) throws Exception {
+    JsonNode services =
+        new ObjectMapper().readTree(site.root.resolve("compose.json").toFile()).path("services");
+    TestContainer init = container(site, site.hosts.getFirst(), services.required("init"));
+    for (int run = 0; run < 2; run++) {
+      Program.run(init.command(services.requiredAt("/init/command")));
+    }
+    List<TestContainer> hosts = new ArrayList<>();
+    for (TestHost machine : site.hosts.subList(0, 3)) {
+      hosts.add(container(site, machine, services.required("db" + machine.id)));
+      names.publish(machine, "db" + machine.id);
+    }
+    for (TestContainer host : hosts) {
+      host.machine().start(host.command(services.path(host.hostName()).required("command")));
+    }
+    for (TestContainer host : hosts) {
+      JsonNode service = services.path(host.hostName());
+      host.machine().awaitReady();
+      List<JsonNode> check = service.requiredAt("/healthcheck/test").valueStream().skip(1).toList();
+      TestSite.await("the health check", () -> host.passes(check));
+      String password =
+          Settings.read(site.root.resolve("db1/data")).users().getOrDefault("root", "");
+      awaitWrite(url(host.machine(), service.requiredAt("/ports/0/target").asInt(), password));
+    }
+    site.log("the services of the Compose file take writes");
+  }
+
+  private static TestContainer container(TestSite site, TestHost machine, JsonNode service) {
+    Map<String, Path> mounts = new HashMap<>();
+    for (JsonNode volume : service.required("volumes")) {
+      mounts.put(volume.path("target").asText(), site.root.resolve(volume.path("source").asText()));
+    }
+    String settings = service.at("/environment/SETTINGS").asText() + SETTINGS;
+    return new TestContainer(
+        machine,
+        service.path("hostname").asText("localhost"),
+        mounts,
+        Map.of("SETTINGS", settings));
+  }
+}
