@@ -62,8 +62,10 @@ class EncryptionClusterTest {
       createColdTable(sql, "early");
       tool(data, "backup", "create").done();
       tool(data, "backup", "create", "--to", plain, "--include-cold").done();
+      PrivateFiles.write(key, OLD + "\n" + NEW);
+      assertThat(tool(data, "key", "rotate").done().out()).contains("keeps its key");
       PrivateFiles.write(key, NEW + "\n" + OLD);
-      assertThat(tool(data, "key", "rotate").done().out()).doesNotContain(OLD, NEW);
+      assertThat(tool(data, "key", "rotate").done().out()).doesNotContain(OLD, NEW, "warning");
       PrivateFiles.write(key, NEW);
       assertThat(tool(data, "key", "status").done().out()).contains("target needs", "cold needs");
       tool(data, "backup", "create", "--include-cold").done();

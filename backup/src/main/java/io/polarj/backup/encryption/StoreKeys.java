@@ -119,7 +119,11 @@ public final class StoreKeys {
       if (name.matches(KeyObject.PREFIX + "[0-9a-f]{16}")
           && !name.equals(all.getFirst().copyName())) {
         all.add(
-            readCopy(name).orElseThrow(() -> damaged(name, "restore it from a copy of the store")));
+            readCopy(name)
+                .orElseThrow(() ->
+                    damaged(
+                        name,
+                        "restore it from a copy, or delete it to give up the objects that need it")));
       }
     }
     return all;

@@ -11,6 +11,7 @@ import io.polarj.server.config.StartException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
@@ -65,8 +66,17 @@ public final class KeyCommand {
       throw new StartException("no store is configured; name the targets as arguments");
     }
     printKeys(settings);
-    forEach(locations, settings, StoreKeys::rotate);
+    forEach(locations, settings, KeyCommand::switchToFirstKey);
     System.out.println("Other targets, and earlier copies of these, still need their former key.");
+  }
+
+  /** An operator who has added the new key below the old one must not discard the old one. */
+  private static void switchToFirstKey(StoreKeys keys) throws IOException {
+    Set<String> before = keys.masterIds();
+    keys.rotate();
+    if (keys.masterIds().equals(before)) {
+      System.out.println("warning: this store keeps its key; a new key belongs in the first line:");
+    }
   }
 
   private static void printKeys(Settings settings) {
