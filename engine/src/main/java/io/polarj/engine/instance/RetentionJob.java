@@ -36,6 +36,7 @@ public final class RetentionJob implements AutoCloseable {
   /** How long the undo file takes to shrink. It may need several steps before it does. */
   private static final Duration UNDO_DELAY = Duration.ofSeconds(12);
 
+  /** A window always has a little history, which must not keep the bin from being purged. */
   private static final long MIN_HISTORY_BYTES = 1 << 20;
 
   /** Long enough for the console's samples. */
@@ -142,7 +143,7 @@ public final class RetentionJob implements AutoCloseable {
       return;
     }
     boolean released =
-        flashback.status().bytes() > binBytes()
+        flashback.status().bytes() > Math.max(binBytes(), MIN_HISTORY_BYTES)
             ? shorten() || evict(shortfall - pendingBytes)
             : evict(shortfall - pendingBytes) || shorten();
     if (released) {
@@ -163,10 +164,10 @@ public final class RetentionJob implements AutoCloseable {
     return !purged.isEmpty();
   }
 
-  /** A window always has a little history, which must not keep the bin from being purged. */
+  /** Even a little undo can keep many deleted rows from being purged. */
   private boolean shorten() {
     long bytes = flashback.status().bytes();
-    if (bytes < MIN_HISTORY_BYTES || !flashback.shorten()) {
+    if (!flashback.shorten()) {
       return false;
     }
     if (!givesWay()) {
