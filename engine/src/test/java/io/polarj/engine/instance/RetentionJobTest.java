@@ -9,11 +9,13 @@ import io.polarj.engine.api.BinEntry;
 import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.Flashback;
 import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.fault.SmallVolume;
 import io.polarj.engine.lsm.cold.ColdSettings;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.Recycled;
 import io.polarj.engine.schema.TableStorage;
+import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.FormatLevel;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,25 +35,26 @@ final class RetentionJobTest {
 
   private final MemoryColdStore cold = new MemoryColdStore();
   private final Instant now = Instant.now();
-  private final SmallVolume volume;
-  private final PrimaryEngine engine;
-  private final RetentionJob job;
+  private PrimaryEngine engine;
+  private RetentionJob job;
 
-  RetentionJobTest() throws IOException {
-    volume = new SmallVolume(64 << 20);
+  RetentionJobTest() {
+    start(new FaultyFileSystem());
+  }
+
+  private void start(FileSystem files) {
     EngineConfig config =
         new EngineConfig(4L << 20, 1 << 20, 4 << 20, 2 << 20, 50, 2)
             .withCold(new ColdSettings(() -> cold, 0));
-    engine = StoredDatabase.create(volume.mounted(), config, FormatLevel.NEWEST);
+    engine = StoredDatabase.create(files, config, FormatLevel.NEWEST);
     job = engine.jobs().retention();
     engine.recycleBin().retention(HOUR);
     Fixture.createTable(engine);
   }
 
   @AfterEach
-  void stop() throws IOException {
+  void stop() {
     engine.abandon();
-    volume.close();
   }
 
   private void createAndDrop(String... names) {
@@ -144,6 +147,15 @@ final class RetentionJobTest {
 
   @Test
   void fullVolumeEmptiesTheBinUnlessItCanGrowAndDropBypassesIt() throws IOException {
+    stop();
+    try (SmallVolume volume = new SmallVolume(40 << 20)) {
+      start(volume.mounted());
+      fillAndDrop(volume);
+      stop();
+    }
+  }
+
+  private void fillAndDrop(SmallVolume volume) throws IOException {
     createAndDrop("a");
     List<Long> ids =
         List.of(
