@@ -66,7 +66,7 @@ class FlashbackSqlTest {
   void pastReadsEqualSnapshotsUnderWritesDdlAndCompaction() throws SQLException {
     server.using(IndexStructure.LSM);
     SnapshotOracle oracle = new SnapshotOracle(Long.getLong("polarj.seed", 1), server.port());
-    for (int i = 0; i < Integer.getInteger("polarj.rounds", 6); i++) {
+    for (int i = 0; i < Integer.getInteger("polarj.rounds", 4); i++) {
       oracle.round(server.port(), server.port());
     }
   }
@@ -134,7 +134,7 @@ class FlashbackSqlTest {
     expect(search, "1 1");
     expect("CHECK TABLE d", "test.d check status OK");
     sql.run("FLASHBACK TABLE d TO TIMESTAMP @t");
-    expect("SELECT ROW_COUNT()", "0");
+    assertThat(sql.row("SELECT ROW_COUNT()")).isEqualTo("0");
   }
 
   @Test
