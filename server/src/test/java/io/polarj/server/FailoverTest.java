@@ -250,7 +250,7 @@ final class FailoverTest {
     }
   }
 
-  /** {@code setReadOnly(true)} must reach a replica, and {@code false} the primary again. */
+  /** {@code setReadOnly(true)} must reach a replica, and {@code false} the primary again. A pooled reader stays on its replica when that is promoted, so only a new one must avoid the primary's node. */
   private void assertReplicationUrlsSwitchNodes(List<HikariDataSource> pools) {
     for (HikariDataSource pool : pools) {
       if (pool.getJdbcUrl().contains(":replication:")) {
@@ -262,10 +262,13 @@ final class FailoverTest {
                 connection.setReadOnly(true);
                 assertThat(query(connection, "SELECT @@read_only, COUNT(*) > 0 FROM t"))
                     .isEqualTo("1 1");
-                assertThat(query(connection, "SELECT @@server_id"))
-                    .isNotEqualTo(query(port, "SELECT @@server_id"));
                 connection.setReadOnly(false);
                 query(connection, "INSERT INTO t VALUES (NULL)");
+              }
+              try (Connection fresh = DriverManager.getConnection(pool.getJdbcUrl())) {
+                fresh.setReadOnly(true);
+                assertThat(query(fresh, "SELECT @@server_id"))
+                    .isNotEqualTo(query(port, "SELECT @@server_id"));
               }
             });
       }
