@@ -250,7 +250,11 @@ final class FailoverTest {
     }
   }
 
-  /** {@code setReadOnly(true)} must reach a replica, and {@code false} the primary again. A pooled reader stays on its replica when that is promoted, so only a new one must avoid the primary's node. */
+  /**
+   * {@code setReadOnly(true)} must reach a replica, and {@code false} the primary again. A pooled
+   * reader stays on its replica when that is promoted, so only a new one must avoid the primary's
+   * node.
+   */
   private void assertReplicationUrlsSwitchNodes(List<HikariDataSource> pools) {
     for (HikariDataSource pool : pools) {
       if (pool.getJdbcUrl().contains(":replication:")) {

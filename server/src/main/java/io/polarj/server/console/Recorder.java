@@ -42,6 +42,8 @@ final class Recorder implements AutoCloseable {
   private static final Duration CTRL_LIMIT = Duration.ofSeconds(10);
   private static final long MINUTE_MILLIS = 60_000;
   private static final int SLOW_QUERIES_PER_SAMPLE = 10;
+  private static final int CHUNKS_PER_SKIPPED_SURVEY = 2000;
+  private static final int MAX_SKIPPED_SURVEYS = 5;
 
   record SlowQuery(String key, long millis, String node, RecentStatements.SlowQuery query) {}
 
@@ -70,6 +72,8 @@ final class Recorder implements AutoCloseable {
   private HistoryClient activeInstance;
   private String cursor = "";
   private boolean active;
+  private Storage storage;
+  private int samplesUntilSurvey;
 
   Recorder(Path data, String host, PolarCtrlServer ctrl, DatabaseProbe probe, History history) {
     this.data = data;
@@ -100,6 +104,7 @@ final class Recorder implements AutoCloseable {
     active = ctrl.active();
     if (active && !before) {
       problems = new Problems();
+      samplesUntilSurvey = 0;
       String text = "PolarCtrl on " + host + " is active";
       history.add(
           Part.EVENTS,
@@ -136,7 +141,21 @@ final class Recorder implements AutoCloseable {
     long now = System.currentTimeMillis();
     add(sampler.take(nodes, now));
     collectStatements(nodes);
-    Storage storage =
+    if (samplesUntilSurvey-- <= 0) {
+      surveyStorage();
+    }
+    List<Problems.Problem> found =
+        Problems.find(
+            nodes.stream().map(DatabaseProbe.Node::row).toList(),
+            storage.servers(),
+            storage.cluster());
+    found.addAll(Problems.ofLogMembers(storage.logMembers()));
+    problems.observe(found, now).forEach(event -> history.add(Part.EVENTS, event));
+  }
+
+  /** A survey visits every chunk on PolarCtrl's loop, so a large, healthy cluster gets fewer. */
+  private void surveyStorage() {
+    storage =
         Await.done(
             "PolarCtrl",
             ctrl.ask(operator ->
@@ -147,13 +166,10 @@ final class Recorder implements AutoCloseable {
                     operator.logMembers())),
             CTRL_LIMIT);
     storage.plans().forEach(this::addRepair);
-    List<Problems.Problem> found =
-        Problems.find(
-            nodes.stream().map(DatabaseProbe.Node::row).toList(),
-            storage.servers(),
-            storage.cluster());
-    found.addAll(Problems.ofLogMembers(storage.logMembers()));
-    problems.observe(found, now).forEach(event -> history.add(Part.EVENTS, event));
+    ClusterView cluster = storage.cluster();
+    boolean changing = cluster.openPlans() > 0 || cluster.healthy() < cluster.chunks();
+    samplesUntilSurvey =
+        changing ? 0 : Math.min(cluster.chunks() / CHUNKS_PER_SKIPPED_SURVEY, MAX_SKIPPED_SURVEYS);
   }
 
   private void add(Sample sample) {
