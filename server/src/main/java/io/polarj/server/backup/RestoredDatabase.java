@@ -36,11 +36,6 @@ public final class RestoredDatabase {
   /** Receives the cold objects that a backup includes, unless {@code cold.target} is set. */
   private static final String COLD_DIRECTORY = "cold";
 
-  /**
-   * Up to this size, a local copy is cheap, and makes the first start independent of the target.
-   */
-  private static final long MAX_STAGED_BYTES = 256 << 20;
-
   private static final Set<String> ALLOWED_ENTRIES =
       Set.of(
           Settings.FILE,
@@ -89,20 +84,19 @@ public final class RestoredDatabase {
   }
 
   /**
-   * Whether a restore is direct by default: the backup is large, or the disk cannot hold its files
-   * and, on a single host, the volume's copies. An interrupted restore into files continues.
+   * Whether the disk can hold the backup's files, and on a single host also the volume's copies. An
+   * interrupted restore has already claimed its share.
    */
-  public boolean prefersDirect(long dataBytes) throws IOException {
+  public boolean hasSpaceForFiles(RestorePlan plan) throws IOException {
     if (files.hasPages()) {
-      return false;
+      return true;
     }
     Path existing = data.toAbsolutePath();
     while (Files.notExists(existing)) {
       existing = existing.getParent();
     }
     int copies = 1 + (isBundle() ? 0 : Settings.read(data).copies());
-    return dataBytes > MAX_STAGED_BYTES
-        || dataBytes > Files.getFileStore(existing).getUsableSpace() / copies;
+    return Files.getFileStore(existing).getUsableSpace() / copies >= plan.backup().dataBytes();
   }
 
   /**

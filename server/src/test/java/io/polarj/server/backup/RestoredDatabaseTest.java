@@ -29,10 +29,4 @@ class RestoredDatabaseTest {
     assertThat(restored.pending()).isTrue();
     assertThatThrownBy(() -> restored.requireFits(1 << 20)).hasMessageContaining("volume.size");
   }
-
-  @Test
-  void onlyASmallBackupIsCopiedToLocalFilesFirst(@TempDir Path data) throws IOException {
-    assertThat(new RestoredDatabase(data).prefersDirect(1 << 20)).isFalse();
-    assertThat(new RestoredDatabase(data).prefersDirect(257 << 20)).isTrue();
-  }
 }

@@ -52,7 +52,7 @@ public final class RestoreCommand implements Runnable {
       names = "--direct",
       negatable = true,
       description =
-          "Keep no local copy: the first `polarj up` reads the target and writes straight into the volume (default: above 256 MiB, or if the copy does not fit).")
+          "Keep no local copy: the first `polarj up` reads the target and writes straight into the volume (default: only if the copy does not fit).")
   private Boolean direct;
 
   @Override
@@ -68,8 +68,7 @@ public final class RestoreCommand implements Runnable {
               : RestorePlan.of(
                   inventory, point, Optional.ofNullable(backup), Optional.ofNullable(timeline));
       System.out.println("restoring backup " + plan.backup().id());
-      boolean deferred =
-          direct != null ? direct : database.prefersDirect(plan.backup().dataBytes());
+      boolean deferred = direct != null ? direct : !database.hasSpaceForFiles(plan);
       LogSummary end = database.create(plan, deferred, allowMissingCold, System.out::println);
       System.out.println(
           (deferred ? "prepared a direct restore to LSN " : "restored to LSN ")
