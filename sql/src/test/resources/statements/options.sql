@@ -16,30 +16,29 @@ FLUSH NO_WRITE_TO_BINLOG TABLES t;
 INSERT LOW_PRIORITY IGNORE INTO t VALUES (1, 1);
 = rows 1
 
-# Encryption gives a warning wherever releases up to 0.3 accepted it, and is never reported as on.
+# Encryption is refused when the statement runs.
 CREATE TABLE secret (a INT) ENCRYPTION='Y';
-differs: the ignored option gives warning 1618
-= rows 0
-= warning 1618: <ENCRYPTION='Y'> option ignored: the data is NOT encrypted; encrypt the disks instead
-ALTER TABLE secret ENCRYPTION 'y';
-differs: the ignored option gives warning 1618
-= rows 0
-= warning 1618: <ENCRYPTION 'y'> option ignored: the data is NOT encrypted; encrypt the disks instead
-SELECT COUNT(*) AS n FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name = 'secret' AND create_options = '';
 differs: encryption is not supported
-= n
-= 1
-CREATE DATABASE options_secret ENCRYPTION='Y';
-differs: the ignored option gives warning 1618
-= rows 1
-= warning 1618: <ENCRYPTION='Y'> option ignored: the data is NOT encrypted; encrypt the disks instead
-DROP DATABASE options_secret;
-= rows 0
+= error 1235 42000: This version of PolarJ doesn't yet support 'ENCRYPTION; encrypt the disks instead'
+CREATE TEMPORARY TABLE secret ENCRYPTION 'y' SELECT 1 AS a;
+differs: encryption is not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'ENCRYPTION; encrypt the disks instead'
+ALTER TABLE t ENCRYPTION='Y';
+differs: encryption is not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'ENCRYPTION; encrypt the disks instead'
+CREATE DATABASE IF NOT EXISTS options DEFAULT ENCRYPTION='Y';
+differs: encryption is not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'ENCRYPTION; encrypt the disks instead'
 ALTER DATABASE options ENCRYPTION='Y';
 differs: encryption is not supported
-= error 1235 42000: This version of PolarJ doesn't yet support 'encrypted databases'
+= error 1235 42000: This version of PolarJ doesn't yet support 'ENCRYPTION; encrypt the disks instead'
 ALTER DATABASE options ENCRYPTION='N';
 = rows 1
+CREATE PROCEDURE encrypts() ALTER TABLE t ENCRYPTION='Y';
+= rows 0
+CALL encrypts();
+differs: encryption is not supported
+= error 1235 42000: This version of PolarJ doesn't yet support 'ENCRYPTION; encrypt the disks instead'
 
 # Table options.
 CREATE TABLE with_autoextend_size (a INT) AUTOEXTEND_SIZE=4194304;

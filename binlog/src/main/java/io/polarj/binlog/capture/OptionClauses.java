@@ -76,9 +76,8 @@ record OptionClauses(StatementText text, Outline outline) {
       case CHARSET, COLLATE -> {
         return;
       }
-      // A replica without a keyring refuses 'Y', and the source has ignored it.
-      case ENCRYPTION -> text.replace(value, value, "'N'");
-      case COMMENT, COMPRESSION, CONNECTION -> text.limitString(value, MAX_COMMENT_LENGTH);
+      case COMMENT, COMPRESSION, CONNECTION, ENCRYPTION ->
+          text.limitString(value, MAX_COMMENT_LENGTH);
       case TABLESPACE -> text.replace(value, value, Identifiers.quote(option.value()));
       case ENGINE -> {
         if (!matches(option, "InnoDB|MyISAM|MEMORY|HEAP|CSV|ARCHIVE|BLACKHOLE|MERGE|MRG_MYISAM")) {

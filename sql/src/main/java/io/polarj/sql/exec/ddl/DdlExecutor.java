@@ -19,7 +19,6 @@ import io.polarj.sql.metadata.variable.CharsetVariables;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.parse.ast.AlterMethod;
 import io.polarj.sql.parse.ast.PartitionAction;
-import io.polarj.sql.parse.ast.SqlOption;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.parse.ast.Statement.AlterAction;
 import io.polarj.sql.parse.ast.Statement.AlterTable;
@@ -142,9 +141,6 @@ public final class DdlExecutor {
     String schema = schema(new TableName(alter.name(), ""));
     if (!engine.catalog().schemaExists(schema)) {
       throw SqlError.NO_SUCH_DB.with(schema);
-    }
-    if (!SqlOption.ENCRYPTION.honors(alter.options().getOrDefault("ENCRYPTION", ""))) {
-      throw SqlError.NOT_SUPPORTED_YET.with("encrypted databases");
     }
     engine.alterSchema(
         schema, Collations.of(alter.options(), engine.catalog().collation(schema)), waitSeconds);

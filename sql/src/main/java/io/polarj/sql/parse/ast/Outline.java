@@ -134,7 +134,7 @@ public final class Outline {
     return Collections.unmodifiableList(nested);
   }
 
-  /** Returns a warning for each ignored option. */
+  /** Returns a warning for each ignored option. Throws error 1235 for a refused one. */
   public List<StatementHints.Warning> checkOptions() {
     return options.isEmpty()
         ? List.of()
@@ -146,6 +146,9 @@ public final class Outline {
   }
 
   private StatementHints.Warning warning(Option ignored) {
+    if (ignored.kind == SqlOption.ENCRYPTION) {
+      throw SqlError.NOT_SUPPORTED_YET.with("ENCRYPTION; " + ignored.kind.reason());
+    }
     String subject =
         ignored.kind == SqlOption.ON_UPDATE_PRECISION
             ? "precision " + ignored.value + " of ON UPDATE"

@@ -4,8 +4,8 @@ import java.util.regex.Pattern;
 
 /**
  * The options and modifiers that the parsers accept. Each has a pattern of the values that PolarJ
- * honors, because it implements them or behaves so anyway. Any other value gives a warning.
- * docs/users/OPTIONS.md is the same table for users.
+ * honors, because it implements them or behaves so anyway. Any other value gives a warning, except
+ * that encryption is refused. docs/users/OPTIONS.md is the same table for users.
  */
 public enum SqlOption {
   // Table options, named by their keywords. Some also apply to databases, partitions or indexes.
@@ -20,7 +20,7 @@ public enum SqlOption {
   COMPRESSION("|NONE", "only ENGINE=XENGINE compresses a table"),
   CONNECTION("", "there are no FEDERATED tables"),
   DELAY_KEY_WRITE("0", "indexes are written with their rows"),
-  ENCRYPTION("|N", "the data is NOT encrypted; encrypt the disks instead"),
+  ENCRYPTION("|N", "encrypt the disks instead"),
   ENGINE,
   HOT_PARTITIONS,
   INSERT_METHOD("NO", "there are no MERGE tables"),
