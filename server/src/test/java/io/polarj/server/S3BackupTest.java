@@ -37,7 +37,7 @@ class S3BackupTest {
     BackupClusterTest.restoreBeforeDrop(
         root,
         BUCKET + "/site/db",
-        SeaweedServer.settings(server.port(), SeaweedServer.SECRET),
+        SeaweedServer.settings(server.port(), SeaweedServer.SECRET) + Tool.ENCRYPTED,
         "--no-direct");
     try (ObjectStore cold = store(BUCKET + "/site/db-cold", server.port(), SeaweedServer.SECRET)) {
       assertThat(cold.list(ColdObjects.PREFIX))
