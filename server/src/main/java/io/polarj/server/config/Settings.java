@@ -100,11 +100,21 @@ public final class Settings {
           .map(key -> key.name() + " has no effect until backup.schedule is set");
     }
     String target = get(Keys.BACKUP_TARGET);
-    return target.isEmpty() || target.equals(get(Keys.BACKUP_ARCHIVE))
+    String archive = get(Keys.BACKUP_ARCHIVE);
+    if (target.isEmpty()) {
+      return Stream.empty();
+    }
+    if (archive.isEmpty()) {
+      return Stream.of(
+          "scheduled backups may read the whole database; to read only the changes, set backup.archive to "
+              + target);
+    }
+    return ObjectStore.locationOf(target).equals(ObjectStore.locationOf(archive))
         ? Stream.empty()
         : Stream.of(
-            "scheduled backups may read the whole database; to read only the changes, set backup.archive to "
-                + target);
+            ("the schedule covers only backup.target, so the redo in %s is never pruned or verified,"
+                    + " and cannot be restored without a backup there; unset backup.target")
+                .formatted(archive));
   }
 
   public static Settings defaults() {

@@ -96,6 +96,16 @@ class ScheduleTypesTest {
     assertThat(read(TARGET + "backup.schedule = 1h\nbackup.keep = 3").warnings()).isEmpty();
   }
 
+  @Test
+  void anArchiveOutsideTheScheduleIsReported() throws IOException {
+    String schedule = TARGET + "backup.schedule = 1h\nbackup.target = ";
+    assertThat(read(schedule + "/b").warnings())
+        .singleElement()
+        .asString()
+        .contains("/backups is never pruned");
+    assertThat(read(schedule + "/backups/").warnings()).isEmpty();
+  }
+
   private Settings read(String text) throws IOException {
     Files.writeString(data.resolve(Settings.FILE), text);
     return Settings.read(data);
