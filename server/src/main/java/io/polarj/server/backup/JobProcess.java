@@ -2,6 +2,8 @@ package io.polarj.server.backup;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +29,16 @@ final class JobProcess {
   JobProcess(List<String> command) throws IOException {
     process = new ProcessBuilder(command).redirectErrorStream(true).start();
     Thread.ofPlatform().daemon().name("backup-job").start(this::follow);
+    raiseOomScore();
+  }
+
+  /** If memory runs out, the kernel would otherwise kill the largest process, the primary. */
+  private void raiseOomScore() {
+    try {
+      Files.writeString(Path.of("/proc/" + process.pid() + "/oom_score_adj"), "1000");
+    } catch (IOException e) {
+      LOG.warn("cannot raise the OOM score of a scheduled command: {}", e.toString());
+    }
   }
 
   /** Completes with an empty string if the command succeeds. */

@@ -42,6 +42,16 @@ class JobProcessTest {
     assertThat(job.error().join()).contains("without progress");
   }
 
+  @Test
+  void theOomKillerPrefersTheCommand() throws IOException {
+    JobProcess job = shell("until grep -qx 1000 /proc/$$/oom_score_adj; do :; done");
+    try {
+      assertThat(job.error()).succeedsWithin(LIMIT).isEqualTo("");
+    } finally {
+      job.stop().join();
+    }
+  }
+
   private static JobProcess shell(String script) throws IOException {
     return new JobProcess(List.of("sh", "-c", script));
   }
