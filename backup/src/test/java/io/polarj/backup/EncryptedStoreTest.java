@@ -139,6 +139,23 @@ class EncryptedStoreTest {
   }
 
   @Test
+  void aDamagedFormerDataKeyStopsRotationsUntilItIsDeleted() throws IOException {
+    write(open(), MARKER, "a");
+    String former = raw.list("keys/").getFirst();
+    keys().rotate();
+    write(open(), "b");
+    raw.put(former, new byte[1]);
+    mounts.useKeys(NEW, OLD);
+    assertThatThrownBy(keys()::rotate).hasMessageContainingAll(former, "delete it");
+
+    raw.delete(former);
+    keys().rotate();
+    mounts.useKeys(NEW);
+    assertReadable(open(), "b");
+    assertThatThrownBy(() -> open().get("a")).isInstanceOf(DamagedObjectException.class);
+  }
+
+  @Test
   void anOpenStoreOutlastsAnOutageOfTheKeySource() throws IOException {
     ObjectStore store = write(open(), MARKER, "a");
     Files.delete(mounts.root.resolve("key"));
