@@ -1,11 +1,13 @@
 package io.polarj.sql.exec;
 
+import io.polarj.engine.api.BinEntry;
 import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableStore;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.Binder;
 import io.polarj.sql.bind.BoundQuery;
 import io.polarj.sql.catalog.CatalogTables;
@@ -167,8 +169,8 @@ public final class DdlRunner {
       return;
     }
     Statement rows = new Statement.Dml(table.insert(schema), create.rows().hints());
-    Binder filling =
-        new Binder(catalogTables.filling(store.catalog().table(schema, create.name().name())));
+    TableDef created = store.catalog().table(schema, create.name().name());
+    Binder filling = new Binder(catalogTables.filling(created));
     Runnable commit = create.temporary() ? () -> {} : session.transactions()::commit;
     try {
       runner.run(
@@ -183,7 +185,17 @@ public final class DdlRunner {
       commit.run();
       String name = create.name().name();
       session.binlog().capture().dropTable(schema, name, () -> store.dropTable(schema, name, 1));
+      if (!create.temporary()) {
+        purgeIfRecycled(created);
+      }
       throw e;
     }
+  }
+
+  /** A failed statement's table has no rows to restore, but its file can be large. */
+  private void purgeIfRecycled(TableDef table) {
+    BinEntry.all(engine.catalog()).stream()
+        .filter(entry -> entry.tableIds().contains(table.id()))
+        .forEach(entry -> engine.recycleBin().purge(List.of(entry), 1));
   }
 }

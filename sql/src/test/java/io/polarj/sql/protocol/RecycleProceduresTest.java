@@ -199,4 +199,31 @@ final class RecycleProceduresTest {
       sql.run("SET GLOBAL polarj_recycle_retention = 0");
     }
   }
+
+  @Test
+  void recreatedTableGetsItsSearchIndexesAndAWarningForEachLostForeignKey() throws SQLException {
+    String create =
+        "CREATE TABLE t (id INT PRIMARY KEY, a INT, b INT, s TEXT, KEY (a), KEY (b), FULLTEXT (s), FOREIGN KEY (a) REFERENCES t (id)";
+    root.run(
+        create + ", CONSTRAINT lost FOREIGN KEY (b) REFERENCES t (id))",
+        "INSERT INTO t VALUES (1, 1, 1, 'apple')",
+        "DROP TABLE t",
+        create + ")");
+    root.run(restore(""));
+    assertThat(root.rows("SHOW WARNINGS"))
+        .singleElement()
+        .asString()
+        .contains("'lost' was not restored");
+    assertThat(root.rows("SELECT id FROM t WHERE MATCH (s) AGAINST ('apple')"))
+        .containsExactly("1");
+  }
+
+  @Test
+  void failedCreateFromAQueryLeavesNoEntry() throws SQLException {
+    root.run("CREATE TABLE t (n INT)", "DROP TABLE t");
+    List<String> entries = root.rows(SHOW);
+    assertThat(root.error("CREATE TABLE t (UNIQUE (n)) SELECT 1 n UNION ALL SELECT 1"))
+        .isEqualTo(1062);
+    assertThat(root.rows(SHOW)).isEqualTo(entries);
+  }
 }

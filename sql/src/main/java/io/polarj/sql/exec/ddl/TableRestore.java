@@ -91,8 +91,12 @@ final class TableRestore {
 
   /** A table that only lost rows still has the triggers that it should have. */
   private boolean restoresTriggers() {
+    return !exists() || wasDropped();
+  }
+
+  private boolean wasDropped() {
     Recycled.Cause cause = entry.origin().cause();
-    return !exists() || cause == Recycled.Cause.DROP_TABLE || cause == Recycled.Cause.DROP_DATABASE;
+    return cause == Recycled.Cause.DROP_TABLE || cause == Recycled.Cause.DROP_DATABASE;
   }
 
   /** The rows of the tables in {@code together} are from the same moment as the entry's. */
@@ -133,6 +137,8 @@ final class TableRestore {
         return;
       }
       create(definition);
+    } else if (wasDropped()) {
+      warnOfMissingForeignKeys();
     }
     Map<Long, Long> replacements = prepareRefill();
     triggers.forEach(this::add);
@@ -180,6 +186,17 @@ final class TableRestore {
     return named instanceof ForeignKey key && new Reference(recycled, key).parent().equals(origin)
         ? key.withParent(target.schema(), target.table())
         : named;
+  }
+
+  /** A table that has been created again keeps its own foreign keys. */
+  private void warnOfMissingForeignKeys() {
+    for (ForeignKey key : recycled.foreignKeys()) {
+      if (current().foreignKeys().stream().noneMatch(own -> own.columns().equals(key.columns()))) {
+        steps.warn(
+            "Foreign key '%s' was not restored: '%s' exists without it. Add it with ALTER TABLE"
+                .formatted(key.name(), target));
+      }
+    }
   }
 
   private List<Trigger> missingTriggers() {
