@@ -137,7 +137,10 @@ class BackupClusterTest {
     try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(data);
         SqlSession sql = SqlSession.open(cluster.jdbcUrl("app"))) {
       fill(sql, "orders");
+      sql.run(
+          "SET GLOBAL polarj_recycle_retention = 3600", "ALTER TABLE orders DROP PARTITION warm");
       orders = sql.run(CHECKSUM + "orders");
+      sql.run("DROP DATABASE app");
       tool(data, "backup", "create", "--to", plain).done();
       tool(data, "backup", "create", "--to", whole, "--include-cold").done();
       Directories.delete(cold);
@@ -156,9 +159,11 @@ class BackupClusterTest {
     Path restored = root.resolve("restored");
     tool(restored, "backup", "verify", "--from", whole).done();
     tool(restored, "restore", "--from", whole).done();
+    tool(restored, "check").done();
     try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(restored);
         SqlSession sql = SqlSession.open(cluster.jdbcUrl("app"))) {
-      assertThat(sql.run(CHECKSUM + "orders")).isEqualTo(orders);
+      assertThat(sql.run("CALL dbms_recycle.restore_db('app')", CHECKSUM + "orders"))
+          .isEqualTo(orders);
       sql.run("DROP TABLE orders");
       assertThat(tool(restored, "cold", "prune").out()).contains("deleted 2");
     }

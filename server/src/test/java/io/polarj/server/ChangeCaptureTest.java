@@ -180,7 +180,11 @@ class ChangeCaptureTest {
           "CREATE TABLE p (id INT PRIMARY KEY, u INT UNIQUE)",
           "CREATE TABLE c (p INT, n INT, FOREIGN KEY (p) REFERENCES p (id) ON DELETE CASCADE)",
           "INSERT INTO p VALUES (1, 1), (2, 2), (3, 3)",
-          "INSERT INTO c SELECT id, 0 FROM p");
+          "INSERT INTO c SELECT id, 0 FROM p",
+          "CREATE TABLE recycled (n INT)",
+          "SET GLOBAL polarj_recycle_retention = 3600",
+          "DROP TABLE recycled",
+          "SET GLOBAL polarj_recycle_retention = 0");
       String time = sql.run("SELECT CONCAT(NOW(6))");
       String checksum = sql.run("CHECKSUM TABLE p");
       sql.run("DELETE FROM p WHERE id = 1", "UPDATE p SET u = u - 1", "UPDATE c SET n = 1 LIMIT 1");
@@ -194,7 +198,10 @@ class ChangeCaptureTest {
               "--init-command=SET polarj_as_of_timestamp = '" + time + "'",
               "--result-file=" + dump,
               "features"));
-      assertThat(dump).content().contains("(1,1),(2,2),(3,3);", "(1,0),(2,0),(3,0);");
+      assertThat(dump)
+          .content()
+          .contains("(1,1),(2,2),(3,3);", "(1,0),(2,0),(3,0);")
+          .doesNotContain("recycled", "__innodb");
       assertThat(sql.run("SET polarj_as_of_timestamp = '" + time + "'", "CHECKSUM TABLE p"))
           .isEqualTo(checksum);
       sql.run("SET polarj_as_of_timestamp = ''");

@@ -350,8 +350,21 @@ class StandbyClusterTest {
       assertFollows(west, east, 1);
       west.tool("standby", "reseed").done();
       assertFollows(west, east, 2);
+      execute(
+          east.port,
+          "SET GLOBAL polarj_recycle_retention = 3600",
+          "CREATE TABLE app.copy SELECT * FROM app.t",
+          "TRUNCATE app.copy",
+          "DROP DATABASE app");
+      try (SqlSession sql = SqlSession.open(west.url())) {
+        assertThat(
+                sql.run(
+                    "SET polarj_read_consistency = 'strict'", "CALL dbms_recycle.show_tables()"))
+            .isNotNull();
+      }
       east.close();
       west.tool("standby", "promote").done();
+      execute(west.port, "CALL dbms_recycle.restore_db('app')");
       east.up(1, west);
       assertFollows(east, west, 3);
       east.close();

@@ -9,6 +9,7 @@ import static io.polarj.engine.instance.Fixture.setN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.engine.api.Flashback;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.LsmIndexStatus;
 import io.polarj.engine.api.Row;
@@ -25,6 +26,8 @@ import io.polarj.engine.schema.TableStorage;
 import io.polarj.engine.space.SpaceMap;
 import java.math.BigInteger;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -189,6 +192,34 @@ class ColdTableTest {
             "only the live records, once");
     run(engine, t -> assertThat(n(engine, t, 101)).isEqualTo(-101L));
     run(engine, t -> assertThat(n(engine, t, 151)).isEqualTo(151L));
+  }
+
+  @Test
+  void changesMoveToTheStoreOnlyAfterTheFlashbackWindow() {
+    engine.flashback().configure(new Flashback.Limits(Duration.ofHours(1), 0));
+    List<List<Long>> idsByIndex = new ArrayList<>();
+    run(
+        engine,
+        t ->
+            List.of(0, 1, 2)
+                .forEach(index -> idsByIndex.add(ids(Fixture.open(engine, t), t, index))));
+    Instant time = Instant.now();
+    run(engine, t -> changeRows(t, 0));
+    crash();
+    engine.diagnostics().purgeNow();
+    engine.diagnostics().compactLsmTrees();
+    run(
+        engine,
+        t -> {
+          Table past = Fixture.open(engine, t).asOf(t, time);
+          assertThat(List.of(0, 1, 2)).map(index -> ids(past, t, index)).isEqualTo(idsByIndex);
+        });
+
+    int objects = store.objects.size();
+    engine.flashback().shorten();
+    engine.diagnostics().purgeNow();
+    engine.diagnostics().compactLsmTrees();
+    assertThat(store.objects).hasSizeGreaterThan(objects);
   }
 
   /** In every hundred rows, replaces one, and changes the indexed columns of two. */
