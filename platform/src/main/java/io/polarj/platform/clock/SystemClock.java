@@ -1,5 +1,8 @@
 package io.polarj.platform.clock;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
 /** The system clock. Thread-safe. */
 public final class SystemClock implements Clock {
   public static final SystemClock INSTANCE = new SystemClock();
@@ -14,5 +17,10 @@ public final class SystemClock implements Clock {
   @Override
   public long wallMillis() {
     return System.currentTimeMillis();
+  }
+
+  @Override
+  public Instant wallTime() {
+    return Instant.now().truncatedTo(ChronoUnit.MICROS);
   }
 }

@@ -47,10 +47,11 @@ public final class CurrentStatement {
 
   /** Fixes NOW() at {@code fixedSeconds}, or at the clock's time if that is zero. */
   void fixTime(BigDecimal fixedSeconds) {
-    sinceMillis = clock.wallMillis();
+    Instant now = clock.wallTime();
+    sinceMillis = now.toEpochMilli();
     time =
         fixedSeconds.signum() == 0
-            ? Instant.ofEpochMilli(sinceMillis)
+            ? now
             : Instant.EPOCH.plusNanos(fixedSeconds.movePointRight(9).longValue());
   }
 

@@ -71,6 +71,15 @@ class FlashbackSqlTest {
     }
   }
 
+  /** Commits have microseconds, so a coarser NOW(6) could precede the session's last commit. */
+  @Test
+  void nowIsNeverBeforeAnEarlierReadingOfTheClock() throws SQLException {
+    for (int i = 0; i < 100; i++) {
+      sql.run("SET @earlier = SYSDATE(6)");
+      expect("SELECT NOW(6) >= @earlier", "1");
+    }
+  }
+
   @Test
   void everyKindOfStatementReadsThePast() throws SQLException {
     expect(
