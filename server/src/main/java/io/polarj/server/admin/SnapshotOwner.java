@@ -1,6 +1,5 @@
 package io.polarj.server.admin;
 
-import io.polarj.server.config.ClusterIdentity;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -35,9 +34,9 @@ public final class SnapshotOwner implements AutoCloseable {
   private final String token = UUID.randomUUID().toString().substring(0, 8);
   private final FileChannel lock;
 
-  public SnapshotOwner(Path data) throws IOException {
+  public SnapshotOwner(Path data, String host) throws IOException {
     this.data = data;
-    host = ClusterIdentity.hostName(data).orElse("localhost");
+    this.host = host;
     lock = FileChannel.open(file(token), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
     file(token).toFile().deleteOnExit();
     lock.lock();

@@ -124,7 +124,7 @@ public final class CheckCommand implements Callable<Integer> {
     }
     Settings settings = Settings.read(path);
     Networks networks = Networks.separate(cluster, settings);
-    try (TemporaryClone clone = new TemporaryClone(path);
+    try (TemporaryClone clone = new TemporaryClone(path, cluster.hosts().self().name());
         ThreadLoop loop = ThreadLoop.start("check");
         VolumeCheck files = new VolumeCheck(cluster, networks, loop)) {
       String name = clone.create();

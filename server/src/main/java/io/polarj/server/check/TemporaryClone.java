@@ -20,9 +20,9 @@ final class TemporaryClone implements AutoCloseable {
   private final String label;
   private final Thread onInterrupt = new Thread(this::deleteOwn, "check-cleanup");
 
-  TemporaryClone(Path data) throws IOException {
+  TemporaryClone(Path data, String host) throws IOException {
     admin = new VolumeAdmin(data);
-    owner = new SnapshotOwner(data);
+    owner = new SnapshotOwner(data, host);
     label = owner.label(LABEL);
     Runtime.getRuntime().addShutdownHook(onInterrupt);
   }

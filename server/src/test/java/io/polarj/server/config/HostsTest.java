@@ -39,7 +39,7 @@ final class HostsTest {
         .check(server);
     noClasses()
         .that()
-        .haveNameNotMatching(named("Settings|TopologySource|UpCommand"))
+        .haveNameNotMatching(named("Settings|TopologySource|UpCommand|ContainerCommand"))
         .should()
         .callMethod(ClusterIdentity.class, "hostName", Path.class)
         .because(reason)

@@ -42,7 +42,7 @@ public final class SnapshotBackup {
       throws IOException {
     ClusterIdentity cluster = RemoteCtrl.running(data);
     Settings settings = Settings.read(data);
-    try (SnapshotOwner owner = new SnapshotOwner(data);
+    try (SnapshotOwner owner = new SnapshotOwner(data, cluster.hosts().self().name());
         VolumeAdmin admin = new VolumeAdmin(data)) {
       String label = owner.label(labelPrefix(repository));
       Thread onInterrupt = new Thread(() -> deleteSnapshot(data, label), "backup-cleanup");

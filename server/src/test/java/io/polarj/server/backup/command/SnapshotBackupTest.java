@@ -30,12 +30,12 @@ class SnapshotBackupTest {
     target = new Repository(BackupTargets.open(data + "/target", Settings.defaults()));
     target.writeJson(ObjectStore.MARKER, "a database");
     prefix = SnapshotBackup.labelPrefix(target);
-    owner = new SnapshotOwner(data);
+    owner = new SnapshotOwner(data, "localhost");
   }
 
   @Test
   void aLocalSnapshotFollowsItsLockAndNotItsPid() throws IOException {
-    try (SnapshotOwner running = new SnapshotOwner(data)) {
+    try (SnapshotOwner running = new SnapshotOwner(data, "localhost")) {
       assertThat(abandoned(running.label(prefix).replaceFirst("process \\d+", "process 0"), 0))
           .isFalse();
     }
