@@ -61,14 +61,22 @@ final class RetentionTest {
         assertThat(sql.run("CALL dbms_recycle.restore_db('d')", "SELECT LENGTH(v) FROM d.t"))
             .isEqualTo("12000000");
         sql.run("DROP TABLE d.t", "CREATE TABLE filler (v LONGBLOB)", "CREATE TABLE probe (n INT)");
-        // TRUNCATE warns once space is short, which must happen before an INSERT fails.
-        while (sql.run("TRUNCATE probe", "SHOW WARNINGS") == null && evictions(sql) == 0) {
-          sql.run("INSERT INTO filler VALUES (REPEAT('x', 2000000))");
-        }
+        // TRUNCATE warns while space is short, which must begin before an INSERT fails. A
+        // checkpoint can
+        // end a shortage before the bin has to give way.
+        await()
+            .atMost(LIMIT)
+            .pollInSameThread()
+            .until(() -> {
+              if (sql.run("TRUNCATE probe", "SHOW WARNINGS") == null) {
+                sql.run("INSERT INTO filler VALUES (REPEAT('x', 2000000))");
+              }
+              return evictions(sql) > 0;
+            });
         await()
             .atMost(LIMIT)
             .until(() -> console.after("").toString().contains("emptying the recycle bin"));
-        assertThat(evictions(sql)).isPositive();
+
         sql.run("INSERT INTO filler VALUES (REPEAT('x', 2000000))");
       }
     }

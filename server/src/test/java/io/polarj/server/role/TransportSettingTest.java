@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.polarj.platform.net.rdma.RdmaProbe;
+import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.Transport;
@@ -31,7 +32,8 @@ final class TransportSettingTest {
   @Test
   void rdmaOnAMachineWithoutItIsRefusedBeforeAnythingStarts() {
     assumeTrue(RdmaProbe.missing().isPresent(), "this machine has all that RDMA needs");
-    assertThatThrownBy(() -> Networks.separate(null, settings("rdma")))
+    ClusterIdentity cluster = new ClusterIdentity(1, "127.0.0.1", 3506, 3);
+    assertThatThrownBy(() -> Networks.separate(cluster, settings("rdma")))
         .isInstanceOf(StartException.class)
         .hasMessageStartingWith("net.transport = rdma cannot be used here: ")
         .hasMessageNotContaining("\n");
