@@ -41,13 +41,13 @@ public final class AuditLog {
     REFUSE
   }
 
-  private record Timestamp(long millis, String text) {}
+  private record Timestamp(long millis, String text, JsonLine.Members withNode) {}
 
   private final String node;
   private final Set<AuditClass> classes = EnumSet.noneOf(AuditClass.class);
   private final OnFailure onFailure;
   private final Clock clock;
-  private volatile Timestamp latest = new Timestamp(Long.MIN_VALUE, "");
+  private volatile @Nullable Timestamp latest;
 
   private List<byte[]> queue = new ArrayList<>();
 
@@ -90,7 +90,7 @@ public final class AuditLog {
 
   /** Begins a record. */
   public JsonLine line(String event) {
-    return new JsonLine().put("time", now()).put("node", node).put("event", event);
+    return new JsonLine().put(now().withNode()).put("event", event);
   }
 
   JsonLine startLine() {
@@ -99,14 +99,17 @@ public final class AuditLog {
   }
 
   /** Formats each millisecond once, because formatting costs as much as the rest of a record. */
-  private String now() {
+  private Timestamp now() {
     long millis = clock.wallMillis();
     Timestamp time = latest;
-    if (time.millis() != millis) {
-      time = new Timestamp(millis, TIME.format(Instant.ofEpochMilli(millis)));
+    if (time == null || time.millis() != millis) {
+      String text = TIME.format(Instant.ofEpochMilli(millis));
+      time =
+          new Timestamp(
+              millis, text, new JsonLine.Members(line -> line.put("time", text).put("node", node)));
       latest = time;
     }
-    return time.text();
+    return time;
   }
 
   /** Waits for a slow disk. Returns false if the log cannot guarantee another record. */
@@ -150,7 +153,7 @@ public final class AuditLog {
 
   private void openGap() {
     if (gap == null) {
-      gap = new Gap(now(), lost, refused);
+      gap = new Gap(now().text(), lost, refused);
     }
   }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,20 @@ public final class JsonLine {
   private final StringBuilder text = new StringBuilder(320);
 
   JsonLine() {}
+
+  /** Members that are formatted once for many lines. Immutable. */
+  public static final class Members {
+    private final String text;
+
+    public Members(UnaryOperator<JsonLine> content) {
+      text = content.apply(new JsonLine()).text.substring(1);
+    }
+  }
+
+  public JsonLine put(Members members) {
+    separate().append(members.text);
+    return this;
+  }
 
   /** Omits a null value. */
   public JsonLine put(String name, @Nullable String value) {
@@ -61,7 +76,11 @@ public final class JsonLine {
   }
 
   private StringBuilder name(String name) {
-    return text.append(text.isEmpty() ? "{\"" : ",\"").append(name).append("\":");
+    return separate().append('"').append(name).append('"').append(':');
+  }
+
+  private StringBuilder separate() {
+    return text.append(text.isEmpty() ? '{' : ',');
   }
 
   private void quote(String value) {

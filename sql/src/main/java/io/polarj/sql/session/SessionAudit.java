@@ -8,6 +8,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.StatementKind;
+import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ast.NamedCommand;
 import io.polarj.sql.parse.ast.Outline;
@@ -52,6 +53,9 @@ public final class SessionAudit {
     }
   }
 
+  private record Origin(
+      String user, @Nullable String address, AccountName account, @Nullable String database) {}
+
   private final Session session;
   private final AuditLog log;
   private @Nullable String address;
@@ -66,6 +70,8 @@ public final class SessionAudit {
   private @Nullable Running running;
 
   private @Nullable Running redirected;
+  private @Nullable Origin origin;
+  private JsonLine.@Nullable Members formattedOrigin;
 
   SessionAudit(Session session, AuditLog log) {
     this.session = session;
@@ -257,10 +263,7 @@ public final class SessionAudit {
     if (ended.refused || internal || !log.records(statement.type())) {
       return;
     }
-    JsonLine line =
-        line(statement.type().label(), user())
-            .put("account", account())
-            .put("database", ended.database);
+    JsonLine line = log.line(statement.type().label()).put(origin(ended.database));
     if (ended.depth > 0) {
       line.put("depth", ended.depth);
     }
@@ -294,10 +297,27 @@ public final class SessionAudit {
   }
 
   private JsonLine line(String event, @Nullable String user) {
-    return log.line(event)
-        .put("connection", session.connectionId())
-        .put("user", user)
-        .put("address", address);
+    return withClient(log.line(event), user);
+  }
+
+  private JsonLine withClient(JsonLine line, @Nullable String user) {
+    return line.put("connection", session.connectionId()).put("user", user).put("address", address);
+  }
+
+  /**
+   * Consecutive statements mostly have the same origin, so it is formatted only when it changes.
+   */
+  private JsonLine.Members origin(@Nullable String database) {
+    SessionSecurity security = session.security();
+    Origin now =
+        new Origin(security.user(), address, security.loadedPrivileges().account(), database);
+    if (formattedOrigin == null || !now.equals(origin)) {
+      origin = now;
+      formattedOrigin =
+          new JsonLine.Members(
+              line -> withClient(line, user()).put("account", account()).put("database", database));
+    }
+    return formattedOrigin;
   }
 
   private String user() {
