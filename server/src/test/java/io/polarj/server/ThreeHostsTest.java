@@ -63,16 +63,26 @@ final class ThreeHostsTest {
       "h2=127.0.0.2",
       "h3=127.0.0.3"
     };
-    Tool.run(init, Tool.asOptions(Tool.SMALL + "replica.buffer.pool.size = 16M\nloop.idle = block"))
-        .done();
+    String settings =
+        """
+        replica.buffer.pool.size = 16M
+        loop.idle = block
+        backup.schedule = 24h
+        backup.verify.period = off
+        backup.archive = %s\
+        """
+            .formatted(root.resolve("backups"));
+    Tool.run(init, Tool.asOptions(Tool.SMALL + settings)).done();
     Program.run("cp", "-a", data(2).toString(), root.resolve("bundle").toString());
     start(ALL);
     load = new TransferLoad(ALL.stream().map(host -> url(host, port)).toList());
     everyPortOfEveryHostServes();
     aSnapshotIsChecked();
+    awaitScheduledBackup();
     thePrimarysHostStopsAndReturnsWithoutItsDiskDirectory();
     load.stop();
     everyHostHasTheConsolesHistory();
+    theScheduleMovesWithThePrimary();
     nodesAreRemovedAndAdded();
     movedDiskFilesWaitForAMajority();
     aLostHostIsReplacedUnderItsName();
@@ -149,6 +159,20 @@ final class ThreeHostsTest {
   private String recorded(int host, String part) throws Exception {
     Path file = data(host).resolve("console/" + part + ".jsonl");
     return Files.exists(file) ? Files.readString(file) : "";
+  }
+
+  private void awaitScheduledBackup() {
+    TestSite.await(
+        "the primary reports a backup",
+        () -> tool(1, "status").out().matches("(?s).*backup age seconds \\d.*"));
+  }
+
+  /** Another host finds the first one's backup in the shared target, and does not repeat it. */
+  private void theScheduleMovesWithThePrimary() {
+    makePrimary(2);
+    awaitScheduledBackup();
+    assertThat(root.resolve("backups/backups").toFile().list()).hasSize(1);
+    tool(3, "backup", "verify").done();
   }
 
   private void nodesAreRemovedAndAdded() throws Exception {
