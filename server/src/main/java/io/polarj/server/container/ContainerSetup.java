@@ -27,6 +27,8 @@ record ContainerSetup(MysqlEnvironment environment, ServerOptions options, Consu
     }
     // The proxy and each node drain in turn, and the whole stop has less than ten seconds.
     settings.setDefault(Keys.DRAIN_TIMEOUT, "1s");
+    // The first start zero-fills two redo files, which takes seconds at their usual size.
+    settings.setDefault(Keys.REDO_FILE_SIZE, "8M");
 
     boolean random = environment.isOn(MYSQL_RANDOM_ROOT_PASSWORD);
     String password = random ? "" : environment.get(MYSQL_ROOT_PASSWORD);

@@ -47,6 +47,13 @@ final class ContainerSetupTest {
     return ContainerSetup.rootPassword(start(words));
   }
 
+  @Test
+  void redoFilesAreSmallUnlessTheVolumeSetsTheirSize() throws IOException {
+    assertThat(start("MYSQL_ROOT_PASSWORD=x").get(Keys.REDO_FILE_SIZE)).isEqualTo(8 << 20);
+    Files.writeString(data.resolve(Settings.FILE), "redo.file.size = 64M");
+    assertThat(start().get(Keys.REDO_FILE_SIZE)).isEqualTo(64 << 20);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "MYSQL_ROOT_PASSWORD=, set MYSQL_ROOT_PASSWORD",

@@ -69,8 +69,8 @@ import java.util.function.BooleanSupplier;
  *       an index identify one entry (INV-RAFT-1).
  *   <li>A follower accepts a term's entries only after it has stored that term's barrier, with all
  *       lower entries held and all older entries above it dropped (INV-RAFT-2).
- *   <li>A leader's barrier is at least as new as those of its voters, and it can merge from
- *       their logs (INV-RAFT-3).
+ *   <li>A leader's barrier is at least as new as those of its voters, and it can merge from their
+ *       logs (INV-RAFT-3).
  *   <li>A committed entry is never replaced or removed (INV-RAFT-4).
  *   <li>The phases run in the order above, and only a serving leader answers clients (INV-RAFT-5).
  *   <li>An entry is committed when a majority has acknowledged it under the current ballot, in any
