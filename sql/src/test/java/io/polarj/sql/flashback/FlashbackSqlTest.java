@@ -230,6 +230,20 @@ class FlashbackSqlTest {
   }
 
   @Test
+  void theViewChargesEachTableForItsOldVersions() throws SQLException {
+    sql.run(
+        "CREATE TABLE unchanged (n INT)",
+        "CREATE TABLE wide (id INT PRIMARY KEY, s TEXT) PARTITION BY HASH (id) PARTITIONS 2",
+        "INSERT INTO wide SELECT id, REPEAT('a', 2000) FROM t",
+        "UPDATE wide SET s = REPEAT('b', 2000)");
+    String bytes =
+        "SELECT history_bytes FROM information_schema.polarj_flashback_tables WHERE table_name = ";
+    expect(bytes + "'unchanged'", "0");
+    assertThat(Long.parseLong(sql.row(bytes + "'t'"))).isBetween(1L, 1000L);
+    assertThat(Long.parseLong(sql.row(bytes + "'wide'"))).isBetween(4000L, 5000L);
+  }
+
+  @Test
   void flashbackIsATransactionThatBlocksOnlyWritersAndCanBeUndone() throws SQLException {
     sql.run("CREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW SET NEW.n = 100");
     try (SqlClient other = new SqlClient(server.port(), "root")) {
