@@ -30,6 +30,7 @@ final class IncrementalBackupScenario {
         "backup.archive = " + cluster.root().resolve("backup") + "\n",
         StandardOpenOption.APPEND);
     cluster.start();
+    long firstLsn = cluster.durableLsn();
     figures.time("First backup", () -> cluster.command("backup", "create", "--rate=0"));
 
     long rows = mebibytes * 1024;
@@ -46,9 +47,11 @@ final class IncrementalBackupScenario {
       throw new IOException("the second backup was not incremental:\n" + output);
     }
     figures.putBytes("Pages read", reads.getFirst());
-    figures.putBytes("Redo copied", reads.getLast());
+    // The backup finds the changed pages in the archived redo.
+    long redoBytes = cluster.durableLsn() - firstLsn + reads.getLast();
+    figures.putBytes("Redo read", redoBytes);
     figures.put(
         "Pages and redo, % of the rows' size",
-        100.0 * (reads.getFirst() + reads.getLast()) / (mebibytes << 20));
+        100.0 * (reads.getFirst() + redoBytes) / (mebibytes << 20));
   }
 }

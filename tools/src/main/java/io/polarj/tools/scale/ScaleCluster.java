@@ -157,6 +157,15 @@ final class ScaleCluster implements AutoCloseable {
     }
   }
 
+  long durableLsn() throws SQLException {
+    try (Connection connection = primary().connect();
+        Statement session = connection.createStatement();
+        ResultSet rows = session.executeQuery("SHOW GLOBAL STATUS LIKE 'Polarj_durable_lsn'")) {
+      rows.next();
+      return rows.getLong(2);
+    }
+  }
+
   /** Repeats a step that fails while the cluster changes its state. */
   static void await(Figures.Step step) throws IOException, SQLException, InterruptedException {
     long deadline = System.nanoTime() + STATE_LIMIT.toNanos();
