@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Measures the cost of auditing all statements. sysbench alternates between two clusters, one with
 # audit.log = all, and the script prints the median transactions per second of each.
-#   [ROUNDS=3] [THREADS=16] [WARMUP=20] [TIME=5] [PORT=25600] [FAILURE=drop] bench/audit.sh DIR
+#   [ROUNDS=7] [THREADS=16] [WARMUP=40] [TIME=10] [PORT=25600] [FAILURE=drop] bench/audit.sh DIR
 # The clusters use a temporary directory in DIR. Needs sysbench and mariadb on the PATH.
 set -euo pipefail
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -36,11 +36,11 @@ done
 
 for test in oltp_point_select oltp_read_write; do
   for mode in off all; do
-    load "$mode" "$test" --time="${WARMUP:-20}" run >/dev/null
+    load "$mode" "$test" --time="${WARMUP:-40}" run >/dev/null
   done
-  for _ in $(seq "${ROUNDS:-3}"); do
+  for _ in $(seq "${ROUNDS:-7}"); do
     for mode in off all; do
-      load "$mode" "$test" --time="${TIME:-5}" run |
+      load "$mode" "$test" --time="${TIME:-10}" run |
         sed -n 's/.*transactions:.*(\([0-9.]*\) per sec.*/\1/p' >>"$work/$test.$mode"
     done
   done
