@@ -3,6 +3,7 @@ package io.polarj.sql.exec.admin;
 import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.platform.FormatLevel;
 import io.polarj.sql.bind.ViewQuery;
 import io.polarj.sql.bind.validate.Updatability;
 import io.polarj.sql.bind.validate.ViewExpansion;
@@ -91,6 +92,9 @@ public final class ViewStatements {
       session
           .warnings()
           .warn(SqlError.NOT_SUPPORTED_YET, "optimizer hints and STRAIGHT_JOIN in a view");
+    }
+    if (Trees.tables(define.query()).stream().anyMatch(table -> table.asOf() != null)) {
+      engine.engine().requireFormat(FormatLevel.V0_4, "A view with AS OF");
     }
     ViewQuery query = engine.bindView(define.query(), session);
     for (TableDef table : query.tables()) {
