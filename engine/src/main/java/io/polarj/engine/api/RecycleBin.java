@@ -1,6 +1,7 @@
 package io.polarj.engine.api;
 
 import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import java.time.Duration;
 import java.util.List;
@@ -36,6 +37,12 @@ public interface RecycleBin {
    * {@link DdlEngine#runDdl} must have blocked its writers.
    */
   Stream<Object[]> rows(long tableId, int index, int waitSeconds);
+
+  /**
+   * False if the leaf took over the range below the bound from a recycled partition, and no row has
+   * been written there since. It reads no rows.
+   */
+  boolean mayHaveRowsBelow(long leafId, Partitioning.Value bound);
 
   /**
    * Takes a whole table out. Only the name, constraints and options may differ from the entry's.

@@ -6,6 +6,7 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import java.time.Instant;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.function.ToIntFunction;
 
@@ -115,6 +116,11 @@ public interface Table {
    * may throw before anything is written. An update to another leaf moves the row.
    */
   default Table placedBy(ToIntFunction<Object[]> placement) {
+    return placedBy(placement, _ -> new byte[0]);
+  }
+
+  /** With each row's key among the RANGE bounds, for {@link RecycleBin#mayHaveRowsBelow}. */
+  default Table placedBy(ToIntFunction<Object[]> placement, Function<Object[], byte[]> rangeKey) {
     throw new UnsupportedOperationException("table " + def().name() + " is not partitioned");
   }
 

@@ -42,6 +42,7 @@ import java.util.function.Supplier;
  * 'R'            {u32 length, table}...: definitions that supersede older 'T' rows
  * 'A' u64 id     u64 AUTO_INCREMENT bound of a table
  * 'D' u64 id     u64 LSN of the table's drop, or NOT_YET; its file must be removed
+ * 'F' u64 id     the floor of a leaf, see LeafFloors
  * 'B'            the files of the binary log, see BinlogIndex
  * 'H'            the flashback window, see HistoryRows
  * 'O', 'P'       views, routines, triggers and accounts, see ObjectRows
@@ -64,6 +65,7 @@ public final class Dictionary {
 
   private final BTree tree;
   private final ObjectRows objects;
+  private final LeafFloors floors;
 
   /** A lower bound on the LSNs of the 'D' rows. */
   private final AtomicLong oldestDropLsn = new AtomicLong();
@@ -76,11 +78,16 @@ public final class Dictionary {
   public Dictionary(BTree tree, long version) {
     this.tree = tree;
     this.objects = new ObjectRows(tree);
+    this.floors = new LeafFloors(tree);
     this.version = version;
   }
 
   public BTree tree() {
     return tree;
+  }
+
+  public LeafFloors floors() {
+    return floors;
   }
 
   private static byte[] key(char kind) {
@@ -581,6 +588,7 @@ public final class Dictionary {
     tree.remove(key('D', tableId));
     if (fileRemoved) {
       tree.remove(key('A', tableId));
+      floors.remove(tableId);
     }
   }
 }

@@ -3,6 +3,7 @@ package io.polarj.engine.instance;
 import io.polarj.engine.alter.RowMover;
 import io.polarj.engine.api.TableChange;
 import io.polarj.engine.dictionary.CatalogView;
+import io.polarj.engine.dictionary.LeafFloors;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.partition.PartitionedContents;
@@ -179,12 +180,15 @@ final class PreparedTable {
     }
   }
 
+  private boolean dropsPartitions() {
+    return partitioning.leaves().size() < Partitioning.of(old.def()).leaves().size();
+  }
+
   private void createBinEntry() {
     Partitioning before = Partitioning.of(old.def());
-    boolean drops = partitioning.leaves().size() < before.leaves().size();
     Recycled origin =
         ddl.bin.admit(
-            drops ? Recycled.Cause.DROP_PARTITION : Recycled.Cause.TRUNCATE_PARTITION,
+            dropsPartitions() ? Recycled.Cause.DROP_PARTITION : Recycled.Cause.TRUNCATE_PARTITION,
             old.def().schema());
     if (origin != null) {
       Partitioning recycled =
@@ -252,6 +256,25 @@ final class PreparedTable {
         leafContents()
             .mapToLong(TableContents::lowestAutoIncrement)
             .reduce(1, AutoIncrementSequence::max));
+  }
+
+  /** It precedes the commit, with the writers blocked, and is harmless without it. */
+  void adjustFloors(LeafFloors floors) {
+    changedLeaves.values().forEach(leaf -> floors.copy(leaf.oldId(), leaf.result().id()));
+    if (binEntry != null
+        && dropsPartitions()
+        && partitioning.method().kind() == Partitioning.Kind.RANGE) {
+      Partitioning before = Partitioning.of(old.def());
+      List<Long> ids = Partitioning.tableIds(old.def());
+      int width = before.leavesPerPartition();
+      for (int leaf = width; leaf < ids.size(); leaf++) {
+        if (droppedLeaves.contains(ids.get(leaf - width))
+            && !droppedLeaves.contains(ids.get(leaf))) {
+          floors.raise(
+              ids.get(leaf), before.partitions().get(leaf / width - 1).values().getFirst());
+        }
+      }
+    }
   }
 
   /** Releases whatever {@link #load} has created, even if it failed. */

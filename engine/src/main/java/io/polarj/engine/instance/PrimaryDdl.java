@@ -433,6 +433,8 @@ public abstract sealed class PrimaryDdl implements DdlEngine permits PrimaryEngi
               catalog.view().byId().get(Partitioning.tableIds(table.def()).get(leaf));
           PartitionExchange exchange = new PartitionExchange(table, leaf, stored, other);
           exchange.adjustCounters(tables);
+          dictionary.floors().remove(stored.id()); // An ordinary table takes any row.
+
           commit(
               statement,
               () ->
@@ -524,6 +526,7 @@ public abstract sealed class PrimaryDdl implements DdlEngine permits PrimaryEngi
       });
       statement.lock(names, MetadataMode.EXCLUSIVE);
       prepared.values().forEach(PreparedTable::adjustCounter);
+      prepared.values().forEach(table -> table.adjustFloors(dictionary.floors()));
     } catch (RuntimeException | Error e) {
       abandon(prepared.values(), e);
       throw e;

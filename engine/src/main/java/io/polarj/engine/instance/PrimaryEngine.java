@@ -122,7 +122,7 @@ public final class PrimaryEngine extends PrimaryDdl implements Engine {
   }
 
   private Table open(StoredTable stored) {
-    return PartitionedTable.open(stored, tables, catalog.view());
+    return PartitionedTable.open(stored, tables, catalog.view(), dictionary().floors());
   }
 
   @Override

@@ -14,6 +14,7 @@ import io.polarj.engine.dictionary.RecycledRows;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.lock.MetadataMode;
+import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.Recycled;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.space.SpaceReserve;
@@ -126,6 +127,11 @@ final class PrimaryRecycleBin implements RecycleBin {
         waitSeconds, statement -> ddl.awaitBackgroundRollbacks(statement, waitSeconds));
     TableContents contents = new TableContents(components.tables.of(stored(tableId)).data());
     return contents.rows(contents.def().indexes().get(index));
+  }
+
+  @Override
+  public boolean mayHaveRowsBelow(long leafId, Partitioning.Value bound) {
+    return !dictionary.floors().reaches(leafId, bound);
   }
 
   /** Only DDL uses an entry, so replicas need no lock. */

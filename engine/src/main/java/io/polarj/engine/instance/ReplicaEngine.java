@@ -452,7 +452,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     if (stored == null) {
       throw new EngineException.NoSuchTable(schema, name);
     }
-    return PartitionedTable.open(stored, tables, catalog.view());
+    return PartitionedTable.open(stored, tables, catalog.view(), dictionary.floors());
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.codec.KeyCodec;
 import io.polarj.engine.dictionary.CatalogView;
+import io.polarj.engine.dictionary.LeafFloors;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.error.EngineException.DuplicateKey;
@@ -23,6 +24,7 @@ import io.polarj.engine.table.TableRegistry;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongFunction;
 import java.util.function.LongUnaryOperator;
@@ -43,6 +45,7 @@ public final class PartitionedTable implements Table {
   private final EngineTable parent;
   private final List<Partition> leaves;
   private final LongFunction<EngineTable> tablesById;
+  private final LeafFloors floors;
 
   /** Null for all leaves. */
   private final int[] selected;
@@ -53,19 +56,22 @@ public final class PartitionedTable implements Table {
   private PartitionedTable(
       EngineTable parent,
       LongFunction<EngineTable> tablesById,
+      LeafFloors floors,
       int[] selected,
       boolean ordered,
       ToIntFunction<Object[]> placement) {
     this.parent = parent;
     this.leaves = Partitioning.of(parent.def()).leaves();
     this.tablesById = tablesById;
+    this.floors = floors;
     this.selected = selected;
     this.ordered = ordered;
     this.placement = placement;
   }
 
   /** Opens any table. */
-  public static Table open(StoredTable stored, TableRegistry tables, CatalogView catalog) {
+  public static Table open(
+      StoredTable stored, TableRegistry tables, CatalogView catalog, LeafFloors floors) {
     if (Partitioning.of(stored.def()) == null) {
       return tables.of(stored);
     }
@@ -74,17 +80,23 @@ public final class PartitionedTable implements Table {
           StoredTable leaf = catalog.byId().get(id);
           return leaf == null ? tables.opened(id) : tables.of(leaf);
         };
-    return new PartitionedTable(tables.of(stored), tablesById, null, true, null);
+    return new PartitionedTable(tables.of(stored), tablesById, floors, null, true, null);
   }
 
   @Override
   public Table partitions(int[] positions, boolean inIndexOrder) {
-    return new PartitionedTable(parent, tablesById, positions, inIndexOrder, placement);
+    return new PartitionedTable(parent, tablesById, floors, positions, inIndexOrder, placement);
   }
 
   @Override
-  public Table placedBy(ToIntFunction<Object[]> function) {
-    return new PartitionedTable(parent, tablesById, selected, ordered, function);
+  public Table placedBy(ToIntFunction<Object[]> function, Function<Object[], byte[]> rangeKey) {
+    ToIntFunction<Object[]> checked =
+        row -> {
+          int leaf = function.applyAsInt(row);
+          floors.beforeWrite(leaves.get(leaf).tableId(), () -> rangeKey.apply(row));
+          return leaf;
+        };
+    return new PartitionedTable(parent, tablesById, floors, selected, ordered, checked);
   }
 
   @Override

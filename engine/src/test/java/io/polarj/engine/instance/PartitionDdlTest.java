@@ -27,6 +27,7 @@ import io.polarj.engine.schema.Partition;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.platform.FormatLevel;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -128,6 +129,44 @@ class PartitionDdlTest {
         engine.abandon();
       }
     }
+  }
+
+  @Test
+  void floorAndItsRemovalSurvivePowerFailures() {
+    Partitioning.Value five = new Partitioning.Value(List.of("5"), "05");
+    Partitioning.Value max = new Partitioning.Value(List.of("MAXVALUE"), null);
+    FaultyFileSystem files = new FaultyFileSystem();
+    PrimaryEngine engine = StoredDatabase.create(files, CONFIG, FormatLevel.NEWEST);
+    engine.createSchema(SCHEMA);
+    engine.recycleBin().retention(Duration.ofHours(1));
+    Partition low = new Partition("low", List.of(five), Map.of(), List.of(), 0);
+    Partition high = new Partition("high", List.of(max), Map.of(), List.of(), 0);
+    TableDef def = engine.createTable(ranged(table(T.table()), low, high));
+    long leaf = Partitioning.tableIds(def).getLast();
+    alter(engine, new TableChange(T, ranged(def, high.withTableId(leaf)), null));
+    for (long id : List.of(6L, 5L, 4L)) {
+      Transaction writer = engine.begin(IsolationLevel.REPEATABLE_READ, false);
+      engine
+          .openTableToWrite(writer, SCHEMA, T.table())
+          .placedBy(_ -> 0, row -> new byte[] {(byte) idOf(row)})
+          .insert(writer, new Object[] {id, id});
+      writer.commit();
+      engine.abandon();
+      files = files.afterPowerLoss(new Random(id));
+      engine = StoredDatabase.open(files, CONFIG);
+      assertThat(engine.recycleBin().mayHaveRowsBelow(leaf, five))
+          .as("after row %d", id)
+          .isEqualTo(id < 5);
+    }
+    engine.close();
+  }
+
+  private static TableDef ranged(TableDef table, Partition... partitions) {
+    Partitioning.Method method =
+        new Partitioning.Method(
+            Partitioning.Kind.RANGE, false, "id", List.of(), false, Partitioning.Listing.NAMED);
+    return table.withExtension(
+        Partitioning.class, new Partitioning(method, List.of(partitions), null, List.of()));
   }
 
   private static int idOf(Object[] row) {

@@ -1,6 +1,7 @@
 package io.polarj.sql.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.engine.instance.SpareSpace;
 import io.polarj.platform.FormatLevel;
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The recycle bin as clients use it. */
 @NullMarked
@@ -93,6 +96,58 @@ final class RecycleProceduresTest {
       root.run("DELETE FROM t WHERE n = 2", restore(""));
       assertThat(root.rows("SELECT n FROM t WHERE n < 5")).containsExactly("1");
       root.run("DROP TABLE t");
+    }
+  }
+
+  /** Partition b has a misplaced row, so a restore that reads b fails. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          INT | (n DIV 2) | 3 | 5 | 6
+          DATE | (TO_DAYS(n)) | TO_DAYS('2020-02-01') | NULL | '2020-02-01'
+          VARCHAR(9) | COLUMNS (n) | 'm' | 'L' | 'M'
+          INT | COLUMNS (n, id) | 5, MAXVALUE | 5 | 6
+          """)
+  void droppedRangeReturnsWithoutReadingItsSuccessor(
+      String type, String function, String bound, String low, String high) throws SQLException {
+    root.run(
+        "CREATE TABLE t (id INT, n " + type + ")",
+        "CREATE TABLE u LIKE t",
+        "ALTER TABLE t PARTITION BY RANGE %s (PARTITION a VALUES LESS THAN (%s), PARTITION b VALUES LESS THAN (%s))"
+            .formatted(function, bound, bound.replaceAll("[^,]+", "MAXVALUE")),
+        "INSERT INTO t VALUES (1, " + low + ")",
+        "INSERT INTO u VALUES (2, " + low + ")",
+        "ALTER TABLE t EXCHANGE PARTITION b WITH TABLE u WITHOUT VALIDATION",
+        "ALTER TABLE t DROP PARTITION a",
+        "INSERT INTO t VALUES (3, " + high + ")",
+        "ALTER TABLE t FORCE");
+    root.run(restore(""));
+    assertThat(root.rows("SELECT id FROM t PARTITION (a)")).containsExactly("1");
+    root.run("ALTER TABLE t DROP PARTITION a", "INSERT INTO t VALUES (4, " + low + ")");
+    assertThat(root.error(restore(""))).isEqualTo(1050);
+  }
+
+  @Test
+  void everyWayToWriteIntoADroppedRangePreventsItsRestore() throws SQLException {
+    String exchange = "ALTER TABLE t EXCHANGE PARTITION b WITH TABLE u";
+    for (List<String> writes :
+        List.of(
+            List.of("UPDATE t SET n = 4"),
+            List.of("REPLACE INTO t VALUES (4)"),
+            List.of("INSERT INTO t VALUES (9) ON DUPLICATE KEY UPDATE n = 4"),
+            List.of("INSERT INTO t SELECT n - 5 FROM t", "ALTER TABLE t FORCE"),
+            List.of(exchange, "INSERT INTO u VALUES (4)", exchange))) {
+      root.run(
+          "CREATE TABLE u (n INT PRIMARY KEY)",
+          "CREATE TABLE t (n INT PRIMARY KEY) PARTITION BY RANGE (n) (PARTITION a VALUES LESS THAN (5), PARTITION b VALUES LESS THAN MAXVALUE)",
+          "INSERT INTO t VALUES (9)",
+          "ALTER TABLE t DROP PARTITION a");
+      root.run(writes.toArray(String[]::new));
+      assertThat(root.error(restore(""))).as("%s", writes).isEqualTo(1050);
+      root.run("DROP TABLE t, u");
     }
   }
 
@@ -196,7 +251,10 @@ final class RecycleProceduresTest {
         SqlClient sql = new SqlClient(old.port, "root")) {
       assertThat(sql.error("SET GLOBAL polarj_recycle_retention = 1")).isNotZero();
       assertThat(sql.error("SET PERSIST_ONLY polarj_flashback_window = 1")).isNotZero();
-      sql.run("SET GLOBAL polarj_recycle_retention = 0");
+      sql.run("SET GLOBAL polarj_recycle_retention = 0", "CREATE TABLE t (n INT)");
+      assertThatThrownBy(
+              () -> sql.run("CREATE VIEW v AS SELECT (SELECT n FROM t AS OF TIMESTAMP NOW()) n"))
+          .hasMessageContaining("0.4");
     }
   }
 

@@ -175,13 +175,18 @@ final class PartitionRestore {
         && (at == 0 || (position > 0 && compare(partitions.get(at - 1), position - 1) <= 0));
   }
 
-  /** Since the drop, the successor may have received rows of the range that it now gives back. */
+  /** Since the drop, the successor may have received rows of the dropped range. */
   private void requireRowsStay(String successor, TableDef complete) {
+    Partitioning partitioning = Partitioning.of(complete);
     Partitioner partitioner = new Partitioner(complete, steps.session());
     EvalContext context = new EvalContext(null, steps.session());
     int index = indexInRangeOrder();
     for (int leaf : PartitionNames.leaves(complete, List.of(successor)).stream().toArray()) {
-      long id = Partitioning.of(complete).leaves().get(leaf).tableId();
+      long id = partitioning.leaves().get(leaf).tableId();
+      Partition previous = partitioning.partitions().get(leaf / leavesPerPartition - 1);
+      if (!steps.engine().recycleBin().mayHaveRowsBelow(id, previous.values().getFirst())) {
+        continue;
+      }
       Stream<Object[]> rows = index < 0 ? steps.rows(id, 0) : steps.rows(id, index).limit(1);
       if (rows.anyMatch(row -> partitioner.leafOf(row, context) != leaf)) {
         throw RestoreSteps.conflict(

@@ -22,7 +22,9 @@ record Placement(Partitioner partitioner, BitSet named, Execution execution) {
 
   /** The table in the form that accepts new rows. */
   Table writable(Table table) {
-    return partitioner == null ? table : table.placedBy(this::leafOf);
+    return partitioner == null
+        ? table
+        : table.placedBy(this::leafOf, row -> partitioner.rangeKey(row, execution));
   }
 
   /** The part of the table that can hold a key of a unique index, so that no other is locked. */

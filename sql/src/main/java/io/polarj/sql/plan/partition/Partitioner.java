@@ -93,6 +93,11 @@ public final class Partitioner {
     }
   }
 
+  /** The key that is compared with the bounds of RANGE partitions. */
+  public byte[] rangeKey(Object[] row, EvalContext context) {
+    return function.keys().key(function.keys().values(row, new TrialContext(context)));
+  }
+
   /** The value that error 1526 names for a row without a partition. */
   public String describe(Object[] row, EvalContext context) {
     return function.describe(row, new TrialContext(context));
