@@ -1,5 +1,6 @@
 package io.polarj.backup.store;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -108,7 +109,7 @@ record S3Access(
   private static KeyStore authorities(Path pemFile) throws IOException, GeneralSecurityException {
     KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
     store.load(null, null);
-    try (InputStream in = Files.newInputStream(pemFile)) {
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(pemFile))) {
       for (Certificate ca : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
         store.setCertificateEntry("ca-" + store.size(), ca);
       }

@@ -2,6 +2,7 @@ package io.polarj.binlog.follow;
 
 import com.github.shyiko.mysql.binlog.network.SSLSocketFactory;
 import io.polarj.sql.parse.ast.ReplicaCommand.Option;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -62,7 +63,7 @@ final class SourceTls implements SSLSocketFactory {
     try (InputStream pem =
         isInline(authority)
             ? new ByteArrayInputStream(authority.getBytes(StandardCharsets.UTF_8))
-            : Files.newInputStream(Path.of(authority))) {
+            : new BufferedInputStream(Files.newInputStream(Path.of(authority)))) {
       for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
         store.setCertificateEntry("authority " + store.size(), each);
       }
