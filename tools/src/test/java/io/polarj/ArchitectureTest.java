@@ -1,5 +1,7 @@
 package io.polarj;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -15,10 +17,12 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import io.polarj.engine.api.TableStore;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.temporary.TemporaryTables;
+import io.polarj.server.config.ClusterIdentity;
 import io.polarj.sim.fault.EnabledBugs;
 import io.polarj.sql.session.Store;
 import io.polarj.storage.raft.BugInjector;
 import io.polarj.storage.raft.InjectedBug;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -425,5 +429,44 @@ class ArchitectureTest {
         .should()
         .callMethodWhere(calls(".*", "scheduleWithFixedDelay|scheduleAtFixedRate"))
         .check(CLASSES);
+  }
+
+  @Test
+  void onlyTheReadersOfATopologyKnowItsKind() {
+    JavaClasses server =
+        CLASSES.that(JavaClass.Predicates.resideInAPackage(everythingIn("server")));
+    String kinds = "OneHost|SeveralHosts|OneHostPlan|MultiHostPlan";
+    String reason = "a difference between one host and several is a method of Hosts or HostPlan";
+    classes()
+        .that()
+        .haveNameMatching(named(kinds))
+        .should()
+        .bePackagePrivate()
+        .andShould()
+        .onlyHaveDependentClassesThat()
+        .haveNameMatching(named(kinds + "|ClusterIdentity|TopologyFile|TopologySource"))
+        .because(reason)
+        .check(server);
+    noClasses()
+        .that()
+        .haveNameNotMatching(named("Settings|TopologySource|UpCommand|ContainerCommand"))
+        .should()
+        .callMethod(ClusterIdentity.class, "hostName", Path.class)
+        .because(reason)
+        .check(server);
+    methods()
+        .that()
+        .areDeclaredInClassesThat()
+        .haveNameMatching(named("Hosts|HostPlan|ClusterIdentity"))
+        .and()
+        .haveRawReturnType(boolean.class)
+        .should()
+        .haveNameMatching("equals|usesLog|isBranch|runs|owns|awaits")
+        .because(reason)
+        .check(server);
+  }
+
+  private static String named(String simpleNames) {
+    return ".*\\.(" + simpleNames + ")(\\$.*)?";
   }
 }
