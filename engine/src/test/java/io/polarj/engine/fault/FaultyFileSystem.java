@@ -66,6 +66,7 @@ public final class FaultyFileSystem implements FileSystem {
     byte[] durable = new byte[0];
     final List<Unsynced> unsynced = new ArrayList<>();
     final BitSet writtenSectors = new BitSet();
+    int size;
     long holeEnd;
     long holeBytes;
 
@@ -168,8 +169,9 @@ public final class FaultyFileSystem implements FileSystem {
   public synchronized void extendAfterHole(String path, long offset, int length) {
     Node node = files.get(path);
     node.holeEnd = offset;
-    node.holeBytes = offset - node.bytes.length;
-    node.bytes = Arrays.copyOf(node.bytes, node.bytes.length + length);
+    node.holeBytes = offset - node.size;
+    node.size += length;
+    node.bytes = Arrays.copyOf(node.bytes, node.size);
     node.durable = node.bytes.clone();
   }
 
@@ -178,7 +180,8 @@ public final class FaultyFileSystem implements FileSystem {
     NavigableMap<String, Node> after = new ConcurrentSkipListMap<>();
     for (Map.Entry<String, Node> entry : files.entrySet()) {
       Node node = new Node();
-      byte[] bytes = entry.getValue().durable.clone();
+      node.size = entry.getValue().size;
+      byte[] bytes = Arrays.copyOf(entry.getValue().durable, node.size);
       int tearUnit = entry.getKey().startsWith("/data/") ? 16384 : SECTOR;
       for (Unsynced write : entry.getValue().unsynced) {
         for (int at = 0; at < write.bytes.length; ) {
@@ -268,7 +271,7 @@ public final class FaultyFileSystem implements FileSystem {
   }
 
   private static FileStat statOf(String name, Node node) {
-    return new FileStat(name, 1, false, node.bytes.length, node.bytes.length, 0);
+    return new FileStat(name, 1, false, node.size, node.size, 0);
   }
 
   @Override
@@ -332,7 +335,7 @@ public final class FaultyFileSystem implements FileSystem {
     @Override
     public long size() {
       synchronized (node) {
-        return node.bytes.length + node.holeBytes;
+        return node.size + node.holeBytes;
       }
     }
 
@@ -344,14 +347,9 @@ public final class FaultyFileSystem implements FileSystem {
         throw new PfsException(Errno.EIO, path + ": the disk does not answer now");
       }
       synchronized (node) {
-        int count = (int) Math.clamp(node.bytes.length - offset, 0, target.byteSize());
+        int count = (int) Math.clamp(node.size - offset, 0, target.byteSize());
         MemorySegment.copy(
-            node.bytes,
-            (int) Math.min(offset, node.bytes.length),
-            target,
-            ValueLayout.JAVA_BYTE,
-            0,
-            count);
+            node.bytes, (int) Math.min(offset, node.size), target, ValueLayout.JAVA_BYTE, 0, count);
         return count;
       }
     }
@@ -395,9 +393,11 @@ public final class FaultyFileSystem implements FileSystem {
 
     private void grow(int size) {
       if (size > node.bytes.length) {
-        node.bytes = Arrays.copyOf(node.bytes, size);
-        node.durable = Arrays.copyOf(node.durable, size);
+        int capacity = Math.max(size, node.size + node.size / 4);
+        node.bytes = Arrays.copyOf(node.bytes, capacity);
+        node.durable = Arrays.copyOf(node.durable, capacity);
       }
+      node.size = Math.max(node.size, size);
     }
 
     @Override
@@ -440,7 +440,7 @@ public final class FaultyFileSystem implements FileSystem {
 
     private boolean has(int offset, MemorySegment sector) {
       synchronized (node) {
-        return offset + SECTOR <= node.bytes.length
+        return offset + SECTOR <= node.size
             && MemorySegment.ofArray(node.bytes).asSlice(offset, SECTOR).mismatch(sector) < 0;
       }
     }
@@ -491,6 +491,7 @@ public final class FaultyFileSystem implements FileSystem {
     public void truncate(long size) throws IOException {
       change(path);
       update(() -> {
+        node.size = (int) size;
         node.bytes = Arrays.copyOf(node.bytes, (int) size);
         node.durable = Arrays.copyOf(node.durable, (int) size);
         node.unsynced.removeIf(write -> write.offset >= size);

@@ -7,8 +7,12 @@ import io.polarj.pfs.volume.lock.LockArea;
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.storage.protocol.StorageLimits;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -53,7 +57,7 @@ public final class MemoryVolumeDevice implements VolumeDevice, EpochFence {
   /** Creates a volume that {@link #grow} extends to {@code sizeLater}. */
   public MemoryVolumeDevice(long size, long sizeLater) {
     this(
-        Arena.ofAuto().allocate(sizeLater, ALIGNMENT),
+        sparseMemory(sizeLater),
         new AtomicLong(1),
         new AtomicLong(size),
         new AtomicInteger(),
@@ -72,6 +76,20 @@ public final class MemoryVolumeDevice implements VolumeDevice, EpochFence {
     this.newestEpoch = newestEpoch;
     this.epoch = newestEpoch.get();
     this.readOnly = readOnly;
+  }
+
+  /** Most tests touch a small part of their volume, and an allocation would clear all of it. */
+  private static MemorySegment sparseMemory(long size) {
+    try (FileChannel zeros =
+        FileChannel.open(
+            Files.createTempFile("volume", null),
+            StandardOpenOption.READ,
+            StandardOpenOption.WRITE,
+            StandardOpenOption.DELETE_ON_CLOSE)) {
+      return zeros.map(FileChannel.MapMode.PRIVATE, 0, size, Arena.ofAuto());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Opens another handle on the same data, as after a restart or on another host. */

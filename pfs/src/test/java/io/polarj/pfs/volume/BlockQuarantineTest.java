@@ -285,9 +285,10 @@ final class BlockQuarantineTest {
           open.remove(inode).close();
           stale++;
         }
+        int expected = valueOf.get(inode);
         for (byte one : bytes) {
-          if (one != 0 && one != valueOf.get(inode)) {
-            fail("operation %d: inode %d reads %d, not %d", i, inode, one, valueOf.get(inode));
+          if (one != 0 && one != expected) {
+            fail("operation %d: inode %d reads %d, not %d", i, inode, one, expected);
           }
         }
       }

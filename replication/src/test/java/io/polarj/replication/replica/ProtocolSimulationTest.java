@@ -38,6 +38,7 @@ class ProtocolSimulationTest {
       for (int i = 0; i < 10; i++) {
         world.primary.write(1 + world.random.nextLong(300));
         SimReplica replica = world.replicas.get(world.random.nextInt(world.replicas.size()));
+        replica.checkRefusals();
         replica.readStrictly();
         if (world.random.chance(0.3)) {
           replica.read();

@@ -227,7 +227,7 @@ final class SimReplica implements ReplicaPosition, LinkEvents {
       return;
     }
     for (Reader reader : readers) {
-      if (isServed(reader)) {
+      if (gate.serves(reader.generation)) {
         checkBound(volume.flushed, applied, "R3/R7: pages flushed past a served reader", when);
         checkBound(volume.purged, reader.snapshot, "R5: a reader's versions purged", when);
         checkBound(volume.grantedDdlLock, reader.snapshot, "R6: DDL granted past a reader", when);
@@ -244,6 +244,11 @@ final class SimReplica implements ReplicaPosition, LinkEvents {
     if (lsn > bound) {
       fail("%s: LSN %s > %s on replica %s, %s", violation, lsn, bound, nodeId, when.get());
     }
+  }
+
+  /** A refusal builds an exception, so this check is too slow to follow every event. */
+  void checkRefusals() {
+    assertThat(readers).allMatch(reader -> isServed(reader) == gate.serves(reader.generation));
   }
 
   private boolean isServed(Reader reader) {

@@ -88,7 +88,7 @@ final class Servers {
 
   static void await(BooleanSupplier condition) {
     while (!condition.getAsBoolean()) {
-      Retries.pause(Duration.ofMillis(10));
+      Retries.pause(Duration.ofMillis(50)); // Most conditions open a connection.
     }
   }
 

@@ -15,9 +15,19 @@ import javax.net.ssl.KeyManagerFactory;
 final class SelfSigned {
   private static final String STORE_PASSWORD = "changeit";
 
+  private static SslContext shared;
+
   private SelfSigned() {}
 
-  static SslContext context(Path directory) throws Exception {
+  /** The first call generates it in the directory. */
+  static synchronized SslContext context(Path directory) throws Exception {
+    if (shared == null) {
+      shared = generate(directory);
+    }
+    return shared;
+  }
+
+  private static SslContext generate(Path directory) throws Exception {
     Path store = directory.resolve("server.p12");
     Process keytool =
         new ProcessBuilder(

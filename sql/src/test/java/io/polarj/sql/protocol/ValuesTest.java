@@ -215,6 +215,11 @@ class ValuesTest {
       for (int size : new int[] {0xffffff - 5, 0xffffff, 17_000_000}) {
         byte[] bytes = new byte[size];
         new Random(size).nextBytes(bytes);
+        // Invalid UTF-8 is slow to decode, so only the part around the split has it.
+        for (int i = 0; i < 16_000_000; i++) {
+          bytes[i] &= 0x7f;
+        }
+
         try (PreparedStatement insert =
             connection.prepareStatement("REPLACE INTO big VALUES (1, ?)")) {
           insert.setBytes(1, bytes);

@@ -151,8 +151,8 @@ final class DiskBench {
   /** A pattern that identifies the entry in every sector. */
   static byte[] pattern(long index, int length) {
     byte[] bytes = new byte[length];
-    for (int i = 0; i < length; i++) {
-      bytes[i] = (byte) (index * 31 + i / 4096 * 7L + i % 251);
+    for (int i = 0, cycle = 0; i < length; i++, cycle = cycle == 250 ? 0 : cycle + 1) {
+      bytes[i] = (byte) (index * 31 + (i >> 12) * 7L + cycle);
     }
     return bytes;
   }
