@@ -116,12 +116,12 @@ public interface Table {
    * may throw before anything is written. An update to another leaf moves the row.
    */
   default Table placedBy(ToIntFunction<Object[]> placement) {
-    return placedBy(placement, _ -> new byte[0]);
+    throw new UnsupportedOperationException("table " + def().name() + " is not partitioned");
   }
 
   /** With each row's key among the RANGE bounds, for {@link RecycleBin#mayHaveRowsBelow}. */
   default Table placedBy(ToIntFunction<Object[]> placement, Function<Object[], byte[]> rangeKey) {
-    throw new UnsupportedOperationException("table " + def().name() + " is not partitioned");
+    return placedBy(placement);
   }
 
   /**

@@ -434,7 +434,6 @@ public abstract sealed class PrimaryDdl implements DdlEngine permits PrimaryEngi
           PartitionExchange exchange = new PartitionExchange(table, leaf, stored, other);
           exchange.adjustCounters(tables);
           dictionary.floors().remove(stored.id()); // An ordinary table takes any row.
-
           commit(
               statement,
               () ->

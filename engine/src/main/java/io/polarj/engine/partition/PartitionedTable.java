@@ -88,6 +88,12 @@ public final class PartitionedTable implements Table {
     return new PartitionedTable(parent, tablesById, floors, positions, inIndexOrder, placement);
   }
 
+  /** Without their keys, all rows count as below the floors. */
+  @Override
+  public Table placedBy(ToIntFunction<Object[]> function) {
+    return placedBy(function, _ -> new byte[0]);
+  }
+
   @Override
   public Table placedBy(ToIntFunction<Object[]> function, Function<Object[], byte[]> rangeKey) {
     ToIntFunction<Object[]> checked =
