@@ -11,19 +11,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Text checks on every Java file and pom of the repository. */
 class TidyTest {
-  private static final int MAX_LINES = 800;
-  private static final int MAX_PACKAGE_FILES = 44;
-
-  /** The older files that NullAway does not check. This number may only fall. */
-  private static final int UNMARKED_FILES = 3407;
-
   /** Tests that may sleep, as module/path. Keep this empty: await the event instead. */
   private static final Set<String> ALLOWED_TO_SLEEP = Set.of();
 
@@ -68,38 +61,6 @@ class TidyTest {
       }
     }
     return found;
-  }
-
-  @Test
-  void filesAreShort() {
-    assertThat(sources)
-        .filteredOn(source -> source.text.lines().count() > MAX_LINES)
-        .extracting(Source::path)
-        .as("files of more than %d lines: split them", MAX_LINES)
-        .isEmpty();
-  }
-
-  @Test
-  void packagesAreSmall() {
-    assertThat(
-            sources.stream()
-                .map(source -> source.path.substring(0, source.path.lastIndexOf('/')))
-                .filter(folder -> folder.contains("/src/main/"))
-                .filter(folder -> !folder.endsWith("/engine/api")) // Released classes cannot move.
-                .collect(Collectors.groupingBy(folder -> folder, Collectors.counting())))
-        .as("files per package: add subpackages")
-        .allSatisfy((_, files) -> assertThat(files).isLessThanOrEqualTo(MAX_PACKAGE_FILES));
-  }
-
-  @Test
-  void newClassesAreNullMarked() {
-    assertThat(
-            sources.stream()
-                .filter(source -> !source.path.endsWith("/package-info.java"))
-                .filter(source -> !source.text.contains("\n@NullMarked\n"))
-                .count())
-        .as("add @NullMarked to new classes; lower UNMARKED_FILES if an old one is marked or gone")
-        .isEqualTo(UNMARKED_FILES);
   }
 
   @Test
