@@ -13,7 +13,7 @@ import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.TestPorts;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.CtrlKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.security.CertificateAuthority;
 import io.polarj.server.standby.StandbySetup;
@@ -108,7 +108,7 @@ class SecureClusterTest {
 
   @Test
   void theAdminPortNeedsHttpsAndTheToken() throws Exception {
-    String token = Settings.read(data).get(Keys.CTRL_HTTP_TOKEN);
+    String token = Settings.read(data).get(CtrlKeys.CTRL_HTTP_TOKEN);
     for (String path : List.of("/", "/metrics", "/v1/cluster", "/v1/database")) {
       assertThat(get(path, "wrong").statusCode()).as(path).isEqualTo(401);
       assertThat(get(path, token).statusCode()).as(path).isEqualTo(200);
@@ -174,7 +174,7 @@ class SecureClusterTest {
 
   /** The metric covers the host's certificate and the clients', whichever expires first. */
   private void awaitCertificateDays(int days) {
-    String token = Settings.read(data).get(Keys.CTRL_HTTP_TOKEN);
+    String token = Settings.read(data).get(CtrlKeys.CTRL_HTTP_TOKEN);
     await()
         .atMost(LIMIT)
         .until(() -> get("/metrics", token).body().contains("days{node=\"primary\"} " + days));

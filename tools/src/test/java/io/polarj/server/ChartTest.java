@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.DatabaseKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.TopologyFile;
 import io.polarj.server.security.ClusterSecurity;
@@ -68,7 +68,7 @@ final class ChartTest {
         Settings.read(data, TopologyFile.read(files.resolve(TopologyFile.FILE)), "db-2");
 
     ClusterSecurity.requireClosed(settings);
-    assertThat(settings.get(Keys.BUFFER_POOL_SIZE)).isEqualTo(1L << 30);
+    assertThat(settings.get(DatabaseKeys.BUFFER_POOL_SIZE)).isEqualTo(1L << 30);
     assertThat(settings.users()).containsEntry("app", "a\\tb: {{ $c }}");
     assertThat(files.resolve("ca.key")).doesNotExist();
   }

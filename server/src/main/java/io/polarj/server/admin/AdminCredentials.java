@@ -2,7 +2,7 @@ package io.polarj.server.admin;
 
 import io.polarj.platform.net.tls.ClusterTrust;
 import io.polarj.platform.net.tls.MutualTls;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.CtrlKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.security.ClusterSecurity;
@@ -15,7 +15,8 @@ import javax.net.ssl.SSLContext;
 public record AdminCredentials(String token, Optional<SSLContext> tls) {
   static AdminCredentials of(Settings settings) {
     return new AdminCredentials(
-        settings.get(Keys.CTRL_HTTP_TOKEN), ClusterSecurity.tls(settings).map(MutualTls::context));
+        settings.get(CtrlKeys.CTRL_HTTP_TOKEN),
+        ClusterSecurity.tls(settings).map(MutualTls::context));
   }
 
   /** POLARJ_TOKEN, and the authority's certificate in {@code authority} or else in POLARJ_CA. */

@@ -6,7 +6,7 @@ import io.polarj.backup.encryption.MasterKeys;
 import io.polarj.backup.repository.KnownStores;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.storage.RedoFeed;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.BackupKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
@@ -23,13 +23,13 @@ public final class BackupTargets {
 
   /** The configured target of the backup commands, or an empty string. */
   public static String defaultTarget(Settings settings) {
-    String target = settings.get(Keys.BACKUP_TARGET);
-    return target.isEmpty() ? settings.get(Keys.BACKUP_ARCHIVE) : target;
+    String target = settings.get(BackupKeys.BACKUP_TARGET);
+    return target.isEmpty() ? settings.get(BackupKeys.BACKUP_ARCHIVE) : target;
   }
 
   /** The locations of {@code backup.target} and {@code backup.archive}, where set. */
   public static List<String> configuredLocations(Settings settings) {
-    return Stream.of(Keys.BACKUP_TARGET, Keys.BACKUP_ARCHIVE)
+    return Stream.of(BackupKeys.BACKUP_TARGET, BackupKeys.BACKUP_ARCHIVE)
         .map(settings::get)
         .filter(target -> !target.isEmpty())
         .map(ObjectStore::locationOf)
@@ -69,20 +69,20 @@ public final class BackupTargets {
 
   public static StoreAccess access(Settings settings) {
     return new StoreAccess(
-        Optional.of(settings.get(Keys.COLD_TARGET)).filter(target -> !target.isEmpty()),
+        Optional.of(settings.get(BackupKeys.COLD_TARGET)).filter(target -> !target.isEmpty()),
         location -> open(location, settings));
   }
 
   /** The target of {@code backup.archive}, if set. */
   public static Optional<ObjectStore> archive(Settings settings) {
-    return Optional.of(settings.get(Keys.BACKUP_ARCHIVE))
+    return Optional.of(settings.get(BackupKeys.BACKUP_ARCHIVE))
         .filter(target -> !target.isEmpty())
         .map(target -> open(target, settings));
   }
 
   /** Refuses the settings of a schedule's target now, before they could fail a promotion. */
   public static void checkScheduled(Settings settings) {
-    if (settings.get(Keys.BACKUP_SCHEDULE).isPresent()) {
+    if (settings.get(BackupKeys.BACKUP_SCHEDULE).isPresent()) {
       open(defaultTarget(settings), settings).close();
     }
   }
@@ -90,8 +90,8 @@ public final class BackupTargets {
   /** Starts archiving if it is configured. Call this while the engine still holds all redo. */
   public static Optional<RedoArchiver> startArchiver(
       RedoFeed redo, KnownStores known, long volumeBytes, Settings settings) {
-    long maxHeldBytes = Math.min(settings.get(Keys.BACKUP_REDO_MAX), volumeBytes / 4);
-    Duration interval = settings.get(Keys.BACKUP_ARCHIVE_INTERVAL);
+    long maxHeldBytes = Math.min(settings.get(BackupKeys.BACKUP_REDO_MAX), volumeBytes / 4);
+    Duration interval = settings.get(BackupKeys.BACKUP_ARCHIVE_INTERVAL);
     return archive(settings)
         .map(store -> RedoArchiver.start(redo, known, store, maxHeldBytes, interval));
   }

@@ -10,10 +10,10 @@ import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.disk.ByteSize;
 import io.polarj.platform.disk.PrivateFiles;
+import io.polarj.server.config.BackupKeys;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.CopyMarker;
 import io.polarj.server.config.DataDirectory;
-import io.polarj.server.config.Keys;
 import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.SecurityDirectory;
 import io.polarj.server.config.Settings;
@@ -148,7 +148,7 @@ public final class RestoredDatabase {
 
   private void configureColdStore(String location, Consumer<String> output) throws IOException {
     String line =
-        Keys.COLD_TARGET.name()
+        BackupKeys.COLD_TARGET.name()
             + " = "
             + location.replace("\\", "\\\\").replace("\n", "\\n").replace("\r", "\\r");
     if (!isBundle()) {

@@ -6,8 +6,8 @@ import io.polarj.backup.schedule.Policy;
 import io.polarj.backup.schedule.ScheduleOwner;
 import io.polarj.engine.storage.RedoFeed;
 import io.polarj.platform.loop.PeriodicTask;
+import io.polarj.server.config.BackupKeys;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,9 +55,9 @@ public final class ScheduledBackups implements AutoCloseable {
         new Repository(BackupTargets.open(BackupTargets.defaultTarget(settings), settings));
     Policy policy =
         new Policy(
-            settings.get(Keys.BACKUP_SCHEDULE).orElseThrow(),
-            settings.get(Keys.BACKUP_KEEP),
-            settings.get(Keys.BACKUP_VERIFY_PERIOD));
+            settings.get(BackupKeys.BACKUP_SCHEDULE).orElseThrow(),
+            settings.get(BackupKeys.BACKUP_KEEP),
+            settings.get(BackupKeys.BACKUP_VERIFY_PERIOD));
     scheduler =
         new BackupScheduler(policy, source, repository, this::launch, System::currentTimeMillis);
   }
@@ -69,7 +69,7 @@ public final class ScheduledBackups implements AutoCloseable {
       Settings settings,
       RedoFeed redo,
       UnaryOperator<List<String>> commandLine) {
-    if (cluster.isBranch() || settings.get(Keys.BACKUP_SCHEDULE).isEmpty()) {
+    if (cluster.isBranch() || settings.get(BackupKeys.BACKUP_SCHEDULE).isEmpty()) {
       return Optional.empty();
     }
     BackupScheduler.Source source =

@@ -2,8 +2,8 @@ package io.polarj.server.cluster;
 
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.net.Address;
+import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.DataDirectory;
-import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
@@ -142,7 +142,9 @@ public record Branch(Path data, String name) {
       throw new StartException("--port " + port + " is not in 1..65535");
     }
     Ports.checkFree(
-        Settings.read(data).get(Keys.MYSQL_HOST), port, "give the branch another one with --port");
+        Settings.read(data).get(ClientKeys.MYSQL_HOST),
+        port,
+        "give the branch another one with --port");
   }
 
   /** Starts the process, and returns its SQL address once it serves. */

@@ -5,10 +5,10 @@ import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.ConfigurationException;
 import io.polarj.server.config.DataDirectory;
-import io.polarj.server.config.Keys;
 import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.SupportedPlatform;
+import io.polarj.server.config.VolumeKeys;
 import io.polarj.server.standby.StandbySetup;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -90,7 +90,8 @@ public record ClusterStart(
 
   private HostPlan configure() {
     HostPlan plan = source.read(data);
-    ClusterIdentity.requireMode(plan.cluster().mode(), plan.settings().get(Keys.STORAGE_MODE));
+    ClusterIdentity.requireMode(
+        plan.cluster().mode(), plan.settings().get(VolumeKeys.STORAGE_MODE));
     plan.settings().warnings().forEach(LOG::warn);
     BackupTargets.keyWarning(plan.settings()).ifPresent(LOG::warn);
     long heapBytes = processes ? Long.MAX_VALUE : Runtime.getRuntime().maxMemory();

@@ -2,8 +2,8 @@ package io.polarj.server.cluster;
 
 import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.CtrlKeys;
 import io.polarj.server.config.Host;
-import io.polarj.server.config.Keys;
 import io.polarj.server.config.LogMemberSpec;
 import io.polarj.server.config.NodeSpec;
 import io.polarj.server.config.Settings;
@@ -90,7 +90,8 @@ sealed interface HostPlan permits OneHostPlan, MultiHostPlan {
         internal.add(cluster.ctrlStorePort());
       }
       if (settings().adminApi()) {
-        Ports.checkFree(settings().get(Keys.CTRL_HTTP_HOST), cluster.adminPort(), internalRemedy);
+        Ports.checkFree(
+            settings().get(CtrlKeys.CTRL_HTTP_HOST), cluster.adminPort(), internalRemedy);
       }
     }
     cluster.localChunkServers().forEach(node -> internal.add(cluster.chunkServer(node).port()));

@@ -2,7 +2,7 @@ package io.polarj.server.cluster;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.polarj.platform.disk.ByteSize;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.DatabaseKeys;
 import io.polarj.server.config.Settings;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -26,9 +26,9 @@ record MemoryPlan(long poolBytes, long redoBytes, long baseHeapBytes) {
     int replicas = plan.replicaPools();
     int heaps = processes ? 1 + nodes + plan.cluster().localChunkServers().size() : 1;
     return new MemoryPlan(
-        Math.min(nodes, 1) * settings.get(Keys.BUFFER_POOL_SIZE)
-            + replicas * settings.get(Keys.REPLICA_BUFFER_POOL_SIZE),
-        replicas * settings.get(Keys.REDO_PENDING_MEMORY),
+        Math.min(nodes, 1) * settings.get(DatabaseKeys.BUFFER_POOL_SIZE)
+            + replicas * settings.get(DatabaseKeys.REPLICA_BUFFER_POOL_SIZE),
+        replicas * settings.get(DatabaseKeys.REDO_PENDING_MEMORY),
         heaps * settings.processHeap());
   }
 

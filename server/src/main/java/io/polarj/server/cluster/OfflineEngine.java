@@ -15,8 +15,9 @@ import io.polarj.engine.replay.StandbyRedo;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.platform.progress.Progress;
 import io.polarj.replication.standby.StandbyRoles;
+import io.polarj.server.config.BackupKeys;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.DatabaseKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.VolumeAccess;
@@ -119,7 +120,7 @@ public final class OfflineEngine {
       engine.bounds().flushBound(FlushBound.NONE);
       engine.bounds().purgeHorizon(() -> Long.MAX_VALUE);
       // Only a running primary knows how much redo the archive and the standbys still need.
-      if (settings.get(Keys.BACKUP_ARCHIVE).isEmpty()
+      if (settings.get(BackupKeys.BACKUP_ARCHIVE).isEmpty()
           && !StandbyRoles.hasStandbys(access.fileSystem())) {
         engine.bounds().releaseStartupRedoHold();
       }
@@ -141,7 +142,7 @@ public final class OfflineEngine {
   private static List<String> checkStandby(DatabaseStorage storage, Settings settings)
       throws IOException {
 
-    try (StandbyRedo redo = StandbyRedo.open(storage, settings.get(Keys.REDO_AGE_MAX))) {
+    try (StandbyRedo redo = StandbyRedo.open(storage, settings.get(DatabaseKeys.REDO_AGE_MAX))) {
       redo.bounds(FlushBound.NONE, () -> 0);
       long lsn = redo.replayAll();
       List<BaseCopy.DataFile> files = BaseCopy.list(storage.volume());

@@ -1,6 +1,6 @@
 package io.polarj.server.cluster;
 
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.proxy.ProxyRole;
@@ -45,7 +45,7 @@ public record Ports(String host, int primary, int readers) {
    */
   OptionalInt proxy(Settings settings, boolean movable) {
     OptionalInt wanted = ProxyRole.port(settings, primary);
-    if (wanted.isEmpty() || !movable || settings.get(Keys.PROXY_PORT) != 0) {
+    if (wanted.isEmpty() || !movable || settings.get(ClientKeys.PROXY_PORT) != 0) {
       wanted.ifPresent(port -> checkFree(host, port, "choose another with the setting proxy.port"));
       return wanted;
     }

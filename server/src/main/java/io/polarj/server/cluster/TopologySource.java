@@ -1,12 +1,14 @@
 package io.polarj.server.cluster;
 
+import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Keys;
 import io.polarj.server.config.KnownDisks;
+import io.polarj.server.config.ProcessKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.TopologyFile;
 import io.polarj.server.config.UpOptions;
+import io.polarj.server.config.VolumeKeys;
 import io.polarj.server.role.CtrlStoreChoice;
 import io.polarj.server.security.ClusterSecurity;
 import java.io.IOException;
@@ -80,13 +82,13 @@ public abstract sealed class TopologySource {
         cluster =
             new ClusterIdentity(
                     new SecureRandom().nextLong() | 1,
-                    settings.get(Keys.INTERNAL_HOST),
+                    settings.get(ProcessKeys.INTERNAL_HOST),
                     port + ClusterIdentity.INTERNAL_PORT_DISTANCE,
                     settings.chunkServers())
-                .withMode(settings.get(Keys.STORAGE_MODE));
+                .withMode(settings.get(VolumeKeys.STORAGE_MODE));
       }
       return new OneHostPlan(
-          data, cluster, settings, new Ports(settings.get(Keys.MYSQL_HOST), port, readers));
+          data, cluster, settings, new Ports(settings.get(ClientKeys.MYSQL_HOST), port, readers));
     }
 
     @Override
@@ -120,7 +122,7 @@ public abstract sealed class TopologySource {
       Settings settings = Settings.read(data, topology, host);
       ClusterSecurity.requireClosed(settings);
       new CtrlStoreChoice(data, cluster, settings).checkFailover();
-      Ports ports = new Ports(settings.get(Keys.MYSQL_HOST), cluster.primaryPort(), 1);
+      Ports ports = new Ports(settings.get(ClientKeys.MYSQL_HOST), cluster.primaryPort(), 1);
       return new MultiHostPlan(data, cluster, settings, ports);
     }
 

@@ -4,7 +4,7 @@ import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.MemberState;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.server.cluster.TopologyConnection;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.FailoverKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.time.Duration;
@@ -35,7 +35,7 @@ public final class SwitchoverCommand implements Callable<Integer> {
   public Integer call() {
     try (TopologyConnection topology = RemoteCtrl.topology(data.path())) {
       String previous = topology.view().topology().appointment().node();
-      Duration limit = LIMIT.plus(Settings.read(data.path()).get(Keys.DRAIN_TIMEOUT));
+      Duration limit = LIMIT.plus(Settings.read(data.path()).get(FailoverKeys.DRAIN_TIMEOUT));
       long start = System.nanoTime();
       Member primary = topology.switchOver(target, limit);
       long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);

@@ -35,10 +35,10 @@ record MemoryLimit(long bytes) {
   /** Leaves memory for one replica's pool, pending redo and XENGINE's cache. */
   Optional<String> defaultText(Setting<?> setting) {
     long poolMib = Math.max(bytes / 8, (bytes - JVM_BYTES) / 3) >> 20;
-    if (setting == Keys.BUFFER_POOL_SIZE) {
+    if (setting == DatabaseKeys.BUFFER_POOL_SIZE) {
       return Optional.of(poolMib + "M");
     }
-    return setting == Keys.REPLICA_BUFFER_POOL_SIZE
+    return setting == DatabaseKeys.REPLICA_BUFFER_POOL_SIZE
         ? Optional.of(poolMib / 2 + "M")
         : Optional.empty();
   }

@@ -84,7 +84,7 @@ record OneHost(Host self) implements Hosts {
 
   @Override
   public List<String> adminHosts(Settings settings) {
-    return List.of(settings.get(Keys.CTRL_HTTP_HOST));
+    return List.of(settings.get(CtrlKeys.CTRL_HTTP_HOST));
   }
 
   @Override

@@ -14,13 +14,13 @@ final class ScaledDefaults {
 
   private static final Map<Setting<Long>, ToLongFunction<SettingValues>> RULES =
       Map.of(
-          Keys.REDO_AGE_MAX,
+          DatabaseKeys.REDO_AGE_MAX,
           ScaledDefaults::redoAge,
-          Keys.REDO_PENDING_MEMORY,
-          values -> Math.min(values.get(Keys.REDO_AGE_MAX), MAX_REDO_AGE) / 4 * 5,
-          Keys.COPY_RATE,
+          DatabaseKeys.REDO_PENDING_MEMORY,
+          values -> Math.min(values.get(DatabaseKeys.REDO_AGE_MAX), MAX_REDO_AGE) / 4 * 5,
+          VolumeKeys.COPY_RATE,
           values -> Math.min(diskBytes(values) / REBUILD_SECONDS, MAX_COPY_RATE),
-          Keys.DISK_WAL_SIZE,
+          VolumeKeys.DISK_WAL_SIZE,
           values -> Math.min(diskBytes(values) / 128, MAX_WAL));
 
   private ScaledDefaults() {}
@@ -38,16 +38,16 @@ final class ScaledDefaults {
 
   /** Log mode flushes no pages, so it gains nothing from a longer age. */
   private static long redoAge(SettingValues values) {
-    if (values.get(Keys.STORAGE_MODE) == StorageMode.LOG) {
+    if (values.get(VolumeKeys.STORAGE_MODE) == StorageMode.LOG) {
       return 0;
     }
-    long space = Math.min(values.get(Keys.VOLUME_SIZE), diskBytes(values));
-    return Math.min(values.get(Keys.BUFFER_POOL_SIZE), Math.min(space / 16, MAX_REDO_AGE));
+    long space = Math.min(values.get(VolumeKeys.VOLUME_SIZE), diskBytes(values));
+    return Math.min(values.get(DatabaseKeys.BUFFER_POOL_SIZE), Math.min(space / 16, MAX_REDO_AGE));
   }
 
   /** The size of a new disk, or its minimum if it follows the file system. */
   static long diskBytes(SettingValues values) {
-    long bytes = values.get(Keys.DISK_SIZE);
+    long bytes = values.get(VolumeKeys.DISK_SIZE);
     return bytes == 0 ? MIN_AUTOMATIC_DISK : bytes;
   }
 }

@@ -16,7 +16,7 @@ public final class SecurityDirectory {
 
   /** The directory that the settings name, or else the default one if it exists. */
   static Optional<Path> locate(Path dataDirectory, SettingValues values) {
-    String named = values.get(Keys.SECURITY_DIRECTORY);
+    String named = values.get(ProcessKeys.SECURITY_DIRECTORY);
     Path directory = dataDirectory.resolve(named.isEmpty() ? DEFAULT_NAME : named);
     return Optional.of(directory.toAbsolutePath().normalize())
         .filter(path -> !named.isEmpty() || !Files.notExists(path));
@@ -28,7 +28,7 @@ public final class SecurityDirectory {
    */
   static List<Assignment> merge(Path directory, List<Assignment> configured) throws IOException {
     List<Assignment> merged = new ArrayList<>(configured);
-    String key = Keys.SECURITY_DIRECTORY.name();
+    String key = ProcessKeys.SECURITY_DIRECTORY.name();
     merged.removeIf(each -> each.key().equalsIgnoreCase(key));
     merged.add(new Assignment(directory.toString(), key, directory.toString(), ""));
     Path secrets = directory.resolve(SECRETS_FILE);

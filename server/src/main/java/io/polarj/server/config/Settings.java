@@ -47,30 +47,34 @@ public final class Settings {
     this.values = values;
     this.warnings = Stream.concat(warnings.stream(), scheduleWarnings()).toList();
     // PolarCtrl rounds the size up to a larger default chunk size.
-    long unit = values.isGiven(Keys.CHUNK_SIZE) ? chunkBytes() : 1L << 30;
-    values.require(volumeBytes() % unit == 0, Keys.VOLUME_SIZE, "a multiple of", Keys.CHUNK_SIZE);
+    long unit = values.isGiven(VolumeKeys.CHUNK_SIZE) ? chunkBytes() : 1L << 30;
     values.require(
-        get(Keys.VOLUME_SIZE_MAX) == 0 || get(Keys.VOLUME_SIZE_MAX) >= volumeBytes(),
-        Keys.VOLUME_SIZE_MAX,
+        volumeBytes() % unit == 0, VolumeKeys.VOLUME_SIZE, "a multiple of", VolumeKeys.CHUNK_SIZE);
+    values.require(
+        get(VolumeKeys.VOLUME_SIZE_MAX) == 0 || get(VolumeKeys.VOLUME_SIZE_MAX) >= volumeBytes(),
+        VolumeKeys.VOLUME_SIZE_MAX,
         "0 or at least",
-        Keys.VOLUME_SIZE);
+        VolumeKeys.VOLUME_SIZE);
     values.require(
-        walBytes() <= diskBytes() / 2, Keys.DISK_WAL_SIZE, "at most half of", Keys.DISK_SIZE);
+        walBytes() <= diskBytes() / 2,
+        VolumeKeys.DISK_WAL_SIZE,
+        "at most half of",
+        VolumeKeys.DISK_SIZE);
     values.require(
-        get(Keys.TLS_KEY).isEmpty() == get(Keys.TLS_CERTIFICATE).isEmpty(),
-        Keys.TLS_KEY,
+        get(ClientKeys.TLS_KEY).isEmpty() == get(ClientKeys.TLS_CERTIFICATE).isEmpty(),
+        ClientKeys.TLS_KEY,
         "set together with",
-        Keys.TLS_CERTIFICATE);
+        ClientKeys.TLS_CERTIFICATE);
     checkSchedule();
     encryption =
         new Encryption(
             keySource().map(MasterKeys::new),
-            get(Keys.BACKUP_PLAIN_TARGETS).stream().map(ObjectStore::locationOf).toList());
+            get(BackupKeys.BACKUP_PLAIN_TARGETS).stream().map(ObjectStore::locationOf).toList());
   }
 
   private Optional<KeySource> keySource() {
-    String file = get(Keys.BACKUP_KEY_FILE);
-    String command = get(Keys.BACKUP_KEY_COMMAND);
+    String file = get(BackupKeys.BACKUP_KEY_FILE);
+    String command = get(BackupKeys.BACKUP_KEY_COMMAND);
     if (command.isEmpty()) {
       return file.isEmpty() ? Optional.empty() : Optional.of(new KeySource.FromFile(Path.of(file)));
     }
@@ -81,26 +85,30 @@ public final class Settings {
   }
 
   private void checkSchedule() {
-    if (get(Keys.BACKUP_SCHEDULE).isPresent()) {
-      boolean hasTarget = !(get(Keys.BACKUP_TARGET) + get(Keys.BACKUP_ARCHIVE)).isEmpty();
+    if (get(BackupKeys.BACKUP_SCHEDULE).isPresent()) {
+      boolean hasTarget =
+          !(get(BackupKeys.BACKUP_TARGET) + get(BackupKeys.BACKUP_ARCHIVE)).isEmpty();
       values.require(
           hasTarget,
-          Keys.BACKUP_SCHEDULE,
+          BackupKeys.BACKUP_SCHEDULE,
           "set together with backup.target or",
-          Keys.BACKUP_ARCHIVE);
+          BackupKeys.BACKUP_ARCHIVE);
       values.require(
-          adminApi(), Keys.BACKUP_SCHEDULE, "off without the admin API of", Keys.CTRL_HTTP_HOST);
+          adminApi(),
+          BackupKeys.BACKUP_SCHEDULE,
+          "off without the admin API of",
+          CtrlKeys.CTRL_HTTP_HOST);
     }
   }
 
   private Stream<String> scheduleWarnings() {
-    if (get(Keys.BACKUP_SCHEDULE).isEmpty()) {
-      return Stream.of(Keys.BACKUP_KEEP, Keys.BACKUP_VERIFY_PERIOD)
+    if (get(BackupKeys.BACKUP_SCHEDULE).isEmpty()) {
+      return Stream.of(BackupKeys.BACKUP_KEEP, BackupKeys.BACKUP_VERIFY_PERIOD)
           .filter(key -> get(key).isPresent() && !text(key).equals(key.defaultText()))
           .map(key -> key.name() + " has no effect until backup.schedule is set");
     }
-    String target = get(Keys.BACKUP_TARGET);
-    String archive = get(Keys.BACKUP_ARCHIVE);
+    String target = get(BackupKeys.BACKUP_TARGET);
+    String archive = get(BackupKeys.BACKUP_ARCHIVE);
     if (target.isEmpty()) {
       return Stream.empty();
     }
@@ -209,51 +217,51 @@ public final class Settings {
 
   /** The failure domain that a ChunkServer reports to PolarCtrl. */
   public String failureDomain(int node) {
-    return get(Keys.CHUNKSERVER_DOMAIN).replace("{node}", String.valueOf(node));
+    return get(VolumeKeys.CHUNKSERVER_DOMAIN).replace("{node}", String.valueOf(node));
   }
 
   /** The host under which clients reach the SQL ports. */
   public String sqlHost() {
-    String advertised = get(Keys.MYSQL_ADVERTISED_HOST);
-    return advertised.isEmpty() ? get(Keys.MYSQL_HOST) : advertised;
+    String advertised = get(ClientKeys.MYSQL_ADVERTISED_HOST);
+    return advertised.isEmpty() ? get(ClientKeys.MYSQL_HOST) : advertised;
   }
 
   /** Whether PolarCtrl has an admin API. */
   public boolean adminApi() {
-    return !get(Keys.CTRL_HTTP_HOST).equals("off");
+    return !get(CtrlKeys.CTRL_HTTP_HOST).equals("off");
   }
 
   /** How PolarCtrl repairs and moves replicas. */
   public MoveSettings moves() {
     MoveSettings defaults = MoveSettings.DEFAULT;
     return new MoveSettings(
-        get(Keys.CTRL_NODE_LOSS).toMillis(),
-        get(Keys.CTRL_MOVES_MAX),
-        get(Keys.CTRL_MOVES_DISK_MAX),
-        get(Keys.CTRL_REBALANCE),
-        get(Keys.CTRL_REMAKE),
-        get(Keys.CTRL_SHARED_HOSTS),
-        get(Keys.CTRL_OVERCOMMIT),
+        get(CtrlKeys.CTRL_NODE_LOSS).toMillis(),
+        get(CtrlKeys.CTRL_MOVES_MAX),
+        get(CtrlKeys.CTRL_MOVES_DISK_MAX),
+        get(CtrlKeys.CTRL_REBALANCE),
+        get(CtrlKeys.CTRL_REMAKE),
+        get(CtrlKeys.CTRL_SHARED_HOSTS),
+        get(CtrlKeys.CTRL_OVERCOMMIT),
         defaults.reservePercent(),
         defaults.stepRetryMillis(),
         defaults.longestRetryMillis());
   }
 
   public long volumeBytes() {
-    return get(Keys.VOLUME_SIZE);
+    return get(VolumeKeys.VOLUME_SIZE);
   }
 
   public long chunkBytes() {
-    return get(Keys.CHUNK_SIZE);
+    return get(VolumeKeys.CHUNK_SIZE);
   }
 
   public int chunkServers() {
-    return Math.max(get(Keys.CHUNKSERVERS), copies());
+    return Math.max(get(VolumeKeys.CHUNKSERVERS), copies());
   }
 
   /** The number of copies of every chunk of a new volume. */
   public int copies() {
-    return get(Keys.STORAGE_COPIES);
+    return get(VolumeKeys.STORAGE_COPIES);
   }
 
   /** The size of a new disk, or its minimum if it follows the file system. */
@@ -266,69 +274,69 @@ public final class Settings {
    * nodes.
    */
   public long newClusterBytes() {
-    return get(Keys.STORAGE_MODE) == StorageMode.LOG
-        ? chunkServers() * walBytes() + Layout.COPIES * get(Keys.LOG_NODE_SIZE)
-        : chunkServers() * (walBytes() + 2 * get(Keys.REDO_FILE_SIZE));
+    return get(VolumeKeys.STORAGE_MODE) == StorageMode.LOG
+        ? chunkServers() * walBytes() + Layout.COPIES * get(VolumeKeys.LOG_NODE_SIZE)
+        : chunkServers() * (walBytes() + 2 * get(DatabaseKeys.REDO_FILE_SIZE));
   }
 
   public long walBytes() {
-    return get(Keys.DISK_WAL_SIZE);
+    return get(VolumeKeys.DISK_WAL_SIZE);
   }
 
   /** Heap of a role's process, without a ChunkServer's block map. */
   public long processHeap() {
-    return get(Keys.PROCESS_HEAP);
+    return get(ProcessKeys.PROCESS_HEAP);
   }
 
   public DeviceMode deviceMode() {
-    return get(Keys.DISK_ENGINE);
+    return get(VolumeKeys.DISK_ENGINE);
   }
 
   /** Returns a node's separate WAL file, or null if the WAL is on the node's disk. */
   public Path walFile(int node) {
-    String directory = get(Keys.DISK_WAL_DIRECTORY);
+    String directory = get(VolumeKeys.DISK_WAL_DIRECTORY);
     return directory.isEmpty() ? null : Path.of(directory, "chunkserver-" + node + ".wal");
   }
 
   public DiskOptions diskOptions() {
     return DiskOptions.DEFAULT
-        .withSlowMillis(millis(Keys.DISK_SLOW))
-        .withIdleMillis(millis(Keys.DISK_IDLE));
+        .withSlowMillis(millis(VolumeKeys.DISK_SLOW))
+        .withIdleMillis(millis(VolumeKeys.DISK_IDLE));
   }
 
   /** The consensus settings, which must be the same on all ChunkServers. */
   public RaftSettings raft() {
-    boolean strict = get(Keys.RAFT_ORDER).equals("strict");
-    boolean lease = get(Keys.RAFT_READS).equals("lease");
+    boolean strict = get(RaftKeys.RAFT_ORDER).equals("strict");
+    boolean lease = get(RaftKeys.RAFT_READS).equals("lease");
     return RaftSettings.DEFAULT
-        .withElectionMillis(millis(Keys.RAFT_ELECTION))
+        .withElectionMillis(millis(RaftKeys.RAFT_ELECTION))
         .with(builder -> {
-          builder.lookBehind = get(Keys.RAFT_LOOK_BEHIND);
+          builder.lookBehind = get(RaftKeys.RAFT_LOOK_BEHIND);
           builder.inOrder = strict;
           // Enough page writes to fill the WAL between two regular checkpoints.
           builder.trimBatch = Math.clamp(walBytes() >> 14, builder.trimBatch, 1 << 15);
           builder.leaseReads = lease;
-          builder.clockDriftPercent = get(Keys.RAFT_CLOCK_DRIFT);
+          builder.clockDriftPercent = get(RaftKeys.RAFT_CLOCK_DRIFT);
         });
   }
 
   /** The limit on a ChunkServer's outgoing state transfers in bytes per second, or 0 for none. */
   public long copyRate() {
-    return get(Keys.COPY_RATE);
+    return get(VolumeKeys.COPY_RATE);
   }
 
   public ScrubSettings scrub() {
-    return new ScrubSettings(get(Keys.SCRUB_PERIOD).toMillis(), get(Keys.SCRUB_RATE));
+    return new ScrubSettings(get(VolumeKeys.SCRUB_PERIOD).toMillis(), get(VolumeKeys.SCRUB_RATE));
   }
 
   /** Whether the database processes of a host share a PolarSwitch daemon. */
   public boolean switchDaemon() {
-    return get(Keys.POLARSWITCH).equals("daemon");
+    return get(SwitchKeys.POLARSWITCH).equals("daemon");
   }
 
   /** Where the host's PolarSwitch daemon listens. */
   public Path switchSocket(Path dataDirectory) {
-    String given = get(Keys.POLARSWITCH_SOCKET);
+    String given = get(SwitchKeys.POLARSWITCH_SOCKET);
     return given.isEmpty()
         ? dataDirectory.resolve("polarswitch").resolve("socket")
         : Path.of(given);
@@ -336,34 +344,34 @@ public final class Settings {
 
   public DaemonSettings switchDaemonSettings() {
     return new DaemonSettings(
-        get(Keys.POLARSWITCH_CLIENTS),
-        get(Keys.POLARSWITCH_RINGS),
-        get(Keys.POLARSWITCH_MEMORY),
+        get(SwitchKeys.POLARSWITCH_CLIENTS),
+        get(SwitchKeys.POLARSWITCH_RINGS),
+        get(SwitchKeys.POLARSWITCH_MEMORY),
         SwitchSettings.DEFAULT);
   }
 
   public IdleMode idleMode() {
-    return get(Keys.LOOP_IDLE);
+    return get(ProcessKeys.LOOP_IDLE);
   }
 
   public Transport transport() {
-    return get(Keys.NET_TRANSPORT);
+    return get(ProcessKeys.NET_TRANSPORT);
   }
 
   public boolean sharedLoops() {
-    return get(Keys.LOOPS).equals("shared");
+    return get(ProcessKeys.LOOPS).equals("shared");
   }
 
   public int connectionsPerPeer() {
-    return get(Keys.NET_CONNECTIONS);
+    return get(ProcessKeys.NET_CONNECTIONS);
   }
 
   public boolean hostSockets() {
-    return get(Keys.NET_HOST_SOCKETS);
+    return get(ProcessKeys.NET_HOST_SOCKETS);
   }
 
   public int maxConnections() {
-    return get(Keys.MAX_CONNECTIONS);
+    return get(ClientKeys.MAX_CONNECTIONS);
   }
 
   /** For an engine without a data directory, which spills below the system's temporary one. */
@@ -376,32 +384,32 @@ public final class Settings {
   }
 
   public EngineConfig primaryEngine(Path dataDirectory) {
-    return engine(Keys.BUFFER_POOL_SIZE, dataDirectory);
+    return engine(DatabaseKeys.BUFFER_POOL_SIZE, dataDirectory);
   }
 
   public EngineConfig replicaEngine(Path dataDirectory) {
-    return engine(Keys.REPLICA_BUFFER_POOL_SIZE, dataDirectory);
+    return engine(DatabaseKeys.REPLICA_BUFFER_POOL_SIZE, dataDirectory);
   }
 
   private EngineConfig engine(Setting<Long> poolSize, Path dataDirectory) {
     return new EngineConfig(
         get(poolSize),
-        get(Keys.REDO_FILE_SIZE),
+        get(DatabaseKeys.REDO_FILE_SIZE),
         16 << 20,
-        get(Keys.REDO_AGE_MAX),
+        get(DatabaseKeys.REDO_AGE_MAX),
         90,
-        Math.toIntExact(get(Keys.LOCK_WAIT_TIMEOUT).toSeconds()),
-        get(Keys.REDO_PENDING_MEMORY),
+        Math.toIntExact(get(DatabaseKeys.LOCK_WAIT_TIMEOUT).toSeconds()),
+        get(DatabaseKeys.REDO_PENDING_MEMORY),
         spillDirectory(dataDirectory),
-        get(Keys.CHANGE_BUFFER_SIZE),
+        get(DatabaseKeys.CHANGE_BUFFER_SIZE),
         new ColdSettings(
             () -> coldTarget().map(ColdStore.class::cast).orElse(ColdStore.NONE),
-            get(Keys.COLD_CACHE_SIZE)));
+            get(BackupKeys.COLD_CACHE_SIZE)));
   }
 
   /** Opens {@code cold.target} without accessing it. */
   public Optional<ColdTarget> coldTarget() {
-    return Optional.of(get(Keys.COLD_TARGET))
+    return Optional.of(get(BackupKeys.COLD_TARGET))
         .filter(target -> !target.isEmpty())
         .map(target -> ColdTarget.open(target, s3(), encryption));
   }
@@ -419,16 +427,16 @@ public final class Settings {
   /** The access to {@code s3://} targets. */
   public S3Settings s3() {
     return new S3Settings(
-        get(Keys.BACKUP_S3_ENDPOINT),
-        get(Keys.BACKUP_S3_REGION),
-        get(Keys.BACKUP_S3_ACCESS_KEY),
-        get(Keys.BACKUP_S3_SECRET_KEY),
-        get(Keys.BACKUP_S3_CREDENTIALS_COMMAND),
-        get(Keys.BACKUP_S3_CA));
+        get(BackupKeys.BACKUP_S3_ENDPOINT),
+        get(BackupKeys.BACKUP_S3_REGION),
+        get(BackupKeys.BACKUP_S3_ACCESS_KEY),
+        get(BackupKeys.BACKUP_S3_SECRET_KEY),
+        get(BackupKeys.BACKUP_S3_CREDENTIALS_COMMAND),
+        get(BackupKeys.BACKUP_S3_CA));
   }
 
   public Path spillDirectory(Path dataDirectory) {
-    String directory = get(Keys.SPILL_DIRECTORY);
+    String directory = get(DatabaseKeys.SPILL_DIRECTORY);
     return directory.isEmpty() ? dataDirectory.resolve("tmp") : Path.of(directory);
   }
 

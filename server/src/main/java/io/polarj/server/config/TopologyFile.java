@@ -36,7 +36,7 @@ public final class TopologyFile {
 
   /** Settings of a one-host cluster that the host sections replace. */
   private static final List<Setting<?>> REPLACED =
-      List.of(Keys.CHUNKSERVERS, Keys.CHUNKSERVER_DOMAIN, Keys.INTERNAL_HOST);
+      List.of(VolumeKeys.CHUNKSERVERS, VolumeKeys.CHUNKSERVER_DOMAIN, ProcessKeys.INTERNAL_HOST);
 
   private final Path file;
   private final String text;
@@ -68,13 +68,13 @@ public final class TopologyFile {
     requireDistinct(all, "id", Host::id);
     requireDistinct(all, "address", Host::address);
     checkSettings();
-    requireStorage(new SettingValues(common).get(Keys.STORAGE_COPIES));
+    requireStorage(new SettingValues(common).get(VolumeKeys.STORAGE_COPIES));
     requireRoles();
     requireZonesForLogMode();
   }
 
   private StorageMode mode() {
-    return new SettingValues(common).get(Keys.STORAGE_MODE);
+    return new SettingValues(common).get(VolumeKeys.STORAGE_MODE);
   }
 
   private void requireZonesForLogMode() {
@@ -168,7 +168,7 @@ public final class TopologyFile {
       var _ = new SettingValues(section);
     }
     for (Assignment assignment : hosts.values().stream().flatMap(List::stream).toList()) {
-      if (Stream.of(Keys.STORAGE_COPIES, Keys.STORAGE_MODE, Keys.LOG_NODE_LOSS)
+      if (Stream.of(VolumeKeys.STORAGE_COPIES, VolumeKeys.STORAGE_MODE, VolumeKeys.LOG_NODE_LOSS)
           .anyMatch(setting -> setting.name().equalsIgnoreCase(assignment.key()))) {
         throw new StartException(assignment.message("applies to all hosts; move it to the top"));
       }
@@ -226,14 +226,14 @@ public final class TopologyFile {
     Host host = SeveralHosts.named(List.copyOf(hosts.keySet()), hostName);
     List<Assignment> defaults =
         List.of(
-            derived(Keys.MYSQL_HOST, host.bind()),
-            derived(Keys.MYSQL_ADVERTISED_HOST, host.address()),
-            derived(Keys.CTRL_HTTP_HOST, host.bind()),
-            derived(Keys.CTRL_HTTP_NAMES, host.address()));
+            derived(ClientKeys.MYSQL_HOST, host.bind()),
+            derived(ClientKeys.MYSQL_ADVERTISED_HOST, host.address()),
+            derived(CtrlKeys.CTRL_HTTP_HOST, host.bind()),
+            derived(CtrlKeys.CTRL_HTTP_NAMES, host.address()));
     List<Assignment> fixed =
         List.of(
-            derived(Keys.INTERNAL_HOST, host.address()),
-            derived(Keys.CHUNKSERVER_DOMAIN, host.failureDomain()));
+            derived(ProcessKeys.INTERNAL_HOST, host.address()),
+            derived(VolumeKeys.CHUNKSERVER_DOMAIN, host.failureDomain()));
     for (List<Assignment> section : List.of(common, hosts.get(host))) {
       warnings.addAll(new SettingValues(section).warnings());
     }

@@ -13,13 +13,15 @@ final class VolumeDefaults {
 
   /** The default as spelled in the file, or empty if this class has no rule for the setting. */
   static Optional<String> text(Setting<?> setting, SettingValues values) {
-    if (setting == Keys.VOLUME_SIZE_MAX && values.isGiven(Keys.VOLUME_SIZE)) {
+    if (setting == VolumeKeys.VOLUME_SIZE_MAX && values.isGiven(VolumeKeys.VOLUME_SIZE)) {
       return Optional.of("0");
     }
-    if (setting == Keys.CTRL_MOVES_DISK_MAX && values.isGiven(Keys.CTRL_MOVES_MAX)) {
-      return Optional.of(String.valueOf(Math.max(1, values.get(Keys.CTRL_MOVES_MAX))));
+    if (setting == CtrlKeys.CTRL_MOVES_DISK_MAX && values.isGiven(CtrlKeys.CTRL_MOVES_MAX)) {
+      return Optional.of(String.valueOf(Math.max(1, values.get(CtrlKeys.CTRL_MOVES_MAX))));
     }
-    return setting == Keys.CHUNK_SIZE ? Optional.of(chunkGib(values) + "G") : Optional.empty();
+    return setting == VolumeKeys.CHUNK_SIZE
+        ? Optional.of(chunkGib(values) + "G")
+        : Optional.empty();
   }
 
   private static long chunkGib(SettingValues values) {
@@ -32,9 +34,11 @@ final class VolumeDefaults {
 
   /** A volume that grows is expected to reach the given limit, or to fill the given disks. */
   private static long expectedBytes(SettingValues values) {
-    long limit = values.get(Keys.VOLUME_SIZE_MAX);
+    long limit = values.get(VolumeKeys.VOLUME_SIZE_MAX);
     long grown =
-        values.isGiven(Keys.VOLUME_SIZE_MAX) ? limit : Math.min(limit, values.get(Keys.DISK_SIZE));
-    return Math.max(values.get(Keys.VOLUME_SIZE), grown);
+        values.isGiven(VolumeKeys.VOLUME_SIZE_MAX)
+            ? limit
+            : Math.min(limit, values.get(VolumeKeys.DISK_SIZE));
+    return Math.max(values.get(VolumeKeys.VOLUME_SIZE), grown);
   }
 }

@@ -11,7 +11,7 @@ import io.polarj.polarctrl.protocol.RefusedException;
 import io.polarj.polarctrl.server.PolarCtrlServer;
 import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.CtrlKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.node.NodeRow;
 import io.polarj.server.role.Networks;
@@ -58,14 +58,14 @@ public final class WebConsole implements AdminExtension {
     if (!settings.adminApi()) {
       return "console              disabled: ctrl.http.host is off";
     }
-    String host = settings.get(Keys.CTRL_HTTP_HOST);
+    String host = settings.get(CtrlKeys.CTRL_HTTP_HOST);
     String line = "console              " + AdminPort.url(cluster, settings) + "/";
     if (AdminPort.isOpen(host, settings)) {
       return line
           + "   (disabled until ctrl.http.token is set)\nwarning: "
           + AdminPort.OPEN_WARNING;
     }
-    return settings.get(Keys.CTRL_HTTP_TOKEN).isEmpty()
+    return settings.get(CtrlKeys.CTRL_HTTP_TOKEN).isEmpty()
         ? line
         : line + "   (the password is ctrl.http.token)";
   }

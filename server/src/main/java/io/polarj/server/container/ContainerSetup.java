@@ -4,8 +4,12 @@ import static io.polarj.server.container.MysqlEnvironment.Variable.MYSQL_ALLOW_E
 import static io.polarj.server.container.MysqlEnvironment.Variable.MYSQL_RANDOM_ROOT_PASSWORD;
 import static io.polarj.server.container.MysqlEnvironment.Variable.MYSQL_ROOT_PASSWORD;
 
+import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.ContainerSettings;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.CtrlKeys;
+import io.polarj.server.config.DatabaseKeys;
+import io.polarj.server.config.FailoverKeys;
+import io.polarj.server.config.ProcessKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
@@ -21,14 +25,15 @@ record ContainerSetup(MysqlEnvironment environment, ServerOptions options, Consu
   /** Stores the settings only if they are accepted. */
   Settings applyTo(ContainerSettings settings) throws IOException {
     options.settings().forEach((key, value) -> settings.set("--" + key, key, value));
-    settings.setDefault(Keys.MYSQL_HOST, "0.0.0.0");
-    if (InetAddress.getByName(settings.effective().get(Keys.MYSQL_HOST)).isAnyLocalAddress()) {
-      settings.setDefault(Keys.MYSQL_ADVERTISED_HOST, "127.0.0.1");
+    settings.setDefault(ClientKeys.MYSQL_HOST, "0.0.0.0");
+    if (InetAddress.getByName(settings.effective().get(ClientKeys.MYSQL_HOST))
+        .isAnyLocalAddress()) {
+      settings.setDefault(ClientKeys.MYSQL_ADVERTISED_HOST, "127.0.0.1");
     }
     // The proxy and each node drain in turn, and the whole stop has less than ten seconds.
-    settings.setDefault(Keys.DRAIN_TIMEOUT, "1s");
+    settings.setDefault(FailoverKeys.DRAIN_TIMEOUT, "1s");
     // The first start zero-fills two redo files, which takes seconds at their usual size.
-    settings.setDefault(Keys.REDO_FILE_SIZE, "8M");
+    settings.setDefault(DatabaseKeys.REDO_FILE_SIZE, "8M");
 
     boolean random = environment.isOn(MYSQL_RANDOM_ROOT_PASSWORD);
     String password = random ? "" : environment.get(MYSQL_ROOT_PASSWORD);
@@ -62,7 +67,7 @@ record ContainerSetup(MysqlEnvironment environment, ServerOptions options, Consu
   }
 
   private void requireProtected(Settings settings) throws IOException {
-    String host = settings.get(Keys.MYSQL_HOST);
+    String host = settings.get(ClientKeys.MYSQL_HOST);
     for (var user : settings.users().entrySet()) {
       if (user.getValue().isEmpty() && isPublic(host)) {
         String problem =
@@ -79,12 +84,12 @@ record ContainerSetup(MysqlEnvironment environment, ServerOptions options, Consu
       }
     }
     if (settings.adminApi()
-        && isPublic(settings.get(Keys.CTRL_HTTP_HOST))
-        && settings.get(Keys.CTRL_HTTP_TOKEN).isEmpty()) {
+        && isPublic(settings.get(CtrlKeys.CTRL_HTTP_HOST))
+        && settings.get(CtrlKeys.CTRL_HTTP_TOKEN).isEmpty()) {
       throw new StartException("ctrl.http.host is not a loopback address; set ctrl.http.token");
     }
-    if (isPublic(settings.get(Keys.INTERNAL_HOST))
-        && settings.get(Keys.SECURITY_DIRECTORY).isEmpty()) {
+    if (isPublic(settings.get(ProcessKeys.INTERNAL_HOST))
+        && settings.get(ProcessKeys.SECURITY_DIRECTORY).isEmpty()) {
       throw new StartException("internal.host is not a loopback address; set security.directory");
     }
   }

@@ -1,7 +1,9 @@
 package io.polarj.server.container;
 
 import io.polarj.platform.disk.ByteSize;
+import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.ConfigurationException;
+import io.polarj.server.config.DatabaseKeys;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Setting;
 import java.math.BigDecimal;
@@ -22,11 +24,11 @@ record ServerOptions(Map<String, String> settings, Map<String, String> variables
 
   private static final Map<String, Setting<?>> MYSQLD_NAMES =
       Map.of(
-          "bind_address", Keys.MYSQL_HOST,
-          "default_authentication_plugin", Keys.AUTHENTICATION,
-          "innodb_buffer_pool_size", Keys.BUFFER_POOL_SIZE,
-          "max_connections", Keys.MAX_CONNECTIONS,
-          "secure_file_priv", Keys.SECURE_FILE_PRIV);
+          "bind_address", ClientKeys.MYSQL_HOST,
+          "default_authentication_plugin", ClientKeys.AUTHENTICATION,
+          "innodb_buffer_pool_size", DatabaseKeys.BUFFER_POOL_SIZE,
+          "max_connections", ClientKeys.MAX_CONNECTIONS,
+          "secure_file_priv", ClientKeys.SECURE_FILE_PRIV);
 
   static ServerOptions parse(List<String> arguments) {
     ServerOptions options = new ServerOptions(new LinkedHashMap<>(), new LinkedHashMap<>());

@@ -15,8 +15,8 @@ import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.command.DataOption;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.FailoverKeys;
 import io.polarj.server.config.Host;
-import io.polarj.server.config.Keys;
 import io.polarj.server.config.LogMemberSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
@@ -131,7 +131,7 @@ public final class HostCommand {
       if (cluster.usesLog() && !remainingLogMembers(host, topology).isEmpty()) {
         requireSpareHostInZone(host, cluster, storage.nodes());
       }
-      removeNode(host.node(), topology, settings.get(Keys.DRAIN_TIMEOUT));
+      removeNode(host.node(), topology, settings.get(FailoverKeys.DRAIN_TIMEOUT));
       disksOf(host, storage).forEach(disk -> storage.decommission(disk.node()));
       waitFor(
           () -> {

@@ -1,7 +1,7 @@
 package io.polarj.server.node;
 
 import io.polarj.platform.clock.SystemClock;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.LogKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.sql.audit.AuditFiles;
 import io.polarj.sql.audit.AuditLog;
@@ -24,15 +24,15 @@ final class AuditSetup {
     log =
         new AuditLog(
             name,
-            settings.get(Keys.AUDIT_LOG),
-            settings.get(Keys.AUDIT_FAILURE),
+            settings.get(LogKeys.AUDIT_LOG),
+            settings.get(LogKeys.AUDIT_FAILURE),
             SystemClock.INSTANCE);
-    files = new AuditFiles(directory(node), name, settings.get(Keys.AUDIT_SIZE_MAX));
+    files = new AuditFiles(directory(node), name, settings.get(LogKeys.AUDIT_SIZE_MAX));
   }
 
   /** A standby or a restored copy may have the same settings and node names. */
   private static Path directory(NodeEnvironment node) {
-    String shared = node.settings().get(Keys.AUDIT_DIRECTORY);
+    String shared = node.settings().get(LogKeys.AUDIT_DIRECTORY);
     return shared.isEmpty()
         ? node.dataDirectory().resolve("audit")
         : Path.of(shared, HexFormat.of().toHexDigits(node.cluster().clusterId()));

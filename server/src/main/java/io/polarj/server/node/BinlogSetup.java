@@ -4,7 +4,7 @@ import io.polarj.engine.api.BinlogSettings;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.platform.FormatLevel;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.BinlogKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.sql.metadata.variable.BinlogVariables;
@@ -24,11 +24,11 @@ final class BinlogSetup {
 
   BinlogSetup(Settings settings, GlobalVariables globals) {
     this.globals = globals;
-    wanted = settings.get(Keys.BINLOG);
-    long maxBytes = settings.get(Keys.BINLOG_SIZE_MAX);
+    wanted = settings.get(BinlogKeys.BINLOG);
+    long maxBytes = settings.get(BinlogKeys.BINLOG_SIZE_MAX);
     globals.define(
         BinlogVariables.EXPIRE_SECONDS.name(),
-        Math.ceilDiv(settings.get(Keys.BINLOG_RETENTION).toMillis(), 1000));
+        Math.ceilDiv(settings.get(BinlogKeys.BINLOG_RETENTION).toMillis(), 1000));
     globals.define(
         BinlogVariables.TOTAL_BYTES.name(),
         maxBytes > 0 ? maxBytes : settings.volumeBytes() / DEFAULT_VOLUME_FRACTION);

@@ -16,7 +16,7 @@ import io.polarj.replication.failover.NodeAgent;
 import io.polarj.replication.failover.NodeHost;
 import io.polarj.replication.failover.PrimaryLease;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.FailoverKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.monitor.MonitorService;
 import io.polarj.server.proxy.ProxyRole;
@@ -115,7 +115,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
                 cluster.volume(),
                 self,
                 node.spec().promotable(),
-                settings.get(Keys.FAILOVER_TIMEOUT).toMillis()),
+                settings.get(FailoverKeys.FAILOVER_TIMEOUT).toMillis()),
             node.replication(),
             new Host());
     worker =

@@ -8,7 +8,7 @@ import io.polarj.replication.failover.NodeHost;
 import io.polarj.replication.replica.ReplicaLink;
 import io.polarj.replication.replica.ReplicaNode;
 import io.polarj.replication.replica.ReplicaStatus;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.FailoverKeys;
 import io.polarj.server.config.NodeSpec;
 import io.polarj.server.role.VolumeAccess;
 import io.polarj.sql.exec.ReplicationSource;
@@ -64,7 +64,7 @@ public final class LocalReplica {
                 new SecureRandom().nextLong() >>> 1, name, node.sqlAddress().toString()),
             node.settings().replicaEngine(node.dataDirectory()),
             node.replication());
-    replica.waitForLease(node.settings().get(Keys.FAILOVER_READ_WAIT));
+    replica.waitForLease(node.settings().get(FailoverKeys.FAILOVER_READ_WAIT));
     replica.useLocalPrimaries(node.networks().localPrimaries());
     hasServed = false;
     running =
@@ -181,7 +181,7 @@ public final class LocalReplica {
       try (VolumeAccess _ = old.access();
           ReplicaNode _ = old.replica();
           MySqlServer server = old.server()) {
-        server.drain(node.settings().get(Keys.DRAIN_TIMEOUT));
+        server.drain(node.settings().get(FailoverKeys.DRAIN_TIMEOUT));
       }
     }
   }

@@ -5,7 +5,7 @@ import io.polarj.platform.net.Address;
 import io.polarj.platform.spill.SpillSpace;
 import io.polarj.replication.ReplicationSettings;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.DatabaseKeys;
 import io.polarj.server.config.NodeSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.role.Networks;
@@ -54,8 +54,10 @@ public record NodeEnvironment(
   private static SpillSpace spill(Path dataDirectory, Settings settings) {
     Path directory = settings.spillDirectory(dataDirectory);
     long limit =
-        settings.get(Keys.SPILL_LIMIT) == 0 ? Long.MAX_VALUE : settings.get(Keys.SPILL_LIMIT);
-    return settings.get(Keys.SPILL_DIRECTORY).isEmpty()
+        settings.get(DatabaseKeys.SPILL_LIMIT) == 0
+            ? Long.MAX_VALUE
+            : settings.get(DatabaseKeys.SPILL_LIMIT);
+    return settings.get(DatabaseKeys.SPILL_DIRECTORY).isEmpty()
         ? new SpillSpace(directory, limit, KEEP_FREE_BYTES)
         : new SpillSpace(directory, limit);
   }

@@ -2,8 +2,8 @@ package io.polarj.server.node;
 
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
+import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Keys;
 import io.polarj.server.config.NodeSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.role.Networks;
@@ -103,7 +103,8 @@ public final class NodeRole implements Role {
   private void listen() {
     NodeSpec spec = environment.spec();
     ClientRouter router =
-        new ClientRouter(environment.settings().get(Keys.MYSQL_HOST), Handoff.inProcess(_ -> node));
+        new ClientRouter(
+            environment.settings().get(ClientKeys.MYSQL_HOST), Handoff.inProcess(_ -> node));
     cleanup.push(router::close);
     Endpoint own = spec.number() == 0 ? Endpoint.PRIMARY : Endpoint.REPLICA;
     router.route(

@@ -6,7 +6,7 @@ import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.MemberState;
 import io.polarj.polarctrl.topology.TopologyAction;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.FailoverKeys;
 import io.polarj.server.config.StopProgress;
 import io.polarj.sql.protocol.MySqlServer;
 import java.security.SecureRandom;
@@ -47,7 +47,7 @@ final class PlannedStop {
     this.node = node;
     this.network = network;
     this.self = self;
-    drainLimit = node.settings().get(Keys.DRAIN_TIMEOUT);
+    drainLimit = node.settings().get(FailoverKeys.DRAIN_TIMEOUT);
   }
 
   /** Each supplier returns null while the node does not serve in that role. */

@@ -3,8 +3,8 @@ package io.polarj.server.node;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.platform.FormatLevel;
-import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
+import io.polarj.server.config.UndoKeys;
 import io.polarj.sql.metadata.variable.GlobalVariables;
 import io.polarj.sql.metadata.variable.RetentionVariables;
 import org.jspecify.annotations.NullMarked;
@@ -21,13 +21,13 @@ final class RetentionSetup {
 
   RetentionSetup(Settings settings, GlobalVariables globals) {
     this.globals = globals;
-    long recycle = Math.ceilDiv(settings.get(Keys.RECYCLE_RETENTION).toMillis(), 1000);
-    long flashback = Math.ceilDiv(settings.get(Keys.FLASHBACK_WINDOW).toMillis(), 1000);
+    long recycle = Math.ceilDiv(settings.get(UndoKeys.RECYCLE_RETENTION).toMillis(), 1000);
+    long flashback = Math.ceilDiv(settings.get(UndoKeys.FLASHBACK_WINDOW).toMillis(), 1000);
     wanted = recycle > 0 || flashback > 0;
     globals.define(RetentionVariables.RECYCLE_SECONDS.name(), recycle);
     globals.define(RetentionVariables.FLASHBACK_SECONDS.name(), flashback);
     globals.define(
-        RetentionVariables.FLASHBACK_BYTES.name(), settings.get(Keys.FLASHBACK_SIZE_MAX));
+        RetentionVariables.FLASHBACK_BYTES.name(), settings.get(UndoKeys.FLASHBACK_SIZE_MAX));
   }
 
   /** Call it after the persisted variables are loaded, and before the engine runs any statement. */

@@ -8,9 +8,12 @@ import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.topology.Member;
+import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.DataDirectory;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.DatabaseKeys;
+import io.polarj.server.config.LogKeys;
 import io.polarj.server.config.NodeSpec;
+import io.polarj.server.config.ReplicaKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.security.SqlTls;
@@ -65,7 +68,7 @@ final class SqlFront {
     retention = new RetentionSetup(settings, globals);
     tls = SqlTls.forClients(settings);
     standbyTls = SqlTls.forStandbys(settings);
-    if (!settings.get(Keys.PERSISTED_VARIABLES)) {
+    if (!settings.get(ClientKeys.PERSISTED_VARIABLES)) {
       globals.skipPersisted();
     }
     globals.define("port", (long) node.spec().port());
@@ -75,36 +78,39 @@ final class SqlFront {
     globals.define("max_connections", (long) settings.maxConnections());
     globals.define("innodb_lock_wait_timeout", (long) settings.primaryEngine().lockWaitSeconds());
     globals.define(
-        "polarj_idle_transaction_timeout", settings.get(Keys.TRANSACTION_IDLE_TIMEOUT).toSeconds());
-    globals.define("default_authentication_plugin", settings.get(Keys.AUTHENTICATION).pluginName());
-    globals.define("local_infile", settings.get(Keys.LOCAL_INFILE) ? "ON" : "OFF");
-    if (!settings.get(Keys.SECURE_FILE_PRIV).equals("off")) {
-      globals.define("secure_file_priv", settings.get(Keys.SECURE_FILE_PRIV));
-    }
-    globals.define("polarj_read_consistency", settings.get(Keys.READ_CONSISTENCY));
-    globals.define("polarj_ddl_replica_policy", settings.get(Keys.DDL_REPLICA_POLICY));
+        "polarj_idle_transaction_timeout",
+        settings.get(DatabaseKeys.TRANSACTION_IDLE_TIMEOUT).toSeconds());
     globals.define(
-        "polarj_ddl_replica_timeout", settings.get(Keys.DDL_REPLICA_TIMEOUT).toSeconds());
-    globals.define("polarj_purge_replica_policy", settings.get(Keys.PURGE_REPLICA_POLICY));
-    globals.define(
-        "polarj_purge_replica_timeout", settings.get(Keys.PURGE_REPLICA_TIMEOUT).toSeconds());
-    if (settings.get(Keys.PARALLEL_DEGREE) > 0) {
-      globals.define("polarj_parallel_degree", (long) settings.get(Keys.PARALLEL_DEGREE));
+        "default_authentication_plugin", settings.get(ClientKeys.AUTHENTICATION).pluginName());
+    globals.define("local_infile", settings.get(ClientKeys.LOCAL_INFILE) ? "ON" : "OFF");
+    if (!settings.get(ClientKeys.SECURE_FILE_PRIV).equals("off")) {
+      globals.define("secure_file_priv", settings.get(ClientKeys.SECURE_FILE_PRIV));
     }
-    globals.define("slow_query_log", settings.get(Keys.SLOW_QUERY_LOG));
-    globals.define("long_query_time", settings.get(Keys.SLOW_QUERY_TIME).toNanos() / 1e9);
+    globals.define("polarj_read_consistency", settings.get(ReplicaKeys.READ_CONSISTENCY));
+    globals.define("polarj_ddl_replica_policy", settings.get(ReplicaKeys.DDL_REPLICA_POLICY));
+    globals.define(
+        "polarj_ddl_replica_timeout", settings.get(ReplicaKeys.DDL_REPLICA_TIMEOUT).toSeconds());
+    globals.define("polarj_purge_replica_policy", settings.get(ReplicaKeys.PURGE_REPLICA_POLICY));
+    globals.define(
+        "polarj_purge_replica_timeout",
+        settings.get(ReplicaKeys.PURGE_REPLICA_TIMEOUT).toSeconds());
+    if (settings.get(DatabaseKeys.PARALLEL_DEGREE) > 0) {
+      globals.define("polarj_parallel_degree", (long) settings.get(DatabaseKeys.PARALLEL_DEGREE));
+    }
+    globals.define("slow_query_log", settings.get(LogKeys.SLOW_QUERY_LOG));
+    globals.define("long_query_time", settings.get(LogKeys.SLOW_QUERY_TIME).toNanos() / 1e9);
     globals.define(
         "slow_query_log_file",
         node.dataDirectory().resolve("log", node.spec().name() + "-slow.log").toString());
     if (tls != null) {
       globals.define("have_ssl", "YES");
       globals.define("have_openssl", "YES");
-    } else if (settings.get(Keys.REQUIRE_SECURE_TRANSPORT)) {
+    } else if (settings.get(ClientKeys.REQUIRE_SECURE_TRANSPORT)) {
       throw new StartException(
           "require.secure.transport = on would refuse every client, because the cluster has no"
               + " certificate; set tls.certificate and tls.key");
     }
-    globals.define("require_secure_transport", settings.get(Keys.REQUIRE_SECURE_TRANSPORT));
+    globals.define("require_secure_transport", settings.get(ClientKeys.REQUIRE_SECURE_TRANSPORT));
   }
 
   /** The read-only variables that describe this node. */
@@ -121,12 +127,12 @@ final class SqlFront {
             "innodb_redo_log_capacity", engine.maxCheckpointAgeBytes(),
             "innodb_max_dirty_pages_pct", (long) engine.dirtyPercent())
         .forEach(globals::define);
-    globals.define("bind_address", settings.get(Keys.MYSQL_HOST));
+    globals.define("bind_address", settings.get(ClientKeys.MYSQL_HOST));
     globals.define("report_host", node.sqlAddress().host());
     globals.define("datadir", data + "/");
     globals.define("pid_file", data.resolve(DataDirectory.PID_FILE).toString());
     globals.define("tmpdir", settings.spillDirectory(data).toString());
-    globals.define("persisted_globals_load", settings.get(Keys.PERSISTED_VARIABLES));
+    globals.define("persisted_globals_load", settings.get(ClientKeys.PERSISTED_VARIABLES));
     try {
       globals.define("hostname", Files.readString(Path.of("/proc/sys/kernel/hostname")).strip());
     } catch (IOException _) {
@@ -216,7 +222,7 @@ final class SqlFront {
                 Optional.of(new MysqlBinlogFormat())),
             new SqlEngine(engine, info, MemoryPool.HEAP, node.spillSpace()),
             accounts,
-            node.settings().get(Keys.AUTHENTICATION),
+            node.settings().get(ClientKeys.AUTHENTICATION),
             tls,
             standbyTls));
   }

@@ -7,7 +7,7 @@ import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.replication.replica.ReplicaNode;
 import io.polarj.replication.standby.StandbyNode;
 import io.polarj.replication.standby.StandbyReplicas;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.DatabaseKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.standby.SiteClient;
 import io.polarj.server.standby.SiteState;
@@ -54,7 +54,7 @@ final class StandbyService implements WriterService {
                 SiteClient.forRedo(
                     address, settings, node.cluster().clusterId(), () -> readableLevel),
             context.shipping(),
-            settings.get(Keys.REDO_AGE_MAX),
+            settings.get(DatabaseKeys.REDO_AGE_MAX),
             replicas);
     requests = StandbyRequests.ofStandby(context, standby);
   }

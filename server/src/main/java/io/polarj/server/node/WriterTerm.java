@@ -12,7 +12,7 @@ import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Network;
 import io.polarj.replication.failover.PrimaryLease;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.FailoverKeys;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.StopProgress;
 import io.polarj.server.role.VolumeAccess;
@@ -61,7 +61,7 @@ final class WriterTerm {
     coldRegistration = new ColdRegistration(context);
     service = openService(context, coldRegistration);
     coldRegistration.start(service.engine());
-    long waitNanos = context.node().settings().get(Keys.FAILOVER_READ_WAIT).toNanos();
+    long waitNanos = context.node().settings().get(FailoverKeys.FAILOVER_READ_WAIT).toNanos();
     server =
         front.serve(
             service.engine(),
@@ -160,7 +160,9 @@ final class WriterTerm {
     events.close();
     boolean applierEnded = stopFollowing(drain ? APPLIER_STOP_LIMIT : Duration.ZERO);
     boolean idle =
-        drain && server.drain(context.node().settings().get(Keys.DRAIN_TIMEOUT)) && applierEnded;
+        drain
+            && server.drain(context.node().settings().get(FailoverKeys.DRAIN_TIMEOUT))
+            && applierEnded;
     server.disconnect();
     stopWaitingForStorage();
     service.halt(idle);

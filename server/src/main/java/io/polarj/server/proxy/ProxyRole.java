@@ -11,8 +11,9 @@ import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.proxy.LinkSockets;
 import io.polarj.proxy.ProxyServer;
+import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.FailoverKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.StopProgress;
@@ -54,16 +55,16 @@ public final class ProxyRole implements Role {
       Path data, ClusterIdentity cluster, Settings settings, Networks networks, int port) {
     address = new Address(settings.sqlHost(), port);
     name = cluster.hosts().serviceName("proxy", cluster.hosts().self().name());
-    drainLimit = settings.get(Keys.DRAIN_TIMEOUT);
+    drainLimit = settings.get(FailoverKeys.DRAIN_TIMEOUT);
     logDirectory = data.resolve("log");
     server =
         new ProxyServer(
             new LinkSockets(networks.relayTls()),
             networks.localNodes(),
             SqlTls.forClients(settings),
-            settings.get(Keys.PROXY_PRIMARY_WAIT));
+            settings.get(ClientKeys.PROXY_PRIMARY_WAIT));
     try {
-      server.listen(settings.get(Keys.MYSQL_HOST), port);
+      server.listen(settings.get(ClientKeys.MYSQL_HOST), port);
     } catch (IOException e) {
       server.close();
       throw new StartException(e.getMessage(), e);
@@ -85,14 +86,14 @@ public final class ProxyRole implements Role {
 
   /** The port of a cluster's proxy on this host; empty if it runs none. */
   public static OptionalInt port(Settings settings, int primaryPort) {
-    if (!settings.get(Keys.PROXY)) {
+    if (!settings.get(ClientKeys.PROXY)) {
       return OptionalInt.empty();
     }
     if (!Epoll.isAvailable()) {
       LOG.warn("the proxy does not start: Netty's epoll library failed to load");
       return OptionalInt.empty();
     }
-    int configured = settings.get(Keys.PROXY_PORT);
+    int configured = settings.get(ClientKeys.PROXY_PORT);
     return OptionalInt.of(configured == 0 ? primaryPort + DEFAULT_PORT_OFFSET : configured);
   }
 

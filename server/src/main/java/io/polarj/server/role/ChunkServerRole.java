@@ -9,8 +9,8 @@ import io.polarj.platform.net.Network;
 import io.polarj.platform.random.RandomStream;
 import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Keys;
 import io.polarj.server.config.KnownDisks;
+import io.polarj.server.config.RaftKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.storage.chunkserver.ChunkServer;
@@ -142,7 +142,8 @@ public final class ChunkServerRole implements Role {
               builder.disk = DiskSizing.options(dataDirectory, cluster, node, settings);
               builder.scrub = settings.scrub();
               builder.copyBytesPerSecond = settings.copyRate();
-              builder.quiesceMillis = Math.toIntExact(settings.get(Keys.RAFT_QUIESCE).toMillis());
+              builder.quiesceMillis =
+                  Math.toIntExact(settings.get(RaftKeys.RAFT_QUIESCE).toMillis());
             });
     ChunkServerRole role = new ChunkServerRole(loop, shared == null, network, config);
     Path file = diskFile(cluster.diskDirectory(dataDirectory, node), node);
@@ -179,7 +180,7 @@ public final class ChunkServerRole implements Role {
             .formatted(file, known.remedy(node)),
         null);
     PolarCtrlClient polarCtrl = new PolarCtrlClient(loop, network, config.controllers().getFirst());
-    OtherCopies others = new OtherCopies(polarCtrl, node, settings.get(Keys.RAFT_ELECTION));
+    OtherCopies others = new OtherCopies(polarCtrl, node, settings.get(RaftKeys.RAFT_ELECTION));
     replacement =
         new DiskReplacement(
             file,

@@ -15,8 +15,8 @@ import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.polarctrl.protocol.ServiceStatus;
 import io.polarj.polarctrl.protocol.StatusReply;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
+import io.polarj.server.config.VolumeKeys;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Base64;
@@ -33,7 +33,8 @@ import java.util.stream.Stream;
  */
 public record CtrlLogDirectory(PolarCtrlClient client, long volumeEpoch) implements LogDirectory {
   static LogServiceSettings settings(ClusterIdentity cluster, Settings settings) {
-    return new LogServiceSettings(cluster.hosts().self().zone(), settings.get(Keys.LOG_NODE_LOSS));
+    return new LogServiceSettings(
+        cluster.hosts().self().zone(), settings.get(VolumeKeys.LOG_NODE_LOSS));
   }
 
   @Override

@@ -5,8 +5,8 @@ import io.polarj.polarctrl.jdbc.JdbcCtrlStore;
 import io.polarj.polarctrl.raft.ReplicatedStore;
 import io.polarj.polarctrl.store.StoreException;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.CtrlKeys;
 import io.polarj.server.config.Host;
-import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
@@ -35,7 +35,7 @@ public record CtrlStoreChoice(Path data, ClusterIdentity cluster, Settings setti
   }
 
   private String url() {
-    return settings.get(Keys.CTRL_DATABASE);
+    return settings.get(CtrlKeys.CTRL_DATABASE);
   }
 
   private Path h2Directory() {

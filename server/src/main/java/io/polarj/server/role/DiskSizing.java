@@ -3,9 +3,9 @@ package io.polarj.server.role;
 import com.sun.management.OperatingSystemMXBean;
 import io.polarj.platform.disk.BlockDevices;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Keys;
 import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.Settings;
+import io.polarj.server.config.VolumeKeys;
 import io.polarj.storage.store.DiskOptions;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -22,7 +22,7 @@ final class DiskSizing {
 
   /** The size of a disk file that is about to be created in the directory. */
   static long newDiskBytes(Path directory, Settings settings) throws IOException {
-    return settings.get(Keys.DISK_SIZE) == 0
+    return settings.get(VolumeKeys.DISK_SIZE) == 0
         ? Math.max(settings.diskBytes(), BlockDevices.fileSystemBytes(directory))
         : settings.diskBytes();
   }

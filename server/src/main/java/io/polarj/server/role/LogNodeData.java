@@ -10,7 +10,7 @@ import io.polarj.platform.net.Link;
 import io.polarj.platform.net.Message;
 import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceKind;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.VolumeKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ final class LogNodeData implements LogMemberData {
 
   @Override
   public void create(long id) throws IOException {
-    long bytes = context.settings().get(Keys.LOG_NODE_SIZE);
+    long bytes = context.settings().get(VolumeKeys.LOG_NODE_SIZE);
     BlockDevices.createZeroed(ring(), bytes - bytes % BlockDevice.ALIGNMENT);
     try (BlockDevice empty = openRing()) {
       CompletableFuture<IOException> formatted = new CompletableFuture<>();

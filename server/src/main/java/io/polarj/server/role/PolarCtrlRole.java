@@ -18,8 +18,8 @@ import io.polarj.polarctrl.server.PolarCtrlServer;
 import io.polarj.polarctrl.state.Operator;
 import io.polarj.polarctrl.store.StoreException;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.CtrlKeys;
 import io.polarj.server.config.Host;
-import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.security.AdminPort;
@@ -176,7 +176,7 @@ public final class PolarCtrlRole implements Role {
   }
 
   private void listen(Settings settings, AdminExtension console) {
-    String host = settings.get(Keys.CTRL_HTTP_HOST);
+    String host = settings.get(CtrlKeys.CTRL_HTTP_HOST);
     InetSocketAddress address = new InetSocketAddress(host, cluster.adminPort());
     AdminPort.requireToken(host, settings);
     if (AdminPort.isOpen(host, settings)) {
@@ -187,8 +187,8 @@ public final class PolarCtrlRole implements Role {
           AdminServer.start(
               server,
               address,
-              settings.get(Keys.CTRL_HTTP_NAMES),
-              settings.get(Keys.CTRL_HTTP_TOKEN),
+              settings.get(CtrlKeys.CTRL_HTTP_NAMES),
+              settings.get(CtrlKeys.CTRL_HTTP_TOKEN),
               console,
               ClusterSecurity.tls(settings).map(MutualTls::context)));
       api = ", admin " + AdminPort.url(cluster, settings);

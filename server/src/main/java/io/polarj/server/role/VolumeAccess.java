@@ -30,9 +30,9 @@ import io.polarj.polarctrl.client.WriterLease;
 import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.config.VolumeKeys;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -145,7 +145,7 @@ public final class VolumeAccess implements AutoCloseable {
   }
 
   private VolumeAccess growing(Settings settings) {
-    growth = new VolumeGrowth(client, volume, mount, settings.get(Keys.VOLUME_SIZE_MAX));
+    growth = new VolumeGrowth(client, volume, mount, settings.get(VolumeKeys.VOLUME_SIZE_MAX));
     mount.whenFull(growth::growFor);
     disks = new DiskHeadroom(client, volume.replicas(), cluster.usesLog());
     return this;

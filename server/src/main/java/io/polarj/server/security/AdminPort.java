@@ -1,7 +1,8 @@
 package io.polarj.server.security;
 
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.CtrlKeys;
+import io.polarj.server.config.ProcessKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.net.InetAddress;
@@ -17,7 +18,7 @@ public final class AdminPort {
 
   /** The nearest admin port's URL, without a path. A cluster with certificates uses HTTPS. */
   public static String url(ClusterIdentity cluster, Settings settings) {
-    return (settings.get(Keys.SECURITY_DIRECTORY).isEmpty() ? "http://" : "https://")
+    return (settings.get(ProcessKeys.SECURITY_DIRECTORY).isEmpty() ? "http://" : "https://")
         + authority(cluster.hosts().adminHosts(settings).getFirst(), cluster.adminPort());
   }
 
@@ -29,7 +30,7 @@ public final class AdminPort {
   /** Whether the port accepts requests from other hosts without a token. */
   public static boolean isOpen(String boundHost, Settings settings) {
     InetAddress bound = new InetSocketAddress(boundHost, 0).getAddress();
-    return settings.get(Keys.CTRL_HTTP_TOKEN).isEmpty()
+    return settings.get(CtrlKeys.CTRL_HTTP_TOKEN).isEmpty()
         && bound != null
         && !bound.isLoopbackAddress();
   }
@@ -39,11 +40,11 @@ public final class AdminPort {
    * one, because earlier releases had no token and their settings remain valid.
    */
   public static void requireToken(String boundHost, Settings settings) {
-    if (isOpen(boundHost, settings) && !settings.get(Keys.SECURITY_DIRECTORY).isEmpty()) {
+    if (isOpen(boundHost, settings) && !settings.get(ProcessKeys.SECURITY_DIRECTORY).isEmpty()) {
       throw new StartException(
           "the admin API needs a token off loopback: set ctrl.http.token, or copy secrets.conf"
               + " from `polarj certs` into "
-              + settings.get(Keys.SECURITY_DIRECTORY));
+              + settings.get(ProcessKeys.SECURITY_DIRECTORY));
     }
   }
 }

@@ -3,7 +3,7 @@ package io.polarj.server.security;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.net.tls.MutualTls;
 import io.polarj.platform.net.tls.Pem;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.CtrlKeys;
 import io.polarj.server.config.SecurityDirectory;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
@@ -75,7 +75,7 @@ public final class CertificateAuthority {
     createIfMissing(
         SecurityDirectory.SECRETS_FILE,
         "# Settings that are the same on every host. polarj.conf overrides them.\n"
-            + (Keys.CTRL_HTTP_TOKEN.name() + " = " + randomHex(24) + "\n")
+            + (CtrlKeys.CTRL_HTTP_TOKEN.name() + " = " + randomHex(24) + "\n")
             + ("user.root.password = " + randomHex(16) + "\n"));
     KeyPair keys = Certificates.newKeys();
     X500Principal name = new X500Principal("CN=PolarJ authority " + randomHex(4));

@@ -1,7 +1,8 @@
 package io.polarj.server.security;
 
 import io.polarj.platform.net.tls.MutualTls;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.CtrlKeys;
+import io.polarj.server.config.ProcessKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
@@ -23,7 +24,7 @@ public final class ClusterSecurity {
 
   /** For listeners, which refuse the connections that are meant for the other hosts. */
   public static Optional<MutualTls> tls(Settings settings, List<String> otherHosts) {
-    String directory = settings.get(Keys.SECURITY_DIRECTORY);
+    String directory = settings.get(ProcessKeys.SECURITY_DIRECTORY);
     try {
       return directory.isEmpty()
           ? Optional.empty()
@@ -41,8 +42,8 @@ public final class ClusterSecurity {
               + " once, and copy DIR/HOST to the subdirectory `security` of each host's data"
               + " directory");
     }
-    if (settings.adminApi() && settings.get(Keys.CTRL_HTTP_TOKEN).isEmpty()) {
-      throw missing("a token for its admin API", Keys.CTRL_HTTP_TOKEN.name());
+    if (settings.adminApi() && settings.get(CtrlKeys.CTRL_HTTP_TOKEN).isEmpty()) {
+      throw missing("a token for its admin API", CtrlKeys.CTRL_HTTP_TOKEN.name());
     }
     settings
         .users()

@@ -5,7 +5,7 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.IdentityCipherSuiteFilter;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.sql.error.SqlError;
@@ -38,12 +38,13 @@ public final class SqlTls {
 
   /** Presents tls.certificate, or else the host's certificate. Null if there is neither. */
   public static SslContext forClients(Settings settings) {
-    String certificate = settings.get(Keys.TLS_CERTIFICATE);
+    String certificate = settings.get(ClientKeys.TLS_CERTIFICATE);
     if (certificate.isEmpty()) {
       return withHostCertificate(settings, ClientAuth.NONE, "TLSv1.3", "TLSv1.2");
     }
     try {
-      return new RenewableSslContext(Path.of(certificate), Path.of(settings.get(Keys.TLS_KEY)));
+      return new RenewableSslContext(
+          Path.of(certificate), Path.of(settings.get(ClientKeys.TLS_KEY)));
     } catch (IOException e) {
       throw new StartException("settings tls.certificate and tls.key: " + e.getMessage(), e);
     }

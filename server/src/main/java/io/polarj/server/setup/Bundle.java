@@ -2,14 +2,15 @@ package io.polarj.server.setup;
 
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.net.tls.MutualTls;
+import io.polarj.server.config.BackupKeys;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.ConfigurationException;
 import io.polarj.server.config.Host;
-import io.polarj.server.config.Keys;
 import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.SecurityDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.TopologyFile;
+import io.polarj.server.config.VolumeKeys;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -41,10 +42,10 @@ record Bundle(Path directory, TopologyFile topology, Host host, Map<String, Stri
     Settings settings = Settings.read(directory, topology, host.name());
     Path data = installation.data();
     List<Path> local = new ArrayList<>(host.disks().values());
-    local.add(Path.of(settings.get(Keys.DISK_WAL_DIRECTORY)));
+    local.add(Path.of(settings.get(VolumeKeys.DISK_WAL_DIRECTORY)));
     local.add(settings.spillDirectory(data));
     local.add(settings.switchSocket(data).getParent());
-    Stream.of(Keys.BACKUP_ARCHIVE, Keys.BACKUP_TARGET)
+    Stream.of(BackupKeys.BACKUP_ARCHIVE, BackupKeys.BACKUP_TARGET)
         .map(settings::get)
         .filter(target -> !target.contains("://"))
         .forEach(target -> local.add(Path.of(target)));

@@ -1,8 +1,8 @@
 package io.polarj.server.setup;
 
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.FailoverKeys;
 import io.polarj.server.config.Host;
-import io.polarj.server.config.Keys;
 import io.polarj.server.config.SecurityDirectory;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.TopologyFile;
@@ -41,7 +41,7 @@ public final class InitCommand implements Runnable {
   private static final int POLARCTRL_HOSTS = 3;
   private static final Duration VALIDITY = Duration.ofDays(365);
 
-  private static final String FAILOVER = Keys.FAILOVER_TIMEOUT.name();
+  private static final String FAILOVER = FailoverKeys.FAILOVER_TIMEOUT.name();
 
   /**
    * Below the default, because only this timeout detects a lost host. It exceeds the 0.8 s lease.

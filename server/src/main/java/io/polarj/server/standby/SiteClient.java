@@ -5,7 +5,8 @@ import io.polarj.platform.net.Address;
 import io.polarj.replication.shipping.RedoHold;
 import io.polarj.replication.standby.SourceConnection;
 import io.polarj.server.config.DataDirectory;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.FailoverKeys;
+import io.polarj.server.config.ProcessKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.security.SqlTls;
@@ -76,14 +77,16 @@ public final class SiteClient implements SourceConnection {
   }
 
   private static SiteClient remote(Address address, Settings settings, StandbyChannel channel) {
-    String user = settings.get(Keys.STANDBY_USER);
-    String password = settings.get(Keys.STANDBY_PASSWORD);
+    String user = settings.get(FailoverKeys.STANDBY_USER);
+    String password = settings.get(FailoverKeys.STANDBY_PASSWORD);
     return new SiteClient(
         address,
         user,
         password.isEmpty() ? settings.users().getOrDefault(user, "") : password,
-        new SiteTls(settings.get(Keys.STANDBY_TLS_CA), settings.get(Keys.SECURITY_DIRECTORY)),
-        settings.get(Keys.STANDBY_TIMEOUT),
+        new SiteTls(
+            settings.get(FailoverKeys.STANDBY_TLS_CA),
+            settings.get(ProcessKeys.SECURITY_DIRECTORY)),
+        settings.get(FailoverKeys.STANDBY_TIMEOUT),
         channel);
   }
 
@@ -108,7 +111,7 @@ public final class SiteClient implements SourceConnection {
         DataDirectory.readSqlAddress(data),
         "root",
         settings.users().get("root"),
-        new SiteTls("", settings.get(Keys.SECURITY_DIRECTORY)),
+        new SiteTls("", settings.get(ProcessKeys.SECURITY_DIRECTORY)),
         Duration.ofMinutes(5),
         StandbyChannel.CONTROL);
   }

@@ -12,7 +12,8 @@ import io.polarj.replication.standby.StandbyNode;
 import io.polarj.replication.standby.StandbyReaders;
 import io.polarj.replication.standby.StandbyRoles;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.DatabaseKeys;
+import io.polarj.server.config.FailoverKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.role.Networks;
@@ -41,8 +42,8 @@ public record StandbySetup(Address source, boolean reseed, Consumer<String> prog
     return new ShippingSettings(
         cluster.clusterId(),
         sqlAddress,
-        settings.get(Keys.STANDBY_SYNC),
-        Math.min(settings.get(Keys.STANDBY_REDO_MAX), access.volume().sizeBytes() / 4));
+        settings.get(FailoverKeys.STANDBY_SYNC),
+        Math.min(settings.get(FailoverKeys.STANDBY_REDO_MAX), access.volume().sizeBytes() / 4));
   }
 
   /** Fails if the source is unreachable or refuses the credentials. */
@@ -114,7 +115,7 @@ public record StandbySetup(Address source, boolean reseed, Consumer<String> prog
             storage,
             address -> SiteClient.forRedo(address, settings),
             shipping,
-            settings.get(Keys.REDO_AGE_MAX),
+            settings.get(DatabaseKeys.REDO_AGE_MAX),
             none)) {
       // One more fetch could make the source's commits wait while the database nodes start.
       var _ = consistent.thenRun(node::halt);

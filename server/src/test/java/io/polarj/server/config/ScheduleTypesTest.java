@@ -47,7 +47,7 @@ class ScheduleTypesTest {
           """)
   void theNextBackupFollowsTheLastOne(String text, String last, String next) throws IOException {
     Schedule schedule =
-        read(TARGET + "backup.schedule = " + text).get(Keys.BACKUP_SCHEDULE).orElseThrow();
+        read(TARGET + "backup.schedule = " + text).get(BackupKeys.BACKUP_SCHEDULE).orElseThrow();
     assertThat(schedule.after(Instant.parse("2030-" + last + ":00Z")))
         .isEqualTo("2030-" + next + ":00Z");
   }
@@ -55,7 +55,7 @@ class ScheduleTypesTest {
   @ParameterizedTest
   @CsvSource({"7,7,false", "1 backup,1,false", "14 Days,14,true", "48h,2,true", "4w,28,true"})
   void retentionCountsBackupsOrDays(String text, int number, boolean inDays) throws IOException {
-    assertThat(read("backup.keep = " + text).get(Keys.BACKUP_KEEP))
+    assertThat(read("backup.keep = " + text).get(BackupKeys.BACKUP_KEEP))
         .contains(new Policy.Keep(number, inDays));
   }
 

@@ -47,7 +47,7 @@ final class SettingsTest {
       })
   void commonSpellingsMeanTheSame(String text) throws IOException {
     Settings settings = read(text);
-    assertThat(settings.get(Keys.BUFFER_POOL_SIZE)).isEqualTo(1536L << 20);
+    assertThat(settings.get(DatabaseKeys.BUFFER_POOL_SIZE)).isEqualTo(1536L << 20);
     assertThat(settings.warnings()).isEmpty();
   }
 
@@ -65,8 +65,8 @@ final class SettingsTest {
   void defaultsFollowThePoolAndTheDisk(String text, long age, long pending, long wal)
       throws IOException {
     Settings settings = read(text);
-    assertThat(settings.get(Keys.REDO_AGE_MAX)).isEqualTo(age << 20);
-    assertThat(settings.get(Keys.REDO_PENDING_MEMORY)).isEqualTo(pending << 20);
+    assertThat(settings.get(DatabaseKeys.REDO_AGE_MAX)).isEqualTo(age << 20);
+    assertThat(settings.get(DatabaseKeys.REDO_PENDING_MEMORY)).isEqualTo(pending << 20);
     assertThat(settings.walBytes()).isEqualTo(wal << 20);
   }
 
@@ -84,7 +84,7 @@ final class SettingsTest {
   void growthAndChunkSizeFollowTheGivenSizes(String text, long maxGib, long chunkGib)
       throws IOException {
     Settings settings = read(text);
-    assertThat(settings.get(Keys.VOLUME_SIZE_MAX)).isEqualTo(maxGib << 30);
+    assertThat(settings.get(VolumeKeys.VOLUME_SIZE_MAX)).isEqualTo(maxGib << 30);
     assertThat(settings.chunkBytes()).isEqualTo(chunkGib << 30);
   }
 
@@ -105,7 +105,7 @@ final class SettingsTest {
             USER.App.Password = Se#cret;1
             """);
     assertThat(settings.deviceMode()).isEqualTo(DeviceMode.FILE);
-    assertThat(settings.get(Keys.CTRL_SHARED_HOSTS)).isTrue();
+    assertThat(settings.get(CtrlKeys.CTRL_SHARED_HOSTS)).isTrue();
     assertThat(settings.hostSockets()).isFalse();
     assertThat(settings.adminApi()).isFalse();
     assertThat(settings.users()).containsEntry("App", "Se#cret;1");
@@ -116,8 +116,8 @@ final class SettingsTest {
   void durationsTakeUnitsAndKeepTheirDefaultUnit() throws IOException {
     Settings settings = read("lock.wait.timeout = 2 min\nraft.election = 1.5s\nscrub.period = 3");
     assertThat(settings.primaryEngine().lockWaitSeconds()).isEqualTo(120);
-    assertThat(settings.get(Keys.RAFT_ELECTION)).hasMillis(1500);
-    assertThat(settings.get(Keys.SCRUB_PERIOD)).hasHours(3);
+    assertThat(settings.get(RaftKeys.RAFT_ELECTION)).hasMillis(1500);
+    assertThat(settings.get(VolumeKeys.SCRUB_PERIOD)).hasHours(3);
   }
 
   @Test

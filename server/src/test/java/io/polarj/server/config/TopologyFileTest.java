@@ -59,14 +59,14 @@ final class TopologyFileTest {
     assertThat(cluster.hosts().founder().name()).isEqualTo("b");
 
     Settings settings = Settings.read(data);
-    assertThat(settings.get(Keys.MYSQL_HOST)).isEqualTo("0.0.0.0");
+    assertThat(settings.get(ClientKeys.MYSQL_HOST)).isEqualTo("0.0.0.0");
     assertThat(settings.sqlHost()).isEqualTo("192.0.2.2");
     assertThat(settings.failureDomain(701))
         .isEqualTo(settings.failureDomain(703))
         .isEqualTo("r1/b");
     assertThat(settings.maxConnections()).isEqualTo(20);
-    assertThat(settings.get(Keys.DRAIN_TIMEOUT)).hasSeconds(10);
-    assertThat(settings.get(Keys.SLOW_QUERY_LOG)).isTrue();
+    assertThat(settings.get(FailoverKeys.DRAIN_TIMEOUT)).hasSeconds(10);
+    assertThat(settings.get(LogKeys.SLOW_QUERY_LOG)).isTrue();
     assertThat(settings.warnings()).singleElement().asString().contains("chunkservers: replaced");
   }
 

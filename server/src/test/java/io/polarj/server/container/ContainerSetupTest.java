@@ -5,9 +5,10 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.server.config.BinlogKeys;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.ContainerSettings;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.DatabaseKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
@@ -49,9 +50,9 @@ final class ContainerSetupTest {
 
   @Test
   void redoFilesAreSmallUnlessTheVolumeSetsTheirSize() throws IOException {
-    assertThat(start("MYSQL_ROOT_PASSWORD=x").get(Keys.REDO_FILE_SIZE)).isEqualTo(8 << 20);
+    assertThat(start("MYSQL_ROOT_PASSWORD=x").get(DatabaseKeys.REDO_FILE_SIZE)).isEqualTo(8 << 20);
     Files.writeString(data.resolve(Settings.FILE), "redo.file.size = 64M");
-    assertThat(start().get(Keys.REDO_FILE_SIZE)).isEqualTo(64 << 20);
+    assertThat(start().get(DatabaseKeys.REDO_FILE_SIZE)).isEqualTo(64 << 20);
   }
 
   @ParameterizedTest
@@ -120,7 +121,7 @@ final class ContainerSetupTest {
     Files.delete(mounted);
     assertThat(start().maxConnections()).isEqualTo(1);
     assertThat(start().sqlHost()).isEqualTo("127.0.0.2");
-    assertThat(start("--binlog").get(Keys.BINLOG)).isTrue();
+    assertThat(start("--binlog").get(BinlogKeys.BINLOG)).isTrue();
   }
 
   private boolean initializes() throws IOException {

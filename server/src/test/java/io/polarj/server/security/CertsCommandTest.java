@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.net.tls.MutualTls;
 import io.polarj.platform.net.tls.Pem;
-import io.polarj.server.config.Keys;
+import io.polarj.server.config.CtrlKeys;
 import io.polarj.server.config.Settings;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -104,7 +104,7 @@ final class CertsCommandTest {
     Settings closed = settings("user.root.password =\nctrl.http.token =");
     ClusterSecurity.requireClosed(closed);
     assertThat(closed.users().get("root")).hasSize(32);
-    assertThat(closed.listing()).doesNotContain(closed.get(Keys.CTRL_HTTP_TOKEN));
+    assertThat(closed.listing()).doesNotContain(closed.get(CtrlKeys.CTRL_HTTP_TOKEN));
     assertThat(settings("user.root.password = own").users()).containsEntry("root", "own");
     assertThatThrownBy(() -> ClusterSecurity.requireClosed(settings("user.app.password =")))
         .hasMessageContaining("a password for app");

@@ -11,8 +11,8 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.command.DataOption;
 import io.polarj.server.command.RemoteCtrl;
+import io.polarj.server.config.BackupKeys;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Keys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.standby.SiteClient;
@@ -102,7 +102,7 @@ public final class ColdCommand {
         (member, settings, _) -> {
           member.init();
           System.out.println(
-              "the cluster now uses the cold store in " + settings.get(Keys.COLD_TARGET));
+              "the cluster now uses the cold store in " + settings.get(BackupKeys.COLD_TARGET));
         });
   }
 
