@@ -24,7 +24,7 @@ public final class SimCommand {
   public static final int NOT_DETERMINISTIC = 3;
   public static final int BAD_ARGUMENTS = 4;
 
-  private static final String USAGE =
+  public static final String USAGE =
       """
       polarj sim run --scenario NAME [--seed N] [--count N] [--budget SECONDS]
       polarj sim replay --scenario NAME --seed N [--faults LIST] [--clients N] [--chaos MILLIS] [--crash POINT]

@@ -11,10 +11,13 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "sim",
-    description =
-        "Run or replay simulated fault scenarios: run|replay --scenario NAME --seed N ...")
+    description = "Run or replay seeded fault scenarios on simulated disks, networks and clocks.",
+    footer = SimCommand.USAGE)
 final class SimulationCommand implements Callable<Integer> {
-  @Parameters(arity = "0..*", description = "What to run; `polarj sim` alone explains.")
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "ARGUMENT",
+      description = "One of the commands below, with its options.")
   private List<String> arguments = List.of();
 
   @Override

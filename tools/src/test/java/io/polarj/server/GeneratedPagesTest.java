@@ -9,19 +9,19 @@ import io.polarj.Repository;
 import io.polarj.server.config.Keys;
 import io.polarj.server.config.Setting;
 import io.polarj.server.config.Settings;
+import io.polarj.server.config.Subject;
 import io.polarj.sql.bind.validate.BuiltInFunctions;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
 
 /**
  * The generated pages of the manual match the code. Each has an introduction, a marker, and then
@@ -30,14 +30,50 @@ import picocli.CommandLine;
 class GeneratedPagesTest {
   private static final String MARKER =
       "<!-- The rest of this page is generated. To update it, run docs/regenerate. -->\n\n";
-  private static final Pattern DURATION_UNIT = Pattern.compile("a duration \\((\\w+)");
+  private static final CommandReference COMMANDS =
+      new CommandReference(new CommandLine(PolarJ.class));
 
   @Test
-  void theCommandReferenceIsCurrent() throws IOException {
-    String reference = CommandReference.of(new CommandLine(PolarJ.class));
+  void theCommandIndexIsCurrent() throws IOException {
+    String index = COMMANDS.index("commands");
 
-    assertThat(reference).contains("`branch list`").doesNotContain("branch serve");
-    check("docs/reference/COMMANDS.md", wrapped(reference.lines()));
+    assertThat(index).contains("`branch list`").doesNotContain("branch serve");
+    check("docs/reference/COMMANDS.md", index);
+  }
+
+  @Test
+  void thePageOfEachCommandIsCurrent() throws IOException {
+    Path folder = Files.createDirectories(Repository.root().resolve("docs/reference/commands"));
+    Map<String, String> pages = COMMANDS.pages();
+
+    assertThat(pages.get("backup.md")).contains("## backup prune", "`--keep ", "`--dry-run`");
+    for (Map.Entry<String, String> page : pages.entrySet()) {
+      String title = "# polarj " + page.getKey().replace(".md", "") + "\n\n";
+      checkContent(folder.resolve(page.getKey()), title + MARKER + page.getValue());
+    }
+    assertThat(folder.toFile().list())
+        .as("delete the page of a removed command")
+        .containsExactlyInAnyOrderElementsOf(pages.keySet());
+  }
+
+  @Test
+  void everyArgumentHasHelpAndALabel() {
+    List<String> unexplained =
+        COMMANDS
+            .commands()
+            .flatMap(command ->
+                CommandReference.arguments(command).stream()
+                    .filter(argument -> !isExplained(argument))
+                    .map(argument -> command.qualifiedName() + " " + argument.paramLabel()))
+            .toList();
+
+    assertThat(unexplained).as("give these a description and a paramLabel").isEmpty();
+  }
+
+  /** Without a label, picocli shows the name of the field in angle brackets. */
+  private static boolean isExplained(ArgSpec argument) {
+    return !String.join("", argument.description()).isBlank()
+        && (argument.arity().max() == 0 || !argument.paramLabel().startsWith("<"));
   }
 
   @Test
@@ -70,48 +106,42 @@ class GeneratedPagesTest {
     defaults.load(new StringReader(Settings.describe()));
     check(
         "docs/reference/SETTINGS.md",
-        wrapped(Keys.all().stream().map(key -> line(key, defaults.getProperty(key.name())))));
+        Keys.subjects().stream().map(subject -> section(subject, defaults)).collect(joining("\n")));
   }
 
-  /** Names the choices of a setting and the unit of a plain number, but not its range. */
-  private static String line(Setting<?> setting, String value) {
-    String allowed = setting.type().allowed();
-    Matcher duration = DURATION_UNIT.matcher(allowed);
-    String note = "";
-    if (duration.lookingAt() && value.matches("\\d+")) {
-      note = " (" + duration.group(1) + ")";
-    } else if (!allowed.matches("(an?|the) .*|on or off")) {
-      note = " (" + allowed + ")";
-    }
-    return "- `%s=%s`%s: %s".formatted(setting.name(), value, note, setting.description());
+  private static String section(Subject subject, Properties defaults) {
+    String columns = "| Setting | Default | Meaning | Allowed values |\n|---|---|---|---|\n";
+    return subject.settings().stream()
+        .map(setting -> row(setting, defaults.getProperty(setting.name())))
+        .collect(joining("", "## " + subject.title() + "\n\n" + columns, ""));
   }
 
-  /** Wraps list items at 100 columns, with a hanging indent. */
-  private static String wrapped(Stream<String> items) {
-    return items
-        .map(item -> {
-          int indent = item.indexOf('-') + 2;
-          String text =
-              item.substring(indent).replaceAll("(.{1," + (100 - indent) + "})(?: |$)", "$1\n");
-          return item.substring(0, indent) + text.indent(indent).stripLeading();
-        })
-        .collect(joining());
+  /** Leaves out the lists of units, which the introduction of the page gives. */
+  private static String row(Setting<?> setting, String value) {
+    String allowed =
+        setting.type().allowed().replaceAll(" \\(bytes, [^)]*\\)|, or with ms[^)]*", "");
+    return Markdown.row(
+        "`" + setting.name() + "`",
+        value.isEmpty() ? "" : "`" + value + "`",
+        Markdown.text(setting.description()),
+        Markdown.text(allowed));
   }
 
-  /** Lists the names, wrapped at 100 columns. */
   private static String paragraph(List<String> names) {
-    String line = names.stream().map(name -> "`" + name + "`").collect(joining(", "));
-    return line.replaceAll("(.{1,100})(?: |$)", "$1\n");
+    return Markdown.paragraph(names.stream().map(name -> "`" + name + "`").collect(joining(", ")));
   }
 
   private static void check(String path, String generated) throws IOException {
     Path page = Repository.root().resolve(path);
     String text = Files.readString(page);
     assertThat(text).as(path).contains(MARKER);
-    String expected = text.substring(0, text.indexOf(MARKER)) + MARKER + generated;
+    checkContent(page, text.substring(0, text.indexOf(MARKER)) + MARKER + generated);
+  }
+
+  private static void checkContent(Path page, String expected) throws IOException {
     if (Boolean.getBoolean("polarj.regenerate")) {
       Files.writeString(page, expected);
     }
-    assertThat(page).as("%s is out of date: run docs/regenerate", path).hasContent(expected);
+    assertThat(page).as("%s is out of date: run docs/regenerate", page).hasContent(expected);
   }
 }

@@ -19,16 +19,22 @@ import picocli.CommandLine.Option;
       "Works in a temporary database on each server. Exits with 1 if answers differ."
     })
 public final class DifferentialCommand implements Callable<Integer> {
-  @Option(names = "--url", description = "JDBC URL of the server to test.")
+  @Option(names = "--url", paramLabel = "URL", description = "JDBC URL of the server to test.")
   private String url = "jdbc:mysql://127.0.0.1:3406/?user=root";
 
   @Option(names = "--reference", paramLabel = "URL", description = "JDBC URL of a MySQL 8 server.")
   private String referenceUrl;
 
-  @Option(names = "--seed", description = "Seed for the rows and queries, or of the first history.")
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "Seed for the rows and queries, or of the first history.")
   private long seed = 1;
 
-  @Option(names = "--rounds", description = "Rounds of one query, one predicate and one join.")
+  @Option(
+      names = "--rounds",
+      paramLabel = "N",
+      description = "Rounds of one query, one predicate and one join.")
   private int rounds = 1000;
 
   @Option(

@@ -21,22 +21,35 @@ import picocli.CommandLine.Parameters;
       "Exit code 1 when a file differs from the model."
     })
 public final class FilesCommand implements Callable<Integer> {
-  @Parameters(description = "An existing directory on the file system to test.")
+  @Parameters(paramLabel = "DIR", description = "An existing directory on the file system to test.")
   private Path directory;
 
   @Option(
       names = "--minutes",
       defaultValue = "1",
+      paramLabel = "MINUTES",
       description = "Duration (default: ${DEFAULT-VALUE}).")
   private double minutes;
 
-  @Option(names = "--seed", defaultValue = "1", description = "Seed for the operations.")
+  @Option(
+      names = "--seed",
+      defaultValue = "1",
+      paramLabel = "N",
+      description = "Seed for the operations (default: ${DEFAULT-VALUE}).")
   private long seed;
 
-  @Option(names = "--threads", defaultValue = "2", description = "Threads, one file each.")
+  @Option(
+      names = "--threads",
+      defaultValue = "2",
+      paramLabel = "N",
+      description = "Threads, one file each (default: ${DEFAULT-VALUE}).")
   private int threads;
 
-  @Option(names = "--size", defaultValue = "1500000", description = "Maximum file size in bytes.")
+  @Option(
+      names = "--size",
+      defaultValue = "1500000",
+      paramLabel = "BYTES",
+      description = "Maximum file size in bytes (default: ${DEFAULT-VALUE}).")
   private int size;
 
   @Option(names = "--no-map", description = "Do not use shared mappings.")

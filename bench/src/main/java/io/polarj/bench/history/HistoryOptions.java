@@ -25,6 +25,7 @@ public final class HistoryOptions {
 
   @Option(
       names = "--kind",
+      paramLabel = "KIND",
       description = "Only histories of one kind: alter, dml, sessions or grants.")
   private String kind;
 
@@ -34,7 +35,10 @@ public final class HistoryOptions {
       description = "Check the cases that an earlier run printed. Needs --reference.")
   private Path cases;
 
-  @Option(names = "--threads", description = "Histories that run at the same time.")
+  @Option(
+      names = "--threads",
+      paramLabel = "N",
+      description = "Histories that run at the same time.")
   private int threads = 16;
 
   @Option(

@@ -9,10 +9,18 @@ public final class ClientOptions {
     DISABLE
   }
 
-  @Option(names = "--user", defaultValue = "root", description = "User name (default: root).")
+  @Option(
+      names = "--user",
+      defaultValue = "root",
+      paramLabel = "USER",
+      description = "User name (default: root).")
   private String user;
 
-  @Option(names = "--password", defaultValue = "", description = "Password (default: none).")
+  @Option(
+      names = "--password",
+      defaultValue = "",
+      paramLabel = "PASSWORD",
+      description = "Password (default: none).")
   private String password;
 
   @Option(
@@ -22,7 +30,10 @@ public final class ClientOptions {
       description = "auto: prepare statements on the server; disable: send text (default: auto).")
   private String preparedMode;
 
-  @Option(names = "--seed", description = "Seed of the random values (default: new for each run).")
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "Seed of the random values (default: new for each run).")
   private long seed = System.nanoTime();
 
   public Endpoint endpoint(String url, Arguments arguments) {

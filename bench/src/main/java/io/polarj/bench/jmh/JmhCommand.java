@@ -22,13 +22,25 @@ public final class JmhCommand implements Callable<Integer> {
       description = "A regular expression that selects benchmarks (default: all).")
   private String pattern;
 
-  @Option(names = "--forks", defaultValue = "1", description = "JVMs to fork (default: 1).")
+  @Option(
+      names = "--forks",
+      defaultValue = "1",
+      paramLabel = "N",
+      description = "JVMs to fork (default: 1).")
   private int forks;
 
-  @Option(names = "--warmup", defaultValue = "3", description = "Warm-up seconds (default: 3).")
+  @Option(
+      names = "--warmup",
+      defaultValue = "3",
+      paramLabel = "SECONDS",
+      description = "Warm-up seconds (default: 3).")
   private int warmups;
 
-  @Option(names = "--time", defaultValue = "5", description = "Seconds measured (default: 5).")
+  @Option(
+      names = "--time",
+      defaultValue = "5",
+      paramLabel = "SECONDS",
+      description = "Seconds measured (default: 5).")
   private int measured;
 
   @Override

@@ -45,6 +45,7 @@ public final class SysbenchCommand implements Callable<Integer> {
   @Option(
       names = "--url",
       defaultValue = "jdbc:mariadb://127.0.0.1:3406/sbtest",
+      paramLabel = "URL",
       description = "JDBC URL of the server and database (default: ${DEFAULT-VALUE}).")
   private String url;
 

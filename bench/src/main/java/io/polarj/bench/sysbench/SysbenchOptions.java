@@ -12,24 +12,28 @@ public final class SysbenchOptions {
   @Option(
       names = "--tables",
       defaultValue = "1",
+      paramLabel = "N",
       description = "Number of sysbench tables (default: 1).")
   private int tables;
 
   @Option(
       names = "--table-size",
       defaultValue = "10000",
+      paramLabel = "ROWS",
       description = "Rows per sysbench table (default: 10000).")
   private int tableSize;
 
   @Option(
       names = "--range-size",
       defaultValue = "100",
+      paramLabel = "ROWS",
       description = "Rows per sysbench range query (default: 100).")
   private int rangeSize;
 
   @Option(
       names = "--rand-type",
       defaultValue = "special",
+      paramLabel = "DISTRIBUTION",
       description = "Key distribution: uniform or special (default: special).")
   private String distribution;
 

@@ -53,6 +53,7 @@ public final class TpccCommand implements Callable<Integer> {
   @Option(
       names = "--url",
       defaultValue = "jdbc:mariadb://127.0.0.1:3406/tpcc",
+      paramLabel = "URL",
       description = "JDBC URL of the server and database (default: ${DEFAULT-VALUE}).")
   private String url;
 

@@ -35,9 +35,13 @@ public final class DiskCommand {
               names = "--size",
               paramLabel = "SIZE",
               converter = SizeArgument.class,
-              description = "The new size, such as 2T. By default that of each disk's file system.")
+              description =
+                  "The new size, such as 2T (default: the size of each disk's file system).")
           long bytes,
-      @Option(names = "--node", paramLabel = "N", description = "Only this ChunkServer.")
+      @Option(
+              names = "--node",
+              paramLabel = "N",
+              description = "Grow only the disk of the ChunkServer with this number.")
           Integer only) {
     requireLevel(RoleVersions.read(data.path()).level());
     try (RemoteCtrl remote = RemoteCtrl.open(data.path())) {

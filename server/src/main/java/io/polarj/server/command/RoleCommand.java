@@ -44,29 +44,43 @@ public final class RoleCommand implements Callable<Integer> {
 
   @Mixin private final DataOption data = new DataOption();
 
-  @Parameters(index = "0", description = "One of ${COMPLETION-CANDIDATES}.")
+  @Parameters(index = "0", paramLabel = "ROLE", description = "One of ${COMPLETION-CANDIDATES}.")
   private Name name;
 
-  @Option(names = "--node", description = "Number of the node, from 1.")
+  @Option(
+      names = "--node",
+      paramLabel = "N",
+      description = "Number of the node, from 1 (default: ${DEFAULT-VALUE}).")
   private int node = 1;
 
-  @Option(names = "--port", description = "The primary's MySQL port.")
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      description = "The primary's MySQL port (default: ${DEFAULT-VALUE}).")
   private int port = 3406;
 
-  @Option(names = "--own-port", description = "The MySQL port of this node or proxy.")
+  @Option(
+      names = "--own-port",
+      paramLabel = "PORT",
+      description = "The MySQL port of this node or proxy.")
   private int ownPort;
 
-  @Option(names = "--read-only-port", description = "The primary's second port.")
+  @Option(
+      names = "--read-only-port",
+      paramLabel = "PORT",
+      description = "The primary's second port.")
   private int readOnlyPort;
 
   @Option(
       names = "--supervised",
       arity = "1",
+      paramLabel = "true|false",
       description = "Receive clients from `polarj up` instead of listening on the ports.")
   private boolean supervised;
 
   @Option(
       names = "--wal",
+      paramLabel = "FILE",
       description = "chunkserver: device or file for its log (default: in disk.wal.directory).")
   private Path wal;
 

@@ -36,11 +36,13 @@ public final class UpCommand implements Callable<Integer> {
 
   @Option(
       names = "--readers",
-      description = "How many read replicas, 0 to 15 (default: as last time, at first 2).")
+      paramLabel = "N",
+      description = "Number of read replicas, 0 to 15 (default: as last time, at first 2).")
   private Integer readers;
 
   @Option(
       names = "--port",
+      paramLabel = "PORT",
       description =
           "The primary's port; replicas follow, then the primary's read-only port (default: as last time, at first 3406).")
   private Integer port;
@@ -71,7 +73,9 @@ public final class UpCommand implements Callable<Integer> {
       negatable = true)
   private Boolean processes;
 
-  @Option(names = "--detach", description = "Return when the cluster is ready to serve.")
+  @Option(
+      names = "--detach",
+      description = "Run the cluster in the background, and return when it is ready to serve.")
   private boolean detach;
 
   @Option(

@@ -27,7 +27,10 @@ public final class CtrlKeys {
           "Database for PolarCtrl's state. If empty, one PolarCtrl uses H2 in the data directory, and several use the built-in store.");
   public static final Setting<String> CTRL_HTTP_HOST =
       SUBJECT.declare(
-          "ctrl.http.host", hostOrOff(), "127.0.0.1", "Address that the admin API binds to.");
+          "ctrl.http.host",
+          hostOrOff(),
+          "127.0.0.1",
+          "Address that the admin API and the web console bind to.");
   public static final Setting<List<String>> CTRL_HTTP_NAMES =
       SUBJECT.declare(
           "ctrl.http.names",
@@ -72,7 +75,7 @@ public final class CtrlKeys {
           "ctrl.remake",
           flag("majority"),
           "majority",
-          "majority rebuilds a replica automatically when it alone differs from all the others.");
+          "Whether a chunk replica is rebuilt automatically when it alone differs from all the others.");
   public static final Setting<Boolean> CTRL_SHARED_HOSTS =
       SUBJECT.declare(
           "ctrl.shared.hosts", flag(), "off", "Allow two replicas of a chunk on one host.");

@@ -21,7 +21,7 @@ public final class ProcessKeys {
           "process.heap",
           size(),
           "384M",
-          "Base heap of each role's process under `up --processes`. Roles that handle data get more.");
+          "Base heap of each role's process under `up --processes` and on several hosts. Roles that handle data get more.");
   public static final Setting<String> LOOPS =
       SUBJECT.declare(
           "loops",

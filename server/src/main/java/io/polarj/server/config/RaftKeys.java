@@ -31,7 +31,7 @@ public final class RaftKeys {
           "raft.order",
           oneOf("parallel", "strict"),
           "parallel",
-          "strict acknowledges, commits and applies entries in log order, as plain Raft does.");
+          "parallel lets writes to different blocks commit out of order. strict acknowledges, commits and applies entries in log order, as plain Raft does.");
   public static final Setting<Integer> RAFT_LOOK_BEHIND =
       SUBJECT.declare(
           "raft.look.behind",

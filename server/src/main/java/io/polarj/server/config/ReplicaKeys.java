@@ -30,7 +30,7 @@ public final class ReplicaKeys {
           "ddl.replica.policy",
           oneOf("fail", "preempt"),
           "fail",
-          "Whether DDL fails or aborts those transactions at ddl.replica.timeout: the default of polarj_ddl_replica_policy.");
+          "Whether DDL fails at ddl.replica.timeout, or aborts the replica transactions that it waits for: the default of polarj_ddl_replica_policy.");
   public static final Setting<String> PURGE_REPLICA_POLICY =
       SUBJECT.declare(
           "purge.replica.policy",
@@ -43,7 +43,7 @@ public final class ReplicaKeys {
           duration(SECONDS, "1s", "31536000s")
               .where(wait -> wait.toMillisPart() == 0, "in whole seconds"),
           "300",
-          "How long purge waits for such a snapshot under the policy expire: the default of polarj_purge_replica_timeout.");
+          "How long purge waits for a snapshot on a replica or standby under the policy expire: the default of polarj_purge_replica_timeout.");
 
   private ReplicaKeys() {}
 }

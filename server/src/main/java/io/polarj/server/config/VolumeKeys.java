@@ -24,7 +24,7 @@ public final class VolumeKeys {
           "volume.size",
           size("1M"),
           "16G",
-          "Initial size of the database's volume, a multiple of chunk.size.");
+          "Initial size of the database's volume: a multiple of chunk.size, and fewer than 1,048,576 chunks.");
   public static final Setting<Long> VOLUME_SIZE_MAX =
       SUBJECT.declare(
           "volume.size.max",

@@ -41,10 +41,16 @@ public final class ContainerCommand implements Runnable {
 
   @Mixin private final DataOption data = new DataOption();
 
-  @Option(names = "--port", description = "The primary's port (default: ${DEFAULT-VALUE}).")
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      description = "The primary's port (default: ${DEFAULT-VALUE}).")
   private int port = 3306;
 
-  @Option(names = "--readers", description = "How many read replicas, 0 to 15 (default: 0).")
+  @Option(
+      names = "--readers",
+      paramLabel = "N",
+      description = "Number of read replicas, 0 to 15 (default: 0).")
   private int readers;
 
   @Option(

@@ -96,7 +96,7 @@ public final class CtlCommand {
   @Command(
       name = "nodes",
       mixinStandardHelpOptions = true,
-      description = "The ChunkServers: state, failure domain, space, load.")
+      description = "List the ChunkServers with their state, failure domain, space and load.")
   static final class Nodes extends Listing {
     @Override
     String path() {
@@ -112,7 +112,8 @@ public final class CtlCommand {
   @Command(
       name = "disks",
       mixinStandardHelpOptions = true,
-      description = "The ChunkServers' disks: state, latency, errors, log, damage, verification.")
+      description =
+          "List the disks with their state, latency, errors, log, damage and scrub progress.")
   static final class Disks extends Listing {
     @Override
     String path() {
@@ -128,7 +129,7 @@ public final class CtlCommand {
   @Command(
       name = "volumes",
       mixinStandardHelpOptions = true,
-      description = "The volumes: size, health, writer, I/O.")
+      description = "List the volumes with their size, health, writer and I/O.")
   static final class Volumes extends Listing {
     @Override
     String path() {
@@ -144,9 +145,13 @@ public final class CtlCommand {
   @Command(
       name = "chunks",
       mixinStandardHelpOptions = true,
-      description = "The chunks: health, leader, replicas, I/O.")
+      description = "List the chunks with their health, leader, replicas and I/O.")
   static final class Chunks extends Listing {
-    @Parameters(arity = "0..1", defaultValue = "", description = "Name of a volume (default: all).")
+    @Parameters(
+        arity = "0..1",
+        defaultValue = "",
+        paramLabel = "VOLUME",
+        description = "Name of a volume (default: all).")
     private String volume;
 
     @Override
@@ -165,7 +170,7 @@ public final class CtlCommand {
   @Command(
       name = "plans",
       mixinStandardHelpOptions = true,
-      description = "The plans to repair and move replicas, with their progress.")
+      description = "List the plans to repair and move replicas, with their progress.")
   static final class Plans extends Base {
     @Option(names = "--all", description = "Include recently finished plans.")
     private boolean all;

@@ -62,7 +62,11 @@ final class CtlSnapshot {
       mixinStandardHelpOptions = true,
       description = "Take a crash-consistent snapshot without pausing the writer.")
   static final class Create extends VolumeSnapshotsCommand {
-    @Option(names = "--name", defaultValue = "", description = "A label for the snapshot.")
+    @Option(
+        names = "--name",
+        defaultValue = "",
+        paramLabel = "NAME",
+        description = "A label for the snapshot.")
     private String name;
 
     @Override
@@ -76,7 +80,7 @@ final class CtlSnapshot {
   @Command(
       name = "list",
       mixinStandardHelpOptions = true,
-      description = "The snapshots of a volume.")
+      description = "List the snapshots of a volume.")
   static final class Show extends VolumeSnapshotsCommand {
     @Override
     int run(CtlClient ctrl, CtlScreen screen) {

@@ -84,18 +84,21 @@ final class CtlVolume {
         names = "--size",
         required = true,
         converter = SizeArgument.class,
+        paramLabel = "SIZE",
         description = "Size such as 20G, rounded up to whole chunks.")
     private long size;
 
     @Option(
         names = "--chunk-size",
         converter = SizeArgument.class,
+        paramLabel = "SIZE",
         description = "Chunk size (default: " + ChunkSize.DEFAULT + ").")
     private Long chunkSize;
 
     @Option(
         names = "--replicas",
         defaultValue = "3",
+        paramLabel = "N",
         description = "Copies of every chunk (default: ${DEFAULT-VALUE}).")
     private int replicas;
 

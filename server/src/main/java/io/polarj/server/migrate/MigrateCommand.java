@@ -60,7 +60,10 @@ public final class MigrateCommand implements Callable<Integer> {
 
   /** The option of the commands that read all rows. */
   static final class Threads {
-    @Option(names = "--threads", description = "Number of connections that read rows (default: 4).")
+    @Option(
+        names = "--threads",
+        paramLabel = "N",
+        description = "Number of connections that read rows (default: 4).")
     private int threads = 4;
 
     int count() {
@@ -104,7 +107,10 @@ public final class MigrateCommand implements Callable<Integer> {
   @Option(names = "--no-accounts", description = "Do not copy accounts and their privileges.")
   private boolean noAccounts;
 
-  @Option(names = "--check", description = "Only report what PolarJ cannot take.")
+  @Option(
+      names = "--check",
+      description =
+          "Copy nothing; only report the source's objects and settings that PolarJ does not support.")
   private boolean check;
 
   @Override

@@ -47,6 +47,7 @@ final class ChangeCommands {
     @Option(
         names = "--replicas",
         defaultValue = "3",
+        paramLabel = "N",
         description = "Copies of every chunk (default: ${DEFAULT-VALUE}).")
     private int replicas;
 
@@ -98,7 +99,7 @@ final class ChangeCommands {
     @Option(names = "-p", description = "Create missing parents and accept existing directories.")
     private boolean parents;
 
-    @Parameters(arity = "1..*", description = "Paths on the volume.")
+    @Parameters(arity = "1..*", paramLabel = "PATH", description = "Paths on the volume.")
     private List<String> paths;
 
     @Override
@@ -139,7 +140,7 @@ final class ChangeCommands {
     @Option(names = "-f", description = "Ignore missing files.")
     private boolean force;
 
-    @Parameters(arity = "1..*", description = "Paths on the volume.")
+    @Parameters(arity = "1..*", paramLabel = "PATH", description = "Paths on the volume.")
     private List<String> paths;
 
     @Override
@@ -186,10 +187,13 @@ final class ChangeCommands {
   static final class Mv implements Callable<Integer> {
     @Mixin private PfsTarget target;
 
-    @Parameters(index = "0", description = "Path on the volume.")
+    @Parameters(index = "0", paramLabel = "FROM", description = "Path on the volume.")
     private String from;
 
-    @Parameters(index = "1", description = "New path, or a directory to move into.")
+    @Parameters(
+        index = "1",
+        paramLabel = "TO",
+        description = "New path, or a directory to move into.")
     private String to;
 
     @Override

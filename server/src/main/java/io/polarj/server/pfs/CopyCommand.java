@@ -39,10 +39,13 @@ final class CopyCommand implements Callable<Integer> {
   @Option(names = "--progress", description = "Show progress on standard error.")
   private boolean progress;
 
-  @Parameters(index = "0", description = "Source path.")
+  @Parameters(index = "0", paramLabel = "FROM", description = "Source path.")
   private String from;
 
-  @Parameters(index = "1", description = "Target path, or a directory to copy into.")
+  @Parameters(
+      index = "1",
+      paramLabel = "TO",
+      description = "Target path, or a directory to copy into.")
   private String to;
 
   @Override

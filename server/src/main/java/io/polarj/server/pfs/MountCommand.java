@@ -59,16 +59,18 @@ final class MountCommand implements Callable<Integer> {
   @Option(
       names = "--uid",
       defaultValue = "0",
-      description = "User ID for files without a stored owner.")
+      paramLabel = "ID",
+      description = "User ID for files without a stored owner (default: ${DEFAULT-VALUE}).")
   private int owner;
 
   @Option(
       names = "--gid",
       defaultValue = "0",
-      description = "Group ID for files without a stored group.")
+      paramLabel = "ID",
+      description = "Group ID for files without a stored group (default: ${DEFAULT-VALUE}).")
   private int group;
 
-  @Parameters(description = "An existing directory.")
+  @Parameters(paramLabel = "DIR", description = "An existing directory.")
   private Path directory;
 
   @Override

@@ -95,13 +95,18 @@ final class ReadCommands {
 
   @Command(name = "ls", mixinStandardHelpOptions = true, description = "List files.")
   static final class Ls extends Read {
-    @Option(names = "-l", description = "Type, size, space taken, time of the last change, name.")
+    @Option(
+        names = "-l",
+        description = "Also show each file's type, size, allocated space and modification time.")
     private boolean details;
 
     @Option(names = "-R", description = "List subdirectories recursively.")
     private boolean recursive;
 
-    @Parameters(defaultValue = "/", description = "Path on the volume (default: /).")
+    @Parameters(
+        defaultValue = "/",
+        paramLabel = "PATH",
+        description = "Path on the volume (default: /).")
     private String path;
 
     @Override
@@ -130,7 +135,10 @@ final class ReadCommands {
 
   @Command(name = "tree", mixinStandardHelpOptions = true, description = "Draw a tree of files.")
   static final class Tree extends Read {
-    @Parameters(defaultValue = "/", description = "Path on the volume (default: /).")
+    @Parameters(
+        defaultValue = "/",
+        paramLabel = "PATH",
+        description = "Path on the volume (default: /).")
     private String path;
 
     @Override
@@ -157,7 +165,7 @@ final class ReadCommands {
   static final class Cat extends Read {
     private static final int BUFFER_BYTES = 1 << 20;
 
-    @Parameters(arity = "1..*", description = "Paths on the volume.")
+    @Parameters(arity = "1..*", paramLabel = "PATH", description = "Paths on the volume.")
     private List<String> paths;
 
     @Override
@@ -186,7 +194,7 @@ final class ReadCommands {
       mixinStandardHelpOptions = true,
       description = "Show a file's attributes.")
   static final class Stat extends Read {
-    @Parameters(description = "Path on the volume.")
+    @Parameters(paramLabel = "PATH", description = "Path on the volume.")
     private String path;
 
     @Override
@@ -212,7 +220,10 @@ final class ReadCommands {
     @Option(names = "-s", description = "Print only the total.")
     private boolean summary;
 
-    @Parameters(defaultValue = "/", description = "Path on the volume (default: /).")
+    @Parameters(
+        defaultValue = "/",
+        paramLabel = "PATH",
+        description = "Path on the volume (default: /).")
     private String path;
 
     /** A file with several hard links is counted once. */
@@ -257,7 +268,7 @@ final class ReadCommands {
       mixinStandardHelpOptions = true,
       description = "Show a file's extents: offset in the file, offset on the volume, bytes.")
   static final class MapExtents extends Read {
-    @Parameters(description = "Path on the volume.")
+    @Parameters(paramLabel = "PATH", description = "Path on the volume.")
     private String path;
 
     @Override
@@ -284,7 +295,10 @@ final class ReadCommands {
     @Mixin private PfsTarget target;
     @Mixin private SnapshotOption snapshot;
 
-    @Parameters(defaultValue = "header", description = "${COMPLETION-CANDIDATES}")
+    @Parameters(
+        defaultValue = "header",
+        paramLabel = "PART",
+        description = "The part to print: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private Part part;
 
     @Override

@@ -37,7 +37,11 @@ final class SnapshotCommands {
     @Spec private CommandSpec tool;
     @Mixin private PfsTarget target;
 
-    @Option(names = "--name", defaultValue = "", description = "A label for the snapshot.")
+    @Option(
+        names = "--name",
+        defaultValue = "",
+        paramLabel = "NAME",
+        description = "A label for the snapshot.")
     private String name;
 
     @Override

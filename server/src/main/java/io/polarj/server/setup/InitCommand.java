@@ -57,7 +57,10 @@ public final class InitCommand implements Runnable {
       description = "Where the topology, the certificate authority and the bundles are kept.")
   private Path directory;
 
-  @Option(names = "--port", description = "The primary's port on every host (default: 3406).")
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      description = "The primary's port on every host (default: 3406).")
   private Optional<Integer> port = Optional.empty();
 
   @Option(
@@ -87,7 +90,8 @@ public final class InitCommand implements Runnable {
 
   @Parameters(
       paramLabel = "HOST=ADDRESS[@ZONE]",
-      description = "At least three hosts, or hosts to add.")
+      description =
+          "The hosts of a new cluster, at least three, or hosts to add to an existing one.")
   private List<String> hosts = List.of();
 
   @Override

@@ -24,18 +24,23 @@ public final class SqlTarget {
 
   @Mixin private DataOption data;
 
-  @Option(names = "--host", description = "Connect to this host instead of the cluster in --data.")
+  @Option(
+      names = "--host",
+      paramLabel = "HOST",
+      description = "Connect to this host instead of the cluster in --data.")
   private String host;
 
   @Option(
       names = {"-P", "--port"},
       defaultValue = "${env:" + INIT_PORT_VARIABLE + "}",
+      paramLabel = "PORT",
       description = "Connect to this port, for example a replica's (default: the primary's).")
   private Integer port;
 
   @Option(
       names = {"-u", "--user"},
       defaultValue = "root",
+      paramLabel = "USER",
       description = "User name (default: root).")
   private String user;
 
@@ -44,12 +49,14 @@ public final class SqlTarget {
       arity = "0..1",
       interactive = true,
       defaultValue = "${env:MYSQL_PWD}",
+      paramLabel = "PASSWORD",
       description =
           "Password; prompts if no value follows (default: MYSQL_PWD, or the cluster's settings).")
   private String password;
 
   @Option(
       names = {"-D", "--database"},
+      paramLabel = "DATABASE",
       description = "Default database.")
   private String database;
 

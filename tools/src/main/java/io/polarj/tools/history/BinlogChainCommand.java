@@ -46,16 +46,22 @@ public final class BinlogChainCommand implements Callable<Integer> {
           "redo.file.size = 4M",
           "redo.age.max = 32M");
 
-  @Option(names = "--rounds", description = "Number of kills and switchovers.")
+  @Option(names = "--rounds", paramLabel = "N", description = "Number of kills and switchovers.")
   private int rounds = 100;
 
-  @Option(names = "--seed", description = "Chooses the transactions and the moments of the faults.")
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "Chooses the transactions and the moments of the faults.")
   private long seed = 1;
 
-  @Option(names = "--port", description = "The primary's port.")
+  @Option(names = "--port", paramLabel = "PORT", description = "The primary's port.")
   private int port = 24300;
 
-  @Option(names = "--in", description = "Parent of the temporary data directory.")
+  @Option(
+      names = "--in",
+      paramLabel = "DIR",
+      description = "Parent of the temporary data directory.")
   private Path in = Path.of(".");
 
   @Override

@@ -58,19 +58,25 @@ public final class HistoryCommand implements Callable<Integer> {
           "redo.age.max",
           "32M");
 
-  @Option(names = "--rounds", description = "Number of rounds of faults.")
+  @Option(names = "--rounds", paramLabel = "N", description = "Number of rounds of faults.")
   private int rounds = 12;
 
-  @Option(names = "--writers", description = "Number of writing clients.")
+  @Option(names = "--writers", paramLabel = "N", description = "Number of writing clients.")
   private int writers = 16;
 
-  @Option(names = "--readers", description = "Number of replicas.")
+  @Option(names = "--readers", paramLabel = "N", description = "Number of replicas.")
   private int readers = 2;
 
-  @Option(names = "--think", description = "Milliseconds between a writer's transactions.")
+  @Option(
+      names = "--think",
+      paramLabel = "MILLIS",
+      description = "Milliseconds between a writer's transactions.")
   private int thinkMillis = 10;
 
-  @Option(names = "--port", description = "The primary's port. The standby's is 50 higher.")
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      description = "The primary's port. The standby's is 50 higher.")
   private int port = 24300;
 
   @Option(names = "--no-standby", description = "Run without a standby cluster.")
@@ -79,10 +85,16 @@ public final class HistoryCommand implements Callable<Integer> {
   @Option(names = "--xengine", description = "Keep the lists in an XENGINE table.")
   private boolean xengine;
 
-  @Option(names = "--in", description = "Parent of the temporary data directory.")
+  @Option(
+      names = "--in",
+      paramLabel = "DIR",
+      description = "Parent of the temporary data directory.")
   private Path in = Path.of(".");
 
-  @Option(names = "--set", description = "A setting as KEY=VALUE. May be repeated.")
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description = "A setting as KEY=VALUE. May be repeated.")
   private Map<String, String> overrides = new TreeMap<>();
 
   @Option(
@@ -93,7 +105,10 @@ public final class HistoryCommand implements Callable<Integer> {
           "Combine these faults at random: all, or some of kill, freeze, switchover, slow-server, paused-server, killed-server, full-disk, full-disks, full-volume, lost-archive and stalled-archive. Full disks need root.")
   private List<String> faultNames;
 
-  @Option(names = "--seed", description = "With --faults: chooses the combinations.")
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "With --faults: chooses the combinations.")
   private long seed = 1;
 
   @Option(

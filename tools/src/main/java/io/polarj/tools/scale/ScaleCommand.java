@@ -41,7 +41,11 @@ public final class ScaleCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Option(names = "--scenarios", split = ",", paramLabel = "NAME", description = "What to measure.")
+  @Option(
+      names = "--scenarios",
+      split = ",",
+      paramLabel = "NAME",
+      description = "What to vary: DATA (--sizes), THIN (--volumes) or TABLES (--tables).")
   private List<Kind> scenarios = List.of(Kind.DATA, Kind.THIN, Kind.TABLES);
 
   @Option(names = "--sizes", split = ",", paramLabel = "MIB", description = "Sizes of the data.")
@@ -62,13 +66,20 @@ public final class ScaleCommand implements Callable<Integer> {
 
   @Option(
       names = "--port",
+      paramLabel = "PORT",
       description = "The primary's port. The cluster uses up to 300 from there.")
   private int port = 24300;
 
-  @Option(names = "--in", description = "Parent of the temporary data directories.")
+  @Option(
+      names = "--in",
+      paramLabel = "DIR",
+      description = "Parent of the temporary data directories.")
   private Path in = Path.of(".");
 
-  @Option(names = "--set", description = "A setting as KEY=VALUE. May be repeated.")
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description = "A setting as KEY=VALUE. May be repeated.")
   private Map<String, String> overrides = new TreeMap<>();
 
   @Override

@@ -50,19 +50,26 @@ public final class SoakCommand implements Callable<Integer> {
 
   @Option(
       names = "--port",
+      paramLabel = "PORT",
       description = "The primary's port. The cluster uses up to 300 from there.")
   private int port = 24300;
 
-  @Option(names = "--in", description = "Parent of the temporary data directory.")
+  @Option(
+      names = "--in",
+      paramLabel = "DIR",
+      description = "Parent of the temporary data directory.")
   private Path in = Path.of(".");
 
-  @Option(names = "--set", description = "A setting as KEY=VALUE. May be repeated.")
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description = "A setting as KEY=VALUE. May be repeated.")
   private Map<String, String> overrides = new TreeMap<>();
 
-  @Option(names = "--csv", paramLabel = "FILE", description = "Receives the samples.")
+  @Option(names = "--csv", paramLabel = "FILE", description = "Write the samples to this file.")
   private Path csv = Path.of("soak.csv");
 
-  @Option(names = "--seed", description = "Seed of the data and the operations.")
+  @Option(names = "--seed", paramLabel = "N", description = "Seed of the data and the operations.")
   private long seed = 1;
 
   @Override

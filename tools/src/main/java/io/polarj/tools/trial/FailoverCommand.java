@@ -24,7 +24,11 @@ public final class FailoverCommand implements Callable<Integer> {
 
   @Mixin private Trials trials;
 
-  @Option(names = "--rounds", defaultValue = "10", description = "Rounds per fault.")
+  @Option(
+      names = "--rounds",
+      defaultValue = "10",
+      paramLabel = "N",
+      description = "Rounds per fault (default: ${DEFAULT-VALUE}).")
   private int rounds;
 
   private final List<Long> afterKill = new ArrayList<>();

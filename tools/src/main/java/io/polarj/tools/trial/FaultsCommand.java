@@ -21,23 +21,41 @@ public final class FaultsCommand implements Callable<Integer> {
   @Option(
       names = "--minutes",
       defaultValue = "10",
+      paramLabel = "MINUTES",
       description = "Duration (default: ${DEFAULT-VALUE}).")
   private double minutes;
 
-  @Option(names = "--servers", defaultValue = "5", description = "ChunkServers, 3 to 8.")
+  @Option(
+      names = "--servers",
+      defaultValue = "5",
+      paramLabel = "N",
+      description = "ChunkServers, 3 to 8 (default: ${DEFAULT-VALUE}).")
   private int servers;
 
-  @Option(names = "--seed", defaultValue = "1", description = "Seed for faults and data.")
+  @Option(
+      names = "--seed",
+      defaultValue = "1",
+      paramLabel = "N",
+      description = "Seed for faults and data (default: ${DEFAULT-VALUE}).")
   private long seed;
 
-  @Option(names = "--pages", defaultValue = "4000", description = "Pages of 16 KiB in use.")
+  @Option(
+      names = "--pages",
+      defaultValue = "4000",
+      paramLabel = "N",
+      description = "Pages of 16 KiB in use (default: ${DEFAULT-VALUE}).")
   private int pages;
 
-  @Option(names = "--port", defaultValue = "24300", description = "First of the ports to use.")
+  @Option(
+      names = "--port",
+      defaultValue = "24300",
+      paramLabel = "PORT",
+      description = "First of the ports to use (default: ${DEFAULT-VALUE}).")
   private int port;
 
   @Option(
       names = "--data",
+      paramLabel = "DIR",
       description = "A new directory, kept afterwards; else a temporary one, kept after a failure.")
   private Path data;
 

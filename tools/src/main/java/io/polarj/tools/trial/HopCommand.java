@@ -45,21 +45,32 @@ public final class HopCommand implements Callable<Integer> {
 
   @Mixin private Trials trials;
 
-  @Option(names = "--rounds", defaultValue = "5", description = "Number of rounds (default: 5).")
+  @Option(
+      names = "--rounds",
+      defaultValue = "5",
+      paramLabel = "N",
+      description = "Number of rounds (default: 5).")
   private int rounds;
 
   @Option(
       names = "--seconds",
       defaultValue = "1",
+      paramLabel = "SECONDS",
       description = "Seconds per measurement (default: 1).")
   private double seconds;
 
-  @Option(names = "--depths", split = ",", defaultValue = "1,8", description = "Threads.")
+  @Option(
+      names = "--depths",
+      split = ",",
+      defaultValue = "1,8",
+      paramLabel = "N",
+      description = "Numbers of concurrent client threads to measure (default: ${DEFAULT-VALUE}).")
   private List<Integer> depths;
 
   @Option(
       names = "--pause",
       defaultValue = "0",
+      paramLabel = "MICROS",
       description =
           "Mean pause between a thread's requests in microseconds, to avoid saturating"
               + " the CPUs (default: 0).")

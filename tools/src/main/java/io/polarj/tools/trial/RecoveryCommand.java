@@ -47,13 +47,15 @@ public final class RecoveryCommand implements Callable<Integer> {
   @Option(
       names = "--seconds",
       defaultValue = "10",
-      description = "Seconds to measure before the loss.")
+      paramLabel = "SECONDS",
+      description = "Seconds to measure before the loss (default: ${DEFAULT-VALUE}).")
   private int seconds;
 
   @Option(
       names = "--pause",
       defaultValue = "2",
-      description = "ms between two requests of a client.")
+      paramLabel = "MILLIS",
+      description = "Milliseconds between two requests of a client (default: ${DEFAULT-VALUE}).")
   private int pauseMillis;
 
   private final AtomicReference<Histogram> latencies = new AtomicReference<>();

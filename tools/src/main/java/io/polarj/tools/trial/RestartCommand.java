@@ -19,7 +19,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "restart",
     mixinStandardHelpOptions = true,
-    description = "Time from kill -9 of a ChunkServer until it listens, and serves all its chunks.")
+    description =
+        "Measure the time from kill -9 of a ChunkServer until it listens, and until it serves all its chunks.")
 public final class RestartCommand implements Callable<Integer> {
   private static final long CHUNK_BYTES = 16L << 20;
   private static final int PAGES_PER_CHUNK = 256;
@@ -34,16 +35,24 @@ public final class RestartCommand implements Callable<Integer> {
 
   @Mixin private Trials trials;
 
-  @Option(names = "--rounds", defaultValue = "5", description = "Restarts per configuration.")
+  @Option(
+      names = "--rounds",
+      defaultValue = "5",
+      paramLabel = "N",
+      description = "Restarts per configuration (default: ${DEFAULT-VALUE}).")
   private int rounds;
 
   @Option(
       names = "--chunks",
       defaultValue = "100",
-      description = "Number of chunks, with three replicas each.")
+      paramLabel = "N",
+      description = "Number of chunks, with three replicas each (default: ${DEFAULT-VALUE}).")
   private int chunks;
 
-  @Option(names = "--jvm", description = "JVM option for every other restart; repeatable.")
+  @Option(
+      names = "--jvm",
+      paramLabel = "OPTION",
+      description = "JVM option for every other restart; repeatable.")
   private List<String> jvmOptions = new ArrayList<>();
 
   /** Milliseconds since the kill, and the CPU time that the new process used until it listened. */

@@ -18,16 +18,25 @@ public final class Trials {
   static final List<String> JVM =
       List.of("-Xmx384m", "-XX:+UseSerialGC", "-XX:MaxDirectMemorySize=896m");
 
-  @Option(names = "--port", defaultValue = "24300", description = "First of the ports to use.")
+  @Option(
+      names = "--port",
+      defaultValue = "24300",
+      paramLabel = "PORT",
+      description = "First of the ports to use (default: ${DEFAULT-VALUE}).")
   private int port;
 
   @Option(
       names = "--in",
       defaultValue = ".",
-      description = "Parent of the temporary data directory, on the disk to measure.")
+      paramLabel = "DIR",
+      description =
+          "Parent of the temporary data directory, on the disk to measure (default: ${DEFAULT-VALUE}).")
   private Path in;
 
-  @Option(names = "--set", description = "KEY=VALUE of the cluster's settings; repeatable.")
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description = "A setting of the cluster; repeatable.")
   private Map<String, String> set = new TreeMap<>();
 
   /** The code that runs while the processes are up. */
