@@ -48,7 +48,7 @@ import picocli.CommandLine.Model.CommandSpec;
 @Command(
     name = "polarj",
     mixinStandardHelpOptions = true,
-    version = "PolarJ 0.4.0",
+    versionProvider = Version.class,
     description = "A shared-storage relational database that MySQL clients talk to.",
     modelTransformer = PolarJ.Subcommands.class)
 public final class PolarJ implements Runnable {
