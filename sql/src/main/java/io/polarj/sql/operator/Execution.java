@@ -32,7 +32,8 @@ public final class Execution extends EvalContext implements SearchContext {
   /** Opening the operators and cursors of a subquery costs about as much as this many rows. */
   private static final int SUBQUERY_RUN_WORK = 8;
 
-  private static final int INTERRUPT_CHECK_MASK = 0xff;
+  private static final int MAX_TICKS_PER_CHECK = 256;
+  private static final long CHECK_PERIOD_NANOS = 500_000;
   private static final StatusCounter[] COUNTERS = StatusCounter.values();
 
   private final Transaction transaction;
@@ -46,6 +47,9 @@ public final class Execution extends EvalContext implements SearchContext {
   private boolean parallelScans;
   private Object[] slots = NO_ROW;
   private long ticks;
+  private int ticksPerCheck = 1;
+  private long nextCheckTick = 2;
+  private long lastCheckNanos;
   private long subQueryRuns;
   private Map<SearchRequest, FullTextSearch> searches;
 
@@ -137,9 +141,20 @@ public final class Execution extends EvalContext implements SearchContext {
   /** Checks for KILL. Operators that read many rows call it once per row. */
   @Override
   public void tick() {
-    if ((++ticks & INTERRUPT_CHECK_MASK) == 0) {
-      settings().checkInterrupted();
+    if (++ticks == nextCheckTick) {
+      check();
     }
+  }
+
+  /** A row may take nanoseconds or seconds, so the distance between checks follows the time. */
+  private void check() {
+    long now = System.nanoTime();
+    boolean fast = now - lastCheckNanos < CHECK_PERIOD_NANOS;
+    ticksPerCheck =
+        Math.clamp(fast ? 4L * ticksPerCheck : ticksPerCheck / 2, 1, MAX_TICKS_PER_CHECK);
+    nextCheckTick = ticks + ticksPerCheck;
+    lastCheckNanos = now;
+    settings().checkInterrupted();
   }
 
   public void countSubQueryRun() {

@@ -3,6 +3,7 @@ package io.polarj.sql.session;
 import io.polarj.platform.clock.Clock;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.account.Passwords;
+import io.polarj.sql.session.cpu.ProcessorShare;
 import io.polarj.sql.session.monitor.StatementDigest;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -18,8 +19,10 @@ import java.util.Optional;
 public final class CurrentStatement {
   private final Clock clock;
   private final Deque<String> enclosing = new ArrayDeque<>();
+  private final ProcessorShare processor = new ProcessorShare();
   private volatile String text;
   private volatile String waitState;
+  private volatile boolean waitsForProcessor;
   private volatile Thread runner;
   private volatile long sinceMillis;
   private volatile boolean statementKilled;
@@ -41,6 +44,7 @@ public final class CurrentStatement {
       runner = Thread.currentThread();
       statementKilled = false;
       hasDeadline = false;
+      processor.statementStarted();
     }
     text = sql;
   }
@@ -59,6 +63,7 @@ public final class CurrentStatement {
     text = enclosing.poll();
     if (text == null) {
       runner = null;
+      processor.release();
       sinceMillis = clock.wallMillis();
     }
   }
@@ -102,7 +107,27 @@ public final class CurrentStatement {
     deadlineNanos = hasDeadline ? System.nanoTime() + millis * 1_000_000 : 0;
   }
 
+  /**
+   * The periodic check of a loop that computes. It may wait while other statements use the CPUs.
+   */
   void checkInterrupted() {
+    checkKilled();
+    if (Thread.currentThread() == runner && processor.needsSlice()) {
+      try {
+        processor.awaitSlice(this::waitingForProcessor);
+      } finally {
+        waitsForProcessor = false;
+      }
+    }
+  }
+
+  private void waitingForProcessor() {
+    waitsForProcessor = true;
+    checkKilled();
+  }
+
+  /** The periodic check of a wait. It never blocks, so the caller may hold a mutex. */
+  void checkKilled() {
     if (hasDeadline && System.nanoTime() - deadlineNanos > 0) {
       throw SqlError.QUERY_TIMEOUT.with();
     }
@@ -127,6 +152,12 @@ public final class CurrentStatement {
     return connectionKilled;
   }
 
+  private String state() {
+    return waitsForProcessor
+        ? "Waiting for a processor"
+        : Objects.requireNonNullElse(waitState, "executing");
+  }
+
   ProcessInfo process(long connectionId, String account, String schema) {
     String running = text;
     int at = account.lastIndexOf('@');
@@ -137,7 +168,7 @@ public final class CurrentStatement {
         schema,
         running == null ? "Sleep" : "Query",
         Math.max(0, (clock.wallMillis() - sinceMillis) / 1000),
-        running == null ? "" : Objects.requireNonNullElse(waitState, "executing"),
+        running == null ? "" : state(),
         running == null ? null : Passwords.redact(running));
   }
 }

@@ -17,7 +17,10 @@ public interface EvalSettings {
   /** NOW(): fixed for the statement. */
   Instant statementTime();
 
-  /** Throws QUERY_INTERRUPTED after a KILL of the statement. Long loops call it periodically. */
+  /**
+   * Throws QUERY_INTERRUPTED after a KILL of the statement. Long loops call it periodically. It may
+   * wait for a time slice, so the caller must hold no latch or mutex.
+   */
   void checkInterrupted();
 
   default ZoneId timeZone() {

@@ -49,7 +49,7 @@ public final class SessionBinlog {
       session.consistency().awaitReadable();
     }
     Duration timeout = Duration.ofSeconds(session.variable(Variables.INNODB_LOCK_WAIT_TIMEOUT));
-    return log().awaitPosition(snapshot, timeout, session::checkInterrupted);
+    return log().awaitPosition(snapshot, timeout, session.statement()::checkKilled);
   }
 
   public boolean logsChanges() {

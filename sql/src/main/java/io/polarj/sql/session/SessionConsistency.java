@@ -56,7 +56,7 @@ public final class SessionConsistency {
     if (level == Consistency.STRICT) {
       engine.awaitLatestCommit(timeout, session.placement().whileCatchingUp());
     } else if (!position.equals(LogPosition.NONE)) {
-      engine.awaitPosition(position, timeout, session::checkInterrupted);
+      engine.awaitPosition(position, timeout, session.statement()::checkKilled);
     }
     waited = true;
   }

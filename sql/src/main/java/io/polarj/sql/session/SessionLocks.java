@@ -43,7 +43,7 @@ public final class SessionLocks {
       throw SqlError.LOCK_OR_ACTIVE_TRANSACTION.with();
     }
     session.transactions().commit();
-    globalLock.lock(lockWaitSeconds(), session::checkInterrupted);
+    globalLock.lock(lockWaitSeconds(), session.statement()::checkKilled);
   }
 
   /** UNLOCK TABLES: commits if LOCK TABLES is in effect. */

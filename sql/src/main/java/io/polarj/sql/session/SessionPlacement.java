@@ -169,12 +169,12 @@ public final class SessionPlacement {
    */
   Runnable whileCatchingUp() {
     if (!offloaded() || startedInTransaction) {
-      return session::checkInterrupted;
+      return session.statement()::checkKilled;
     }
     Clock clock = session.services().clock();
     long start = clock.nanoTime();
     return () -> {
-      session.checkInterrupted();
+      session.statement().checkKilled();
       if (clock.nanoTime() - start > CATCH_UP_LIMIT.toNanos()
           && session.services().engine().lagging()) {
         throw new EngineException.ReplicaBehind("the primary's latest commit", CATCH_UP_LIMIT);

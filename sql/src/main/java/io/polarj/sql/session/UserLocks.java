@@ -74,7 +74,7 @@ public final class UserLocks {
         if (!forever && left <= 0) {
           return false;
         }
-        session.checkInterrupted();
+        session.statement().checkKilled();
         long slice = forever ? SLICE_NANOS : Math.min(left, SLICE_NANOS);
         released.awaitNanos(slice);
       }
@@ -151,7 +151,7 @@ public final class UserLocks {
 
   private void awaitGraceEnd(Session session) {
     while (graceLeftNanos() > 0) {
-      session.checkInterrupted();
+      session.statement().checkKilled();
       LockSupport.parkNanos(Math.min(graceLeftNanos(), SLICE_NANOS));
     }
   }
