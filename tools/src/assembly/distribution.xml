@@ -15,6 +15,8 @@
       <includes>
         <include>README.md</include>
         <include>CONTRIBUTING.md</include>
+        <include>CHANGELOG.md</include>
+        <include>SECURITY.md</include>
         <include>*/*.md</include>
         <include>docs/**</include>
         <include>deploy/compose.yaml</include>
