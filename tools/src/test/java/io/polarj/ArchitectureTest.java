@@ -92,8 +92,8 @@ class ArchitectureTest {
 
   private static final String SQL_LAYERS =
       """
-      error value lex metadata parse audit session expr bind operator catalog plan exec dispatch
-      protocol scheduler reference
+      error value memory lex metadata parse audit session expr bind operator catalog plan exec
+      dispatch protocol scheduler reference
       """;
 
   /**

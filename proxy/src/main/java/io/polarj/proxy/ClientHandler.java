@@ -17,6 +17,8 @@ import io.polarj.proxy.routing.Backend;
 import io.polarj.proxy.routing.Backends;
 import io.polarj.proxy.routing.ProxySession;
 import io.polarj.proxy.routing.SessionIo;
+import io.polarj.sql.memory.ConnectionMemory;
+import io.polarj.sql.memory.MemoryPool;
 import io.polarj.sql.protocol.link.LinkCodec;
 import io.polarj.sql.protocol.link.LinkFrame;
 import io.polarj.sql.protocol.packet.Compression;
@@ -53,13 +55,16 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
    * What the clients of a proxy share.
    *
    * @param tls null if the proxy offers none
+   * @param memory apart from the pool of any nodes in this process. Those count the same objects,
+   *     and more, so they refuse first, when a session can still continue.
    */
   record Shared(
       LinkSockets sockets,
       LocalNodes localNodes,
       SslContext tls,
       Backends backends,
-      LongSupplier connectionIds) {}
+      LongSupplier connectionIds,
+      MemoryPool memory) {}
 
   private final Channel client;
   private final Shared shared;
@@ -68,9 +73,10 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
   private final CompletableFuture<Void> clientClosed = new CompletableFuture<>();
   private final AtomicBoolean tickPending = new AtomicBoolean();
   private final ProxySession session;
-  private PacketFramer framer = new PacketFramer(PacketFramer.LOGIN_LIMIT_BYTES);
+  private final ConnectionMemory memory;
+  private PacketFramer framer;
   private CompressionCodec compression;
-  private Channel pausedLink;
+
   private boolean draining;
   private volatile boolean idle;
 
@@ -79,13 +85,15 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
     this.client = client;
     this.shared = shared;
     this.thread = thread;
+    memory = new ConnectionMemory(shared.memory());
+    framer = new PacketFramer(PacketFramer.LOGIN_LIMIT_BYTES, memory);
     InetAddress address = ((InetSocketAddress) client.remoteAddress()).getAddress();
     session =
         new ProxySession(
             this,
             shared.backends(),
             SystemClock.INSTANCE,
-            new ProxySession.Client(address, shared.tls() != null, shared.connectionIds()));
+            new ProxySession.Client(address, shared.tls() != null, shared.connectionIds(), memory));
   }
 
   /** Called on the loop. */
@@ -182,20 +190,21 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
     if (!client.isWritable()) {
       return;
     }
-    if (pausedLink != null) {
-      pausedLink.config().setAutoRead(true);
-      pausedLink = null;
-    }
+
     for (Link link : links) {
       if (link instanceof LocalLink local) {
         local.deliverLater();
+      } else if (link instanceof SocketLink socket) {
+        socket.channel.config().setAutoRead(true);
       }
     }
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    session.clientClosed();
+    try (memory) {
+      session.clientClosed();
+    }
   }
 
   @Override
@@ -262,7 +271,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
   public void startCompression(Compression chosen) {
     compression =
         CompressionCodec.install(
-            client.pipeline(), chosen, () -> client.isActive() && wantsPackets());
+            client.pipeline(), chosen, memory, () -> client.isActive() && wantsPackets());
   }
 
   @Override
@@ -322,7 +331,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
     public void channelRead(ChannelHandlerContext context, Object frame) {
       received(this, (LinkFrame) frame);
       if (frame instanceof LinkFrame.Data && client.isActive() && !client.isWritable()) {
-        pausedLink = channel;
+
         channel.config().setAutoRead(false);
       }
     }

@@ -171,7 +171,7 @@ final class LocalLink implements SessionIo.Link {
           new LinkFrame.Command(
               command.payload().retainedSlice(),
               command.sequence(),
-              command.tooLarge(),
+              command.discard(),
               command.aside(),
               command.changes());
       case LinkFrame.Data data -> new LinkFrame.Data(data.bytes().retainedSlice());

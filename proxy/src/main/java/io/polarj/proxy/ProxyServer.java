@@ -15,6 +15,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.polarj.platform.loop.PeriodicTask;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.proxy.routing.Backends;
+import io.polarj.sql.memory.MemoryPool;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
@@ -59,7 +60,12 @@ public final class ProxyServer implements AutoCloseable {
       LinkSockets sockets, LocalNodes localNodes, SslContext tls, Duration primaryWait) {
     shared =
         new ClientHandler.Shared(
-            sockets, localNodes, tls, new Backends(primaryWait), this::nextConnectionId);
+            sockets,
+            localNodes,
+            tls,
+            new Backends(primaryWait),
+            this::nextConnectionId,
+            new MemoryPool(MemoryPool.HEAP.limitBytes()));
     int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / PROCESSORS_PER_LOOP);
     group =
         new MultiThreadIoEventLoopGroup(

@@ -68,4 +68,9 @@ public interface Catalog {
   default CatalogObjects knownObjects() {
     return objects();
   }
+
+  /** An estimate of the heap that the definitions and open tables use. Needs no lease. */
+  default long heapBytes() {
+    return 0;
+  }
 }

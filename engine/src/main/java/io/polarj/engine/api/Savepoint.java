@@ -1,4 +1,9 @@
 package io.polarj.engine.api;
 
 /** A point in a transaction; opaque to callers. */
-public interface Savepoint {}
+public interface Savepoint {
+  /** An estimate of the heap that keeping this point retains, beyond a small object. */
+  default long retainedBytes() {
+    return 0;
+  }
+}

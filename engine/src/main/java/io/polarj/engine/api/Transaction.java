@@ -76,6 +76,11 @@ public interface Transaction {
     return null;
   }
 
+  /** An estimate of the heap that the locks of this transaction use. Takes constant time. */
+  default long lockBytes() {
+    return 0;
+  }
+
   boolean active();
 
   /** Whether the engine has rolled the transaction back, as it does with a deadlock victim. */

@@ -141,4 +141,9 @@ public final class CatalogCache implements Catalog {
   public CatalogObjects objects() {
     return view.objects();
   }
+
+  @Override
+  public long heapBytes() {
+    return view.heapBytes();
+  }
 }

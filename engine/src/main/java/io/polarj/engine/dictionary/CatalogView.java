@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,6 +35,7 @@ public final class CatalogView {
 
   private volatile SortedMap<String, Collation> schemas = Collections.emptySortedMap();
   private volatile CatalogObjects objects = CatalogObjects.NONE;
+  private final AtomicLong heapBytes = new AtomicLong();
 
   /**
    * All stored tables, including those of partitions and those that a newer table with the same
@@ -84,6 +86,10 @@ public final class CatalogView {
     return objects;
   }
 
+  long heapBytes() {
+    return heapBytes.get() + CatalogSize.ofSchemas(schemas.size());
+  }
+
   /** Applies a change and returns the names that may now refer to another definition. */
   Set<ObjectName> apply(CatalogChange change) {
     Set<ObjectName> names = new HashSet<>();
@@ -91,6 +97,7 @@ public final class CatalogView {
         .tables()
         .forEach((id, table) -> {
           StoredTable old = table == null ? byId.remove(id) : byId.put(id, table);
+          heapBytes.addAndGet(CatalogSize.of(table) - CatalogSize.of(old));
           if (old != null && PartitionName.of(old.def()) == null) {
             names.add(ObjectName.of(old.def()));
             idsByName.get(ObjectName.of(old.def())).remove(id);
@@ -104,6 +111,7 @@ public final class CatalogView {
     if (change.schemas() != null) {
       schemas = change.schemas();
     }
+    heapBytes.addAndGet(CatalogSize.growth(objects, change.objects()));
     objects = change.objects();
     return names;
   }

@@ -62,7 +62,7 @@ public final class RowLockHolder {
     }
   }
 
-  synchronized int lockedPages() {
+  public synchronized int lockedPages() {
     return pages.size();
   }
 

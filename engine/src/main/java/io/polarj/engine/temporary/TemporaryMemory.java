@@ -1,24 +1,12 @@
 package io.polarj.engine.temporary;
 
-import io.polarj.engine.error.EngineException;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
+import org.jspecify.annotations.NullMarked;
 
-/** The heap that the temporary tables of all sessions share. Sizes are estimates. Thread-safe. */
-public record TemporaryMemory(AtomicLong usedBytes, LongSupplier limitBytes) {
-  void reserve(long bytes) {
-    long limit = limitBytes.getAsLong();
-    if (usedBytes.addAndGet(bytes) > limit) {
-      release(bytes);
-      throw new EngineException.NoSpace(
-          "temporary tables have reached their limit of "
-              + limit
-              + " bytes; drop some or raise polarj_temporary_table_memory",
-          null);
-    }
-  }
+/** Counts the heap that the temporary tables of one session use. Sizes are estimates. */
+@NullMarked
+public interface TemporaryMemory {
+  /** Throws, and reserves nothing, if a limit forbids it. */
+  void reserve(long bytes);
 
-  void release(long bytes) {
-    usedBytes.addAndGet(-bytes);
-  }
+  void release(long bytes);
 }

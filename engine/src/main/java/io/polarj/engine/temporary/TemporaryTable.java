@@ -29,6 +29,8 @@ import java.util.function.LongUnaryOperator;
  * write that fails has changed nothing.
  */
 final class TemporaryTable implements Table, TableChange.Contents {
+  private static final long DEFINITION_BYTES = 1024;
+  private static final long DEFINITION_BYTES_PER_INDEX = 512;
   private static final int DEFINITION_BYTES_PER_COLUMN = 512;
 
   /** A range with more entries than this is estimated instead of counted. */
@@ -50,6 +52,7 @@ final class TemporaryTable implements Table, TableChange.Contents {
   private final List<Index> indexes = new ArrayList<>();
   private final TemporaryMemory memory;
   private final TemporaryUndo undo;
+  private final long definitionBytes;
   private long reservedBytes;
   private long nextRowId = 1;
   private long nextAutoIncrement = 1;
@@ -64,11 +67,16 @@ final class TemporaryTable implements Table, TableChange.Contents {
     for (IndexDef index : def.indexes()) {
       indexes.add(new Index(new KeyCodec(def, index), new TreeMap<>(Arrays::compareUnsigned)));
     }
-    reserve(definitionBytes());
+    definitionBytes = estimateDefinition();
+    reserve(definitionBytes);
   }
 
-  private long definitionBytes() {
-    return (long) DEFINITION_BYTES_PER_COLUMN * def.columns().size();
+  /** The text stands for comments, expressions and the members of ENUM and SET. */
+  private long estimateDefinition() {
+    return DEFINITION_BYTES
+        + (long) DEFINITION_BYTES_PER_COLUMN * def.columns().size()
+        + DEFINITION_BYTES_PER_INDEX * def.indexes().size()
+        + def.toString().length();
   }
 
   @Override
@@ -246,7 +254,7 @@ final class TemporaryTable implements Table, TableChange.Contents {
     modified = true;
     undo.forget(this);
     indexes.forEach(index -> index.entries().clear());
-    release(reservedBytes - definitionBytes());
+    release(reservedBytes - definitionBytes);
     nextAutoIncrement = 1;
   }
 

@@ -21,6 +21,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * first consistent read. Used by one thread at a time; {@link #interrupt} is thread-safe.
  */
 public final class EngineTransaction implements Transaction {
+  /** A metadata lock, or the row locks on a leaf with about 150 records. */
+  private static final long LOCK_BYTES = 384;
+
   private final Transactions shared;
   private final IsolationLevel isolation;
   private final boolean readOnly;
@@ -68,7 +71,12 @@ public final class EngineTransaction implements Transaction {
 
   private record Point(
       EngineTransaction of, long position, int metadataLocks, EventBuffer.Mark events)
-      implements Savepoint {}
+      implements Savepoint {
+    @Override
+    public long retainedBytes() {
+      return events.buffer() == null ? 0 : events.buffer().capacity();
+    }
+  }
 
   @Override
   public long id() {
@@ -531,6 +539,11 @@ public final class EngineTransaction implements Transaction {
   @Override
   public void client(Client client) {
     owner.client(client);
+  }
+
+  @Override
+  public long lockBytes() {
+    return LOCK_BYTES * (owner.metadata().count() + (locks == null ? 0 : lockHolder.lockedPages()));
   }
 
   @Override

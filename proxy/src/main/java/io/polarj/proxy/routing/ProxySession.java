@@ -7,11 +7,13 @@ import io.netty.buffer.Unpooled;
 import io.polarj.platform.clock.Clock;
 import io.polarj.proxy.routing.Legs.Leg;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.memory.ConnectionMemory;
 import io.polarj.sql.protocol.link.LinkFrame;
 import io.polarj.sql.protocol.link.LinkFrame.Outcome;
 import io.polarj.sql.protocol.link.LinkFrame.Purpose;
 import io.polarj.sql.protocol.link.LinkFrame.Report;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
+import io.polarj.sql.protocol.packet.Discard;
 import io.polarj.sql.protocol.packet.PacketFramer.Packet;
 import io.polarj.sql.session.transfer.StateChange;
 import java.net.InetAddress;
@@ -41,13 +43,17 @@ public final class ProxySession {
   static final long STOP_LINGER_NANOS = 250_000_000L;
 
   /** What the proxy knows of a client before its login. */
-  public record Client(InetAddress address, boolean tlsOffered, LongSupplier connectionIds) {}
+  public record Client(
+      InetAddress address,
+      boolean tlsOffered,
+      LongSupplier connectionIds,
+      ConnectionMemory memory) {}
 
   private final SessionIo io;
   private final Backends backends;
   private final Clock clock;
   private final Client client;
-  private final SessionStore store = new SessionStore();
+  private final SessionStore store;
   private final Legs legs;
   private final ArrayDeque<Packet> queue = new ArrayDeque<>();
   private long connectionId;
@@ -84,6 +90,7 @@ public final class ProxySession {
     this.backends = backends;
     this.clock = clock;
     this.client = client;
+    store = new SessionStore(client.memory());
     legs = new Legs(io, store);
     sinceNanos = clock.nanoTime();
   }
@@ -279,7 +286,7 @@ public final class ProxySession {
   private static void send(Leg leg, Packet packet, boolean aside, List<StateChange> changes) {
     leg.link.send(
         new LinkFrame.Command(
-            packet.payload(), packet.sequence(), packet.tooLarge(), aside, changes));
+            packet.payload(), packet.sequence(), packet.discard(), aside, changes));
   }
 
   /** Returns null if the request must wait for a primary. */
@@ -333,6 +340,13 @@ public final class ProxySession {
       return;
     }
     leg.state.report(report.changes());
+    if (!store.withinLimit()) {
+      // The client has its reply, so it reads the error after its next command.
+      SqlError error = SqlError.PROXY_MEMORY_LIMIT;
+      writeError(error, error.message(), 1);
+      close(false);
+      return;
+    }
     if (report.outcome() == Outcome.LEAVING) {
       left(leg);
       return;
@@ -383,7 +397,8 @@ public final class ProxySession {
       request.packet.payload().release();
       request =
           new Request(
-              new Packet(Unpooled.wrappedBuffer(report.rest()), report.restSequence(), false));
+              new Packet(
+                  Unpooled.wrappedBuffer(report.rest()), report.restSequence(), Discard.NONE));
     }
     request.primaryOnly = report.outcome() != Outcome.REROUTE;
     if (report.outcome() == Outcome.UNAVAILABLE) {
@@ -470,11 +485,14 @@ public final class ProxySession {
 
   private void sendError(SqlError error, String message) {
     if (request == null ? !greeted : !request.answered) {
-      byte[] text = ((greeted ? "#" + error.sqlState() : "") + message).getBytes(UTF_8);
-      ByteBuf packet = Unpooled.buffer().writeMediumLE(3 + text.length);
-      packet.writeByte(request == null ? 0 : request.packet.sequence() + 1);
-      io.sendToClient(packet.writeByte(0xff).writeShortLE(error.code()).writeBytes(text));
+      writeError(error, message, request == null ? 0 : request.packet.sequence() + 1);
     }
+  }
+
+  private void writeError(SqlError error, String message, int sequence) {
+    byte[] text = ((greeted ? "#" + error.sqlState() : "") + message).getBytes(UTF_8);
+    ByteBuf packet = Unpooled.buffer().writeMediumLE(3 + text.length).writeByte(sequence);
+    io.sendToClient(packet.writeByte(0xff).writeShortLE(error.code()).writeBytes(text));
   }
 
   private void close(boolean orderly) {

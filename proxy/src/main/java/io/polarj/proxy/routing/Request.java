@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
+import io.polarj.sql.protocol.packet.Discard;
 import io.polarj.sql.protocol.packet.PacketFramer.Packet;
 import io.polarj.sql.session.StateKey;
 import java.nio.charset.Charset;
@@ -60,7 +61,9 @@ final class Request {
       case QUERY -> {
         Intent intent = Intent.of(text(ISO_8859_1));
         boolean complete = packet.payload().readableBytes() <= MAX_INSPECTED_BYTES;
-        yield !packet.tooLarge() && (complete || intent == Intent.READ) ? intent : Intent.OTHER;
+        yield packet.discard() == Discard.NONE && (complete || intent == Intent.READ)
+            ? intent
+            : Intent.OTHER;
       }
       case STMT_EXECUTE ->
           statement() == null || opensCursor() ? Intent.OTHER : store.intent(statement());

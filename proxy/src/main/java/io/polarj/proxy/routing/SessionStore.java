@@ -1,5 +1,7 @@
 package io.polarj.proxy.routing;
 
+import io.polarj.sql.memory.Allocation;
+import io.polarj.sql.memory.ConnectionMemory;
 import io.polarj.sql.session.StateKey;
 import io.polarj.sql.session.StateKey.Kind;
 import io.polarj.sql.session.StateReader;
@@ -16,6 +18,12 @@ final class SessionStore {
   /** Reads must see the primary's locks and its copy of bulky state. */
   private static final Set<Kind> PINNING =
       EnumSet.of(Kind.USER_LOCKS, Kind.TEMPORARY_TABLES, Kind.STATEMENT_DATA);
+
+  /** A session with more state reads from the primary, so that no replica needs a copy. */
+  private static final long MAX_OFFLOADED_BYTES = 4 << 20;
+
+  /** An entry in the maps of this object and its copies. */
+  private static final long ENTRY_BYTES = 256;
 
   /** One node's view of the state. */
   final class Copy {
@@ -60,7 +68,24 @@ final class SessionStore {
   private final Map<StateKey, byte[]> entries = new HashMap<>();
   private final Map<StateKey, Intent> intents = new HashMap<>();
   private final List<Copy> copies = new ArrayList<>();
+  private final ConnectionMemory memory;
+  private final Allocation counted;
+  private long bytes;
   private int pinningEntries;
+
+  SessionStore(ConnectionMemory memory) {
+    this.memory = memory;
+    this.counted = memory.allocate();
+  }
+
+  /** Counts the entries. Returns false if the proxy has no memory for them. */
+  boolean withinLimit() {
+    return counted.tryResize(bytes);
+  }
+
+  private static long sizeOf(StateKey key, byte[] value) {
+    return value == null ? 0 : ENTRY_BYTES + key.name().length() + value.length;
+  }
 
   /** The view of a node that knows nothing yet. */
   Copy newCopy() {
@@ -71,7 +96,12 @@ final class SessionStore {
   }
 
   private boolean put(StateKey key, byte[] value) {
-    boolean existed = (value == null ? entries.remove(key) : entries.put(key, value)) != null;
+    byte[] old = value == null ? entries.remove(key) : entries.put(key, value);
+    boolean existed = old != null;
+    bytes += sizeOf(key, value) - sizeOf(key, old);
+    if (key.kind() == Kind.CONTEXT && value != null) {
+      memory.user(new StateReader(value).text());
+    }
     if (PINNING.contains(key.kind())) {
       pinningEntries += (value == null ? 0 : 1) - (existed ? 1 : 0);
     }
@@ -82,7 +112,7 @@ final class SessionStore {
   }
 
   boolean pinnedToPrimary() {
-    return pinningEntries > 0;
+    return pinningEntries > 0 || bytes > MAX_OFFLOADED_BYTES;
   }
 
   /** The text of a prepared statement; empty if there is no such statement. */

@@ -13,6 +13,8 @@ import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.MemberState;
 import io.polarj.polarctrl.topology.Topology;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
+import io.polarj.sql.memory.ConnectionMemory;
+import io.polarj.sql.memory.MemoryPool;
 import io.polarj.sql.protocol.link.LinkFrame;
 import io.polarj.sql.protocol.link.LinkFrame.Command;
 import io.polarj.sql.protocol.link.LinkFrame.Open;
@@ -20,6 +22,7 @@ import io.polarj.sql.protocol.link.LinkFrame.Outcome;
 import io.polarj.sql.protocol.link.LinkFrame.Report;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
 import io.polarj.sql.protocol.link.LinkFrame.Status;
+import io.polarj.sql.protocol.packet.Discard;
 import io.polarj.sql.protocol.packet.PacketFramer.Packet;
 import io.polarj.sql.session.StateKey;
 import io.polarj.sql.session.StateKey.Kind;
@@ -48,6 +51,7 @@ final class ProxySessionTest {
   private final Backends backends = new Backends(Duration.ofSeconds(30));
   private long nanos;
   private long term;
+  private final MemoryPool memory = new MemoryPool(16 << 20);
   private long connectionIds;
   private Client client;
 
@@ -61,7 +65,10 @@ final class ProxySessionTest {
             backends,
             this,
             new ProxySession.Client(
-                InetAddress.getLoopbackAddress(), false, () -> ++connectionIds));
+                InetAddress.getLoopbackAddress(),
+                false,
+                () -> ++connectionIds,
+                new ConnectionMemory(memory)));
     FakeLink running;
     boolean closed;
 
@@ -136,7 +143,7 @@ final class ProxySessionTest {
 
     /** Returns the link that has received the most recent command. */
     FakeLink query(String sql) {
-      session.received(new Packet(Unpooled.copiedBuffer("\3" + sql, UTF_8), 0, false));
+      session.received(new Packet(Unpooled.copiedBuffer("\3" + sql, UTF_8), 0, Discard.NONE));
       acceptLinks();
       return running;
     }
@@ -241,6 +248,17 @@ final class ProxySessionTest {
             "b:START TRANSACTION READ ONLY",
             "b:COMMIT",
             "a:DELETE");
+  }
+
+  @Test
+  void aLargeSessionReadsFromThePrimaryAndEndsAtTheLimitOfTheProxy() {
+    client.run("SET", IDLE, new StateChange(X, new byte[5 << 20]));
+    assertThat(client.run("SELECT", IDLE).node).isEqualTo("a");
+    client.run("SET", IDLE, set(X, 1));
+    assertThat(client.run("SELECT", IDLE).node).isEqualTo("b");
+    client.run("SET", IDLE, new StateChange(X, new byte[15 << 20]));
+    assertThat(client.received).contains("The proxy has no memory");
+    assertThat(client.closed).isTrue();
   }
 
   @Test

@@ -95,6 +95,12 @@ final class LeasedEngine implements ReadOnlyEngine {
     }
 
     @Override
+    public long heapBytes() {
+      ReplicaInstance now = current.get();
+      return now == null ? 0 : now.engine().catalog().heapBytes();
+    }
+
+    @Override
     public List<String> schemas() {
       return read(Catalog::schemas);
     }

@@ -31,7 +31,6 @@ import io.polarj.sql.protocol.auth.Accounts;
 import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.SessionRegistry;
 import io.polarj.sql.session.SessionServices;
-import io.polarj.sql.session.spill.MemoryPool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -220,7 +219,7 @@ final class SqlFront {
                 SystemClock.INSTANCE,
                 startedMillis,
                 Optional.of(new MysqlBinlogFormat())),
-            new SqlEngine(engine, info, MemoryPool.HEAP, node.spillSpace()),
+            new SqlEngine(engine, info, node.spillSpace()),
             accounts,
             node.settings().get(ClientKeys.AUTHENTICATION),
             tls,

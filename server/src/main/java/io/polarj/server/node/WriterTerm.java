@@ -210,6 +210,7 @@ final class WriterTerm {
         server) {
       closeClients();
       userLocks().forgetMoved();
+      server.context().services().sessions().detachedBranches().clear();
       stopService.run();
     }
   }

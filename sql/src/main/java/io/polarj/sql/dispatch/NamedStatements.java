@@ -1,7 +1,10 @@
 package io.polarj.sql.dispatch;
 
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.PreparedPlan;
+import io.polarj.sql.memory.Allocation;
+import io.polarj.sql.memory.HeapSize;
 import io.polarj.sql.metadata.variable.CharsetVariables;
 import io.polarj.sql.parse.ast.NamedCommand;
 import io.polarj.sql.parse.ast.ProgramCommand;
@@ -21,11 +24,13 @@ import java.util.concurrent.ConcurrentHashMap;
 final class NamedStatements implements SessionState.Part {
   private final StatementExecutor executor;
   private final Session session;
+  private final Allocation names;
   private final Map<String, DeferredPlan> statements = new ConcurrentHashMap<>();
 
   NamedStatements(StatementExecutor executor, Session session) {
     this.executor = executor;
     this.session = session;
+    this.names = session.memory().allocate();
     session.statistics().countPreparedStatements(statements::size);
   }
 
@@ -72,6 +77,7 @@ final class NamedStatements implements SessionState.Part {
 
   private void prepare(NamedCommand.Prepare command) {
     remove(command.name());
+    DeferredPlan.requireRoom(session);
     Object text =
         command.fromVariable()
             ? session.variables().user(command.source()).value()
@@ -84,7 +90,30 @@ final class NamedStatements implements SessionState.Part {
     if (prepared.statement() instanceof NamedCommand) {
       throw SqlError.UNSUPPORTED_PS.with();
     }
-    statements.put(command.name(), new DeferredPlan(prepared, session));
+    put(command.name(), new DeferredPlan(prepared, session));
+    session.changed(StateKey.Kind.NAMED_STATEMENT.key(command.name()));
+  }
+
+  private void put(String name, DeferredPlan statement) {
+    try {
+      names.add(nameBytes(name));
+    } catch (SqlException e) {
+      statement.close();
+      throw e;
+    }
+    statements.put(name, statement);
+  }
+
+  private void discard(String name) {
+    DeferredPlan statement = statements.remove(name);
+    if (statement != null) {
+      statement.close();
+      names.add(-nameBytes(name));
+    }
+  }
+
+  private long nameBytes(String name) {
+    return session.stateBytes(HeapSize.of(name));
   }
 
   private PreparedPlan plan(String sql) {
@@ -92,8 +121,10 @@ final class NamedStatements implements SessionState.Part {
   }
 
   private void remove(String name) {
-    statements.remove(name);
-    session.changed(StateKey.Kind.NAMED_STATEMENT.key(name));
+    if (statements.containsKey(name)) {
+      discard(name);
+      session.changed(StateKey.Kind.NAMED_STATEMENT.key(name));
+    }
   }
 
   private DeferredPlan require(String name, String verb) {
@@ -116,7 +147,9 @@ final class NamedStatements implements SessionState.Part {
 
   @Override
   public void restore(String name, byte[] value) {
-    statements.compute(
-        name, (_, _) -> value == null ? null : new DeferredPlan(new StateReader(value)));
+    discard(name);
+    if (value != null) {
+      put(name, new DeferredPlan(new StateReader(value), session));
+    }
   }
 }

@@ -23,6 +23,7 @@ import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.StatementKind;
 import io.polarj.sql.lex.StatementLimits;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.metadata.account.Passwords;
 import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.account.Resource;
@@ -125,8 +126,10 @@ public final class StatementExecutor {
           sql,
           true,
           () -> {
-            MySqlParser.Parsed parsed = parse(sql, options);
-            run(sql, parsed.statement(), parsed.outline(), NO_PARAMETERS, sink);
+            try (Allocation _ = session.memory().allocate(SqlEngine.planningBytes(session, sql))) {
+              MySqlParser.Parsed parsed = parse(sql, options);
+              run(sql, parsed.statement(), parsed.outline(), NO_PARAMETERS, sink);
+            }
           });
     }
   }
@@ -230,6 +233,7 @@ public final class StatementExecutor {
     }
     session.audit().runs(statement, outline, parameters, session.currentSchema());
     new Authorizer(session).check(statement);
+    CatalogLimit.check(statement, session);
     // The plan of any other statement has its warnings.
     if (statement instanceof Statement.Ddl || statement instanceof Statement.Command) {
       outline

@@ -7,6 +7,8 @@ public sealed interface ErrorCode permits SqlError, PartitionError, ReplicationE
   /** The error's number, its SQLSTATE, and its message as a pattern of {@link String#format}. */
   record Definition(int code, String sqlState, String pattern) {}
 
+  int MAX_MESSAGE_LENGTH = 4096;
+
   Definition definition();
 
   default int code() {
@@ -21,8 +23,10 @@ public sealed interface ErrorCode permits SqlError, PartitionError, ReplicationE
     return definition().pattern();
   }
 
+  /** The message is cut, because sessions keep it and an argument can be as large as a packet. */
   default String message(Object... arguments) {
-    return String.format(Locale.ROOT, pattern(), arguments);
+    String message = String.format(Locale.ROOT, pattern(), arguments);
+    return message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH));
   }
 
   /** Creates the exception, formatting the message with the arguments. */

@@ -110,6 +110,35 @@ public enum SqlError implements ErrorCode {
   TOO_MANY_RESULT_COLUMNS(1117, "42000", "Too many columns"),
   OUT_OF_RESOURCES(
       1041, "HY000", "Out of memory. Send smaller values, or give the server more heap"),
+  GLOBAL_CONNECTION_MEMORY_LIMIT(
+      4081,
+      "HY000",
+      "Global connection memory limit %d bytes exceeded. This connection holds %d bytes and needs %d"
+          + " more. Release variables, statements or locks, retry, or give the server more heap"),
+  CONNECTION_MEMORY_LIMIT(
+      4082,
+      "HY000",
+      "Connection memory limit %d bytes exceeded. This connection holds %d bytes and needs %d more."
+          + " Release variables, statements or locks, or raise connection_memory_limit"),
+  CATALOG_MEMORY_LIMIT(
+      1041,
+      "HY000",
+      "Out of memory: the definitions of all objects take about %d bytes. Drop some and purge the"
+          + " recycle bin, or raise the heap and polarj_catalog_memory_limit"),
+  NO_MEMORY_FOR_PACKET(
+      4081,
+      "HY000",
+      "Connection memory limit exceeded: there is no memory for this packet. Send a smaller one,"
+          + " release variables or statements, or retry"),
+  PROXY_MEMORY_LIMIT(
+      4081,
+      "HY000",
+      "Connection closed. The proxy has no memory for the variables and statements of this session."
+          + " Keep fewer, or give the proxy more heap"),
+  MAX_PREPARED_STMT_COUNT_REACHED(
+      1461,
+      "42000",
+      "Can't create more than max_prepared_stmt_count statements (current value: %d)"),
   PS_MANY_PARAM(1390, "HY000", "Prepared statement contains too many placeholders"),
   MALFORMED_PACKET(1835, "HY000", "Malformed communication packet: %s"),
   LONG_DATA_TOO_LARGE(

@@ -3,14 +3,22 @@ package io.polarj.sql.exec;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.polarj.sql.exec.statement.StatementPlan;
+import io.polarj.sql.lex.LexerOptions;
+import io.polarj.sql.lex.StatementSize;
+import io.polarj.sql.memory.HeapSize;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Plans of all sessions. Thread-safe. */
 final class PlanCache {
-  /** A longer statement counts as several entries, because its plan is proportionally larger. */
-  private static final int ENTRY_CHARACTERS = 256;
+  /** Each of the two caches may use this much of the heap, by its estimates. */
+  private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 24;
+
+  /** A view can give a short statement many of these. */
+  private static final long SUBQUERY_OR_TABLE_BYTES = 1024;
+
+  private static final long CONTEXT_BYTES = 64;
 
   /** Outdated entries are looked for once in this many additions, and only after DDL. */
   private static final int ADDITIONS_PER_SWEEP = 256;
@@ -26,17 +34,28 @@ final class PlanCache {
   private volatile long sweptVersion;
 
   PlanCache(int entriesMax) {
+    long minBytes = MAX_BYTES / entriesMax;
     plans =
         Caffeine.newBuilder()
-            .maximumWeight(entriesMax)
-            .<PlanKey, StatementPlan>weigher(
-                (key, plan) -> 1 + key.text().length() / ENTRY_CHARACTERS)
+            .maximumWeight(MAX_BYTES)
+            .<PlanKey, StatementPlan>weigher((key, plan) -> weight(bytes(key, plan), minBytes))
             .build();
     contexts =
         Caffeine.newBuilder()
-            .maximumWeight(entriesMax)
-            .<Text, ParameterContexts>weigher((key, _) -> 1 + key.sql().length() / ENTRY_CHARACTERS)
+            .maximumWeight(MAX_BYTES)
+            .<Text, ParameterContexts>weigher((key, _) ->
+                weight(HeapSize.of(key.sql()) + CONTEXT_BYTES * key.parameterCount(), minBytes))
             .build();
+  }
+
+  private static long bytes(PlanKey key, StatementPlan plan) {
+    return StatementSize.of(key.text(), LexerOptions.DEFAULT).treeBytes(plan.columns().size())
+        + SUBQUERY_OR_TABLE_BYTES
+            * (plan.basis().subQueries().size() + plan.basis().tables().size());
+  }
+
+  private static int weight(long bytes, long minBytes) {
+    return Math.clamp(Math.max(bytes, minBytes), 1, Integer.MAX_VALUE);
   }
 
   /** Saves a binding for each argument of a CALL, and for each session after DDL. */

@@ -24,7 +24,6 @@ import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.session.StoredPrograms;
 import io.polarj.sql.session.monitor.TableActivity;
 import io.polarj.sql.session.result.ResultSink;
-import io.polarj.sql.session.spill.MemoryPool;
 import io.polarj.sql.session.spill.RowQueue;
 import io.polarj.sql.session.spill.StatementMemory;
 import java.util.List;
@@ -44,13 +43,13 @@ final class PlanRunner {
   }
 
   private final ServerInfo server;
-  private final MemoryPool memory;
+
   private final SpillSpace spillSpace;
   private final TableActivity activity;
 
-  PlanRunner(ServerInfo server, MemoryPool memory, SpillSpace spillSpace, TableActivity activity) {
+  PlanRunner(ServerInfo server, SpillSpace spillSpace, TableActivity activity) {
     this.server = server;
-    this.memory = memory;
+
     this.spillSpace = spillSpace;
     this.activity = activity;
   }
@@ -131,7 +130,7 @@ final class PlanRunner {
     if (programs != null) {
       programs.enterPlan(plan.basis().tables(), plan::changes, plan.basis().locksReads());
     }
-    try (StatementMemory kept = StatementMemory.ofStatement(memory, spillSpace, session)) {
+    try (StatementMemory kept = StatementMemory.ofStatement(spillSpace, session)) {
       execution.memory(kept);
       execution.countRowsIn(activity);
       execution.strict(plan.stores());
@@ -152,7 +151,7 @@ final class PlanRunner {
     requireWritable(session);
     Transaction transaction = session.transactions().beginStatement();
     Savepoint before = session.transactions().beforeWrites();
-    try (StatementMemory kept = StatementMemory.ofStatement(memory, spillSpace, session)) {
+    try (StatementMemory kept = StatementMemory.ofStatement(spillSpace, session)) {
       Execution execution = new Execution(null, session, transaction, null);
       execution.memory(kept);
       execution.countRowsIn(activity);
@@ -165,7 +164,7 @@ final class PlanRunner {
 
   /** Returns the storage for a cursor, which the caller must close. */
   RowQueue newCursorRows(Session session) {
-    return new RowQueue(StatementMemory.ofCursor(memory, spillSpace, session));
+    return new RowQueue(StatementMemory.ofCursor(spillSpace, session));
   }
 
   private void requireWritable(Session session, StatementPlan plan) {

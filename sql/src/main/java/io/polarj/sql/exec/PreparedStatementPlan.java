@@ -5,6 +5,7 @@ import io.polarj.sql.parse.ast.Outline;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.value.type.ParameterType;
+import java.lang.ref.WeakReference;
 import java.util.Arrays;
 import java.util.List;
 
@@ -19,7 +20,10 @@ final class PreparedStatementPlan implements PreparedPlan {
   private final int parameterCount;
   private final List<ResultColumn> columns;
   private ParameterContexts contexts = ParameterContexts.UNKNOWN;
-  private StatementPlan plan;
+
+  /** Only the plan cache keeps plans alive, so that its limit covers them all. */
+  private WeakReference<StatementPlan> recent;
+
   private String planKey;
   private ParameterType[] types;
 
@@ -81,6 +85,7 @@ final class PreparedStatementPlan implements PreparedPlan {
 
   /** Returns the most recent plan if it is still valid for these types, or null. */
   StatementPlan current(String sessionKey, ParameterType[] givenTypes) {
+    StatementPlan plan = recent == null ? null : recent.get();
     return plan != null
             && plan.basis().cacheable()
             && plan.basis().current()
@@ -91,7 +96,7 @@ final class PreparedStatementPlan implements PreparedPlan {
   }
 
   void current(StatementPlan newPlan, String sessionKey, ParameterType[] newTypes) {
-    plan = newPlan;
+    recent = new WeakReference<>(newPlan);
     planKey = sessionKey;
     types = newTypes;
   }

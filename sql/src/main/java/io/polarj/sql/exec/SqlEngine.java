@@ -23,6 +23,8 @@ import io.polarj.sql.lex.Digest;
 import io.polarj.sql.lex.DigestedStatement;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.StatementLimits;
+import io.polarj.sql.lex.StatementSize;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
@@ -34,7 +36,6 @@ import io.polarj.sql.session.Session;
 import io.polarj.sql.session.monitor.TableActivity;
 import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.session.result.ResultSink;
-import io.polarj.sql.session.spill.MemoryPool;
 import io.polarj.sql.session.spill.RowQueue;
 import java.util.List;
 import java.util.Map;
@@ -62,11 +63,11 @@ public final class SqlEngine {
   private volatile ReplicaControl replicaControl = ReplicaControl.NONE;
 
   public SqlEngine(Engine engine, ServerInfo server) {
-    this(engine, server, MemoryPool.HEAP, SpillSpace.inSystemDirectory());
+    this(engine, server, SpillSpace.inSystemDirectory());
   }
 
-  /** Statements keep their rows in {@code memory}, and the excess in {@code spillSpace}. */
-  public SqlEngine(Engine engine, ServerInfo server, MemoryPool memory, SpillSpace spillSpace) {
+  /** Rows that do not fit in the memory of their session go to {@code spillSpace}. */
+  public SqlEngine(Engine engine, ServerInfo server, SpillSpace spillSpace) {
     this.engine = engine;
     this.server = server;
     this.tableActivity = new TableActivity(engine.catalog());
@@ -80,12 +81,23 @@ public final class SqlEngine {
     CatalogTables catalogTables = new CatalogTables(engine.catalog());
     this.binder = new Binder(catalogTables);
     this.plans = new PlanProvider(engine, informationSchema, catalogTables, binder);
-    this.runner = new PlanRunner(server, memory, spillSpace, tableActivity);
+    this.runner = new PlanRunner(server, spillSpace, tableActivity);
     this.ddlRunner = new DdlRunner(engine, server, catalogTables, binder, plans, runner);
   }
 
   /** Prepares a statement with {@code ?} parameters. */
   public PreparedPlan prepare(Session session, String sql) {
+    try (Allocation _ = session.memory().allocate(planningBytes(session, sql))) {
+      return parseAndBind(session, sql);
+    }
+  }
+
+  /** The memory that parsing and planning a statement need. */
+  public static long planningBytes(Session session, String sql) {
+    return StatementSize.of(sql, session.variables().parserOptions().lexer()).planningBytes();
+  }
+
+  private PreparedPlan parseAndBind(Session session, String sql) {
     MySqlParser.Parsed parsed = MySqlParser.parse(sql, session.variables().parserOptions());
     if (parsed.parameterCount() > StatementLimits.MAX_PLACEHOLDERS) {
       throw SqlError.PS_MANY_PARAM.with();
@@ -156,21 +168,30 @@ public final class SqlEngine {
     }
     session.statistics().parameterized(sql, digest.text());
     Object[] parameters = digest.parameters();
+    Allocation planning = session.memory().allocate();
     Supplier<Statement> statement =
         () -> {
+          planning.resize(planningBytes(session, digest.text()));
           MySqlParser.Parsed parsed = MySqlParser.parse(digest, sql, options);
           if (parsed.parameterCount() != parameters.length) {
             parsed.requireNoParameters();
           }
           return parsed.statement();
         };
-    runner.run(
-        session,
-        parameters,
-        sink,
-        (fresh, sizeClasses) ->
-            plans.cached(
-                session, digest.text(), statement, Parameters.of(parameters), fresh, sizeClasses));
+    try (planning) {
+      runner.run(
+          session,
+          parameters,
+          sink,
+          (fresh, sizeClasses) ->
+              plans.cached(
+                  session,
+                  digest.text(),
+                  statement,
+                  Parameters.of(parameters),
+                  fresh,
+                  sizeClasses));
+    }
   }
 
   public void load(Session session, LoadData load, FileSource files, ResultSink sink) {
@@ -222,7 +243,7 @@ public final class SqlEngine {
     return plans.cacheMisses();
   }
 
-  /** The status variables of the plan cache. */
+  /** The status variables of the plan cache . */
   public Map<String, Long> status() {
     return Map.of(
         "Polarj_plan_cache_hits",

@@ -23,6 +23,7 @@ public class EvalContext {
   private boolean strict;
   private boolean ignore;
   private StatementMemory memory;
+  private LargeValues largeValues;
 
   public EvalContext(Object[] parameters, Session session) {
     this.parameters = parameters == null ? NONE : parameters;
@@ -98,6 +99,7 @@ public class EvalContext {
 
   public void memory(StatementMemory statementMemory) {
     memory = statementMemory;
+    largeValues = null;
   }
 
   public StatementMemory memory() {
@@ -105,6 +107,17 @@ public class EvalContext {
       memory = StatementMemory.unlimited(settings);
     }
     return memory;
+  }
+
+  int largeValueCount() {
+    return largeValues == null ? 0 : largeValues.count();
+  }
+
+  LargeValues largeValues() {
+    if (largeValues == null) {
+      largeValues = new LargeValues(memory());
+    }
+    return largeValues;
   }
 
   /** Reserves memory until the statement ends, for state that cannot spill. */

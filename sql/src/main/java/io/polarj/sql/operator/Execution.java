@@ -138,11 +138,14 @@ public final class Execution extends EvalContext implements SearchContext {
     return tables[ordinal];
   }
 
-  /** Checks for KILL. Operators that read many rows call it once per row. */
+  /** Checks for KILL and counts locks. Operators that read many rows call it once per row. */
   @Override
   public void tick() {
     if (++ticks == nextCheckTick) {
       check();
+      if (transaction != null && workerCounts == null) {
+        session().transactions().countLocks();
+      }
     }
   }
 

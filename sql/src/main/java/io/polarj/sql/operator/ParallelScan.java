@@ -1,9 +1,9 @@
 package io.polarj.sql.operator;
 
 import io.polarj.engine.api.RowCursor;
+import io.polarj.sql.memory.HeapSize;
 import io.polarj.sql.metadata.variable.QueryVariables;
 import io.polarj.sql.session.monitor.StatusCounter;
-import io.polarj.sql.session.spill.HeapSize;
 import io.polarj.sql.session.spill.Reservation;
 import io.polarj.sql.session.spill.StatementMemory;
 import java.util.ArrayDeque;

@@ -4,6 +4,8 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.lex.LexerOptions;
+import io.polarj.sql.lex.StatementSize;
 import io.polarj.sql.metadata.event.Event;
 import io.polarj.sql.metadata.program.CreationContext;
 import io.polarj.sql.metadata.program.Routine;
@@ -18,8 +20,7 @@ import java.util.function.Function;
 
 /** Parses the stored text of routines, triggers and events, and caches the trees. Thread-safe. */
 public final class Programs {
-  private static final int CACHED_CHARACTERS = 2 << 20;
-  private static final int ENTRY_OVERHEAD = 256;
+  private static final long CACHED_BYTES = Runtime.getRuntime().maxMemory() / 32;
 
   /** Releases the programs that were dropped or replaced. */
   private static final Duration MAX_IDLE = Duration.ofMinutes(10);
@@ -39,9 +40,12 @@ public final class Programs {
     return Caffeine.newBuilder()
         .executor(Runnable::run)
         .expireAfterAccess(MAX_IDLE)
-        .maximumWeight(CACHED_CHARACTERS)
-        .<K, Program>weigher(
-            (key, _) -> ENTRY_OVERHEAD + Math.min(body.apply(key).length(), CACHED_CHARACTERS / 8))
+        .maximumWeight(CACHED_BYTES)
+        .<K, Program>weigher((key, _) ->
+            Math.clamp(
+                StatementSize.of(body.apply(key), LexerOptions.DEFAULT).treeBytes(0),
+                1,
+                Integer.MAX_VALUE))
         .build();
   }
 

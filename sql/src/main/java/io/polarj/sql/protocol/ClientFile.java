@@ -66,8 +66,8 @@ final class ClientFile extends InputStream {
   }
 
   private boolean hasData() throws IOException {
-    if (!ended && !payload.isReadable() && receive().tooLarge()) {
-      throw SqlError.PACKET_TOO_LARGE.with();
+    if (!ended && !payload.isReadable()) {
+      receive().discard().requireNone();
     }
     return !ended;
   }

@@ -8,12 +8,14 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.lex.StatementSplitter;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.metadata.account.Resource;
 import io.polarj.sql.metadata.variable.CharsetVariables;
 import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.protocol.packet.Capabilities;
+import io.polarj.sql.protocol.packet.Discard;
 import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.packet.PacketFramer;
 import io.polarj.sql.protocol.packet.PacketReader;
@@ -63,6 +65,13 @@ public final class CommandPhase implements AutoCloseable {
   private static final int BINLOG_DUMP_GTID = 0x1e;
   private static final int RESET_CONNECTION = 0x1f;
 
+  /** The copies of a large command: as bytes, as text, as its values, and as rows and undo. */
+  private static final int COMMAND_COPIES = 5;
+
+  /** A command up to this size always runs, so that a connection can release what it holds. */
+  private static final int UNCOUNTED_BYTES = 16 * 1024;
+
+  private final Allocation commandMemory;
   private final PacketChannel channel;
   private final Session session;
   private final ServerInfo server;
@@ -83,6 +92,7 @@ public final class CommandPhase implements AutoCloseable {
   CommandPhase(
       PacketChannel channel, ServerContext server, Session session, Handshake handshake, int caps) {
     this.channel = channel;
+    this.commandMemory = session.memory().allocate();
     this.session = session;
     this.server = server.engine().server();
     this.handshake = handshake;
@@ -186,22 +196,35 @@ public final class CommandPhase implements AutoCloseable {
       PacketReader in = new PacketReader(packet.payload());
       int command = in.readByte();
       count(command);
+      Discard discard = admit(packet);
       // The client reads no reply to the first three, so they must not send an error either.
       switch (command) {
         case QUIT -> ended = true;
         case STMT_CLOSE -> prepared.close(in);
-        case STMT_SEND_LONG_DATA -> prepared.sendLongData(in, packet.tooLarge());
-        case STMT_EXECUTE -> prepared.execute(in, packet.tooLarge());
-        default -> dispatch(command, packet.reader());
+        case STMT_SEND_LONG_DATA -> prepared.sendLongData(in, discard);
+        case STMT_EXECUTE -> prepared.execute(in, discard);
+        default -> {
+          discard.requireNone();
+          dispatch(command, in);
+        }
       }
     } catch (SqlException e) {
       fail(e);
     } catch (OutOfMemoryError e) {
       fail(SqlError.OUT_OF_RESOURCES.with());
     } finally {
+      commandMemory.close();
       packet.payload().release();
     }
     unfinished = null;
+  }
+
+  /** Counts the memory for running a command. Without it, the command is treated as discarded. */
+  private Discard admit(PacketFramer.Packet packet) {
+    long bytes = packet.payload().readableBytes();
+    return bytes <= UNCOUNTED_BYTES || commandMemory.tryResize(COMMAND_COPIES * bytes)
+        ? packet.discard()
+        : Discard.NO_MEMORY;
   }
 
   /** Whether the last command has asked for the binary log, which {@link #dump} then sends. */

@@ -31,7 +31,7 @@ final class Connection implements ServedConnection, Runnable {
 
   @Override
   public void run() {
-    DirectPackets packets = new DirectPackets(accepted, ioHandlers, server, session.statistics());
+    DirectPackets packets = new DirectPackets(accepted, ioHandlers, server, session);
     channel = packets;
     server.services().sessions().add(session, packets::close);
     try {

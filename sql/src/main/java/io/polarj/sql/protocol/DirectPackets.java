@@ -3,13 +3,16 @@ package io.polarj.sql.protocol;
 import io.netty.channel.Channel;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.handler.ssl.SslHandler;
+import io.polarj.sql.memory.ConnectionMemory;
 import io.polarj.sql.protocol.packet.BlockingChannel;
 import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.sql.protocol.packet.CompressionCodec;
 import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.packet.PacketFramer;
 import io.polarj.sql.protocol.packet.PacketWriter;
+import io.polarj.sql.protocol.packet.ReadAhead;
 import io.polarj.sql.session.ClientTls;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.session.monitor.SessionStatistics;
 import io.polarj.sql.session.monitor.StatusCounter;
 import java.util.function.BooleanSupplier;
@@ -26,7 +29,9 @@ final class DirectPackets implements PacketChannel {
   private final SessionStatistics statistics;
   private final ServerContext server;
   private final PacketWriter writer;
-  private PacketFramer framer = new PacketFramer(PacketFramer.LOGIN_LIMIT_BYTES);
+  private final ConnectionMemory memory;
+  private final ReadAhead readAhead;
+  private PacketFramer framer;
   private CompressionCodec compression;
   private long countedReceived;
   private long countedSent;
@@ -36,11 +41,11 @@ final class DirectPackets implements PacketChannel {
   /** The calling thread becomes the owner. */
   @SuppressWarnings("FutureReturnValueIgnored") // A failed write reaches the pipeline.
   DirectPackets(
-      Channel accepted,
-      IoHandlerFactory ioHandlers,
-      ServerContext server,
-      SessionStatistics statistics) {
-    this.statistics = statistics;
+      Channel accepted, IoHandlerFactory ioHandlers, ServerContext server, Session session) {
+    this.statistics = session.statistics();
+    this.memory = session.memory();
+    this.readAhead = new ReadAhead(accepted, memory);
+    this.framer = new PacketFramer(PacketFramer.LOGIN_LIMIT_BYTES, memory);
     this.server = server;
     io =
         new BlockingChannel<>(
@@ -48,7 +53,8 @@ final class DirectPackets implements PacketChannel {
             ioHandlers,
             PacketFramer.Packet.class,
             packet -> packet.payload().release(),
-            framer);
+            framer,
+            readAhead);
     writer =
         new PacketWriter(
             accepted.alloc(),
@@ -57,7 +63,7 @@ final class DirectPackets implements PacketChannel {
               io.flush();
               io.awaitWritable(writeTimeoutSeconds);
             },
-            statistics);
+            session);
   }
 
   @Override
@@ -73,6 +79,9 @@ final class DirectPackets implements PacketChannel {
 
   @Override
   public PacketFramer.Packet read(long idleSeconds, long stallSeconds) throws Closed {
+    if (io.channel().isActive() && !io.channel().isWritable()) {
+      io.awaitWritable(writeTimeoutSeconds); // Otherwise short replies that are never read pile up.
+    }
     if (compression != null) {
       compression.deliver();
     }
@@ -81,6 +90,7 @@ final class DirectPackets implements PacketChannel {
     if (packet == null) {
       throw new Closed("the server is draining", null);
     }
+    readAhead.taken(packet);
     if (compression == null) {
       statistics.add(
           StatusCounter.BYTES_RECEIVED, (long) HEADER_BYTES + packet.payload().readableBytes());
@@ -114,7 +124,8 @@ final class DirectPackets implements PacketChannel {
     writer.handOver();
     writer.stopCountingBytes();
     compression =
-        CompressionCodec.install(io.channel().pipeline(), chosen, () -> io.backlog() < MAX_BACKLOG);
+        CompressionCodec.install(
+            io.channel().pipeline(), chosen, memory, () -> io.backlog() < MAX_BACKLOG);
   }
 
   @Override

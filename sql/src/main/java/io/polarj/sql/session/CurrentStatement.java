@@ -2,6 +2,7 @@ package io.polarj.sql.session;
 
 import io.polarj.platform.clock.Clock;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.memory.ConnectionMemory;
 import io.polarj.sql.metadata.account.Passwords;
 import io.polarj.sql.session.cpu.ProcessorShare;
 import io.polarj.sql.session.monitor.StatementDigest;
@@ -158,7 +159,7 @@ public final class CurrentStatement {
         : Objects.requireNonNullElse(waitState, "executing");
   }
 
-  ProcessInfo process(long connectionId, String account, String schema) {
+  ProcessInfo process(long connectionId, String account, String schema, ConnectionMemory memory) {
     String running = text;
     int at = account.lastIndexOf('@');
     return new ProcessInfo(
@@ -169,6 +170,8 @@ public final class CurrentStatement {
         running == null ? "Sleep" : "Query",
         Math.max(0, (clock.wallMillis() - sinceMillis) / 1000),
         running == null ? "" : state(),
-        running == null ? null : Passwords.redact(running));
+        running == null ? null : Passwords.redact(running),
+        memory.usedBytes(),
+        memory.maxBytes());
   }
 }

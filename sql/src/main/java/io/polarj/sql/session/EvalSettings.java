@@ -1,5 +1,6 @@
 package io.polarj.sql.session;
 
+import io.polarj.sql.memory.ConnectionMemory;
 import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.metadata.variable.SystemVariable;
 import io.polarj.sql.metadata.variable.Variables;
@@ -34,5 +35,10 @@ public interface EvalSettings {
 
   default boolean sqlMode(SqlMode flag) {
     return variable(Variables.SQL_MODE).has(flag);
+  }
+
+  /** Where values are counted that exist only during one call. */
+  default ConnectionMemory memory() {
+    return ConnectionMemory.unlimited();
   }
 }

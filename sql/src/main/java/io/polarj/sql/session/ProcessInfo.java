@@ -9,7 +9,9 @@ public record ProcessInfo(
     String command,
     long seconds,
     String state,
-    String statement) {
+    String statement,
+    long memoryBytes,
+    long maxMemoryBytes) {
 
   /** The values in the column order of information_schema.PROCESSLIST. */
   public Object[] toRow() {

@@ -3,11 +3,13 @@ package io.polarj.sql.session;
 import io.polarj.engine.api.Client;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.LogPosition;
-import io.polarj.engine.temporary.TemporaryMemory;
 import io.polarj.engine.temporary.TemporaryTables;
+import io.polarj.sql.memory.Allocation;
+import io.polarj.sql.memory.ConnectionMemory;
+import io.polarj.sql.memory.MemoryPool;
 import io.polarj.sql.metadata.account.Privileges;
+import io.polarj.sql.metadata.variable.MemoryVariables;
 import io.polarj.sql.metadata.variable.SystemVariable;
-import io.polarj.sql.metadata.variable.TableVariables;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.session.monitor.SessionStatistics;
 import io.polarj.sql.session.monitor.StatusCounter;
@@ -20,8 +22,12 @@ import java.util.function.Consumer;
  * #kill}, {@link #process} and the {@link EvalSettings}.
  */
 public final class Session implements EvalSettings {
+  /** The state itself, its encoded form, and the frame that carries it. */
+  private static final int PROXIED_STATE_COPIES = 3;
+
   private final long connectionId;
   private final SessionServices services;
+  private final ConnectionMemory memory;
   private final SessionVariables variables;
   private final SessionSecurity security;
   private final CurrentDatabase database;
@@ -44,6 +50,7 @@ public final class Session implements EvalSettings {
   private final Client client = new SessionClient(this);
   private final SessionPlanKey planKey = new SessionPlanKey();
   private Consumer<StateKey> changes = _ -> {};
+  private int stateCopies = 1;
   private StoredPrograms programs;
 
   public Session(long connectionId, SessionServices services, boolean readOnlyListener) {
@@ -51,12 +58,18 @@ public final class Session implements EvalSettings {
     this.services = services;
     Engine engine = services.engine();
     services.globals().follow(engine.catalog());
-    this.variables = new SessionVariables(services.globals(), connectionId, this::changed);
-    this.security = new SessionSecurity(engine, variables);
+    this.memory =
+        new ConnectionMemory(
+            services.sessions().memory(),
+            () -> variable(MemoryVariables.CONNECTION_LIMIT),
+            this::globalMemoryLimit);
+    this.variables =
+        new SessionVariables(services.globals(), connectionId, this::changed, this::allocateState);
+    this.security = new SessionSecurity(engine, variables, memory);
     this.database = new CurrentDatabase(services, variables, security);
     this.statement = new CurrentStatement(services.clock());
-    this.warnings = new Warnings(variables);
-    TableLocks tableLocks = new TableLocks(engine, client);
+    this.warnings = new Warnings(variables, memory.allocate(), this::stateBytes);
+    TableLocks tableLocks = new TableLocks(engine, client, memory.allocate());
     this.locks = new SessionLocks(engine, this, tableLocks);
     this.ddl = new SessionDdl(this, tableLocks);
     this.writes = new WriteAdmission(services, readOnlyListener, security, locks);
@@ -66,14 +79,28 @@ public final class Session implements EvalSettings {
     this.temporaryTables =
         new TemporaryTables(
             engine::catalog,
-            new TemporaryMemory(
-                services.sessions().temporaryBytes(),
-                () -> variables.get(TableVariables.TEMPORARY_TABLE_MEMORY)));
+            new TemporaryTableMemory(
+                services.sessions().temporaryBytes(), variables, memory.allocate()));
     this.transactions =
         new SessionTransaction(
-            engine, client, tableLocks, consistency, variables, temporaryTables, placement, writes);
+            engine,
+            client,
+            tableLocks,
+            consistency,
+            variables,
+            temporaryTables,
+            placement,
+            writes,
+            memory);
     this.xa = new SessionXa(this, transactions);
     this.audit = new SessionAudit(this, services.sessions().audit());
+  }
+
+  /** The pool has its share of the heap that the catalog leaves. */
+  private long globalMemoryLimit() {
+    return Math.min(
+        variable(MemoryVariables.GLOBAL_LIMIT),
+        MemoryPool.limitBeside(services.engine().catalog().heapBytes()));
   }
 
   public long connectionId() {
@@ -82,6 +109,21 @@ public final class Session implements EvalSettings {
 
   public SessionServices services() {
     return services;
+  }
+
+  @Override
+  public ConnectionMemory memory() {
+    return memory;
+  }
+
+  /** The memory for state of that size, including the copies that a proxied session reports. */
+  public long stateBytes(long bytes) {
+    return bytes * stateCopies;
+  }
+
+  /** Counts state that a proxied session reports, or throws error 4081 or 4082. */
+  public Allocation allocateState(long bytes) {
+    return memory.allocate(stateBytes(bytes));
   }
 
   public SessionVariables variables() {
@@ -209,11 +251,13 @@ public final class Session implements EvalSettings {
 
   /** This session's row in the process list. */
   public ProcessInfo process() {
-    return binlog.process(statement.process(connectionId, security.user(), database.name()));
+    return binlog.process(
+        statement.process(connectionId, security.user(), database.name(), memory));
   }
 
   public void onChange(Consumer<StateKey> listener) {
     changes = listener;
+    stateCopies = PROXIED_STATE_COPIES;
   }
 
   /** Notes that an entry of the {@code SessionState} may have changed. */

@@ -165,6 +165,8 @@ public final class SessionBinlog {
             command,
             idle.seconds(),
             "Sending binlog events",
-            null);
+            null,
+            idle.memoryBytes(),
+            idle.maxMemoryBytes());
   }
 }

@@ -5,6 +5,7 @@ import io.polarj.engine.api.TransactionStatus;
 import io.polarj.sql.audit.AuditClass;
 import io.polarj.sql.audit.AuditLog;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.memory.MemoryPool;
 import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.account.Privileges;
@@ -38,13 +39,29 @@ public final class SessionRegistry {
   private final AtomicLong nextId = new AtomicLong(1);
   private final ConcurrentSkipListMap<Long, Entry> sessions = new ConcurrentSkipListMap<>();
   private final AuditLog audit;
+  private final MemoryPool memory;
+  private final DetachedBranches detachedBranches;
 
   public SessionRegistry() {
     this(AuditLog.off());
   }
 
   public SessionRegistry(AuditLog audit) {
+    this(audit, MemoryPool.HEAP);
+  }
+
+  public SessionRegistry(AuditLog audit, MemoryPool memory) {
     this.audit = audit;
+    this.memory = memory;
+    this.detachedBranches = new DetachedBranches(memory);
+  }
+
+  public MemoryPool memory() {
+    return memory;
+  }
+
+  public DetachedBranches detachedBranches() {
+    return detachedBranches;
   }
 
   public AuditLog audit() {
@@ -84,6 +101,7 @@ public final class SessionRegistry {
   }
 
   public void remove(Session session) {
+    session.memory().close();
     slots.release(session);
     accountUsage.logOut(session);
     statistics.disconnect(session.statistics());

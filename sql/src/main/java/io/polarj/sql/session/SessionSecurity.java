@@ -2,6 +2,7 @@ package io.polarj.sql.session;
 
 import io.polarj.engine.api.EngineInfo;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.memory.ConnectionMemory;
 import io.polarj.sql.metadata.account.Account;
 import io.polarj.sql.metadata.account.AccountCatalog;
 import io.polarj.sql.metadata.account.AccountName;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 public final class SessionSecurity {
   private final EngineInfo engine;
   private final SessionVariables variables;
+  private final ConnectionMemory memory;
   private Set<String> configuredUsers = Set.of();
   private Privileges privileges = Privileges.none(new AccountName("", ""));
 
@@ -37,7 +39,8 @@ public final class SessionSecurity {
   private boolean tlsOffered;
   private Function<String, Credentials> configuredCredentials = _ -> Credentials.NONE;
 
-  SessionSecurity(EngineInfo engine, SessionVariables variables) {
+  SessionSecurity(EngineInfo engine, SessionVariables variables, ConnectionMemory memory) {
+    this.memory = memory;
     this.engine = engine;
     this.variables = variables;
   }
@@ -88,6 +91,7 @@ public final class SessionSecurity {
 
   public void user(String value) {
     user = value;
+    memory.user(value);
   }
 
   public ClientTls tls() {

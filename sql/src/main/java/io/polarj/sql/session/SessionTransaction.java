@@ -9,6 +9,9 @@ import io.polarj.engine.api.TransactionStatus;
 import io.polarj.engine.temporary.TemporaryTables;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.memory.Allocation;
+import io.polarj.sql.memory.ConnectionMemory;
+import io.polarj.sql.memory.HeapSize;
 import io.polarj.sql.metadata.variable.SystemVariable;
 import io.polarj.sql.metadata.variable.VariableValues;
 import io.polarj.sql.metadata.variable.Variables;
@@ -20,7 +23,10 @@ import java.util.List;
  * named savepoints. Only {@link #interrupt} is thread-safe.
  */
 public final class SessionTransaction {
-  private record Named(String name, Savepoint savepoint, int temporarySavepoint) {}
+  private record Named(
+      String name, Savepoint savepoint, int temporarySavepoint, Allocation memory) {}
+
+  private static final long SAVEPOINT_BYTES = 256;
 
   private final TransactionEngine engine;
   private final Client client;
@@ -30,6 +36,8 @@ public final class SessionTransaction {
   private final TemporaryTables temporaryTables;
   private final SessionPlacement placement;
   private final WriteAdmission writes;
+  private final ConnectionMemory memory;
+  private final Allocation locks;
   private final List<Named> savepoints = new ArrayList<>();
   private volatile Transaction current;
   private volatile boolean used;
@@ -59,7 +67,10 @@ public final class SessionTransaction {
       SessionVariables variables,
       TemporaryTables temporaryTables,
       SessionPlacement placement,
-      WriteAdmission writes) {
+      WriteAdmission writes,
+      ConnectionMemory memory) {
+    this.memory = memory;
+    this.locks = memory.allocate();
     this.writes = writes;
     this.placement = placement;
     this.temporaryTables = temporaryTables;
@@ -89,6 +100,7 @@ public final class SessionTransaction {
   /** Like {@link #require}, for a statement that is about to open tables. */
   public Transaction beginStatement() {
     if (current != null && !(inSubstatement() && statementOpenedTables)) {
+      countLocks();
       current.beginStatement();
     }
     statementOpenedTables = true;
@@ -96,6 +108,18 @@ public final class SessionTransaction {
       consistency.awaitReadable();
     }
     return require();
+  }
+
+  /**
+   * Counts the locks taken so far, and throws if they exceed a limit. Called at the start of each
+   * statement and every few hundred rows. The transaction can still commit or roll back.
+   */
+  public void countLocks() {
+    locks.resize(lockBytes());
+  }
+
+  long lockBytes() {
+    return current == null ? 0 : current.lockBytes();
   }
 
   private Transaction begin() {
@@ -251,7 +275,7 @@ public final class SessionTransaction {
     } finally {
       substatements--;
       locksAllReads = outerLocksAllReads;
-      savepoints.clear();
+      dropSavepointsFrom(0);
       savepoints.addAll(outerSavepoints);
     }
   }
@@ -359,8 +383,19 @@ public final class SessionTransaction {
     if (current == null && autocommit() && !inSubstatement()) {
       return; // autocommit: MySQL accepts it without effect
     }
-    savepoints.removeIf(entry -> entry.name().equalsIgnoreCase(name));
-    savepoints.add(new Named(name, require().savepoint(), temporaryTables.undo().savepoint()));
+    Savepoint point = require().savepoint();
+    Allocation size = memory.allocate(SAVEPOINT_BYTES + HeapSize.of(name) + point.retainedBytes());
+    int replaced = find(name);
+    if (replaced >= 0) {
+      savepoints.remove(replaced).memory().close();
+    }
+    savepoints.add(new Named(name, point, temporaryTables.undo().savepoint(), size));
+  }
+
+  private void dropSavepointsFrom(int position) {
+    while (savepoints.size() > position) {
+      savepoints.removeLast().memory().close();
+    }
   }
 
   public void rollbackTo(String name) {
@@ -368,12 +403,11 @@ public final class SessionTransaction {
     int at = indexOf(name);
     current.rollbackTo(savepoints.get(at).savepoint());
     temporaryTables.undo().rollbackTo(savepoints.get(at).temporarySavepoint());
-    savepoints.subList(at + 1, savepoints.size()).clear();
+    dropSavepointsFrom(at + 1);
   }
 
   public void release(String name) {
-    int at = indexOf(name);
-    savepoints.subList(at, savepoints.size()).clear();
+    dropSavepointsFrom(indexOf(name));
   }
 
   void interrupt() {
@@ -384,12 +418,20 @@ public final class SessionTransaction {
   }
 
   private int indexOf(String name) {
+    int at = find(name);
+    if (at < 0) {
+      throw SqlError.SP_DOES_NOT_EXIST.with("SAVEPOINT", name);
+    }
+    return at;
+  }
+
+  private int find(String name) {
     for (int i = savepoints.size() - 1; i >= 0; i--) {
       if (savepoints.get(i).name().equalsIgnoreCase(name)) {
         return i;
       }
     }
-    throw SqlError.SP_DOES_NOT_EXIST.with("SAVEPOINT", name);
+    return -1;
   }
 
   XaState xaState() {
@@ -412,7 +454,8 @@ public final class SessionTransaction {
     used = false;
     withSnapshot = false;
     characteristics = null;
-    savepoints.clear();
+    dropSavepointsFrom(0);
+    locks.close();
     temporaryTables.undo().commit();
     return transaction;
   }

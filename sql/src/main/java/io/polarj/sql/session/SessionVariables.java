@@ -1,5 +1,7 @@
 package io.polarj.sql.session;
 
+import io.polarj.sql.memory.Allocation;
+import io.polarj.sql.memory.HeapSize;
 import io.polarj.sql.metadata.variable.CharsetVariables;
 import io.polarj.sql.metadata.variable.GlobalVariables;
 import io.polarj.sql.metadata.variable.SystemVariable;
@@ -13,17 +15,30 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /** A session's system variables and user variables. Used by the connection's thread only. */
 public final class SessionVariables {
+  /** A user variable's entries in this object and in the session's reported state. */
+  private static final long ENTRY_BYTES = 160;
+
+  /** A counted value for a user variable. Its holder assigns it or closes the allocation. */
+  public record Counted(String name, UserVariable value, Allocation allocation) {}
+
   private final GlobalVariables globals;
   private final long connectionId;
   private final Consumer<StateKey> changes;
-  private final Map<String, UserVariable> userVariables = new HashMap<>();
+  private final LongFunction<Allocation> allocator;
+  private final Map<String, Counted> userVariables = new HashMap<>();
   private VariableValues values;
 
-  SessionVariables(GlobalVariables globals, long connectionId, Consumer<StateKey> changes) {
+  SessionVariables(
+      GlobalVariables globals,
+      long connectionId,
+      Consumer<StateKey> changes,
+      LongFunction<Allocation> allocator) {
+    this.allocator = allocator;
     this.globals = globals;
     this.connectionId = connectionId;
     this.changes = changes;
@@ -32,6 +47,7 @@ public final class SessionVariables {
 
   void reset() {
     userVariables.keySet().forEach(name -> changes.accept(StateKey.Kind.USER_VARIABLE.key(name)));
+    userVariables.values().forEach(variable -> variable.allocation().close());
     userVariables.clear();
     values = defaults();
   }
@@ -84,17 +100,45 @@ public final class SessionVariables {
   }
 
   public UserVariable user(String name) {
-    return userVariables.getOrDefault(name.toLowerCase(Locale.ROOT), UserVariable.UNSET);
+    Counted variable = userVariables.get(name.toLowerCase(Locale.ROOT));
+    return variable == null ? UserVariable.UNSET : variable.value();
   }
 
   public void user(String name, UserVariable value) {
-    restoreUser(name, value);
-    changes.accept(StateKey.Kind.USER_VARIABLE.key(name.toLowerCase(Locale.ROOT)));
+    assign(count(name, value));
+  }
+
+  /** Throws if there is no memory for the value. NULL needs none, so it can always be assigned. */
+  public Counted count(String name, UserVariable value) {
+    long bytes =
+        value.equals(UserVariable.UNSET)
+            ? 0
+            : ENTRY_BYTES + HeapSize.of(name) + HeapSize.of(value.value());
+    return new Counted(name.toLowerCase(Locale.ROOT), value, allocator.apply(bytes));
+  }
+
+  public void assign(Counted variable) {
+    if (store(variable)) {
+      changes.accept(StateKey.Kind.USER_VARIABLE.key(variable.name()));
+    }
+  }
+
+  /** Returns false if the variable was unset and stays so. */
+  private boolean store(Counted variable) {
+    boolean unset = variable.value().equals(UserVariable.UNSET);
+    Counted old =
+        unset
+            ? userVariables.remove(variable.name())
+            : userVariables.put(variable.name(), variable);
+    if (old != null) {
+      old.allocation().close();
+    }
+    return old != null || !unset;
   }
 
   /** Sets a value from transferred session state, which the proxy already has. */
   public void restoreUser(String name, UserVariable value) {
-    userVariables.put(name.toLowerCase(Locale.ROOT), value);
+    store(count(name, value));
   }
 
   /** Runs the work as if every session variable had its built-in default. */

@@ -66,14 +66,22 @@ public final class SessionXa {
     requireAttached(xid);
     XaBranches branches = branches();
     session.writes().admit();
+    detached().add(xid, session.memory().user(), transaction.lockBytes());
     attached = null;
     transaction.xaState(XaState.NONE);
-    branches.prepare(xid, transaction.forget());
+    try {
+      branches.prepare(xid, transaction.forget());
+    } catch (RuntimeException e) {
+      if (!branches.prepared().contains(xid)) {
+        detached().remove(xid);
+      }
+      throw e;
+    }
   }
 
   public void commit(Xid xid, boolean onePhase) {
     if (!xid.equals(attached)) {
-      completePrepared(branches -> branches.commit(xid, session.client()));
+      completePrepared(xid, branches -> branches.commit(xid, session.client()));
       session.consistency().committed();
     } else if (transaction.xaState() == XaState.ROLLBACK_ONLY) {
       release();
@@ -92,11 +100,11 @@ public final class SessionXa {
       release();
       transaction.rollback();
     } else {
-      completePrepared(branches -> branches.rollback(xid, session.client()));
+      completePrepared(xid, branches -> branches.rollback(xid, session.client()));
     }
   }
 
-  private void completePrepared(Predicate<XaBranches> complete) {
+  private void completePrepared(Xid xid, Predicate<XaBranches> complete) {
     if (attached != null || transaction.open()) {
       throw transaction.xaState().refusal();
     }
@@ -104,6 +112,11 @@ public final class SessionXa {
     if (!complete.test(branches())) {
       throw SqlError.XAER_NOTA.with();
     }
+    detached().remove(xid);
+  }
+
+  private DetachedBranches detached() {
+    return session.services().sessions().detachedBranches();
   }
 
   public List<Xid> recover() {

@@ -6,6 +6,7 @@ import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.TransactionEngine;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.memory.Allocation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -21,12 +22,16 @@ final class TableLocks {
   /** A requested table lock. */
   record Wanted(String schema, String table, boolean write) {}
 
+  private static final long LOCK_BYTES = 512;
+
   private final TransactionEngine engine;
+  private final Allocation memory;
   private final Client client;
   private final Map<ObjectName, Boolean> held = new LinkedHashMap<>();
   private volatile Transaction holder;
 
-  TableLocks(TransactionEngine engine, Client client) {
+  TableLocks(TransactionEngine engine, Client client, Allocation memory) {
+    this.memory = memory;
     this.client = client;
     this.engine = engine;
   }
@@ -40,6 +45,7 @@ final class TableLocks {
     transaction.lockWaitTimeout(waitSeconds);
     holder = transaction;
     try {
+      memory.resize(LOCK_BYTES * wanted.size());
       for (Wanted table : ordered) {
         engine.lockTable(transaction, table.schema(), table.table(), table.write());
       }
@@ -54,6 +60,7 @@ final class TableLocks {
     Transaction transaction = holder;
     holder = null;
     held.clear();
+    memory.close();
     if (transaction != null && transaction.active()) {
       transaction.rollback();
     }

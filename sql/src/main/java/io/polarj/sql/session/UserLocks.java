@@ -1,6 +1,7 @@
 package io.polarj.sql.session;
 
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.memory.Allocation;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -30,12 +31,16 @@ public final class UserLocks {
   /** The holder of the locks whose sessions have left for the next primary. */
   private static final long MOVED = -1;
 
+  private static final long LOCK_BYTES = 1024;
+
   private static final class Held {
     final long session;
+    final Allocation memory;
     int count = 1;
 
-    Held(long session) {
+    Held(long session, Allocation memory) {
       this.session = session;
+      this.memory = memory;
     }
   }
 
@@ -60,7 +65,7 @@ public final class UserLocks {
       while (true) {
         Held holder = held.get(key(name));
         if (holder == null) {
-          held.put(key(name), new Held(id));
+          held.put(key(name), new Held(id, session.memory().allocate(LOCK_BYTES)));
           return true;
         }
         if (holder.session == id) {
@@ -96,6 +101,7 @@ public final class UserLocks {
       }
       if (--holder.count == 0) {
         held.remove(key(name));
+        holder.memory.close();
         released.signalAll();
       }
       return Boolean.TRUE;
@@ -114,6 +120,7 @@ public final class UserLocks {
         if (holder.session == session) {
           count += holder.count;
           all.remove();
+          holder.memory.close();
         }
       }
       if (count > 0) {
@@ -173,7 +180,8 @@ public final class UserLocks {
   }
 
   /** Sets the session's locks. Throws if another session may have held one of them meanwhile. */
-  public void reclaim(long session, Map<String, Integer> counts) {
+  public void reclaim(Session owner, Map<String, Integer> counts) {
+    long session = owner.connectionId();
     monitor.lock();
     try {
       for (String name : counts.keySet()) {
@@ -183,8 +191,10 @@ public final class UserLocks {
         }
       }
       releaseAll(session);
-      counts.forEach(
-          (name, count) -> held.computeIfAbsent(name, _ -> new Held(session)).count = count);
+      counts.forEach((name, count) ->
+          held.computeIfAbsent(name, _ -> new Held(session, owner.memory().allocate(LOCK_BYTES)))
+                  .count =
+              count);
     } finally {
       monitor.unlock();
     }
@@ -194,7 +204,8 @@ public final class UserLocks {
   public void move(long session) {
     monitor.lock();
     try {
-      held.replaceAll((_, holder) -> holder.session == session ? new Held(MOVED) : holder);
+      held.replaceAll(
+          (_, holder) -> holder.session == session ? new Held(MOVED, holder.memory) : holder);
       released.signalAll();
     } finally {
       monitor.unlock();

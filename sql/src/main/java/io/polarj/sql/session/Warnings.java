@@ -3,11 +3,14 @@ package io.polarj.sql.session;
 import io.polarj.sql.error.ConditionItem;
 import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.memory.Allocation;
+import io.polarj.sql.memory.HeapSize;
 import io.polarj.sql.metadata.variable.Variables;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongUnaryOperator;
 
 /** A session's diagnostics area: the conditions that SHOW WARNINGS lists, up to max_error_count. */
 public final class Warnings {
@@ -18,19 +21,33 @@ public final class Warnings {
       return new Entry("Error", error.code(), error.getMessage(), error.sqlState(), error.items());
     }
 
+    public long heapBytes() {
+      return ENTRY_BYTES * (1 + 2L * items.size()) + HeapSize.of(message);
+    }
+
     public boolean isError() {
       return level.equals("Error");
     }
   }
 
+  private static final long ENTRY_BYTES = 128;
+
   private final SessionVariables variables;
+  private final Allocation memory;
+  private final LongUnaryOperator withCopies;
   private List<Entry> entries = new ArrayList<>();
+
+  /** The part of {@link #memory} for the areas of the callers of a running function or trigger. */
+  private long outerBytes;
+
   private int count;
   private int errors;
   private int previousCount;
   private int previousErrors;
 
-  Warnings(SessionVariables variables) {
+  Warnings(SessionVariables variables, Allocation memory, LongUnaryOperator withCopies) {
+    this.memory = memory;
+    this.withCopies = withCopies;
     this.variables = variables;
   }
 
@@ -44,9 +61,22 @@ public final class Warnings {
   }
 
   public void clear() {
-    entries.clear();
+    dropEntries();
     count = 0;
     errors = 0;
+  }
+
+  private void dropEntries() {
+    entries.clear();
+    memory.resize(outerBytes);
+  }
+
+  /** A condition for which there is no memory is only counted, like those past max_error_count. */
+  private void keep(Entry entry) {
+    if (memory.tryResize(memory.bytes() + withCopies.applyAsLong(entry.heapBytes()))
+        || entries.isEmpty()) {
+      entries.add(entry);
+    }
   }
 
   public void note(ErrorCode error, Object... arguments) {
@@ -63,7 +93,7 @@ public final class Warnings {
     count++;
     errors += entry.isError() ? 1 : 0;
     if (entries.size() < variables.get(Variables.MAX_ERROR_COUNT)) {
-      entries.add(entry);
+      keep(entry);
     }
   }
 
@@ -82,6 +112,8 @@ public final class Warnings {
     List<Entry> outer = entries;
     int outerCount = count;
     int outerErrors = errors;
+    long enclosingBytes = outerBytes;
+    outerBytes = memory.bytes();
     entries = new ArrayList<>();
     clear();
     try {
@@ -91,6 +123,8 @@ public final class Warnings {
       }
     } finally {
       List<Entry> inner = entries;
+      memory.resize(outerBytes);
+      outerBytes = enclosingBytes;
       entries = outer;
       count = outerCount;
       errors = outerErrors;
@@ -101,8 +135,7 @@ public final class Warnings {
   private void add(String level, ErrorCode error, Object[] arguments) {
     count++;
     if (entries.size() < variables.get(Variables.MAX_ERROR_COUNT)) {
-      entries.add(
-          new Entry(level, error.code(), error.message(arguments), error.sqlState(), Map.of()));
+      keep(new Entry(level, error.code(), error.message(arguments), error.sqlState(), Map.of()));
     }
   }
 
@@ -132,12 +165,12 @@ public final class Warnings {
   }
 
   public void restore(StateReader in) {
-    entries.clear();
+    dropEntries();
     count = in.integer();
     errors = in.integer();
     for (int left = in.integer(); left > 0; left--) {
       Map<ConditionItem, String> items = new LinkedHashMap<>();
-      entries.add(new Entry(in.text(), in.integer(), in.text(), in.text(), items));
+      keep(new Entry(in.text(), in.integer(), in.text(), in.text(), items));
       for (int itemsLeft = in.integer(); itemsLeft > 0; itemsLeft--) {
         items.put(in.constant(ConditionItem.class), in.text());
       }

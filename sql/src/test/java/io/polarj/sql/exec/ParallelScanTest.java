@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.platform.spill.SpillSpace;
+import io.polarj.sql.memory.MemoryPool;
 import io.polarj.sql.protocol.ServerFixture;
-import io.polarj.sql.session.spill.MemoryPool;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -8,6 +8,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.polarj.sql.memory.ConnectionMemory;
+import io.polarj.sql.protocol.packet.Discard;
 import io.polarj.sql.protocol.packet.PacketFramer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -66,7 +68,8 @@ class FuzzTest {
   @Test
   void framerReassemblesPacketsHoweverTheStreamIsCut() {
     int limit = 200;
-    EmbeddedChannel channel = new EmbeddedChannel(new PacketFramer(limit));
+    EmbeddedChannel channel =
+        new EmbeddedChannel(new PacketFramer(limit, ConnectionMemory.unlimited()));
     List<byte[]> sent = new ArrayList<>();
     ByteBuf stream = Unpooled.buffer();
     for (int i = 0; i < 2000 * SCALE; i++) {
@@ -80,10 +83,12 @@ class FuzzTest {
     }
     for (byte[] payload : sent) {
       PacketFramer.Packet packet = channel.readInbound();
-      assertThat(packet.tooLarge()).as("seed %d", SEED).isEqualTo(payload.length > limit);
+      assertThat(packet.discard() == Discard.TOO_LARGE)
+          .as("seed %d", SEED)
+          .isEqualTo(payload.length > limit);
       assertThat(ByteBufUtil.getBytes(packet.payload()))
           .as("seed %d", SEED)
-          .isEqualTo(packet.tooLarge() ? Arrays.copyOf(payload, 5) : payload);
+          .isEqualTo(packet.discard() == Discard.TOO_LARGE ? Arrays.copyOf(payload, 5) : payload);
       packet.payload().release();
     }
     assertThat(channel.finish()).isFalse();

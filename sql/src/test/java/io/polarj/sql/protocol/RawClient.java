@@ -90,7 +90,7 @@ public final class RawClient implements AutoCloseable {
     }
   }
 
-  void write(byte[] bytes) throws IOException {
+  public void write(byte[] bytes) throws IOException {
     socket.getOutputStream().write(bytes);
   }
 
@@ -130,7 +130,7 @@ public final class RawClient implements AutoCloseable {
     return ok.getIntLE(1);
   }
 
-  private void skipDefinitions(long count) throws IOException {
+  void skipDefinitions(long count) throws IOException {
     for (long i = 0; count > 0 && i <= count; i++) {
       read();
     }

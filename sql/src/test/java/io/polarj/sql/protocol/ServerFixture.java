@@ -9,8 +9,10 @@ import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.FormatLevel;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.spill.SpillSpace;
+import io.polarj.sql.audit.AuditLog;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.memory.MemoryPool;
 import io.polarj.sql.metadata.variable.BinlogVariables;
 import io.polarj.sql.metadata.variable.GlobalVariables;
 import io.polarj.sql.protocol.auth.Accounts;
@@ -19,7 +21,6 @@ import io.polarj.sql.session.BinlogFormat;
 import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.SessionRegistry;
 import io.polarj.sql.session.SessionServices;
-import io.polarj.sql.session.spill.MemoryPool;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,7 +69,7 @@ public final class ServerFixture implements AutoCloseable {
             new LocalFileSystem(directory, false),
             new EngineConfig(32L << 20, 8L << 20, 16 << 20, 64L << 20, 75, 5),
             level);
-    SessionRegistry sessions = new SessionRegistry();
+    SessionRegistry sessions = new SessionRegistry(AuditLog.off(), pool);
     services =
         new SessionServices(
             engine,
@@ -81,7 +82,7 @@ public final class ServerFixture implements AutoCloseable {
         new MySqlServer(
             new ServerContext(
                 services,
-                new SqlEngine(engine, new Info(sessions), pool, space),
+                new SqlEngine(engine, new Info(sessions), space),
                 Accounts.of(Map.of("root", "", "ann", PASSWORD)),
                 plugin,
                 tls,

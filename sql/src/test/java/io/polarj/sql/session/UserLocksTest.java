@@ -23,10 +23,12 @@ final class UserLocksTest {
   @Test
   void aLockIsReclaimedOnlyOnceAndOnlyDuringTheGracePeriod() {
     locks.beginGrace(Duration.ofDays(1));
-    locks.reclaim(1, Map.of("a", 2));
-    assertThatThrownBy(() -> locks.reclaim(3, Map.of("a", 1))).hasMessageContaining("lost");
+    locks.reclaim(new Session(1, services, false), Map.of("a", 2));
+    assertThatThrownBy(() -> locks.reclaim(new Session(3, services, false), Map.of("a", 1)))
+        .hasMessageContaining("lost");
     locks.beginGrace(Duration.ZERO);
-    assertThatThrownBy(() -> locks.reclaim(3, Map.of("free", 1))).hasMessageContaining("lost");
+    assertThatThrownBy(() -> locks.reclaim(new Session(3, services, false), Map.of("free", 1)))
+        .hasMessageContaining("lost");
     assertThat(locks.lock("a", 0, other)).isFalse();
     assertThat(locks.releaseAll(1)).isEqualTo(2);
   }

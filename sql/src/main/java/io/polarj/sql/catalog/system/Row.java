@@ -28,9 +28,13 @@ import java.util.TreeMap;
  */
 final class Row {
   private static final List<String> TIME_UNITS = List.of("ns", "us", "ms", "s", "min", "h", "d");
+  private static final List<String> SIZE_UNITS = List.of("KiB", "MiB", "GiB", "TiB");
   private static final double[] NANOS_PER_UNIT = {1, 1e3, 1e6, 1e9, 60e9, 3600e9, 86400e9};
 
   private final Map<String, Object> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+  /** A size, which a text column shows as FORMAT_BYTES does. */
+  record Bytes(long count) {}
 
   static Row of(String column, Object value) {
     return new Row().and(column, value);
@@ -90,6 +94,7 @@ final class Row {
       case Boolean flag when type.members().contains("Y") -> flag ? "Y" : "N";
       case Boolean flag when text -> flag ? "YES" : "NO";
       case Boolean flag -> flag ? 1L : 0L;
+      case Bytes bytes -> text ? formatted(bytes) : converted(bytes.count(), type);
       case Instant instant -> time(instant, type);
       case Duration time when text -> formatted(time);
       case Duration time when type.kind() != TypeKind.TIME -> picoseconds(time, type);
@@ -128,5 +133,14 @@ final class Row {
     }
     return String.format(
         Locale.ROOT, "%.2f %s", time.toNanos() / NANOS_PER_UNIT[unit], TIME_UNITS.get(unit));
+  }
+
+  private static String formatted(Bytes bytes) {
+    if (bytes.count() < 1024) {
+      return String.format(Locale.ROOT, "%4d bytes", bytes.count());
+    }
+    int power = (63 - Long.numberOfLeadingZeros(bytes.count())) / 10;
+    return String.format(
+        Locale.ROOT, "%.2f %s", bytes.count() / Math.pow(1024, power), SIZE_UNITS.get(power - 1));
   }
 }

@@ -80,6 +80,10 @@ final class SessionViews {
         .and("PROCESSLIST_ID", process.id())
         .and("PROCESSLIST_HOST", process.host())
         .and("PROCESSLIST_INFO", process.statement())
+        .and("CONTROLLED_MEMORY", process.memoryBytes())
+        .and("MAX_CONTROLLED_MEMORY", process.maxMemoryBytes())
+        .and("TOTAL_MEMORY", process.memoryBytes())
+        .and("MAX_TOTAL_MEMORY", process.maxMemoryBytes())
         .and("INSTRUMENTED", true)
         .and("HISTORY", false)
         .and("TELEMETRY_ACTIVE", false);
@@ -113,6 +117,7 @@ final class SessionViews {
             .and("thd_id", process.id())
             .and("conn_id", process.id())
             .and("user", process.user() + "@" + process.host())
+            .and("current_memory", new Row.Bytes(process.memoryBytes()))
             .and("current_statement", process.statement());
     if (process.statement() != null) {
       row.and("statement_latency", Duration.ofSeconds(process.seconds()));

@@ -26,8 +26,10 @@ final class SetStatement {
   }
 
   void run(List<Assignment> written) {
-    written.forEach(this::add);
-    assignments.apply();
+    try (assignments) {
+      written.forEach(this::add);
+      assignments.apply();
+    }
   }
 
   private void add(Assignment assignment) {

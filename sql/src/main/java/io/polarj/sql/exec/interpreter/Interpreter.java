@@ -2,6 +2,7 @@ package io.polarj.sql.exec.interpreter;
 
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.metadata.program.ProgramVariable;
 import io.polarj.sql.parse.ast.Expression;
 import io.polarj.sql.parse.ast.Instruction;
@@ -285,7 +286,10 @@ final class Interpreter {
     List<Warnings.Entry> area = session.warnings().entries();
     frame.caught.push(new Frame.Caught(condition, area, session.counters().rowCount()));
     Jump jump;
-    try {
+    try (Allocation _ =
+        session
+            .memory()
+            .allocate(area.stream().skip(1).mapToLong(Warnings.Entry::heapBytes).sum())) {
       jump = execute(handler.body(), declaredIn.outer());
     } finally {
       frame.caught.pop();

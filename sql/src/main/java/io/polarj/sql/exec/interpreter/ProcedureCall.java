@@ -41,11 +41,17 @@ final class ProcedureCall {
     if (routine == null) {
       throw SqlError.SP_DOES_NOT_EXIST.with("PROCEDURE", name);
     }
-    this.frame = new Frame(Programs.of(routine), routine);
+    this.frame = new Frame(Programs.of(routine), routine, session);
   }
 
   /** {@code bound} has a value for each {@code ?}. */
   void run(Object[] bound, ResultSink sink) {
+    try (frame) {
+      call(bound, sink);
+    }
+  }
+
+  private void call(Object[] bound, ResultSink sink) {
     String name = frame.routine.qualifiedName();
     if (arguments.size() != frame.program.parameters().size()) {
       throw SqlError.SP_WRONG_NO_OF_ARGS.with(

@@ -165,26 +165,27 @@ public final class ProgramRuntime implements StoredPrograms {
       throw SqlError.SP_NO_RECURSION.with();
     }
     Program program = Programs.of(function);
-    Frame frame = new Frame(program, function);
-    for (int i = 0; i < arguments.length; i++) {
-      frame.assign(program.parameters().get(i).variable(), arguments[i], session);
+    try (Frame frame = new Frame(program, function, session)) {
+      for (int i = 0; i < arguments.length; i++) {
+        frame.assign(program.parameters().get(i).variable(), arguments[i], session);
+      }
+      Runnable body =
+          () ->
+              inContext(
+                  function,
+                  () -> {
+                    if (!interpret(frame, new RowCollector())) {
+                      throw SqlError.SP_NORETURNEND.with(function.name());
+                    }
+                  });
+      asSubstatement(
+          "function",
+          true,
+          call.viewDefiner() == null
+              ? body
+              : () -> session.security().runAs(call.viewDefiner(), body));
+      return frame.values[program.result().slot()];
     }
-    Runnable body =
-        () ->
-            inContext(
-                function,
-                () -> {
-                  if (!interpret(frame, new RowCollector())) {
-                    throw SqlError.SP_NORETURNEND.with(function.name());
-                  }
-                });
-    asSubstatement(
-        "function",
-        true,
-        call.viewDefiner() == null
-            ? body
-            : () -> session.security().runAs(call.viewDefiner(), body));
-    return frame.values[program.result().slot()];
   }
 
   @Override
@@ -208,10 +209,9 @@ public final class ProgramRuntime implements StoredPrograms {
   /** Runs the body of an event in a session of its definer. Its result sets are discarded. */
   public void runEvent(Event event) {
     session.privileges().require(Privilege.EVENT, Resource.database(event.schema()));
-    withSettings(
-        event.schema(),
-        event.context(),
-        () -> interpret(new Frame(Programs.of(event), null), new DiscardedResults()));
+    try (Frame frame = new Frame(Programs.of(event), null, session)) {
+      withSettings(event.schema(), event.context(), () -> interpret(frame, new DiscardedResults()));
+    }
   }
 
   void runTrigger(Frame frame, String schema, CreationContext context) {

@@ -14,6 +14,7 @@ import io.polarj.sql.session.StoredPrograms;
 /** Passes rows to a trigger and takes back its changes, with the privileges of its definer. */
 final class TriggerCall implements StoredPrograms.TriggerAction {
   private final ProgramRuntime runtime;
+  private final Session session;
   private final Trigger trigger;
   private final Program program;
   private final Resource table;
@@ -21,6 +22,7 @@ final class TriggerCall implements StoredPrograms.TriggerAction {
 
   TriggerCall(ProgramRuntime runtime, Session session, Trigger trigger, TableDef table) {
     this.runtime = runtime;
+    this.session = session;
     this.trigger = trigger;
     this.program = Programs.of(trigger, table);
     this.table = Store.resourceOf(table);
@@ -39,7 +41,12 @@ final class TriggerCall implements StoredPrograms.TriggerAction {
 
   @Override
   public void run(Object[] oldRow, Object[] newRow) {
-    Frame frame = new Frame(program, null);
+    try (Frame frame = new Frame(program, null, session)) {
+      run(frame, oldRow, newRow);
+    }
+  }
+
+  private void run(Frame frame, Object[] oldRow, Object[] newRow) {
     for (Program.RowField field : program.rowFields()) {
       frame.values[field.variable().slot()] = (field.ofNewRow() ? newRow : oldRow)[field.column()];
     }

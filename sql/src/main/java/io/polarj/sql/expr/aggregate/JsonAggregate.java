@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.polarj.sql.expr.EvalContext;
-import io.polarj.sql.session.spill.HeapSize;
+import io.polarj.sql.memory.HeapSize;
 import io.polarj.sql.session.spill.Reservation;
 import io.polarj.sql.value.json.JsonText;
 import java.util.Map;

@@ -6,6 +6,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Converter;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.expr.LargeValues;
 import io.polarj.sql.expr.Logic;
 import io.polarj.sql.expr.MatchFunction;
 import io.polarj.sql.expr.SharedOperand;
@@ -43,6 +44,7 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.util.NlsString;
 
@@ -157,15 +159,16 @@ public final class RexCompiler {
     Expr expr =
         ProgramCalls.compile(operator, call.getOperands().stream().map(this::toStore).toList());
     return operator instanceof ProgramOperator.FunctionCall function && function.isCached()
-        ? StatementConstant.shared(call, expr)
-        : expr;
+        ? StatementConstant.shared(call, LargeValues.counted(expr))
+        : LargeValues.counted(expr);
   }
 
   private Expr subQuery(RexSubQuery subQuery) {
     if (subQueries == null) {
       throw SqlError.NOT_SUPPORTED_YET.with("a subquery in this position");
     }
-    return input(subQueries.compile(subQuery, operands(subQuery)), subQuery.getType());
+    return input(
+        LargeValues.counted(subQueries.compile(subQuery, operands(subQuery))), subQuery.getType());
   }
 
   /** Converts a row value to the intermediate representation. */
@@ -222,8 +225,7 @@ public final class RexCompiler {
   }
 
   private Expr call(RexCall call) {
-    List<Expr> operands = operands(call);
-    Expr expr = uncached(call, operands);
+    Expr expr = counted(call);
     return switch (Volatility.ofCall(call)) {
       case IMMUTABLE ->
           call.getOperands().stream().allMatch(RexLiteral.class::isInstance) ? folded(expr) : expr;
@@ -231,6 +233,24 @@ public final class RexCompiler {
           inCondition && Volatility.isConstant(call) ? StatementConstant.shared(call, expr) : expr;
       case STABLE, VOLATILE -> expr;
     };
+  }
+
+  /** Compiles a call so that the strings and documents that it builds are counted. */
+  private Expr counted(RexCall call) {
+    List<Expr> operands = operands(call);
+    if (call.getOperator().getName().startsWith("JSON_")
+        || (call.isA(SqlKind.CAST) && isJson(call.getType()))) {
+      operands.replaceAll(LargeValues::parsedAsJson);
+      return LargeValues.counted(uncached(call, operands));
+    }
+    Expr expr = uncached(call, operands);
+    return MySqlTypes.isString(MySqlTypes.columnType(call.getType()))
+        ? LargeValues.counted(expr)
+        : expr;
+  }
+
+  private static boolean isJson(RelDataType type) {
+    return MySqlTypes.columnType(type).kind() == TypeKind.JSON;
   }
 
   /** Folds an expression of literals to a constant, unless it fails or needs the session. */
@@ -261,7 +281,7 @@ public final class RexCompiler {
       case IS_TRUE -> (row, context) -> Truth.of(first.holds(row, context));
       case IS_NOT_TRUE -> (row, context) -> Truth.of(!first.holds(row, context));
       case IS_FALSE, IS_NOT_FALSE -> {
-        boolean wanted = call.getKind() == org.apache.calcite.sql.SqlKind.IS_FALSE;
+        boolean wanted = call.getKind() == SqlKind.IS_FALSE;
         yield (row, context) -> {
           Object value = first.eval(row, context);
           return Truth.of((value != null && !Truth.isTrue(value)) == wanted);

@@ -15,6 +15,7 @@ import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Temporals;
 import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.expr.Values;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.session.EvalSettings;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.value.charset.TextCodec;
@@ -390,7 +391,7 @@ public final class StoreConversion {
     if (!(value instanceof String text)) {
       throw SqlError.INVALID_JSON_TEXT.with("not a JSON text, may need CAST", 0, column.name());
     }
-    try {
+    try (Allocation _ = session.memory().allocate(JsonText.treeBytes(text))) {
       return JsonText.print(JsonText.parse(validText(text)));
     } catch (JsonText.Invalid e) {
       throw SqlError.INVALID_JSON_TEXT.with(e.getMessage(), e.position(), column.name());

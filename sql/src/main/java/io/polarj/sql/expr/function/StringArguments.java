@@ -3,6 +3,7 @@ package io.polarj.sql.expr.function;
 import io.polarj.engine.schema.Collation;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.EvalContext;
+import io.polarj.sql.expr.LargeValues;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.value.charset.TextCodec;
 import java.nio.charset.StandardCharsets;
@@ -83,7 +84,9 @@ public final class StringArguments {
             : context.settings().variable(Variables.MAX_ALLOWED_PACKET);
     if (bytes > limit) {
       context.warnOrThrow(SqlError.WARN_ALLOWED_PACKET_OVERFLOWED, function, limit);
+      return false;
     }
-    return bytes <= limit;
+    LargeValues.expect(function, (long) bytes, context);
+    return true;
   }
 }

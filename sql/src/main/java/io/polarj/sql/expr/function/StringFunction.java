@@ -5,6 +5,7 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.expr.Converter;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.expr.LargeValues;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.expr.convert.Coercion;
 import io.polarj.sql.expr.convert.StringConversion;
@@ -141,6 +142,7 @@ public record StringFunction(
             ? Derivation.combine(strings, name).collation()
             : Derivation.forComparison(strings, name);
     boolean binary = MySqlTypes.isBinary(type);
+    boolean buildsString = MySqlTypes.isString(type);
     Expr[] arguments = new Expr[operands.size()];
     Arrays.setAll(
         arguments,
@@ -148,11 +150,16 @@ public record StringFunction(
             converter(parameter(i), call.getOperands().get(i), collation).applyTo(operands.get(i)));
     return (row, context) -> {
       Object[] values = new Object[arguments.length];
+      long longest = 0;
       for (int i = 0; i < values.length; i++) {
         values[i] = arguments[i].eval(row, context);
         if (strict && values[i] == null) {
           return null;
         }
+        longest = Math.max(longest, LargeValues.length(values[i]));
+      }
+      if (buildsString) {
+        LargeValues.expect(name, longest, context);
       }
       Object value = body.apply(new StringArguments(name, values, collation, context));
       return binary && value instanceof String bytes

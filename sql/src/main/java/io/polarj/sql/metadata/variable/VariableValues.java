@@ -41,7 +41,7 @@ public final class VariableValues {
     return reverted;
   }
 
-  private <T> VariableValues withValueOf(VariableValues source, SystemVariable<T> variable) {
+  public <T> VariableValues withValueOf(VariableValues source, SystemVariable<T> variable) {
     return with(variable, source.get(variable));
   }
 

@@ -2,10 +2,10 @@ package io.polarj.sql.operator.aggregate;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.expr.aggregate.Accumulator;
+import io.polarj.sql.memory.HeapSize;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.order.ValueOrder;
 import io.polarj.sql.session.spill.HashKey;
-import io.polarj.sql.session.spill.HeapSize;
 import io.polarj.sql.session.spill.KeyTable;
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package io.polarj.sql.operator.order;
 
+import io.polarj.sql.memory.HeapSize;
 import io.polarj.sql.operator.AccessType;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.operator.ScanNode;
 import io.polarj.sql.session.monitor.StatusCounter;
-import io.polarj.sql.session.spill.HeapSize;
 import io.polarj.sql.session.spill.Reservation;
 import io.polarj.sql.session.spill.RowSorter;
 import java.util.Comparator;

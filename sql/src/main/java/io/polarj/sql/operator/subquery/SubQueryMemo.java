@@ -1,7 +1,7 @@
 package io.polarj.sql.operator.subquery;
 
+import io.polarj.sql.memory.HeapSize;
 import io.polarj.sql.session.spill.HashKey;
-import io.polarj.sql.session.spill.HeapSize;
 import io.polarj.sql.session.spill.Reservation;
 import io.polarj.sql.session.spill.StatementMemory;
 import java.util.LinkedHashMap;

@@ -18,6 +18,7 @@ import io.polarj.sql.protocol.link.LinkFrame.Report;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
 import io.polarj.sql.protocol.link.LinkFrame.Status;
 import io.polarj.sql.protocol.packet.Compression;
+import io.polarj.sql.protocol.packet.Discard;
 import io.polarj.sql.session.StateKey;
 import io.polarj.sql.session.StateReader;
 import io.polarj.sql.session.StateWriter;
@@ -47,6 +48,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
   private static final int SIGNAL = 7;
   private static final int START_COMPRESSION = 8;
 
+  private static final Discard[] DISCARDS = Discard.values();
   private static final Outcome[] OUTCOMES = Outcome.values();
   private static final StateKey.Kind[] KINDS = StateKey.Kind.values();
 
@@ -83,7 +85,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
       case Cancel cancel -> out.writeByte(CANCEL).writeLong(cancel.connectionId());
       case Command command -> {
         out.writeByte(COMMAND).writeByte(command.sequence());
-        out.writeBoolean(command.tooLarge()).writeBoolean(command.aside());
+        out.writeByte(command.discard().ordinal()).writeBoolean(command.aside());
         writeChanges(out, command.changes());
       }
       case Activity activity -> {
@@ -153,10 +155,10 @@ public final class LinkCodec extends ByteToMessageDecoder {
       case CANCEL -> new Cancel(in.readLong());
       case COMMAND -> {
         int sequence = in.readUnsignedByte();
-        boolean tooLarge = in.readBoolean();
+        Discard discard = DISCARDS[in.readByte()];
         boolean aside = in.readBoolean();
         List<StateChange> changes = readChanges(in);
-        yield new Command(in.retainedSlice(), sequence, tooLarge, aside, changes);
+        yield new Command(in.retainedSlice(), sequence, discard, aside, changes);
       }
       case ACTIVITY -> new Activity(readText(in), readText(in), in.readLong());
       case DATA -> new Data(in.retainedSlice());

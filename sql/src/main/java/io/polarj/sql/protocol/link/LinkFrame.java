@@ -2,6 +2,7 @@ package io.polarj.sql.protocol.link;
 
 import io.netty.buffer.ByteBuf;
 import io.polarj.sql.protocol.packet.Compression;
+import io.polarj.sql.protocol.packet.Discard;
 import io.polarj.sql.session.transfer.StateChange;
 import java.net.InetAddress;
 import java.util.List;
@@ -78,7 +79,7 @@ public sealed interface LinkFrame {
    * @param aside whether a replica has the session's read-only transaction open
    */
   record Command(
-      ByteBuf payload, int sequence, boolean tooLarge, boolean aside, List<StateChange> changes)
+      ByteBuf payload, int sequence, Discard discard, boolean aside, List<StateChange> changes)
       implements LinkFrame {}
 
   /** Tells the primary's process list of a slow read on a replica. Null text marks its end. */

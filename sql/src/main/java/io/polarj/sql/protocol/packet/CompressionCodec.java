@@ -11,6 +11,8 @@ import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.memory.Allocation;
+import io.polarj.sql.memory.ConnectionMemory;
 import java.util.function.BooleanSupplier;
 import java.util.zip.DataFormatException;
 
@@ -31,7 +33,10 @@ public final class CompressionCodec extends ChannelDuplexHandler {
   /** MySQL's threshold. Less data would not get smaller. */
   private static final int MIN_COMPRESSED_BYTES = 50;
 
+  private static final long UNCOUNTED_BYTES = 256 * 1024;
+
   private final Compression compression;
+  private final Allocation memory;
   private final BooleanSupplier wanted;
   private final ByteBuf received = Unpooled.buffer();
   private ChannelHandlerContext context;
@@ -43,7 +48,8 @@ public final class CompressionCodec extends ChannelDuplexHandler {
   private long receivedBytes;
   private long sentBytes;
 
-  private CompressionCodec(Compression compression, BooleanSupplier wanted) {
+  private CompressionCodec(Compression compression, Allocation memory, BooleanSupplier wanted) {
+    this.memory = memory;
     this.compression = compression;
     this.wanted = wanted;
   }
@@ -55,8 +61,11 @@ public final class CompressionCodec extends ChannelDuplexHandler {
    *     again.
    */
   public static CompressionCodec install(
-      ChannelPipeline pipeline, Compression compression, BooleanSupplier wanted) {
-    CompressionCodec codec = new CompressionCodec(compression, wanted);
+      ChannelPipeline pipeline,
+      Compression compression,
+      ConnectionMemory memory,
+      BooleanSupplier wanted) {
+    CompressionCodec codec = new CompressionCodec(compression, memory.allocate(), wanted);
     ChannelHandlerContext framer = pipeline.context(PacketFramer.class);
     if (framer == null) {
       codec.stopped = true; // The channel has closed.
@@ -90,7 +99,12 @@ public final class CompressionCodec extends ChannelDuplexHandler {
     ByteBuf bytes = (ByteBuf) message;
     try {
       receivedBytes += bytes.readableBytes();
-      received.discardSomeReadBytes().writeBytes(bytes);
+      if (!stopped) {
+        count(received.readableBytes() + bytes.readableBytes(), frame.capacity());
+        received.discardSomeReadBytes().writeBytes(bytes);
+      }
+    } catch (SqlException e) {
+      refuse(e);
     } finally {
       bytes.release();
     }
@@ -109,10 +123,17 @@ public final class CompressionCodec extends ChannelDuplexHandler {
         context.fireChannelRead(context.alloc().buffer(length).writeBytes(frame, length));
       }
     } catch (DataFormatException e) {
+      refuse(SqlError.NET_UNCOMPRESS.with(e.getMessage()));
+    } catch (SqlException e) {
       refuse(e);
     } finally {
       delivering = false;
     }
+  }
+
+  /** Input is copied when its buffer grows, and when a frame is cut from it. */
+  private void count(long inputBytes, long frameBytes) {
+    memory.resize(Math.max(0, 2 * inputBytes + frameBytes - UNCOUNTED_BYTES));
   }
 
   /** Returns false if no complete frame has arrived. */
@@ -121,11 +142,13 @@ public final class CompressionCodec extends ChannelDuplexHandler {
     if (received.readableBytes() < HEADER_BYTES
         || received.readableBytes()
             < HEADER_BYTES + received.getUnsignedMediumLE(received.readerIndex())) {
+      count(received.readableBytes(), 0);
       return false;
     }
     byte[] data = new byte[received.readUnsignedMediumLE()];
     sequence = received.readUnsignedByte() + 1;
     int length = received.readUnsignedMediumLE();
+    count(received.readableBytes(), length);
     received.readBytes(data);
     if (!received.isReadable() && received.capacity() > SLICE_BYTES) {
       received.clear().capacity(SLICE_BYTES);
@@ -135,15 +158,14 @@ public final class CompressionCodec extends ChannelDuplexHandler {
   }
 
   /** The stream cannot be resynchronized, so the connection ends after the error. */
-  private void refuse(DataFormatException cause) {
+  private void refuse(SqlException error) {
     stopped = true;
-    SqlException error = SqlError.NET_UNCOMPRESS.with(cause.getMessage());
     byte[] text = ("#" + error.sqlState() + error.getMessage()).getBytes(UTF_8);
     ByteBuf packet = Unpooled.buffer().writeMediumLE(3 + text.length).writeByte(sequence);
     var _ =
         context.writeAndFlush(
             encode(packet.writeByte(0xff).writeShortLE(error.code()).writeBytes(text)));
-    context.fireExceptionCaught(new CorruptedFrameException(error.getMessage(), cause));
+    context.fireExceptionCaught(new CorruptedFrameException(error.getMessage(), error));
   }
 
   @Override

@@ -6,13 +6,14 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslContext;
-import io.polarj.sql.error.SqlError;
+import io.polarj.sql.memory.Allocation;
+import io.polarj.sql.memory.ConnectionMemory;
 import java.util.List;
 
 /**
  * Cuts the byte stream into packets and joins those that were split at 16 MiB. Of a packet over the
- * limit only the first bytes are kept, so that the connection can report the error and continue.
- * Used by the connection's thread only.
+ * limit, or without memory, only the first bytes are kept, so that the connection can report the
+ * error and continue. Used by the connection's thread only.
  */
 public final class PacketFramer extends ByteToMessageDecoder {
   /** The limit on packets from a client that has not logged in yet. */
@@ -21,7 +22,7 @@ public final class PacketFramer extends ByteToMessageDecoder {
   /**
    * A packet: its payload, which the receiver releases, and the sequence number of its last part.
    */
-  public record Packet(ByteBuf payload, int sequence, boolean tooLarge) {
+  public record Packet(ByteBuf payload, int sequence, Discard discard) {
     public Packet retained() {
       payload.retain();
       return this;
@@ -29,9 +30,7 @@ public final class PacketFramer extends ByteToMessageDecoder {
 
     /** Reads the payload, or throws if it is incomplete. */
     public PacketReader reader() {
-      if (tooLarge) {
-        throw SqlError.PACKET_TOO_LARGE.with();
-      }
+      discard.requireNone();
       return new PacketReader(payload);
     }
 
@@ -48,6 +47,10 @@ public final class PacketFramer extends ByteToMessageDecoder {
   /** The command and the statement ID. */
   private static final int KEPT_BYTES = 5;
 
+  /** A packet up to this size is not counted, so that a connection can always send a command. */
+  static final int UNCOUNTED_BYTES = 32 * 1024;
+
+  private final ConnectionMemory memory;
   private int limitBytes;
   private boolean firstPacket = true;
   private boolean stopped;
@@ -55,12 +58,15 @@ public final class PacketFramer extends ByteToMessageDecoder {
 
   // The packet in progress
   private ByteBuf gathered;
-  private boolean tooLarge;
+  private Allocation counted;
+  private Discard discard = Discard.NONE;
   private int missingBytes;
   private boolean lastPart;
   private int sequence;
 
-  public PacketFramer(int limitBytes) {
+  public PacketFramer(int limitBytes, ConnectionMemory memory) {
+    this.memory = memory;
+    this.counted = memory.allocate();
     this.limitBytes = limitBytes;
   }
 
@@ -71,7 +77,7 @@ public final class PacketFramer extends ByteToMessageDecoder {
 
   public PacketFramer startTls(ChannelPipeline pipeline, ChannelHandler tls) {
     String name = pipeline.context(this).name();
-    PacketFramer next = new PacketFramer(limitBytes);
+    PacketFramer next = new PacketFramer(limitBytes, memory);
     pipeline.addAfter(name, null, next);
     pipeline.addAfter(name, null, tls);
     pipeline.remove(name); // passes the buffered bytes to the TLS handler
@@ -100,8 +106,11 @@ public final class PacketFramer extends ByteToMessageDecoder {
       sequence = in.readUnsignedByte();
       lastPart = missingBytes < MAX_PAYLOAD;
       receivedBytes += HEADER_BYTES;
-      tooLarge |= (gathered == null ? 0L : gathered.readableBytes()) + missingBytes > limitBytes;
-      if (gathered == null && lastPart && !tooLarge && in.readableBytes() >= missingBytes) {
+      admitPart();
+      if (gathered == null
+          && lastPart
+          && discard == Discard.NONE
+          && in.readableBytes() >= missingBytes) {
         emit(in.readRetainedSlice(missingBytes), out);
         return;
       }
@@ -112,11 +121,30 @@ public final class PacketFramer extends ByteToMessageDecoder {
     }
   }
 
+  private void admitPart() {
+    if (discard != Discard.NONE) {
+      return;
+    }
+    long bytes = (gathered == null ? 0L : gathered.readableBytes()) + missingBytes;
+    if (bytes > limitBytes) {
+      discard = Discard.TOO_LARGE;
+    } else if (bytes > UNCOUNTED_BYTES && !counted.tryResize(bytes)) {
+      discard = Discard.NO_MEMORY;
+    }
+    if (discard != Discard.NONE && gathered != null) {
+      ByteBuf all = gathered;
+      gathered = all.copy(0, KEPT_BYTES);
+      all.release();
+      counted.close();
+    }
+  }
+
   private void gather(ChannelHandlerContext context, ByteBuf in) {
     if (gathered == null) {
       gathered = context.alloc().buffer();
     }
-    int wanted = tooLarge ? Math.max(0, KEPT_BYTES - gathered.readableBytes()) : missingBytes;
+    int wanted =
+        discard == Discard.NONE ? missingBytes : Math.max(0, KEPT_BYTES - gathered.readableBytes());
     int available = Math.min(missingBytes, in.readableBytes());
     gathered.ensureWritable(wanted).writeBytes(in, in.readerIndex(), Math.min(wanted, available));
     in.skipBytes(available);
@@ -125,19 +153,29 @@ public final class PacketFramer extends ByteToMessageDecoder {
   }
 
   private void emit(ByteBuf payload, List<Object> out) {
-    Packet packet = new Packet(payload, sequence, tooLarge);
+    Packet packet = new Packet(withMemory(payload), sequence, discard);
     out.add(packet);
     // TLS records follow an SSLRequest. They stay buffered until this handler is removed.
     stopped = firstPacket && packet.isSslRequest();
     firstPacket = false;
     gathered = null;
-    tooLarge = false;
+    discard = Discard.NONE;
     missingBytes = 0;
     receivedBytes = 0;
   }
 
+  private ByteBuf withMemory(ByteBuf payload) {
+    if (counted.bytes() == 0) {
+      return payload;
+    }
+    ByteBuf owner = new CountedBuffer(payload, counted);
+    counted = memory.allocate();
+    return owner;
+  }
+
   @Override
   protected void handlerRemoved0(ChannelHandlerContext context) {
+    counted.close();
     if (gathered != null) {
       gathered.release();
       gathered = null;

@@ -5,6 +5,9 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.util.ReferenceCountUtil;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.memory.Allocation;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.session.monitor.SessionStatistics;
 import io.polarj.sql.session.monitor.StatusCounter;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +25,13 @@ public final class PacketWriter {
   /** A point between packets. */
   public record Mark(long handOvers, int offset, int sequence) {}
 
+  /** Beyond twice the size of a batch, the buffer is counted until the client has taken it. */
+  private static final int UNCOUNTED_BYTES = 2 * FULL_BYTES;
+
+  /** A buffer is copied when it grows, and when its packet is split. */
+  private static final int COPIES = 2;
+
+  private final Allocation memory;
   private final ByteBufAllocator allocator;
   private final Consumer<ByteBuf> sink;
   private final SessionStatistics statistics;
@@ -39,11 +49,9 @@ public final class PacketWriter {
    * and returns when the channel is writable again.
    */
   public PacketWriter(
-      ByteBufAllocator allocator,
-      Consumer<ByteBuf> sink,
-      Runnable awaitWritable,
-      SessionStatistics statistics) {
-    this.statistics = statistics;
+      ByteBufAllocator allocator, Consumer<ByteBuf> sink, Runnable awaitWritable, Session session) {
+    this.statistics = session.statistics();
+    this.memory = session.memory().allocate();
     this.allocator = allocator;
     this.sink = sink;
     this.awaitWritable = awaitWritable;
@@ -84,7 +92,9 @@ public final class PacketWriter {
     packetStart = -1;
     if (buffer.readableBytes() >= FULL_BYTES) {
       handOver();
-      awaitWritable.run();
+      try (memory) {
+        awaitWritable.run();
+      }
     }
   }
 
@@ -114,6 +124,23 @@ public final class PacketWriter {
     if (packetStart >= 0) {
       buffer.writerIndex(packetStart);
       packetStart = -1;
+    }
+    if (memory.bytes() > 0) {
+      buffer.capacity(Math.max(buffer.writerIndex(), MAX_REUSED_BYTES));
+      memory.close();
+    }
+  }
+
+  /** Throws, and abandons the packet, if there is no memory for that many more bytes. */
+  private void makeRoom(int bytes) {
+    long size = (long) buffer.writerIndex() + bytes;
+    if (size > UNCOUNTED_BYTES) {
+      try {
+        memory.resize(COPIES * size);
+      } catch (SqlException e) {
+        abandon();
+        throw e;
+      }
     }
   }
 
@@ -197,6 +224,7 @@ public final class PacketWriter {
   }
 
   public PacketWriter writeBytes(byte[] bytes) {
+    makeRoom(bytes.length);
     buffer.writeBytes(bytes);
     return this;
   }
@@ -216,6 +244,7 @@ public final class PacketWriter {
 
   public PacketWriter writeLengthEncoded(byte[] bytes) {
     writeLengthEncoded(bytes.length);
+    makeRoom(bytes.length);
     buffer.writeBytes(bytes);
     return this;
   }

@@ -67,7 +67,7 @@ final class LinkConnection implements ServedConnection {
     placement = session.placement();
     placement.mode(open.purpose() == Purpose.OFFLOAD ? Mode.OFFLOADED : Mode.HOME);
     state = new SessionState(session);
-    packets = new LinkPackets(io, open, session.statistics());
+    packets = new LinkPackets(io, open, session);
   }
 
   /** Opens the session. Like {@link #step}, it returns false if the session has ended. */
@@ -233,9 +233,18 @@ final class LinkConnection implements ServedConnection {
     }
   }
 
-  private void prepareFor(LinkFrame.Command command) {
-    state.apply(command.changes());
+  private void prepareFor(LinkFrame.Command command) throws PacketChannel.Closed {
     packets.writer().sequence(command.sequence() + 1);
+    try {
+      state.apply(command.changes());
+    } catch (SqlException e) {
+      // After a replica's refusal, the proxy continues on the primary.
+      if (!placement.offloaded()) {
+        commands.fail(e);
+        packets.send(Signal.CLOSE);
+      }
+      throw new PacketChannel.Closed("cannot restore the session: " + e.getMessage(), e);
+    }
     mark = packets.writer().mark();
     if (command.aside()) {
       session.transactions().start(true, false);

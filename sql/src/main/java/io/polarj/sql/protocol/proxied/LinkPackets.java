@@ -7,6 +7,7 @@ import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.packet.PacketFramer;
 import io.polarj.sql.protocol.packet.PacketWriter;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.session.monitor.SessionStatistics;
 import io.polarj.sql.session.monitor.StatusCounter;
 import java.util.function.LongSupplier;
@@ -26,11 +27,11 @@ final class LinkPackets implements PacketChannel {
   private final PacketWriter writer;
   private LongSupplier writeTimeoutSeconds = () -> 60;
 
-  LinkPackets(LinkEnd io, LinkFrame.Open open, SessionStatistics statistics) {
+  LinkPackets(LinkEnd io, LinkFrame.Open open, Session session) {
     this.io = io;
     this.tls = open.tls();
     this.compression = open.compression();
-    this.statistics = statistics;
+    this.statistics = session.statistics();
     writer =
         new PacketWriter(
             io.allocator(),
@@ -39,7 +40,7 @@ final class LinkPackets implements PacketChannel {
               io.flush();
               io.awaitWritable(writeTimeoutSeconds);
             },
-            statistics);
+            session);
   }
 
   private void writeData(ByteBuf bytes) {
@@ -63,7 +64,7 @@ final class LinkPackets implements PacketChannel {
   PacketFramer.Packet unwrap(LinkFrame.Command command) {
     statistics.add(
         StatusCounter.BYTES_RECEIVED, (long) HEADER_BYTES + command.payload().readableBytes());
-    return new PacketFramer.Packet(command.payload(), command.sequence(), command.tooLarge());
+    return new PacketFramer.Packet(command.payload(), command.sequence(), command.discard());
   }
 
   @Override

@@ -1,6 +1,8 @@
 package io.polarj.sql.protocol.statement;
 
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.memory.Allocation;
+import io.polarj.sql.memory.HeapSize;
 import io.polarj.sql.protocol.packet.PacketWriter;
 import io.polarj.sql.session.Session;
 import java.util.ArrayDeque;
@@ -17,22 +19,32 @@ interface Cursor extends AutoCloseable {
   void close();
 
   /** A cursor that can move between nodes: the payloads of its row packets. */
-  record Encoded(Deque<byte[]> rows) implements Cursor {
+  record Encoded(Deque<byte[]> rows, Allocation memory) implements Cursor {
     private static final long MAX_BYTES = 64L << 20;
+
+    Encoded(Session session) {
+      this(new ArrayDeque<>(), session.memory().allocate());
+    }
+
+    void add(byte[] row, Session session) {
+      memory.add(session.stateBytes(HeapSize.of(row)));
+      rows.add(row);
+    }
 
     /** Empties the given cursor. */
     static Encoded of(Cursor cursor, PacketWriter out, Session session) {
-      Deque<byte[]> rows = new ArrayDeque<>();
+      Encoded encoded = new Encoded(session);
       long bytes = 0;
       while (!cursor.isEmpty()) {
-        rows.add(out.capture(() -> cursor.writeNext(out, session)));
-        bytes += rows.getLast().length;
+        byte[] row = out.capture(() -> cursor.writeNext(out, session));
+        encoded.add(row, session);
+        bytes += row.length;
         if (bytes > MAX_BYTES) {
           throw SqlError.NOT_SUPPORTED_YET.with(
               "moving a cursor of more than 64 MiB between nodes");
         }
       }
-      return new Encoded(rows);
+      return encoded;
     }
 
     @Override
@@ -46,6 +58,8 @@ interface Cursor extends AutoCloseable {
     }
 
     @Override
-    public void close() {}
+    public void close() {
+      memory.close();
+    }
   }
 }

@@ -5,20 +5,25 @@ import io.polarj.sql.dispatch.StatementExecutor;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.PreparedPlan;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.protocol.packet.PacketWriter;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.StateReader;
 import io.polarj.sql.session.StateWriter;
 import io.polarj.sql.session.monitor.StatementDigest;
 import java.io.ByteArrayOutputStream;
-import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.Map;
 
 /** A prepared statement and the protocol state that it keeps between commands. */
 final class PreparedHandle {
+  /** A growing buffer and its successor, or the value that is made from it and stored. */
+  private static final int LONG_DATA_COPIES = 4;
+
+  private static final long LONG_DATA_PIECE_BYTES = 64;
+
   private final int id;
+  private final Allocation longDataMemory;
   private final DeferredPlan source;
   private StatementDigest digest;
   private PreparedPlan statement;
@@ -27,7 +32,8 @@ final class PreparedHandle {
   private Cursor cursor;
   private SqlException longDataError;
 
-  PreparedHandle(int id, DeferredPlan source, int parameterCount) {
+  PreparedHandle(int id, DeferredPlan source, int parameterCount, Session session) {
+    this.longDataMemory = session.memory().allocate();
     this.id = id;
     this.source = source;
     this.longData = new ByteArrayOutputStream[parameterCount];
@@ -74,11 +80,13 @@ final class PreparedHandle {
       throw SqlError.WRONG_ARGUMENTS.with("mysqld_stmt_send_long_data");
     }
     if (longData[parameter] == null) {
+      longDataMemory.add(LONG_DATA_PIECE_BYTES);
       longData[parameter] = new ByteArrayOutputStream();
     }
     if (longData[parameter].size() + (long) piece.length > limitBytes) {
       throw SqlError.LONG_DATA_TOO_LARGE.with();
     }
+    longDataMemory.add((long) LONG_DATA_COPIES * piece.length);
     longData[parameter].writeBytes(piece);
   }
 
@@ -86,6 +94,7 @@ final class PreparedHandle {
   void failLongData(SqlException error) {
     Arrays.fill(longData, null);
     longDataError = error;
+    releaseLongData();
   }
 
   void checkLongData() {
@@ -114,9 +123,24 @@ final class PreparedHandle {
 
   /** COM_STMT_RESET. */
   void reset() {
+    detachData();
+    releaseLongData();
+  }
+
+  /** Like {@link #reset}, but long data stays counted while an execution uses its values. */
+  void detachData() {
     Arrays.fill(longData, null);
     longDataError = null;
     cursor(null);
+  }
+
+  void releaseLongData() {
+    longDataMemory.close();
+  }
+
+  void close() {
+    reset();
+    source.close();
   }
 
   byte[] encode() {
@@ -128,8 +152,12 @@ final class PreparedHandle {
   }
 
   /** Updates {@code existing}, which keeps its plan, or creates a handle if that is null. */
-  static PreparedHandle restore(int id, PreparedHandle existing, StateReader in) {
-    PreparedHandle decoded = new PreparedHandle(id, new DeferredPlan(in), in.integer());
+  static PreparedHandle restore(int id, PreparedHandle existing, StateReader in, Session session) {
+    PreparedHandle decoded =
+        new PreparedHandle(id, new DeferredPlan(in, session), in.integer(), session);
+    if (existing != null) {
+      decoded.close();
+    }
     PreparedHandle handle = existing == null ? decoded : existing;
     handle.parameterTypes = in.hasMore() ? new int[handle.parameterCount()] : null;
     if (in.hasMore()) {
@@ -168,7 +196,7 @@ final class PreparedHandle {
     return out.toBytes();
   }
 
-  void restoreData(StateReader in) {
+  void restoreData(StateReader in, Session session) {
     for (int i = 0; i < longData.length; i++) {
       byte[] data = in.bytes();
       if (data != null) {
@@ -179,11 +207,11 @@ final class PreparedHandle {
       longDataError = new SqlException(in.integer(), in.text(), in.text(), Map.of());
     }
     if (in.flag()) {
-      Deque<byte[]> rows = new ArrayDeque<>();
+      Cursor.Encoded rows = new Cursor.Encoded(session);
+      cursor(rows);
       while (in.hasMore()) {
-        rows.add(in.bytes());
+        rows.add(in.bytes(), session);
       }
-      cursor(new Cursor.Encoded(rows));
     }
   }
 }

@@ -10,6 +10,7 @@ import io.polarj.sql.exec.PreparedPlan;
 import io.polarj.sql.lex.StatementSplitter;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.parse.ast.ProgramCommand;
+import io.polarj.sql.protocol.packet.Discard;
 import io.polarj.sql.protocol.packet.PacketReader;
 import io.polarj.sql.protocol.reply.BinaryRowWriter;
 import io.polarj.sql.protocol.reply.ReplyWriter;
@@ -46,11 +47,7 @@ public final class PreparedStatements {
   }
 
   public void prepare(String sql) {
-    long limit = session.variable(Variables.MAX_PREPARED_STMT_COUNT);
-    if (handles.size() >= limit) {
-      throw SqlError.UNKNOWN.with(
-          "Can't create more than " + limit + " prepared statements in a connection");
-    }
+    DeferredPlan.requireRoom(session);
     List<String> statements =
         StatementSplitter.split(sql, session.variables().parserOptions().lexer());
     PreparedPlan statement = executor.prepare(statements.size() == 1 ? statements.get(0) : sql);
@@ -59,7 +56,7 @@ public final class PreparedStatements {
     }
     PreparedHandle handle =
         new PreparedHandle(
-            ++lastId, new DeferredPlan(statement, session), statement.parameterCount());
+            ++lastId, new DeferredPlan(statement, session), statement.parameterCount(), session);
     changed(Kind.STATEMENT, handle);
     handles.put(handle.id(), handle);
     List<ResultColumn> columns = statement.columns();
@@ -82,22 +79,28 @@ public final class PreparedStatements {
     }
   }
 
-  public void execute(PacketReader in, boolean tooLarge) {
+  public void execute(PacketReader in, Discard discard) {
     PreparedHandle handle = require(in.readInt(), "mysqld_stmt_execute");
+    try {
+      execute(handle, in, discard);
+    } finally {
+      handle.releaseLongData();
+    }
+  }
+
+  private void execute(PreparedHandle handle, PacketReader in, Discard discard) {
     int flags;
     Object[] parameters;
     int[] types = handle.parameterTypes();
     dataChanges(handle);
     try {
       handle.checkLongData();
-      if (tooLarge) {
-        throw SqlError.PACKET_TOO_LARGE.with();
-      }
+      discard.requireNone();
       flags = in.readByte();
       in.skip(4); // iteration count, always 1
       parameters = ParameterReader.read(in, handle, session.variables().parserOptions().charsets());
     } finally {
-      handle.reset(); // long data must not carry over into the next execution
+      handle.detachData(); // long data must not carry over into the next execution
       if (!Arrays.equals(types, handle.parameterTypes())) {
         changed(Kind.STATEMENT, handle);
       }
@@ -105,7 +108,6 @@ public final class PreparedStatements {
     handle.resolve(session, executor);
     if ((flags & CURSOR_READ_ONLY) != 0
         && !(handle.statement().statement() instanceof ProgramCommand.Call)) {
-      changed(Kind.STATEMENT_DATA, handle);
       executeWithCursor(handle, parameters);
       return;
     }
@@ -119,6 +121,7 @@ public final class PreparedStatements {
     try {
       measured.execute(handle, parameters, rows);
       handle.cursor(rows.columns() == null ? null : rows);
+      changed(Kind.STATEMENT_DATA, handle);
     } finally {
       if (handle.cursor() == null) {
         rows.close();
@@ -164,16 +167,17 @@ public final class PreparedStatements {
   }
 
   /** Sends no reply. The next execution of the statement reports any error. */
-  public void sendLongData(PacketReader in, boolean tooLarge) {
+  public void sendLongData(PacketReader in, Discard discard) {
     PreparedHandle handle = in.remaining() < Integer.BYTES ? null : handles.get(in.readInt());
     if (handle == null) {
       return;
     }
     changed(Kind.STATEMENT_DATA, handle);
     try {
-      if (tooLarge) {
+      if (discard == Discard.TOO_LARGE) {
         throw SqlError.LONG_DATA_TOO_LARGE.with();
       }
+      discard.requireNone();
       handle.addLongData(
           in.readShort(), in.readRest(), session.variable(Variables.MAX_ALLOWED_PACKET));
     } catch (SqlException e) {
@@ -201,7 +205,7 @@ public final class PreparedStatements {
   private void discard(PreparedHandle handle) {
     changed(Kind.STATEMENT, handle);
     dataChanges(handle);
-    handle.reset();
+    handle.close();
   }
 
   public void closeCursors() {
@@ -259,11 +263,11 @@ public final class PreparedStatements {
           Integer.valueOf(id),
           (key, existing) -> {
             if (value == null && existing != null) {
-              existing.reset();
+              existing.close();
             }
             return value == null
                 ? null
-                : PreparedHandle.restore(key, existing, new StateReader(value));
+                : PreparedHandle.restore(key, existing, new StateReader(value), session);
           });
     }
   }
@@ -286,7 +290,7 @@ public final class PreparedStatements {
       if (handle != null) {
         handle.reset();
         if (value != null) {
-          handle.restoreData(new StateReader(value));
+          handle.restoreData(new StateReader(value), session);
         }
       }
     }

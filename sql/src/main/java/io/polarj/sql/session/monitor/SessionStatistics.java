@@ -43,7 +43,7 @@ public final class SessionStatistics {
     preparedStatements.add(count);
   }
 
-  long preparedStatements() {
+  public long preparedStatements() {
     return preparedStatements.stream().mapToLong(IntSupplier::getAsInt).sum();
   }
 

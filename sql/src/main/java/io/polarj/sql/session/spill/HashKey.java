@@ -1,5 +1,6 @@
 package io.polarj.sql.session.spill;
 
+import io.polarj.sql.memory.CompoundValue;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.zip.CRC32C;

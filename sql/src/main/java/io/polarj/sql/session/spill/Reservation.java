@@ -22,6 +22,15 @@ public final class Reservation {
     bytes += more;
   }
 
+  /** For state that cannot spill. */
+  public void resize(long newBytes) {
+    if (newBytes > bytes) {
+      grow(newBytes - bytes);
+    } else {
+      shrink(bytes - newBytes);
+    }
+  }
+
   public void shrink(long less) {
     memory.release(less);
     bytes -= less;

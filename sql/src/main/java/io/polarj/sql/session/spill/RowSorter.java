@@ -2,6 +2,7 @@ package io.polarj.sql.session.spill;
 
 import io.polarj.platform.spill.SortedRuns;
 import io.polarj.platform.spill.SpillFile;
+import io.polarj.sql.memory.HeapSize;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

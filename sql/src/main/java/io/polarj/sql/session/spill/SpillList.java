@@ -1,6 +1,7 @@
 package io.polarj.sql.session.spill;
 
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.memory.HeapSize;
 import io.polarj.sql.session.monitor.StatusCounter;
 import java.util.ArrayList;
 import java.util.List;

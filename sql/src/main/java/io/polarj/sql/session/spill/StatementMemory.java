@@ -2,6 +2,8 @@ package io.polarj.sql.session.spill;
 
 import io.polarj.platform.spill.SpillSpace;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.memory.ConnectionMemory;
 import io.polarj.sql.metadata.variable.QueryVariables;
 import io.polarj.sql.session.EvalSettings;
 import io.polarj.sql.session.Session;
@@ -17,7 +19,7 @@ import java.util.Set;
  * a time.
  */
 public final class StatementMemory implements AutoCloseable {
-  /** Memory comes from the pool in steps, so that most rows do not touch shared state. */
+  /** Memory comes from the connection in steps, so that most rows take no lock. */
   private static final long STEP_BYTES = 32 << 10;
 
   /** A buffer may reach this size however busy the pool is. */
@@ -31,7 +33,7 @@ public final class StatementMemory implements AutoCloseable {
     void close();
   }
 
-  private final MemoryPool pool;
+  private final ConnectionMemory connection;
   private final EvalSettings settings;
 
   /** Both null if the collections cannot spill. */
@@ -46,26 +48,30 @@ public final class StatementMemory implements AutoCloseable {
   private boolean closed;
 
   private StatementMemory(
-      MemoryPool pool,
+      ConnectionMemory connection,
       EvalSettings settings,
       SpillSpace space,
       SessionStatistics statistics,
       long bufferLimitBytes) {
-    this.pool = pool;
+    this.connection = connection;
     this.space = space;
     this.settings = settings;
     this.statistics = statistics;
     this.bufferLimitBytes = bufferLimitBytes;
   }
 
-  public static StatementMemory ofStatement(MemoryPool pool, SpillSpace space, Session session) {
+  public static StatementMemory ofStatement(SpillSpace space, Session session) {
     return new StatementMemory(
-        pool, session, space, session.statistics(), session.variable(QueryVariables.WORK_MEMORY));
+        session.memory(),
+        session,
+        space,
+        session.statistics(),
+        session.variable(QueryVariables.WORK_MEMORY));
   }
 
-  public static StatementMemory ofCursor(MemoryPool pool, SpillSpace space, Session session) {
+  public static StatementMemory ofCursor(SpillSpace space, Session session) {
     return new StatementMemory(
-        pool,
+        session.memory(),
         session,
         space,
         session.statistics(),
@@ -74,13 +80,12 @@ public final class StatementMemory implements AutoCloseable {
 
   /** For expressions that run outside a statement's plan. It never spills and needs no closing. */
   public static StatementMemory unlimited(EvalSettings settings) {
-    return new StatementMemory(
-        new MemoryPool(Long.MAX_VALUE), settings, null, null, Long.MAX_VALUE);
+    return new StatementMemory(ConnectionMemory.unlimited(), settings, null, null, Long.MAX_VALUE);
   }
 
   /** A separate account for a parallel worker. A collection that would spill fails instead. */
   public StatementMemory fork(EvalSettings workerSettings) {
-    return new StatementMemory(pool, workerSettings, null, null, bufferLimitBytes);
+    return new StatementMemory(connection, workerSettings, null, null, bufferLimitBytes);
   }
 
   public Reservation newReservation() {
@@ -102,7 +107,7 @@ public final class StatementMemory implements AutoCloseable {
     }
     if (bufferBytes > GUARANTEED_BYTES && usedBytes + bytes > takenBytes) {
       long more = shortfall(bytes);
-      if (!pool.tryTake(more, bufferBytes)) {
+      if (!connection.tryTakeSpillable(more, bufferBytes)) {
         return false;
       }
       takenBytes += more;
@@ -117,7 +122,12 @@ public final class StatementMemory implements AutoCloseable {
     }
     if (usedBytes + bytes > takenBytes) {
       long more = shortfall(bytes);
-      pool.take(more);
+      if (!connection.tryTake(more)) {
+        SqlException refusal = connection.refusal(more);
+        throw refusal.error() == SqlError.CONNECTION_MEMORY_LIMIT
+            ? refusal
+            : SqlError.OUT_OF_SORTMEMORY.with();
+      }
       takenBytes += more;
     }
     usedBytes += bytes;
@@ -130,7 +140,7 @@ public final class StatementMemory implements AutoCloseable {
   void release(long bytes) {
     usedBytes -= bytes;
     if (!closed && takenBytes - usedBytes > 2 * STEP_BYTES) {
-      pool.release(takenBytes - usedBytes - STEP_BYTES);
+      connection.release(takenBytes - usedBytes - STEP_BYTES);
       takenBytes = usedBytes + STEP_BYTES;
     }
   }
@@ -187,7 +197,7 @@ public final class StatementMemory implements AutoCloseable {
       }
     }
     if (takenBytes > 0) {
-      pool.release(takenBytes);
+      connection.release(takenBytes);
     }
     takenBytes = 0;
     closed = true;

@@ -5,6 +5,7 @@ import io.polarj.engine.api.Row;
 import io.polarj.platform.spill.RecordFormat;
 import io.polarj.platform.spill.SpillFile;
 import io.polarj.platform.spill.SpillReader;
+import io.polarj.sql.memory.CompoundValue;
 import io.polarj.sql.value.json.JsonOrder;
 import io.polarj.sql.value.json.JsonText;
 import java.math.BigDecimal;

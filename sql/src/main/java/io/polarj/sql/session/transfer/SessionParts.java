@@ -183,7 +183,7 @@ public final class SessionParts {
       while (in.hasMore()) {
         held.put(in.text(), in.integer());
       }
-      locks().reclaim(session.connectionId(), held);
+      locks().reclaim(session, held);
     }
 
     private UserLocks locks() {

@@ -40,6 +40,8 @@ public final class SessionState {
     }
   }
 
+  private static final int MIN_PRUNED_KEYS = 1024;
+
   private final Session session;
   private final Map<Kind, Part> parts = new EnumMap<>(Kind.class);
 
@@ -49,11 +51,30 @@ public final class SessionState {
   private final Map<StateKey, byte[]> pending = new HashMap<>();
   private final Set<StateKey> dirty = new HashSet<>();
   private final Set<StateKey> withheld = new HashSet<>();
+  private int pruneAt = MIN_PRUNED_KEYS;
 
   public SessionState(Session session) {
     this.session = session;
     parts.putAll(SessionParts.of(session));
-    session.onChange(dirty::add);
+    session.onChange(this::changed);
+  }
+
+  /** Forgets an entry that has come and gone since the last checkpoint, which can be far away. */
+  private void changed(StateKey key) {
+    dirty.add(key);
+    if (dirty.size() >= pruneAt) {
+      dirty.removeIf(this::neverReported);
+      pruneAt = Math.max(MIN_PRUNED_KEYS, 2 * dirty.size());
+      dirty.add(key); // Its change may be yet to come.
+    }
+  }
+
+  private boolean neverReported(StateKey key) {
+    Part part = parts.get(key.kind());
+    return !reported.containsKey(key)
+        && !withheld.contains(key)
+        && !part.bulky(key.name())
+        && part.encode(key.name()) == null;
   }
 
   public void register(Kind kind, Part part) {

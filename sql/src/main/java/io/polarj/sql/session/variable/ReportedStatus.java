@@ -55,6 +55,7 @@ public final class ReportedStatus {
     EngineStatus engine = services.engine().status();
     Map<String, Long> values = new TreeMap<>(engine.counters());
     values.putAll(services.sessions().statistics().status());
+    values.put("Global_connection_memory", services.sessions().memory().usedBytes());
     values.putAll(services.sessions().audit().status());
     values.put("Uptime", services.uptimeSeconds());
     values.put("Polarj_newest_lsn", engine.newestLsn());

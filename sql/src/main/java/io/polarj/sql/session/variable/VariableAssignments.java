@@ -2,7 +2,10 @@ package io.polarj.sql.session.variable;
 
 import io.polarj.engine.api.LogPosition;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.memory.Allocation;
+import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.variable.BinlogVariables;
+import io.polarj.sql.metadata.variable.MemoryVariables;
 import io.polarj.sql.metadata.variable.QueryVariables;
 import io.polarj.sql.metadata.variable.ReplicationVariables;
 import io.polarj.sql.metadata.variable.SqlMode;
@@ -10,6 +13,7 @@ import io.polarj.sql.metadata.variable.SystemVariable;
 import io.polarj.sql.metadata.variable.VariableScope;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.SessionVariables;
 import io.polarj.sql.session.UserVariable;
 import io.polarj.sql.value.temporal.PointInTime;
 import java.time.ZoneId;
@@ -21,12 +25,16 @@ import java.util.List;
  * before {@link #apply}. A failing SET therefore changes nothing, and all of its expressions see
  * the old values.
  */
-public final class VariableAssignments {
+public final class VariableAssignments implements AutoCloseable {
+  /** Bounds the text that a session keeps in a system variable. */
+  private static final int MAX_TEXT_LENGTH = 16_384;
+
   /** The value that stands for the keyword DEFAULT. */
   public static final Object DEFAULT = new Object();
 
   private final Session session;
   private final List<Runnable> changes = new ArrayList<>();
+  private final List<Allocation> unassigned = new ArrayList<>();
   private final GlobalAssignments globals;
   private boolean commits;
 
@@ -36,7 +44,9 @@ public final class VariableAssignments {
   }
 
   public void user(String name, UserVariable value) {
-    changes.add(() -> session.variables().user(name, value));
+    SessionVariables.Counted counted = session.variables().count(name, value);
+    unassigned.add(counted.allocation());
+    changes.add(() -> session.variables().assign(counted));
   }
 
   /** Adds an assignment. {@link VariableScope#BOTH} stands for {@code @@name} without a scope. */
@@ -74,6 +84,13 @@ public final class VariableAssignments {
     }
     globals.apply(); // The session's changes come last, because they cannot fail.
     changes.forEach(Runnable::run);
+    unassigned.clear();
+  }
+
+  /** Releases the values of a SET that has failed. */
+  @Override
+  public void close() {
+    unassigned.forEach(Allocation::close);
   }
 
   private <T> void global(SystemVariable<T> variable, Object given) {
@@ -117,6 +134,11 @@ public final class VariableAssignments {
       commits |= (Boolean) value && !session.variable(Variables.AUTOCOMMIT);
     } else if (variable == BinlogVariables.SQL_LOG_BIN) {
       session.binlog().requireSwitchable();
+    } else if (variable == MemoryVariables.CONNECTION_LIMIT) {
+      session
+          .privileges()
+          .requireGlobal(
+              Privilege.SUPER, Privilege.SYSTEM_VARIABLES_ADMIN, Privilege.SESSION_VARIABLES_ADMIN);
     } else if (variable == Variables.LAST_INSERT_ID) {
       changes.add(() -> session.counters().lastInsertId((Long) value));
     } else if (variable == ReplicationVariables.COMMIT_POSITION) {
@@ -130,6 +152,14 @@ public final class VariableAssignments {
   }
 
   private <T> T sessionValue(SystemVariable<T> variable, Object given) {
+    int length =
+        given instanceof String text
+            ? text.length()
+            : given instanceof byte[] bytes ? bytes.length : 0;
+    if (length > MAX_TEXT_LENGTH) {
+      throw SqlError.WRONG_VALUE_FOR_VAR.with(
+          variable, "a text of more than " + MAX_TEXT_LENGTH + " characters");
+    }
     return DEFAULT.equals(given)
         ? session.variables().defaults().get(variable)
         : parse(variable, variable == QueryVariables.AS_OF_TIMESTAMP ? withOffset(given) : given);

@@ -28,6 +28,7 @@ import java.util.StringJoiner;
  */
 public final class JsonText {
   private static final int MAX_DEPTH = 100;
+  private static final long NODE_BYTES = 56;
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final JsonFactory PARSERS =
       JsonFactory.builder()
@@ -36,6 +37,16 @@ public final class JsonText {
           .build();
 
   private JsonText() {}
+
+  /** An estimate of the heap that parsing and printing a text need, without parsing it. */
+  public static long treeBytes(String text) {
+    long nodes = 1;
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      nodes += c == ',' || c == ':' || c == '[' || c == '{' ? 1 : 0;
+    }
+    return NODE_BYTES * nodes + 3L * text.length();
+  }
 
   /** A JSON syntax error and its position. */
   public static final class Invalid extends Exception {

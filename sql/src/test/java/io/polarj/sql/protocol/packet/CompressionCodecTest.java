@@ -9,6 +9,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.polarj.sql.memory.ConnectionMemory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -23,7 +24,7 @@ class CompressionCodecTest {
   private final List<PacketFramer.Packet> packets = new ArrayList<>();
   private final EmbeddedChannel channel =
       new EmbeddedChannel(
-          new PacketFramer(1 << 20),
+          new PacketFramer(1 << 20, ConnectionMemory.unlimited()),
           new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext context, Object packet) {
@@ -40,7 +41,11 @@ class CompressionCodecTest {
 
   private CompressionCodec start(Compression.Algorithm algorithm) {
     compression = new Compression(algorithm, 3);
-    return CompressionCodec.install(channel.pipeline(), compression, () -> packets.size() < wanted);
+    return CompressionCodec.install(
+        channel.pipeline(),
+        compression,
+        ConnectionMemory.unlimited(),
+        () -> packets.size() < wanted);
   }
 
   @AfterEach

@@ -1,4 +1,4 @@
-package io.polarj.sql.session.spill;
+package io.polarj.sql.memory;
 
 /**
  * A value that spills in two parts: its content goes to the file, and its {@link Shape} stays in

@@ -1,4 +1,4 @@
-package io.polarj.sql.session.spill;
+package io.polarj.sql.memory;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.engine.api.Row;

@@ -1,0 +1,193 @@
+package io.polarj.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.server.cluster.JavaCommand;
+import io.polarj.server.cluster.TestPorts;
+import io.polarj.server.config.Settings;
+import io.polarj.sql.protocol.Greed;
+import io.polarj.sql.protocol.RawClient;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Seeded greedy clients fill a cluster with a small heap, directly and through the proxy. Each must
+ * get an error, while modest clients get none. The cluster exits at any OutOfMemoryError, even one
+ * that it could have caught.
+ */
+@NullMarked
+@Tag("heavy")
+final class GreedyClientsTest {
+  private static final long SEED = Long.getLong("polarj.seed", 1);
+  private static final boolean CAMPAIGN = Boolean.getBoolean("polarj.campaign");
+  private static final int ROUNDS = Integer.getInteger("polarj.rounds", CAMPAIGN ? 100 : 3);
+  private static final int MAX_CONNECTIONS = CAMPAIGN ? 48 : 16;
+  private static final List<Integer> REFUSALS = List.of(1038, 1114, 1153, 1461, 3170, 4081);
+  private static final int PROXY_PORT_OFFSET = 99;
+
+  private final Random random = new Random(SEED);
+  private final Deque<Greed> unused = new ArrayDeque<>();
+  private int port;
+
+  @Test
+  void greedyClientsGetErrorsAndModestOnesContinue(@TempDir Path data) throws Exception {
+    port = TestPorts.freeBase();
+    Path output = data.resolve("output");
+    Process cluster = start(Files.createDirectory(data.resolve("data")), output);
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      try {
+        ProxiedCluster.await()
+            .until(() -> !cluster.isAlive() || Files.readString(output).contains("\nready;"));
+        run(threads);
+      } catch (Exception | AssertionError e) {
+        throw new AssertionError(
+            "seed " + SEED + "; the cluster wrote:\n" + Files.readString(output), e);
+      } finally {
+        cluster.destroyForcibly().waitFor();
+      }
+    }
+  }
+
+  private Process start(Path data, Path output) throws IOException {
+    Files.writeString(data.resolve(Settings.FILE), Tool.SMALL);
+    List<String> options =
+        List.of(
+            "-Xmx256m",
+            "-XX:MaxDirectMemorySize=768m",
+            "-XX:+UseG1GC",
+            "-XX:+ExitOnOutOfMemoryError");
+    List<String> words =
+        List.of("up", "--data", data.toString(), "--readers", "1", "--port", "" + port);
+    return new ProcessBuilder(JavaCommand.of(options, words))
+        .redirectErrorStream(true)
+        .redirectOutput(output.toFile())
+        .start();
+  }
+
+  private void run(ExecutorService threads) throws Exception {
+    try (RawClient root = RawClient.connect(port, "root", "")) {
+      root.run("CREATE DATABASE test");
+      root.run("USE test");
+      for (String sql : Greed.SCHEMA) {
+        root.run(sql);
+      }
+      root.run("CREATE TABLE notes (id INT PRIMARY KEY, body MEDIUMTEXT)");
+      root.run("CREATE USER greedy, modest");
+      root.run("GRANT ALL ON test.* TO greedy, modest");
+      try (RawClient direct = connect("modest", false);
+          RawClient proxied = connect("modest", true);
+          RawClient neighbour = connect("greedy", false)) {
+        Callable<Void> modestWork =
+            () -> {
+              work(direct, 1, 100_000);
+              work(proxied, 2, 100_000);
+              neighbour.run("UPDATE notes SET body = 'short' WHERE id = 1");
+              return null;
+            };
+        for (int round = 0; round < ROUNDS; round++) {
+          round(threads, modestWork);
+          ProxiedCluster.await().until(() -> usedBytes(root) == 0);
+        }
+      }
+    }
+  }
+
+  private RawClient connect(String user, boolean proxied) throws IOException {
+    return RawClient.connect(port + (proxied ? PROXY_PORT_OFFSET : 0), user, "test");
+  }
+
+  private static long usedBytes(RawClient root) throws IOException {
+    String sql =
+        "SELECT VARIABLE_VALUE FROM performance_schema.global_status WHERE VARIABLE_NAME = 'Global_connection_memory'";
+    return Long.parseLong(root.run(sql).values().getFirst());
+  }
+
+  private static void work(RawClient client, int id, int size) throws IOException {
+    client.run("SET @body = '" + "m".repeat(size) + "'");
+    client.run("PREPARE s FROM 'REPLACE INTO notes VALUES (" + id + ", ?)'");
+    client.run("BEGIN");
+    client.run("SAVEPOINT a");
+    client.run("EXECUTE s USING @body");
+    client.run("COMMIT");
+    client.run("SET @body = NULL");
+    client.run("CREATE TEMPORARY TABLE copy SELECT * FROM notes WHERE id = " + id);
+    assertThat(client.run("SELECT LENGTH(body) FROM copy").values()).containsExactly("" + size);
+    client.run("DROP TEMPORARY TABLE copy");
+    assertThat(client.run("SELECT id FROM numbers ORDER BY id % 7, id").values()).hasSize(32);
+  }
+
+  /** The greedy clients keep what they have until all of them were refused. */
+  private void round(ExecutorService threads, Callable<Void> modestWork) throws Exception {
+    List<RawClient> clients = new ArrayList<>();
+    List<Future<?>> greedy = new ArrayList<>();
+    try {
+      boolean alike = CAMPAIGN && random.nextBoolean();
+      Greed greed = nextGreed();
+      for (int left = random.nextInt(CAMPAIGN ? 1 : 6, MAX_CONNECTIONS); left > 0; left--) {
+        boolean proxied = random.nextBoolean();
+        int size = 50_000 << random.nextInt(6);
+        RawClient client = connect("greedy", proxied);
+        clients.add(client);
+        Greed own = greed;
+        greedy.add(
+            threads.submit(() ->
+                assertThat(own.untilRefused(client, size))
+                    .as("%s of size %d, proxied: %s", own, size, proxied)
+                    .isIn(REFUSALS)));
+        greed = alike || left == 1 ? greed : nextGreed();
+      }
+      for (boolean proxied : List.of(false, true)) {
+        RawClient client = connect("greedy", proxied);
+        clients.add(client);
+        int size = 1000 << random.nextInt(12);
+        var _ = threads.submit(() -> neverRead(client, size));
+      }
+      do {
+        modestWork.call();
+      } while (!greedy.stream().allMatch(Future::isDone));
+      for (Future<?> client : greedy) {
+        client.get();
+      }
+      modestWork.call();
+    } finally {
+      for (RawClient client : clients) {
+        client.close();
+      }
+    }
+  }
+
+  /** Every kind has its turn before any has another. */
+  private Greed nextGreed() {
+    if (unused.isEmpty()) {
+      List<Greed> all = new ArrayList<>(List.of(Greed.values()));
+      Collections.shuffle(all, random);
+      unused.addAll(all);
+    }
+    return unused.remove();
+  }
+
+  /** Sends commands and reads no reply. It blocks, and fails when its socket is closed. */
+  private static Void neverRead(RawClient client, int size) throws IOException {
+    byte[] sql =
+        ("SELECT SPACE(" + size + ") -- " + "x".repeat(10_000)).getBytes(StandardCharsets.UTF_8);
+    while (true) {
+      client.send(0, RawClient.command(0x03).writeBytes(sql));
+    }
+  }
+}

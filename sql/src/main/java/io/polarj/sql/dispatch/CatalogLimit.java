@@ -1,0 +1,57 @@
+package io.polarj.sql.dispatch;
+
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.metadata.variable.MemoryVariables;
+import io.polarj.sql.parse.ast.AccountCommand;
+import io.polarj.sql.parse.ast.PartitionAction;
+import io.polarj.sql.parse.ast.ProgramDdl;
+import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.parse.ast.ViewCommand;
+import io.polarj.sql.session.Session;
+import org.jspecify.annotations.NullMarked;
+
+/** Enforces polarj_catalog_memory_limit. Statements that only remove or rename always pass. */
+@NullMarked
+final class CatalogLimit {
+  private CatalogLimit() {}
+
+  static void check(Statement statement, Session session) {
+    if (grows(statement)) {
+      long bytes = session.services().engine().catalog().heapBytes();
+      if (bytes >= session.variable(MemoryVariables.CATALOG_LIMIT)) {
+        throw SqlError.CATALOG_MEMORY_LIMIT.with(bytes);
+      }
+    }
+  }
+
+  private static boolean grows(Statement statement) {
+    return switch (statement) {
+      case Statement.CreateTable create -> !create.temporary();
+      case Statement.CreateTableLike create -> !create.temporary();
+      case Statement.AlterTable alter -> alter.actions().stream().anyMatch(CatalogLimit::grows);
+      case Statement.CreateDatabase _,
+          Statement.CreateIndex _,
+          ViewCommand.Define _,
+          ProgramDdl.CreateRoutine _,
+          ProgramDdl.AlterRoutine _,
+          ProgramDdl.CreateTrigger _,
+          ProgramDdl.CreateEvent _,
+          AccountCommand.CreateUser _ ->
+          true;
+      default -> false;
+    };
+  }
+
+  private static boolean grows(Statement.AlterAction action) {
+    return switch (action) {
+      case Statement.AlterAction.DropIndex _,
+          Statement.AlterAction.DropColumn _,
+          Statement.AlterAction.DropConstraint _,
+          Statement.AlterAction.RenameTo _ ->
+          false;
+      case Statement.AlterAction.Partitions partitions ->
+          !(partitions.action() instanceof PartitionAction.Drop);
+      default -> true;
+    };
+  }
+}

@@ -1,0 +1,50 @@
+package io.polarj.sql.memory;
+
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The counted size of one structure of a connection. The owner resizes it before the structure
+ * grows. Shrinking never fails. One thread at a time.
+ */
+@NullMarked
+public final class Allocation implements AutoCloseable {
+  private final ConnectionMemory memory;
+  private long bytes;
+
+  Allocation(ConnectionMemory memory) {
+    this.memory = memory;
+  }
+
+  public long bytes() {
+    return bytes;
+  }
+
+  /** Returns false, and keeps the size, if a limit forbids the new one. */
+  public boolean tryResize(long newBytes) {
+    if (newBytes < bytes) {
+      memory.release(bytes - newBytes);
+    } else if (newBytes > bytes && !memory.tryTake(newBytes - bytes)) {
+      return false;
+    }
+    bytes = newBytes;
+    return true;
+  }
+
+  /** Throws error 4081 or 4082, and keeps the size, if a limit forbids the new one. */
+  public void resize(long newBytes) {
+    if (!tryResize(newBytes)) {
+      throw memory.refusal(newBytes - bytes);
+    }
+  }
+
+  /** Resizes by a difference, which may be negative. */
+  public void add(long difference) {
+    resize(bytes + difference);
+  }
+
+  /** Releases everything. The allocation can be used again. */
+  @Override
+  public void close() {
+    resize(0);
+  }
+}

@@ -1,0 +1,77 @@
+package io.polarj.sql.memory;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The memory that all connections of a process share. Sizes are estimates. Thread-safe.
+ *
+ * <p>Buffers that can spill compete for half of the limit, and any other request may fill three
+ * quarters. The next eighth is open to connections that hold little, and the last one only to users
+ * whose connections together hold little. A greedy connection therefore cannot starve the others of
+ * its user, and a user with any number of greedy connections cannot starve other users.
+ */
+@NullMarked
+public final class MemoryPool {
+  /** The database nodes of one process share it. */
+  public static final MemoryPool HEAP = new MemoryPool(limitBeside(0));
+
+  /** "Little" is the limit divided by these numbers. */
+  private static final int MODEST_CONNECTION_DIVISOR = 512;
+
+  private static final int MODEST_USER_DIVISOR = 16;
+
+  private final long limitBytes;
+  private final Map<String, Long> bytesByUser = new HashMap<>();
+  private long usedBytes;
+
+  public MemoryPool(long limitBytes) {
+    this.limitBytes = limitBytes;
+  }
+
+  /** Two thirds of the heap that remains beside that many bytes of other data. */
+  public static long limitBeside(long otherBytes) {
+    return Math.max(0, Runtime.getRuntime().maxMemory() - otherBytes) / 3 * 2;
+  }
+
+  public long limitBytes() {
+    return limitBytes;
+  }
+
+  public synchronized long usedBytes() {
+    return usedBytes;
+  }
+
+  /** Takes bytes for a connection that would then have {@code connectionBytes}. */
+  synchronized boolean tryTake(String user, long bytes, long connectionBytes, long limit) {
+    long userBytes = bytesByUser.getOrDefault(user, 0L) + bytes;
+    boolean modest = connectionBytes <= limit / MODEST_CONNECTION_DIVISOR;
+    int sixteenths =
+        userBytes <= limit / MODEST_USER_DIVISOR ? (modest ? 16 : 15) : (modest ? 14 : 12);
+    return takeWithin(user, bytes, limit / 16 * sixteenths);
+  }
+
+  /**
+   * Takes bytes for a buffer that would then have {@code bufferBytes}, unless it would be larger
+   * than what remains. The first buffer therefore leaves half for later ones.
+   */
+  synchronized boolean tryTakeSpillable(String user, long bytes, long bufferBytes, long limit) {
+    return takeWithin(user, bytes, limit / 2 - bufferBytes);
+  }
+
+  private boolean takeWithin(String user, long bytes, long ceiling) {
+    if (usedBytes + bytes > ceiling) {
+      return false;
+    }
+    add(user, bytes);
+    return true;
+  }
+
+  /** Counts bytes without a check. A negative number releases them. */
+  synchronized void add(String user, long bytes) {
+    usedBytes += bytes;
+    bytesByUser.merge(user, bytes, Long::sum);
+    bytesByUser.remove(user, 0L);
+  }
+}

@@ -1,0 +1,179 @@
+package io.polarj.sql.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.platform.spill.SpillSpace;
+import io.polarj.sql.memory.MemoryPool;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Each structure of a connection is counted, refused at the limit, and released in full. */
+@NullMarked
+@Tag("slow")
+@SuppressWarnings("NullAway.Init") // JUnit sets the fields.
+final class ConnectionMemoryTest {
+  private static final int LIMIT = 2 << 20;
+  private static final int RESET_CONNECTION = 0x1f;
+  private static final MemoryPool POOL = new MemoryPool(16 << 20);
+
+  @TempDir static Path directory;
+  @AutoClose private static ServerFixture server;
+  @AutoClose private static RawClient root;
+  @AutoClose private RawClient client;
+  private String id;
+
+  @BeforeAll
+  static void start() throws IOException {
+    server = ServerFixture.start(directory, POOL, SpillSpace.inSystemDirectory());
+    root = RawClient.connect(server.port);
+    for (String sql : Greed.SCHEMA) {
+      root.run(sql);
+    }
+    root.run("CREATE USER app");
+    root.run("GRANT ALL ON test.* TO app");
+    root.run("SET GLOBAL connection_memory_limit = " + LIMIT);
+  }
+
+  @BeforeEach
+  void connect() throws IOException {
+    client = RawClient.connect(server.port, "app", "test");
+    id = client.run("SELECT CONNECTION_ID()").values().getFirst();
+  }
+
+  private long counted(String column) throws IOException {
+    client.run("DO 0"); // A reply can arrive before its statement has released its memory.
+    String sql =
+        "SELECT " + column + " FROM performance_schema.threads WHERE PROCESSLIST_ID = " + id;
+    return Long.parseLong(root.run(sql).values().getFirst());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theLimitRefusesItAndAResetReleasesIt(Greed greed) throws IOException {
+    assertThat(greed.untilRefused(client, 30_000)).isIn(4081, 4082);
+    assertThat(counted("MAX_CONTROLLED_MEMORY")).isBetween(LIMIT / 8L, (long) LIMIT);
+    assertThat(client.call(RawClient.command(RESET_CONNECTION)).error()).isZero();
+    assertThat(counted("CONTROLLED_MEMORY")).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          SET @a = SPACE(9), @a = 1             | SET @a = NULL
+          PREPARE s FROM 'DO 1'; PREPARE s FROM 'DO 2' | DEALLOCATE PREPARE s
+          BEGIN; SAVEPOINT a; SAVEPOINT b; SAVEPOINT a | RELEASE SAVEPOINT b
+          BEGIN; SELECT * FROM numbers FOR SHARE; SELECT * FROM numbers | COMMIT
+          DO GET_LOCK('a', 0), GET_LOCK('a', 0) | DO RELEASE_LOCK('a'), RELEASE_LOCK('a')
+          LOCK TABLES numbers READ              | UNLOCK TABLES
+          CREATE TEMPORARY TABLE t SELECT 1 n   | DROP TABLE t
+          """)
+  void aStatementReleasesWhatAnotherHolds(String holding, String releasing) throws IOException {
+    for (String sql : holding.split(";", -1)) {
+      client.run(sql);
+    }
+    assertThat(counted("CONTROLLED_MEMORY")).isPositive();
+    client.run(releasing);
+    assertThat(counted("CONTROLLED_MEMORY")).isZero();
+  }
+
+  @Test
+  void aRefusedSetChangesNothing() throws IOException {
+    String sql = "SET @a = 1, @b = SPACE(400000), @c = @d, @e = SPACE(400000), @f = SPACE(400000)";
+    assertThat(client.query(sql).error()).isEqualTo(4082);
+    assertThat(client.run("SELECT @a").values()).containsExactly("NULL");
+    assertThat(counted("CONTROLLED_MEMORY")).isZero();
+  }
+
+  @Test
+  void warningsWithoutMemoryAreOnlyCounted() throws IOException {
+    client.run("SET max_error_count = 65535");
+    client.run("SELECT SUM(CONCAT('x', a.id) + 0) FROM numbers a, numbers b, numbers c");
+    assertThat(client.run("SHOW WARNINGS").values()).hasSizeBetween(1024, 20_000);
+    assertThat(client.run("SELECT @@warning_count").values()).containsExactly("32768");
+    assertThat(counted("CONTROLLED_MEMORY")).isZero();
+  }
+
+  @Test
+  void aScanThatLocksTooMuchFailsAndItsTransactionCanEnd() throws IOException {
+    root.run("CREATE TABLE wide (id INT PRIMARY KEY, s VARCHAR(3000))");
+    root.run("INSERT INTO wide SELECT a.id * 32 + b.id, SPACE(3000) FROM numbers a, numbers b");
+    var _ = Greed.USER_VARIABLES.untilRefused(client, 3000);
+    client.run("BEGIN");
+    assertThat(client.query("SELECT id FROM wide FOR UPDATE").error()).isEqualTo(4082);
+    client.run("ROLLBACK");
+  }
+
+  @Test
+  void preparedBranchesStayCountedUntilTheyAreCompleted() throws IOException {
+    int prepared = -1;
+    int error = 0;
+    root.run("SET GLOBAL connection_memory_limit = DEFAULT");
+    try (RawClient greedy = RawClient.connect(server.port, "app", "test")) {
+      assertThat(Greed.USER_VARIABLES.untilRefused(greedy, 30_000)).isIn(1038, 4081);
+      while (error == 0 && ++prepared < 1000) {
+        client.run("XA START '" + prepared + "'");
+        client.run("XA END '" + prepared + "'");
+        error = client.query("XA PREPARE '" + prepared + "'").error();
+      }
+      assertThat(error).isEqualTo(4081);
+      root.run("XA ROLLBACK '0'");
+      client.run("XA PREPARE '" + prepared + "'");
+    } finally {
+      root.run("SET GLOBAL connection_memory_limit = " + LIMIT);
+    }
+    for (int i = 1; i <= prepared; i++) {
+      root.run("XA COMMIT '" + i + "'");
+    }
+  }
+
+  @Test
+  void anOrdinaryAccountCannotEscapeTheLimits() throws IOException {
+    assertThat(client.query("SET connection_memory_limit = 1 << 40").error()).isEqualTo(1227);
+    assertThat(client.query("SET session_track_system_variables = SPACE(20000)").error())
+        .isEqualTo(1231);
+    root.run("SET GLOBAL max_prepared_stmt_count = 1");
+    try {
+      client.run("PREPARE a FROM 'DO 1'");
+      client.run("PREPARE a FROM 'DO 2'");
+      assertThat(client.query("PREPARE b FROM 'DO 1'").error()).isEqualTo(1461);
+    } finally {
+      root.run("SET GLOBAL max_prepared_stmt_count = DEFAULT");
+    }
+  }
+
+  @Test
+  void aFullCatalogRefusesNewObjectsUntilSomeAreDropped() throws IOException {
+    root.run("SET GLOBAL polarj_catalog_memory_limit = 200000");
+    try {
+      int views = 0;
+      while (views < 20
+          && client
+                  .query("CREATE VIEW v%d AS SELECT '%s' s".formatted(views, "x".repeat(10_000)))
+                  .error()
+              == 0) {
+        views++;
+      }
+      assertThat(views).isBetween(2, 7);
+      assertThat(client.query("CREATE TABLE more (id INT)").error()).isEqualTo(1041);
+      assertThat(client.query("ALTER TABLE numbers ADD n INT").error()).isEqualTo(1041);
+      client.run("CREATE TEMPORARY TABLE own (id INT)");
+      client.run("DROP VIEW v0, v1");
+      client.run("CREATE TABLE more (id INT)");
+    } finally {
+      root.run("SET GLOBAL polarj_catalog_memory_limit = DEFAULT");
+    }
+  }
+}
