@@ -114,8 +114,9 @@ public abstract sealed class FlashbackWindow implements Flashback
     if (repeated != null) {
       throw refusal(
           table,
-          "the primary's clock stepped back; choose a time before %s or after %s"
-              .formatted(Micros.toInstant(repeated.first()), Micros.toInstant(repeated.last())));
+          "the primary's clock stepped back; choose a time up to %s or from %s on"
+              .formatted(
+                  Micros.literal(repeated.first() - 1), Micros.literal(repeated.last() + 1)));
     }
     return state;
   }
@@ -127,7 +128,7 @@ public abstract sealed class FlashbackWindow implements Flashback
       throw refusal(
           table,
           "it is in the future or has not been recorded; the closest earlier time is "
-              + Micros.toInstant(point.times().last()));
+              + Micros.literal(point.times().last()));
     }
     return point;
   }

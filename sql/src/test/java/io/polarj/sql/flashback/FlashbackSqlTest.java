@@ -2,6 +2,7 @@ package io.polarj.sql.flashback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.sql.protocol.ServerFixture;
@@ -78,6 +79,24 @@ class FlashbackSqlTest {
       sql.run("SET @earlier = SYSDATE(6)");
       expect("SELECT NOW(6) >= @earlier", "1");
     }
+  }
+
+  @Test
+  void timesInErrorsCanBePastedIntoAsOf() throws SQLException {
+    sql.run("SET time_zone = '-03:30'");
+    String read = "SELECT * FROM t AS OF TIMESTAMP ";
+    String message = catchThrowable(() -> sql.run(read + "NOW() + INTERVAL 1 DAY")).getMessage();
+    List<String> times =
+        Pattern.compile("time \\w* ?is ('.*?')")
+            .matcher(message)
+            .results()
+            .map(m -> m.group(1))
+            .toList();
+    assertThat(times).as(message).hasSize(2).allMatch(time -> sql.error(read + time) == 0);
+    assertThatThrownBy(() -> sql.run(read + "TIME '10:00:00'")).hasMessageContaining("'10:00:00'");
+    sql.run("SET time_zone = 'Europe/Berlin'");
+    assertThatThrownBy(() -> sql.run(read + "TIMESTAMP '2025-10-26 02:30:00'"))
+        .hasMessageContaining("'2025-10-26 02:30:00");
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 public final class PointInTime {
   private static final DateTimeFormatter WITH_OFFSET =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSSxxx");
+  private static final DateTimeFormatter LOCAL =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSS");
 
   private PointInTime() {}
 
@@ -31,11 +34,14 @@ public final class PointInTime {
       case null -> throw invalid("NULL");
       case Instant instant -> instant;
       case LocalDate date -> of(date.atStartOfDay(), zone);
-      case LocalDateTime time -> resolve(DateFields.of(time), zone, time);
+      case LocalDateTime time -> resolve(DateFields.of(time), zone, LOCAL.format(time));
       case byte[] text -> of(new String(text, StandardCharsets.UTF_8), zone);
       case String text -> parsed(TemporalParser.date(text), zone, text);
       case Number number ->
           parsed(TemporalParser.date(new BigDecimal(number.toString())), zone, number);
+      case Duration time ->
+          throw invalid(
+              DateFormatter.format(time, time.toNanosPart() == 0 ? "%H:%i:%s" : "%H:%i:%s.%f"));
       default -> throw invalid(value);
     };
   }
