@@ -1,5 +1,6 @@
 package io.polarj.engine.api;
 
+import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
@@ -21,10 +22,26 @@ public interface RecycleBin {
   /** What a schema had apart from its tables. */
   record SchemaContents(Collation collation, CatalogObjects objects) {}
 
+  /** What became of the data that a DROP or TRUNCATE removed. */
+  enum Outcome {
+    /** The bin is off, or nothing was removed. */
+    NOT_OFFERED,
+    KEPT,
+    /** The bin has the data, but is purging entries to free space. */
+    KEPT_AT_LOW_SPACE,
+    /** The data is gone, because full storage refuses writes. */
+    DELETED
+  }
+
+  /** The outcome of the latest removal in the enclosing {@link DdlEngine#runDdl}. */
+  default Outcome outcome() {
+    throw new EngineException.NotSupported("reporting what the recycle bin kept");
+  }
+
   /** Zero turns the bin off. Any other value needs format level 0.4. It is not stored. */
   void retention(Duration value);
 
-  /** How much can be written before retention gives way. While negative, the bin takes nothing. */
+  /** How much can be written before retention gives way. Negative while space is low. */
   long spareBytes();
 
   /** The size of the entry's files. */

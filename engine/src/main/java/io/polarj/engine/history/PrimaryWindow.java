@@ -12,8 +12,8 @@ import io.polarj.engine.trx.PastSnapshot;
 import io.polarj.engine.trx.ReadView;
 import io.polarj.engine.trx.Transactions;
 import io.polarj.platform.FormatLevel;
+import io.polarj.platform.clock.Clock;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public final class PrimaryWindow extends FlashbackWindow implements AutoCloseabl
 
   private final Kernel kernel;
   private final Transactions transactions;
-  private final InstantSource clock;
+  private final Clock clock;
   private final BackgroundThread thread;
   private volatile WindowState state;
 
@@ -64,7 +64,7 @@ public final class PrimaryWindow extends FlashbackWindow implements AutoCloseabl
       Transactions transactions,
       Dictionary dictionary,
       CatalogCache catalog,
-      InstantSource clock) {
+      Clock clock) {
     super(dictionary, catalog);
     this.kernel = kernel;
     this.transactions = transactions;
@@ -100,7 +100,7 @@ public final class PrimaryWindow extends FlashbackWindow implements AutoCloseabl
   }
 
   private long now() {
-    return Micros.of(clock.instant());
+    return Micros.of(clock.wallTime());
   }
 
   public void start() {

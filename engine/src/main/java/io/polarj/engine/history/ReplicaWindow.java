@@ -6,8 +6,8 @@ import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.Snapshots;
+import io.polarj.platform.clock.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -19,10 +19,13 @@ public final class ReplicaWindow extends FlashbackWindow {
   private static final long POLL_NANOS = 2_000_000;
 
   private final Snapshots snapshots;
+  private final Clock clock;
 
-  public ReplicaWindow(Dictionary dictionary, CatalogCache catalog, Snapshots snapshots) {
+  public ReplicaWindow(
+      Dictionary dictionary, CatalogCache catalog, Snapshots snapshots, Clock clock) {
     super(dictionary, catalog);
     this.snapshots = snapshots;
+    this.clock = clock;
   }
 
   @Override
@@ -42,7 +45,7 @@ public final class ReplicaWindow extends FlashbackWindow {
 
   @Override
   void awaitRecorded(long micros, EngineTransaction reader) {
-    if (micros < Micros.of(Instant.now().plus(MAX_WAIT))) {
+    if (micros < Micros.of(clock.wallTime().plus(MAX_WAIT))) {
       await(() -> rows.lastMicros(rows.state()) >= micros, reader);
     }
   }
@@ -54,14 +57,14 @@ public final class ReplicaWindow extends FlashbackWindow {
     }
   }
 
-  private static boolean await(BooleanSupplier condition, EngineTransaction reader) {
-    long begin = System.nanoTime();
+  private boolean await(BooleanSupplier condition, EngineTransaction reader) {
+    long begin = clock.nanoTime();
     while (!condition.getAsBoolean()) {
       reader.requireActive();
       if (reader.lockOwner().takeInterrupt() || reader.lockOwner().killed()) {
         throw new EngineException.Interrupted();
       }
-      if (System.nanoTime() - begin >= MAX_WAIT.toNanos()) {
+      if (clock.nanoTime() - begin >= MAX_WAIT.toNanos()) {
         return false;
       }
       LockSupport.parkNanos(POLL_NANOS);

@@ -4,6 +4,7 @@ import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.Client;
 import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.api.RecycleBin;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.lock.LockOwner;
@@ -46,6 +47,7 @@ final class DdlStatement implements AutoCloseable {
   private final List<Long> loggedLocks = new ArrayList<>();
   private final List<Runnable> cleanUps = new ArrayList<>();
   private boolean changed;
+  private RecycleBin.Outcome binOutcome = RecycleBin.Outcome.NOT_OFFERED;
 
   DdlStatement(Services services, DdlRequest request) {
     this.services = services;
@@ -203,6 +205,14 @@ final class DdlStatement implements AutoCloseable {
   /** Records that the dictionary changed, so {@link #close} waits for the replicas. */
   void markChanged() {
     changed = true;
+  }
+
+  RecycleBin.Outcome binOutcome() {
+    return binOutcome;
+  }
+
+  void binOutcome(RecycleBin.Outcome outcome) {
+    binOutcome = outcome;
   }
 
   /** Defers work until the locks are released and no replica uses the old definitions. */

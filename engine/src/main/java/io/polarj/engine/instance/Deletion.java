@@ -7,16 +7,34 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.LongUnaryOperator;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/** The entries that one statement has put into the recycle bin. They are purged together. */
+/**
+ * The entries that one removal has put into the recycle bin. They are purged together.
+ *
+ * @param fileBytes the sizes of their files, by table id
+ */
 @NullMarked
-record Deletion(List<BinEntry> entries, long bytes) {
+record Deletion(List<BinEntry> entries, Map<Long, Long> fileBytes) {
   static final int MAX_PER_ORIGIN = 16;
   static final int MAX_FILES = 10_000;
+
+  static Deletion of(List<BinEntry> entries, LongUnaryOperator fileBytes) {
+    return new Deletion(
+        entries,
+        entries.stream()
+            .flatMap(entry -> entry.tableIds().stream())
+            .collect(Collectors.toMap(id -> id, fileBytes::applyAsLong)));
+  }
+
+  long bytes() {
+    return fileBytes.values().stream().mapToLong(Long::longValue).sum();
+  }
 
   Recycled origin() {
     return entries.getFirst().origin();

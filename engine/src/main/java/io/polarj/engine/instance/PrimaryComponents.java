@@ -38,7 +38,7 @@ import io.polarj.engine.trx.Transactions;
 import io.polarj.engine.trx.UndoLog;
 import io.polarj.engine.trx.UndoSegments;
 import io.polarj.pfs.file.FileSystem;
-import java.time.InstantSource;
+import io.polarj.platform.clock.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -53,6 +53,7 @@ final class PrimaryComponents {
 
   final FileSystem fileSystem;
   final EngineConfig config;
+  final Clock clock;
   final Hooks hooks;
   final Kernel kernel;
   final Dictionary dictionary;
@@ -96,11 +97,7 @@ final class PrimaryComponents {
 
   /** Recovers the database. If {@code held}, flushing, purge and redo removal start blocked. */
   static PrimaryComponents open(
-      DatabaseStorage storage,
-      EngineConfig config,
-      boolean held,
-      WarmStart warm,
-      InstantSource clock) {
+      DatabaseStorage storage, EngineConfig config, boolean held, WarmStart warm, Clock clock) {
     Hooks hooks = new Hooks();
     hooks.flushBound = held ? () -> 0 : FlushBound.NONE;
     RecoveredTransactions recovered = new RecoveredTransactions();
@@ -130,10 +127,11 @@ final class PrimaryComponents {
       Kernel kernel,
       Hooks hooks,
       RecoveredTransactions recovered,
-      InstantSource clock) {
+      Clock clock) {
     fileSystem = storage.volume();
     spareSpace = new SpareSpace(kernel, storage);
     this.config = config;
+    this.clock = clock;
     this.kernel = kernel;
     this.hooks = hooks;
     dictionary =

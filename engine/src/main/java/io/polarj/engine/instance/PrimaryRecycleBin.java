@@ -44,12 +44,15 @@ final class PrimaryRecycleBin implements RecycleBin {
   private final Dictionary dictionary;
   private final AtomicLong lastMicros = new AtomicLong();
   private volatile Duration retention = Duration.ZERO;
+  private volatile long latestStatementMicros = Long.MAX_VALUE;
 
   PrimaryRecycleBin(PrimaryDdl ddl, PrimaryComponents components) {
     this.ddl = ddl;
     this.components = components;
     catalog = components.catalog.view();
     dictionary = components.dictionary;
+    // New entries are the newest, even if this primary's clock is behind its predecessor's.
+    BinEntry.all(components.catalog).forEach(entry -> lastMicros.set(entry.origin().micros()));
   }
 
   @Override
@@ -66,18 +69,45 @@ final class PrimaryRecycleBin implements RecycleBin {
 
   @Override
   public long spareBytes() {
-    return components.spareSpace.bytes();
+    return components.spareSpace.measure().bytes();
   }
 
-  /** The origin for the entries of a statement, or null if it must delete the data. */
+  @Override
+  public Outcome outcome() {
+    return statement().binOutcome();
+  }
+
+  private DdlStatement statement() {
+    return Objects.requireNonNull(components.ddlStatements.of(Thread.currentThread()));
+  }
+
+  /**
+   * The origin for the entries of the thread's statement, or null if it must delete the data. Low
+   * space is no reason to: {@link RetentionJob} then purges older entries.
+   */
   @Nullable Recycled admit(Recycled.Cause cause, String schema) {
     Duration period = retention;
-    if (period.isZero() || spareBytes() < 0) {
+    if (period.isZero()) {
       return null;
     }
-    long now = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
+    DdlStatement statement = statement();
+    SpareSpace.Reading space = components.spareSpace.measure();
+    if (space.refusesWrites()) {
+      statement.binOutcome(Outcome.DELETED);
+      return null;
+    }
+    long now = ChronoUnit.MICROS.between(Instant.EPOCH, components.clock.wallTime());
     long micros = lastMicros.updateAndGet(last -> Math.max(last + 1, now));
+    if (statement.binOutcome() == Outcome.NOT_OFFERED) {
+      latestStatementMicros = micros;
+    }
+    statement.binOutcome(space.bytes() < 0 ? Outcome.KEPT_AT_LOW_SPACE : Outcome.KEPT);
     return new Recycled(cause, schema, "", micros, micros + TimeUnit.MICROSECONDS.convert(period));
+  }
+
+  /** The time of the latest statement's first entry. A DROP TABLE makes one for each table. */
+  long latestStatementMicros() {
+    return latestStatementMicros;
   }
 
   /** The rows that recycle a table and its leaves. The caller holds the dictionary lock. */
@@ -100,13 +130,14 @@ final class PrimaryRecycleBin implements RecycleBin {
     return entry.tableIds().stream().mapToLong(this::fileBytes).sum();
   }
 
-  private long fileBytes(long tableId) {
+  /** Zero once the table has been dropped and its file removed. */
+  long fileBytes(long tableId) {
     String path = Tablespaces.path(Math.toIntExact(tableId));
     try {
       return components.fileSystem.stat(path).size();
     } catch (IOException e) {
       if (!catalog.byId().containsKey(tableId)) {
-        return 0; // It was purged meanwhile.
+        return 0;
       }
       throw new EngineException.StorageFailure("the size of " + path + " cannot be read", e);
     }

@@ -44,6 +44,7 @@ import io.polarj.engine.trx.Transactions;
 import io.polarj.engine.trx.UndoLog;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.FormatLevel;
+import io.polarj.platform.clock.SystemClock;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
@@ -153,7 +154,8 @@ public final class ReplicaEngine implements ReadOnlyEngine {
             id -> new AutoIncrement(dictionary.autoIncrement(id), bound -> refuse()),
             dictionary::has,
             false);
-    flashback = new ReplicaWindow(dictionary, catalog, transactions.snapshots());
+    flashback =
+        new ReplicaWindow(dictionary, catalog, transactions.snapshots(), SystemClock.INSTANCE);
     tables.window(flashback);
     droppedTables = new DroppedTables(tables, kernel, this::oldestSnapshot);
   }

@@ -4,6 +4,7 @@ import io.polarj.engine.api.BinEntry;
 import io.polarj.engine.api.Flashback;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.background.BackgroundThread;
+import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.lock.MetadataMode;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -22,7 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Purges the recycle bin's expired and surplus entries. When {@link SpareSpace} runs out, it also
- * purges the oldest entries or shortens the flashback window, whichever holds more. Thread-safe.
+ * purges the oldest entries or shortens the flashback window, whichever holds more. A small newest
+ * entry stays until writes are refused. Thread-safe.
  */
 @NullMarked
 public final class RetentionJob implements AutoCloseable {
@@ -30,11 +33,8 @@ public final class RetentionJob implements AutoCloseable {
   private static final Duration IDLE_PERIOD = Duration.ofSeconds(1);
   private static final Duration PERIOD = Duration.ofMillis(250);
 
-  /** How long the space of a deleted file may take to show as free on the disks. */
-  private static final Duration DELETION_DELAY = Duration.ofSeconds(40);
-
-  /** How long the undo file takes to shrink. It may need several steps before it does. */
-  private static final Duration UNDO_DELAY = Duration.ofSeconds(12);
+  /** The newest mistake is worth more than this much space, or than 1% of the database. */
+  private static final long SMALL_BYTES = 1 << 20;
 
   /** A window always has a little history, which must not keep the bin from being purged. */
   private static final long MIN_HISTORY_BYTES = 1 << 20;
@@ -56,11 +56,7 @@ public final class RetentionJob implements AutoCloseable {
   // Guarded by the monitor.
   private long listedVersion = -1;
   private List<Deletion> surplus = List.of();
-  private long lastShortfall;
-  private Duration releaseDelay = Duration.ZERO;
-
-  /** What has been released, but does not show as free yet. */
-  private long pendingBytes;
+  private final PendingSpace pending = new PendingSpace();
 
   RetentionJob(PrimaryComponents components, PrimaryRecycleBin bin) {
     this.components = components;
@@ -82,7 +78,7 @@ public final class RetentionJob implements AutoCloseable {
   }
 
   private long step() {
-    runOnce(Instant.now());
+    runOnce(components.clock.wallTime());
     applySettings.run();
     return (inUse() ? PERIOD : IDLE_PERIOD).toNanos();
   }
@@ -105,7 +101,7 @@ public final class RetentionJob implements AutoCloseable {
         Long.MAX_VALUE);
     list();
     if (inUse()) {
-      relieve(Math.max(0, -bin.spareBytes()), now);
+      relieve(now);
       list();
     }
   }
@@ -128,44 +124,66 @@ public final class RetentionJob implements AutoCloseable {
           current.add(
               old != null && old.entries().size() == entries.size()
                   ? old
-                  : new Deletion(entries, entries.stream().mapToLong(bin::bytes).sum()));
+                  : Deletion.of(entries, bin::fileBytes));
         });
     deletions = current;
     surplus = Deletion.surplus(current);
     listedVersion = version;
   }
 
-  private void relieve(long shortfall, Instant now) {
-    boolean waiting = shortfall > 0 && releasedWithin(releaseDelay, now);
-    pendingBytes = waiting ? Math.max(0, pendingBytes - Math.max(0, lastShortfall - shortfall)) : 0;
-    lastShortfall = shortfall;
-    if (shortfall <= pendingBytes) {
+  private void relieve(Instant now) {
+    SpareSpace.Reading space = components.spareSpace.measure();
+    if (space.bytes() < 0) {
+      pending.follow(droppedTables(), bin::fileBytes, now);
+      // A file that was removed after the first reading is in neither it nor the list.
+      space = components.spareSpace.measure();
+    }
+    long bytes = pending.uncovered(space, now);
+    if (bytes == 0) {
       return;
     }
     boolean released =
         flashback.status().bytes() > Math.max(binBytes(), MIN_HISTORY_BYTES)
-            ? shorten() || evict(shortfall - pendingBytes)
-            : evict(shortfall - pendingBytes) || shorten();
+            ? shorten(now) || evict(evictable(space), bytes)
+            : evict(evictable(space), bytes) || shorten(now);
     if (released) {
       lastRelease = now;
     }
   }
 
-  private boolean evict(long bytes) {
-    List<Deletion> purged = purge(deletions, bytes);
+  private Set<Long> droppedTables() {
+    return components.dictionary.dropped().stream()
+        .map(Dictionary.Dropped::tableId)
+        .filter(id -> !components.catalog.view().byId().containsKey(id))
+        .collect(Collectors.toSet());
+  }
+
+  /** Oldest first. It omits those of the latest statement if purging them would gain little. */
+  private List<Deletion> evictable(SpareSpace.Reading space) {
+    if (deletions.isEmpty() || space.refusesWrites()) {
+      return deletions;
+    }
+    long latest = Math.min(bin.latestStatementMicros(), deletions.getLast().origin().micros());
+    List<Deletion> older =
+        deletions.stream().filter(each -> each.origin().micros() < latest).toList();
+    long latestBytes = binBytes() - older.stream().mapToLong(Deletion::bytes).sum();
+    return latestBytes <= Math.max(SMALL_BYTES, space.usedBytes() / 100) ? older : deletions;
+  }
+
+  private boolean evict(List<Deletion> candidates, long bytes) {
+    List<Deletion> purged = purge(candidates, bytes);
     for (Deletion each : purged) {
       LOG.warn(
           "storage is almost full: purged {} from the recycle bin",
           new ObjectName(each.origin().schema(), each.origin().table()));
       evictions.addAndGet(each.entries().size());
-      pendingBytes += each.bytes();
-      releaseDelay = DELETION_DELAY;
+      each.fileBytes().forEach(pending::fileDropped);
     }
     return !purged.isEmpty();
   }
 
   /** Even a little undo can keep many deleted rows from being purged. */
-  private boolean shorten() {
+  private boolean shorten(Instant now) {
     long bytes = flashback.status().bytes();
     if (!flashback.shorten()) {
       return false;
@@ -174,8 +192,7 @@ public final class RetentionJob implements AutoCloseable {
       LOG.warn("storage is almost full: shortening the flashback window");
     }
     shortenings.incrementAndGet();
-    pendingBytes += bytes / 2;
-    releaseDelay = UNDO_DELAY;
+    pending.undoReleased(bytes / 2, now);
     return true;
   }
 
@@ -219,13 +236,10 @@ public final class RetentionJob implements AutoCloseable {
     return deletions.stream().mapToLong(Deletion::bytes).sum();
   }
 
-  private boolean releasedWithin(Duration period, Instant now) {
-    return Duration.between(lastRelease, now).abs().compareTo(period) < 0;
-  }
-
   /** Whether a lack of space has cost entries or history in the last minute. */
   public boolean givesWay() {
-    return releasedWithin(REPORT_PERIOD, Instant.now());
+    return Duration.between(lastRelease, components.clock.wallTime()).abs().compareTo(REPORT_PERIOD)
+        < 0;
   }
 
   Map<String, Long> counters() {

@@ -30,6 +30,18 @@ public final class SpareSpace {
     public static final Capacity UNKNOWN = new Capacity(0, Long.MAX_VALUE);
   }
 
+  /**
+   * The space at one moment. A negative figure is the amount that must be released.
+   *
+   * @param inVolume follows the removal of a file at once
+   * @param onDisks follows it only after the disks have trimmed the file's blocks
+   */
+  record Reading(long inVolume, long onDisks, long usedBytes, boolean refusesWrites) {
+    long bytes() {
+      return Math.min(inVolume, onDisks);
+    }
+  }
+
   private final Kernel kernel;
   private final FileSystem volume;
   private final long maxDatabaseBytes;
@@ -46,19 +58,22 @@ public final class SpareSpace {
     capacity = source;
   }
 
-  /** Negative if that much must be released. */
-  long bytes() {
+  Reading measure() {
     Capacity known = capacity.get();
-    long spare = Math.min(inVolume(known.maxVolumeBytes), known.spareDiskBytes);
-    return refusesWrites() ? Math.min(spare, -REFUSED_BYTES) : spare;
+    SpaceStat space = volumeSpace();
+    long limit = Math.min(Math.max(space.totalBytes(), known.maxVolumeBytes), maxDatabaseBytes);
+    long used = space.totalBytes() - space.freeBytes();
+    boolean refused = refusesWrites();
+    return new Reading(
+        limit - used - Math.min(limit / 10, MAX_MARGIN_BYTES),
+        refused ? Math.min(known.spareDiskBytes, -REFUSED_BYTES) : known.spareDiskBytes,
+        used,
+        refused);
   }
 
-  private long inVolume(long maxVolumeBytes) {
+  private SpaceStat volumeSpace() {
     try {
-      SpaceStat space = volume.space();
-      long limit = Math.min(Math.max(space.totalBytes(), maxVolumeBytes), maxDatabaseBytes);
-      long used = space.totalBytes() - space.freeBytes();
-      return limit - used - Math.min(limit / 10, MAX_MARGIN_BYTES);
+      return volume.space();
     } catch (IOException e) {
       throw new EngineException.StorageFailure("the free space of the volume cannot be read", e);
     }

@@ -16,8 +16,8 @@ import io.polarj.pfs.file.FileStat;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.OpenMode;
 import io.polarj.platform.FormatLevel;
+import io.polarj.platform.clock.SystemClock;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -60,7 +60,7 @@ public final class StoredDatabase {
   public static PrimaryEngine open(DatabaseStorage storage, EngineConfig config) {
     return new PrimaryEngine(
         PrimaryComponents.open(
-            storage, config, /* held= */ false, WarmStart.cold(), InstantSource.system()));
+            storage, config, /* held= */ false, WarmStart.cold(), SystemClock.INSTANCE));
   }
 
   /**
@@ -77,7 +77,7 @@ public final class StoredDatabase {
   public static PrimaryEngine openHeld(
       DatabaseStorage storage, EngineConfig config, WarmStart warm) {
     return new PrimaryEngine(
-        PrimaryComponents.open(storage, config, /* held= */ true, warm, InstantSource.system()));
+        PrimaryComponents.open(storage, config, /* held= */ true, warm, SystemClock.INSTANCE));
   }
 
   /** Whether the volume has a database whose creation was completed. */

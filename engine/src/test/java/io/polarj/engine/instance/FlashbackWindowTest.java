@@ -194,6 +194,9 @@ final class FlashbackWindowTest {
     Instant after = set(4);
     database.failOver(Duration.ZERO);
     assertRefused(shownFirst, "clock stepped back");
+    String literal = "'\\d{4}-\\d\\d-\\d\\d \\S+\\+00:00'";
+    assertThatThrownBy(() -> at(database.primary, shownFirst))
+        .hasMessageMatching(".*up to " + literal + " or from " + literal + ".*");
     assertThat(
             Stream.of(before, after.minusSeconds(30), after)
                 .map(time -> at(database.primary, time)))
@@ -345,7 +348,7 @@ final class FlashbackWindowTest {
             primary.transactions(),
             primary.dictionary(),
             primary.catalogCache(),
-            database::now)) {
+            database)) {
       reopened.runOnce();
     }
     assertThat(pool.readRequests() - before).isLessThan(12);

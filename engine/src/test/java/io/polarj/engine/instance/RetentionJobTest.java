@@ -3,12 +3,15 @@ package io.polarj.engine.instance;
 import static io.polarj.engine.instance.Fixture.SCHEMA;
 import static io.polarj.engine.instance.Fixture.TABLE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.polarj.engine.api.BinEntry;
 import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.Flashback;
+import io.polarj.engine.api.RecycleBin;
 import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.fault.SmallVolume;
 import io.polarj.engine.lsm.cold.ColdSettings;
@@ -21,6 +24,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -37,9 +41,12 @@ final class RetentionJobTest {
   private final Instant now = Instant.now();
   private PrimaryEngine engine;
   private RetentionJob job;
+  private long rows;
 
   RetentionJobTest() {
-    start(new FaultyFileSystem());
+    FaultyFileSystem files = new FaultyFileSystem();
+    files.usedBytes(0);
+    start(files);
   }
 
   private void start(FileSystem files) {
@@ -65,9 +72,9 @@ final class RetentionJobTest {
   }
 
   private void insertRows(int count) {
-    Fixture.run(
-        engine,
-        t -> LongStream.range(0, count).forEach(id -> Fixture.insert(engine, t, id, id, null)));
+    LongStream ids = LongStream.range(rows, rows + count);
+    rows += count;
+    Fixture.run(engine, t -> ids.forEach(id -> Fixture.insert(engine, t, id, id, null)));
   }
 
   private List<String> binAfterRound(Instant time) {
@@ -107,7 +114,7 @@ final class RetentionJobTest {
             .mapToObj(i ->
                 new Deletion(
                     List.of(new BinEntry("", Recycled.ofSchemaKey(i + " 0 s" + i), null)),
-                    i == 1 ? 9 : 1))
+                    Map.of(0L, i == 1 ? 9L : 1L)))
             .toList();
     assertThat(Deletion.surplus(all)).containsExactly(all.get(0), all.get(2));
   }
@@ -117,7 +124,8 @@ final class RetentionJobTest {
     createAndDrop("a", "b", "c");
     spareOnDisks(-1);
     assertThat(binAfterRound(now)).containsExactly("b", "c");
-    assertThat(binAfterRound(now.plusSeconds(1))).as("while the space is on its way").hasSize(2);
+    await().atMost(Duration.ofMinutes(1)).until(() -> engine.dictionary().dropped().isEmpty());
+    assertThat(binAfterRound(now.plusSeconds(1))).as("while the disks trim").hasSize(2);
     assertThat(binAfterRound(now.plusSeconds(60))).containsExactly("c");
     spareOnDisks(0);
     assertThat(binAfterRound(now.plusSeconds(120))).containsExactly("c");
@@ -127,8 +135,62 @@ final class RetentionJobTest {
   }
 
   @Test
-  void entryThatIsBeingRestoredIsSkipped() {
+  void fileThatAReplicaStillNeedsCountsAsReleasedHoweverLongItStays() {
+    createAndDrop("a", "b", "c");
+    long lsn = engine.redo().durableLsn();
+    engine.bounds().purgeHorizon(() -> lsn);
+    spareOnDisks(-1);
+    for (int minutes = 0; minutes < 5; minutes++) {
+      assertThat(binAfterRound(now.plusSeconds(60L * minutes))).containsExactly("b", "c");
+    }
+  }
+
+  @Test
+  void shorteningTheWindowDoesNotCutTheWaitForTheDisks() {
+    PendingSpace pending = new PendingSpace();
+    SpareSpace.Reading space = new SpareSpace.Reading(0, -100, 0, false);
+    pending.fileDropped(1, 70);
+    pending.follow(Set.of(), id -> 0, now);
+    pending.undoReleased(30, now);
+    assertThat(IntStream.of(0, 20, 50).mapToLong(s -> pending.uncovered(space, now.plusSeconds(s))))
+        .containsExactly(0L, 30L, 100L);
+  }
+
+  @Test
+  void lowSpaceCostsTheOldestEntriesAndSparesASmallNewestStatement() {
     createAndDrop("a", "b");
+    engine.createTable(Fixture.table("c"));
+    spareOnDisks(-1L << 40);
+    assertThat(drop("c", TABLE)).isEqualTo(RecycleBin.Outcome.KEPT_AT_LOW_SPACE);
+    assertThat(binAfterRound(now)).containsExactly("c", TABLE);
+  }
+
+  @Test
+  void largeNewestEntryGivesWayOnlyAfterTheOthers() {
+    createAndDrop("a");
+    while (engine.tableFiles().stream()
+        .noneMatch(file -> file.table().table().equals(TABLE) && file.bytes() > 2 << 20)) {
+      insertRows(1000);
+    }
+    assertThat(drop(TABLE)).isEqualTo(RecycleBin.Outcome.KEPT);
+    spareOnDisks(-1);
+    assertThat(binAfterRound(now)).containsExactly(TABLE);
+    spareOnDisks(-1L << 40);
+    assertThat(binAfterRound(now)).isEmpty();
+  }
+
+  private RecycleBin.Outcome drop(String... names) {
+    return engine.runDdl(
+        new DdlRequest(List.of(), false, null, null, 1, DdlRequest.ReplicaWait.DEFAULT),
+        () -> {
+          List.of(names).forEach(name -> engine.dropTable(SCHEMA, name, 1));
+          return engine.recycleBin().outcome();
+        });
+  }
+
+  @Test
+  void entryThatIsBeingRestoredIsSkipped() {
+    createAndDrop("a", "b", "c");
     spareOnDisks(-1);
     DdlRequest request =
         new DdlRequest(
@@ -141,7 +203,7 @@ final class RetentionJobTest {
     engine.runDdl(
         request,
         () ->
-            Fixture.later(() -> assertThat(binAfterRound(now)).containsExactly("a")).join()
+            Fixture.later(() -> assertThat(binAfterRound(now)).containsExactly("a", "c")).join()
                 == null);
   }
 
@@ -166,7 +228,8 @@ final class RetentionJobTest {
     assertThat(binAfterRound(now)).containsExactly("a");
 
     spareOnDisks(Long.MAX_VALUE);
-    engine.dropTable(SCHEMA, TABLE, 1);
+    assertThatThrownBy(() -> insertRows(100_000)).isInstanceOf(EngineException.NoSpace.class);
+    assertThat(drop(TABLE)).isEqualTo(RecycleBin.Outcome.DELETED);
     assertThat(BinEntry.all(engine.catalog())).hasSize(1);
     assertThat(binAfterRound(now)).isEmpty();
     for (long id : ids) {

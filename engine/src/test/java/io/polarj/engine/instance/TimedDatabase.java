@@ -6,6 +6,7 @@ import io.polarj.engine.api.Flashback;
 import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.storage.TestStorage;
 import io.polarj.platform.FormatLevel;
+import io.polarj.platform.clock.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** A primary whose clock the test sets, and a replica that applies redo on request. */
 @NullMarked
-final class TimedDatabase implements AutoCloseable {
+final class TimedDatabase implements Clock, AutoCloseable {
   static final EngineConfig CONFIG = new EngineConfig(32L << 20, 2 << 20, 4 << 20, 64 << 20, 75, 5);
 
   private final AtomicLong micros = new AtomicLong(TimeUnit.DAYS.toMicros(10_000));
@@ -37,6 +38,21 @@ final class TimedDatabase implements AutoCloseable {
     return Instant.EPOCH.plus(micros.incrementAndGet(), ChronoUnit.MICROS);
   }
 
+  @Override
+  public Instant wallTime() {
+    return now();
+  }
+
+  @Override
+  public long wallMillis() {
+    return now().toEpochMilli();
+  }
+
+  @Override
+  public long nanoTime() {
+    return System.nanoTime();
+  }
+
   void moveClock(Duration step) {
     micros.addAndGet(TimeUnit.MICROSECONDS.convert(step));
   }
@@ -48,8 +64,7 @@ final class TimedDatabase implements AutoCloseable {
   /** Without the window's thread, the test decides which points are stored at a crash. */
   private PrimaryEngine openPrimary() {
     PrimaryComponents components =
-        PrimaryComponents.open(
-            storage.writer(), CONFIG, /* held= */ true, WarmStart.cold(), this::now);
+        PrimaryComponents.open(storage.writer(), CONFIG, /* held= */ true, WarmStart.cold(), this);
     components.flashback.close();
     return new PrimaryEngine(components);
   }

@@ -238,11 +238,25 @@ final class RecycleProceduresTest {
   }
 
   @Test
-  void dropWarnsIfStorageIsTooFullForTheBin() throws SQLException {
+  void everyRemovalAtLowSpaceIsKeptWithAWarning() throws SQLException {
+    root.run(
+        "CREATE TABLE t (n INT) PARTITION BY LIST (n) (PARTITION a VALUES IN (1), PARTITION b VALUES IN (2))");
     server.engine.jobs().retention().space().capacity(() -> new SpareSpace.Capacity(0, -1));
-    root.run("CREATE TABLE t (n INT)", "DROP TABLE t");
-    assertThat(root.row("SHOW WARNINGS")).contains("almost full");
-    assertThat(root.rows(SHOW)).isEmpty();
+    for (String accident :
+        List.of(
+            "ALTER TABLE t TRUNCATE PARTITION a",
+            "ALTER TABLE t DROP PARTITION a",
+            "TRUNCATE t",
+            "DROP TABLE t",
+            "DROP DATABASE test")) {
+      int entries = root.rows(SHOW).size();
+      root.run(accident);
+      assertThat(root.rows("SHOW WARNINGS"))
+          .singleElement()
+          .asString()
+          .contains("bin has the data");
+      assertThat(root.rows(SHOW)).as(accident).hasSize(entries + 1);
+    }
   }
 
   @Test

@@ -79,10 +79,8 @@ public final class DdlExecutor {
         TableDef table = existing(truncate.table());
         Store store = Store.of(table);
         rules(store).requireTruncatable(table);
-        if (store.has(Capability.DURABILITY)) {
-          RecycleProcedures.warnIfBypassed(session);
-        }
         store.tables(session).truncateTable(table.schema(), table.name(), waitSeconds);
+        reportRemoval(table);
       }
       case CreateIndex create ->
           alter(create.table(), List.of(new AlterAction.AddIndex(create.index())), create.method());
@@ -162,6 +160,7 @@ public final class DdlExecutor {
     List<TableDef> tables = engine.catalog().tables(drop.name());
     prepareToDrop(tables);
     engine.dropSchema(drop.name(), waitSeconds);
+    RecycleProcedures.reportOutcome(session, drop.name());
     session.database().dropped(drop.name());
     return tables.size();
   }
@@ -304,13 +303,19 @@ public final class DdlExecutor {
               t.schema(),
               t.name(),
               () -> Store.of(t).tables(session).dropTable(t.schema(), t.name(), waitSeconds));
+      reportRemoval(t);
+    }
+  }
+
+  private void reportRemoval(TableDef table) {
+    if (Store.of(table).has(Capability.DURABILITY)) {
+      RecycleProcedures.reportOutcome(session, ObjectName.of(table));
     }
   }
 
   /** Refuses to drop referenced tables, and locks the parents that lose a child. */
   private void prepareToDrop(List<TableDef> tables) {
     rules(Store.ENGINE).requireDroppable(tables);
-    RecycleProcedures.warnIfBypassed(session);
     engine.blockWriters(
         Reference.declaredBy(tables.stream()).stream().map(Reference::parent).toList(),
         waitSeconds);

@@ -163,19 +163,19 @@ final class PartitionCommands {
     if (names.size() >= count()) {
       throw PartitionError.DROP_LAST_PARTITION.with();
     }
-    RecycleProcedures.warnIfBypassed(session);
     Partitioning nothing = new Partitioning(old.method(), List.of(), old.submethod(), List.of());
     apply(with(replaced(partitions(names, "DROP"), 0, nothing)), PartitionChange.NONE);
+    RecycleProcedures.reportOutcome(session, ObjectName.of(table));
   }
 
   private void truncate(List<String> names) {
-    RecycleProcedures.warnIfBypassed(session);
     if (names.isEmpty()
         || PartitionNames.leaves(table, names).cardinality() == old.leaves().size()) {
       store.truncateTable(table.schema(), table.name(), waitSeconds);
     } else {
       apply(with(emptied(old, PartitionNames.leaves(table, names))), PartitionChange.NONE);
     }
+    RecycleProcedures.reportOutcome(session, ObjectName.of(table));
   }
 
   private void reorganize(PartitionAction.Reorganize reorganize) {

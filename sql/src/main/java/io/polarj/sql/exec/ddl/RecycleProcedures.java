@@ -1,7 +1,6 @@
 package io.polarj.sql.exec.ddl;
 
 import io.polarj.engine.api.BinEntry;
-import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableFile;
 import io.polarj.engine.schema.Collation;
@@ -108,16 +107,18 @@ public final class RecycleProcedures {
     }
   }
 
-  /** Call it before DROP or TRUNCATE of permanent data. */
-  static void warnIfBypassed(Session session) {
-    Engine engine = session.services().engine();
-    if (session.services().globals().values().get(RetentionVariables.RECYCLE_SECONDS) > 0
-        && engine.recycleBin().spareBytes() < 0) {
-      session
-          .warnings()
-          .warn(
-              SqlError.UNKNOWN,
-              "Storage is almost full, so the recycle bin does not keep the deleted data");
+  /** Call it after DROP or TRUNCATE of permanent data, within the statement's locks. */
+  static void reportOutcome(Session session, Object removed) {
+    String warning =
+        switch (session.services().engine().recycleBin().outcome()) {
+          case NOT_OFFERED, KEPT -> null;
+          case KEPT_AT_LOW_SPACE ->
+              "Storage is almost full. The recycle bin has the data of '%s', but may purge it at any time";
+          case DELETED ->
+              "Storage is full, so the recycle bin does not keep the data of '%s': it was deleted";
+        };
+    if (warning != null) {
+      session.warnings().warn(SqlError.UNKNOWN, warning.formatted(removed));
     }
   }
 
