@@ -16,6 +16,7 @@ import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.ddl.DdlExecutor;
 import io.polarj.sql.exec.ddl.RecycleProcedures;
+import io.polarj.sql.metadata.account.LateGrants;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.parse.ast.TableName;
@@ -87,7 +88,7 @@ public final class DdlRunner {
                     changed
                         .differences(objects)
                         .forEach(key -> session.schemas().requireWritable(key.schema()));
-                    return changed;
+                    return LateGrants.recordedIn(changed, engine.catalog());
                   },
                   waitSeconds);
               return 0;

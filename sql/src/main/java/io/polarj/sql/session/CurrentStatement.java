@@ -29,6 +29,7 @@ public final class CurrentStatement {
   private volatile boolean statementKilled;
   private volatile boolean connectionKilled;
   private Instant time = Instant.EPOCH;
+  private boolean timeIsSet;
   private boolean hasDeadline;
   private long deadlineNanos;
 
@@ -54,10 +55,13 @@ public final class CurrentStatement {
   void fixTime(BigDecimal fixedSeconds) {
     Instant now = clock.wallTime();
     sinceMillis = now.toEpochMilli();
-    time =
-        fixedSeconds.signum() == 0
-            ? now
-            : Instant.EPOCH.plusNanos(fixedSeconds.movePointRight(9).longValue());
+    timeIsSet = fixedSeconds.signum() != 0;
+    time = timeIsSet ? Instant.EPOCH.plusNanos(fixedSeconds.movePointRight(9).longValue()) : now;
+  }
+
+  /** Whether NOW() comes from SET timestamp instead of the clock. */
+  boolean timeIsSet() {
+    return timeIsSet;
   }
 
   void end() {

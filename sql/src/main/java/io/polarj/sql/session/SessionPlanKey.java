@@ -16,11 +16,14 @@ final class SessionPlanKey {
   private int placement;
   private long temporaryVersion;
   private VariableValues values;
+  private String timeChoosers;
 
   String current(Session session) {
     ReadLocking newLocking = session.transactions().readLocking();
     Privileges newPrivileges = session.privileges();
+    String newChoosers = new TimeChoosers(session).planKey();
     if (key == null
+        || !newChoosers.equals(timeChoosers)
         || !newPrivileges.equals(privileges)
         || !newLocking.equals(locking)
         || !Objects.equals(schema, session.currentSchema())
@@ -32,6 +35,7 @@ final class SessionPlanKey {
       placement = session.placement().planKey();
       temporaryVersion = session.temporaryTables().version();
       values = session.variables().values();
+      timeChoosers = newChoosers;
       key =
           newPrivileges.planKey()
               + "\0"
@@ -40,7 +44,8 @@ final class SessionPlanKey {
               + temporaryVersion
               + locking.planKey()
               + placement
-              + values.planKey();
+              + values.planKey()
+              + timeChoosers;
     }
     privileges = newPrivileges; // keeps the comparison above an identity check
     return key;

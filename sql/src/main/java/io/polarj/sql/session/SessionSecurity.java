@@ -11,7 +11,11 @@ import io.polarj.sql.metadata.account.Grant;
 import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.account.Resource;
+import io.polarj.sql.metadata.variable.VariableValues;
 import io.polarj.sql.metadata.variable.Variables;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -23,6 +27,9 @@ import java.util.stream.Stream;
  * until it logs in. Used by the connection's thread only, unless a method says otherwise.
  */
 public final class SessionSecurity {
+  /** The caller of a definer's program, with the session's variables at the time of the call. */
+  record Invoker(Privileges privileges, VariableValues variables) {}
+
   private final EngineInfo engine;
   private final SessionVariables variables;
   private final ConnectionMemory memory;
@@ -33,7 +40,10 @@ public final class SessionSecurity {
   private volatile Privileges own = privileges;
 
   private volatile String user = "";
-  private boolean asDefiner;
+
+  /** The callers of the running definer's programs, innermost first. */
+  private final Deque<Invoker> invokers = new ArrayDeque<>();
+
   private long loadedVersion;
   private ClientTls tls = ClientTls.NONE;
   private boolean tlsOffered;
@@ -61,16 +71,7 @@ public final class SessionSecurity {
 
   /** Whether the account that logged in has SYSTEM_USER with its active roles. Thread-safe. */
   boolean isSystemSession() {
-    Privileges last = own;
-    if (last.unrestricted()) {
-      return true;
-    }
-    AccountCatalog accounts = accounts();
-    Account account = accounts.find(last.account());
-    return account != null
-        && accounts
-            .privileges(account, Set.copyOf(last.activeRoles()))
-            .allowsGlobal(Privilege.SYSTEM_USER);
+    return reloaded(own).allowsGlobal(Privilege.SYSTEM_USER);
   }
 
   /** Whether the account that has just logged in may exceed max_connections. */
@@ -80,7 +81,7 @@ public final class SessionSecurity {
 
   /** Whether the account that logged in may work while the audit log fails. */
   boolean isExemptFromAuditRefusal() {
-    return (asDefiner ? own : privileges())
+    return (invokers.isEmpty() ? privileges() : own)
         .allowsGlobal(Privilege.AUDIT_ABORT_EXEMPT, Privilege.SUPER);
   }
 
@@ -159,7 +160,7 @@ public final class SessionSecurity {
             ? Privileges.none(privileges.account())
             : accounts.privileges(account, roles);
     loadedVersion = version;
-    if (!asDefiner) {
+    if (invokers.isEmpty()) {
       own = privileges;
     }
   }
@@ -185,16 +186,32 @@ public final class SessionSecurity {
   public void runAs(AccountName definer, Runnable body) {
     Privileges invoker = privileges;
     long invokerVersion = loadedVersion;
-    boolean nested = asDefiner;
     assume(definer);
-    asDefiner = true;
+    invokers.push(new Invoker(invoker, variables.values()));
     try {
       body.run();
     } finally {
-      asDefiner = nested;
+      invokers.pop();
       privileges = invoker;
       loadedVersion = invokerVersion;
     }
+  }
+
+  /** Innermost first. Their privileges are those at the time of the call. */
+  Collection<Invoker> invokers() {
+    return invokers;
+  }
+
+  /** The current privileges of the same account with the same active roles. */
+  Privileges reloaded(Privileges earlier) {
+    if (earlier.unrestricted()) {
+      return earlier;
+    }
+    AccountCatalog accounts = accounts();
+    Account account = accounts.find(earlier.account());
+    return account == null
+        ? Privileges.none(earlier.account())
+        : accounts.privileges(account, Set.copyOf(earlier.activeRoles()));
   }
 
   private void assume(AccountName account) {

@@ -181,19 +181,22 @@ final class RecycleProceduresTest {
     root.run(
         "CREATE DATABASE hr",
         "CREATE TABLE hr.pay (n INT)",
-        "DROP TABLE hr.pay",
         "CREATE USER bob",
-        "GRANT ALL ON test.* TO bob");
+        "GRANT ALL ON test.* TO bob",
+        "GRANT CREATE, INSERT, ALTER, DROP, SELECT ON hr.* TO bob",
+        "DROP TABLE hr.pay");
     try (SqlClient bob = new SqlClient(server.port, "bob")) {
+      bob.run(restore(", 'test', 'mine'"), "CREATE TABLE hr.pay (n INT)", "DROP TABLE hr.pay");
       String purge = "CALL dbms_recycle.purge_table('" + newest() + "')";
-      assertThat(bob.rows(SHOW)).isEmpty();
-      assertThat(bob.error(purge)).isEqualTo(1146);
-      root.run("GRANT CREATE, INSERT ON hr.* TO bob");
+      root.run("REVOKE DROP ON hr.* FROM bob");
       assertThat(bob.rows(SHOW)).hasSize(1);
       assertThat(bob.error(purge)).isEqualTo(1142);
-      assertThat(bob.error(restore(""))).isEqualTo(1142);
-      root.run("GRANT ALTER, DROP ON hr.* TO bob");
-      assertThat(bob.error(restore(", 'test', 'mine'"))).isEqualTo(1142);
+      root.run("GRANT DROP ON hr.* TO bob");
+      assertThatThrownBy(() -> bob.run(restore(""))).hasMessageContaining("DROP was granted after");
+      root.run("REVOKE ALL ON hr.* FROM bob", "GRANT ALL ON hr.* TO bob");
+      assertThat(bob.rows(SHOW)).isEmpty();
+      assertThat(bob.error(purge)).isEqualTo(1146);
+      root.run("GRANT ALTER, DROP, SELECT ON *.* TO bob", "REVOKE CREATE ROUTINE ON hr.* FROM bob");
       bob.run(restore(""));
 
       root.run("CREATE PROCEDURE hr.p() DO 1", "DROP DATABASE hr");
@@ -257,6 +260,41 @@ final class RecycleProceduresTest {
           .contains("bin has the data");
       assertThat(root.rows(SHOW)).as(accident).hasSize(entries + 1);
     }
+  }
+
+  @Test
+  void restoredChecksGetNamesThatMysqlAccepts() throws SQLException {
+    root.run(
+        "CREATE TABLE t (n INT, CONSTRAINT pos CHECK (n > 0), CHECK (n < 9))",
+        "CREATE TABLE other (n INT, CONSTRAINT U_CHK_2 CHECK (n > 0))");
+    for (String name : List.of("u", "x".repeat(64))) {
+      root.run("TRUNCATE t");
+      root.run(restore(", 'test', '" + name + "'"));
+      assertThat(root.rows("SHOW WARNINGS").toString()).contains("CHECK 'pos' was restored as");
+    }
+    assertThat(root.rows("SELECT LOWER(constraint_name) FROM information_schema.check_constraints"))
+        .hasSize(7)
+        .doesNotHaveDuplicates()
+        .allMatch(name -> name.length() <= 64);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          0 | ALTER TABLE t ADD FOREIGN KEY (up) REFERENCES t (id); TRUNCATE t
+          1 | TRUNCATE t; ALTER TABLE t ADD FOREIGN KEY (up) REFERENCES t (id)
+          1 | ALTER TABLE t ADD FOREIGN KEY (up) REFERENCES u (id); DROP TABLE t
+          1 | TRUNCATE t; ALTER TABLE u ADD FOREIGN KEY (up) REFERENCES t (id)
+          0 | ALTER TABLE t ADD FOREIGN KEY (up) REFERENCES u (id); DROP DATABASE test
+          1 | DROP DATABASE test; CREATE DATABASE test; USE test; CREATE TABLE u (id INT KEY, up INT, KEY (up)); CREATE TABLE t LIKE u; ALTER TABLE u ADD FOREIGN KEY (up) REFERENCES t (id)
+          """)
+  void restoreWarnsOfEachKeyThatMayHaveOrphans(int warnings, String history) throws SQLException {
+    root.run("CREATE TABLE t (id INT KEY, up INT, KEY (up))", "CREATE TABLE u LIKE t");
+    root.run(history.split(";", -1));
+    root.run(history.contains("DATABASE") ? "CALL dbms_recycle.restore_db('test')" : restore(""));
+    assertThat(root.rows("SHOW WARNINGS")).hasSize(warnings);
   }
 
   @Test

@@ -6,6 +6,8 @@ import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.program.ProgramOperator;
 import io.polarj.sql.metadata.view.ViewDefinition;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.TimeChoosers;
+import java.util.List;
 
 /** Resolves tables for the binder. Virtual tables take precedence over the engine's catalog. */
 public interface TableLookup {
@@ -35,6 +37,12 @@ public interface TableLookup {
   /** The privileges under which a view with SQL SECURITY DEFINER uses its tables. */
   default Privileges privilegesOf(AccountName definer, Session session) {
     return session.security().privilegesOf(definer);
+  }
+
+  /** The accounts that chose a past time through the session: for AS OF, or for other tables. */
+  default List<Privileges> timeChoosers(Session session, boolean hasClause) {
+    TimeChoosers choosers = new TimeChoosers(session);
+    return hasClause ? choosers.ofClock() : choosers.ofVariable();
   }
 
   /** The view's definition, or null. */

@@ -20,6 +20,7 @@ import io.polarj.sql.parse.ast.TableReference;
 import io.polarj.sql.parse.ast.Trees;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Store;
+import io.polarj.sql.session.TimeChoosers;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -153,6 +154,7 @@ public final class ViewExpansion {
     }
     SqlNode time = name.asOf() == null ? asOf() : name.asOf();
     if (view == null) {
+      requireReadableAt(name, time);
       TableReference copy = SqlNode.clone(name);
       copy.asOf(time);
       return copy;
@@ -205,6 +207,25 @@ public final class ViewExpansion {
     operands.add(alias);
     view.columns().forEach(column -> operands.add(new SqlIdentifier(column, SqlParserPos.ZERO)));
     return SqlStdOperatorTable.AS.createCall(SqlParserPos.ZERO, operands);
+  }
+
+  /** Checks the accounts that chose the time at which a table is read. {@code time} may be null. */
+  private void requireReadableAt(TableReference written, SqlNode time) {
+    List<Privileges> choosers = new ArrayList<>(lookup.timeChoosers(session, time != null));
+    if (time != null && written.asOf() == null) {
+      open.stream()
+          .filter(view -> view.asOf() == time)
+          .findFirst()
+          .ifPresent(withClause -> choosers.add(withClause.caller()));
+    }
+    if (choosers.isEmpty()) {
+      return;
+    }
+    TableName name = TableNames.of(written).qualified(session.currentSchema());
+    TableDef table = table(name.schema(), name.name());
+    if (table != null && !lookup.virtual(name.schema())) {
+      TimeChoosers.requireReadable(table, choosers, privileges());
+    }
   }
 
   private static boolean returnsRowsOfOneTable(ViewDefinition view, SqlNode query) {

@@ -74,6 +74,11 @@ public final class StoredViews {
     }
 
     @Override
+    public List<Privileges> timeChoosers(Session session, boolean hasClause) {
+      return List.of();
+    }
+
+    @Override
     public Privileges privilegesOf(AccountName definer, Session session) {
       return Privileges.SYSTEM;
     }

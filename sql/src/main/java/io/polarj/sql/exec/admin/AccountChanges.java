@@ -23,6 +23,7 @@ import io.polarj.sql.parse.ast.AccountCommand.RoleSelection;
 import io.polarj.sql.parse.ast.AccountCommand.SetDefaultRole;
 import io.polarj.sql.parse.ast.AccountCommand.UserSpec;
 import io.polarj.sql.parse.ast.AccountReference;
+import io.polarj.sql.session.Definers;
 import io.polarj.sql.session.Session;
 import java.util.ArrayList;
 import java.util.HashMap;

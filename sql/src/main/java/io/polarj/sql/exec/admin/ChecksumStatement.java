@@ -19,6 +19,7 @@ import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Store;
 import io.polarj.sql.session.Store.Capability;
+import io.polarj.sql.session.TimeChoosers;
 import io.polarj.sql.session.Warnings;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.value.temporal.PointInTime;
@@ -74,6 +75,8 @@ final class ChecksumStatement {
     Table table = Store.of(named).open(session, named);
     String time = session.variable(QueryVariables.AS_OF_TIMESTAMP);
     if (!time.isEmpty() && Store.of(named).has(Capability.HISTORY)) {
+      TimeChoosers.requireReadable(
+          table.def(), new TimeChoosers(session).ofVariable(), session.privileges());
       table = PastTables.open(table, PointInTime.of(time, session.timeZone()), session);
     }
     ToLongFunction<Object[]> checksum =

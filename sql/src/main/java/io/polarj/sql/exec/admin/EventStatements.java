@@ -15,6 +15,7 @@ import io.polarj.sql.parse.Programs;
 import io.polarj.sql.parse.ast.Expression;
 import io.polarj.sql.parse.ast.ProgramDdl;
 import io.polarj.sql.parse.ast.TableName;
+import io.polarj.sql.session.Definers;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.binlog.ChangeCapture;
 import io.polarj.sql.session.variable.ReportedVariables;

@@ -11,6 +11,8 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.exec.write.RowChecks;
 import io.polarj.sql.exec.write.TableFlashback;
+import io.polarj.sql.metadata.account.Privilege;
+import io.polarj.sql.metadata.program.TableTriggers;
 import io.polarj.sql.metadata.variable.QueryVariables;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PastTables;
@@ -18,6 +20,7 @@ import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Store;
 import io.polarj.sql.session.Store.Capability;
+import io.polarj.sql.session.TimeChoosers;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.value.temporal.PointInTime;
 import java.time.Instant;
@@ -60,6 +63,7 @@ record FlashbackStatement(SqlEngine engine, Session session) {
     List<TableFlashback> flashbacks = new ArrayList<>();
     for (TableDef named : tables) {
       Table table = Store.of(named).openChecked(session, transaction, named, true);
+      authorize(table.def());
       Table past = PastTables.open(table, time, session);
       RowChecks checks = engine.rowChecks(table.def(), session);
       flashbacks.add(new TableFlashback(engine.engine(), table, past, checks, execution));
@@ -73,7 +77,18 @@ record FlashbackStatement(SqlEngine engine, Session session) {
     sink.ok(
         changed,
         0,
-        "To undo, flash back to '" + PointInTime.text(Instant.now(), session.timeZone()) + "'");
+        "To undo, flash back to '"
+            + PointInTime.text(session.services().clock().wallTime(), session.timeZone())
+            + "'");
+  }
+
+  /** The table is locked, so it cannot get a trigger after this check. */
+  private void authorize(TableDef table) {
+    if (!TableTriggers.of(table).all().isEmpty()) {
+      // Skipping the triggers is no more than an account can do that may drop them.
+      session.privileges().require(Privilege.TRIGGER, Store.resourceOf(table));
+    }
+    TimeChoosers.requireReadable(table, new TimeChoosers(session).ofClock(), session.privileges());
   }
 
   /**

@@ -15,6 +15,7 @@ import io.polarj.sql.metadata.account.AccountCatalog;
 import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.metadata.account.Credentials;
 import io.polarj.sql.metadata.account.Privilege;
+import io.polarj.sql.session.Definers;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.session.result.RowCollector;

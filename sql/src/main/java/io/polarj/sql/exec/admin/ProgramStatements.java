@@ -28,6 +28,7 @@ import io.polarj.sql.parse.Programs;
 import io.polarj.sql.parse.ast.AccountReference;
 import io.polarj.sql.parse.ast.ProgramDdl;
 import io.polarj.sql.parse.ast.TableName;
+import io.polarj.sql.session.Definers;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Store;
 import io.polarj.sql.session.Store.Capability;

@@ -21,6 +21,7 @@ import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.parse.ast.TableReference;
 import io.polarj.sql.parse.ast.Trees;
 import io.polarj.sql.parse.ast.ViewCommand;
+import io.polarj.sql.session.Definers;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Store;
 import io.polarj.sql.session.Store.Capability;

@@ -6,8 +6,11 @@ import io.polarj.engine.api.ObjectKey;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.RecycleBin;
 import io.polarj.engine.schema.Collation;
+import io.polarj.sql.bind.validate.ViewExpansion;
 import io.polarj.sql.catalog.system.StoredViews;
 import io.polarj.sql.catalog.text.ProgramText;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.account.Resource;
@@ -19,13 +22,15 @@ import io.polarj.sql.metadata.variable.NamedZone;
 import io.polarj.sql.metadata.variable.VariableValues;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.metadata.view.ViewDefinition;
+import io.polarj.sql.parse.ast.TableReference;
+import io.polarj.sql.parse.ast.Trees;
+import io.polarj.sql.session.Definers;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.value.type.Collations;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -59,10 +64,8 @@ final class DatabaseRestore {
       restores.put(name, new TableRestore(steps, defaults, table, name));
     }
     List<ObjectKey> objects = new ArrayList<>(contents.objects().definitions().keySet());
-    Stream.concat(
-            Stream.of(Privilege.CREATE, Privilege.DROP),
-            objects.stream().map(DatabaseRestore::privilege))
-        .forEach(privilege -> session.privileges().require(privilege, Resource.database(schema)));
+    new EntryPrivileges(session, entry).require(Privilege.CREATE, Privilege.DROP);
+    objects.forEach(this::authorize);
     restores.values().forEach(TableRestore::authorize);
 
     steps.locking(entry, List.of(ObjectName.ofSchema(schema)), this::createSchema);
@@ -76,12 +79,54 @@ final class DatabaseRestore {
         });
   }
 
-  private static Privilege privilege(ObjectKey key) {
-    return switch (key.kind()) {
-      case VIEW -> Privilege.CREATE_VIEW;
-      case EVENT -> Privilege.EVENT;
-      default -> Privilege.CREATE_ROUTINE;
-    };
+  /** The rules of the statement that creates the object. */
+  private void authorize(ObjectKey key) {
+    EntryPrivileges original = new EntryPrivileges(session, entry);
+    Definers definers = new Definers(session);
+    switch (key.kind()) {
+      case VIEW -> {
+        original.require(Privilege.CREATE_VIEW);
+        definers.requireAssignable(view(key).definer());
+        requireReadableTables(view(key));
+      }
+      case EVENT -> {
+        original.require(Privilege.EVENT);
+        definers.requireAssignable(event(key).context().definer());
+      }
+      default -> {
+        original.require(Privilege.CREATE_ROUTINE);
+        definers.requireAssignable(routine(key).context().definer());
+      }
+    }
+  }
+
+  /** The tables may not exist yet. A stored query leaves only its common tables unqualified. */
+  private void requireReadableTables(ViewDefinition view) {
+    if (session.privileges().unrestricted()) {
+      return;
+    }
+    for (TableReference table : Trees.tables(ViewExpansion.parse(view))) {
+      if (!table.isSimple()
+          && !session
+              .privileges()
+              .allows(Privilege.SELECT, Resource.table(table.names.get(0), table.names.get(1)))) {
+        throw new SqlException(
+            SqlError.TABLEACCESS_DENIED,
+            "Restoring view '%s' needs SELECT on all tables that it reads".formatted(view.name()));
+      }
+    }
+  }
+
+  private ViewDefinition view(ObjectKey key) {
+    return ViewDefinition.TYPE.find(contents.objects(), schema, key.name());
+  }
+
+  private Event event(ObjectKey key) {
+    return Event.find(contents.objects(), schema, key.name());
+  }
+
+  private Routine routine(ObjectKey key) {
+    return RoutineKind.valueOf(key.kind().name()).find(contents.objects(), schema, key.name());
   }
 
   private void createSchema() {
@@ -134,7 +179,7 @@ final class DatabaseRestore {
     Runnable store = () -> store(key);
     switch (key.kind()) {
       case VIEW -> {
-        ViewDefinition view = ViewDefinition.TYPE.find(contents.objects(), schema, key.name());
+        ViewDefinition view = view(key);
         if (views.tryBind(view, session).isEmpty()) {
           return false;
         }
@@ -145,7 +190,7 @@ final class DatabaseRestore {
         steps.run(schema, StoredViews.createStatement(view, schema), settings, store);
       }
       case EVENT -> {
-        Event event = Event.find(contents.objects(), schema, key.name());
+        Event event = event(key);
         VariableValues settings =
             steps
                 .settingsOf(event.context())
@@ -153,8 +198,7 @@ final class DatabaseRestore {
         steps.run(schema, ProgramText.of(event), settings, store);
       }
       default -> {
-        Routine routine =
-            RoutineKind.valueOf(key.kind().name()).find(contents.objects(), schema, key.name());
+        Routine routine = routine(key);
         steps.run(schema, ProgramText.of(routine), steps.settingsOf(routine.context()), store);
       }
     }

@@ -1,6 +1,7 @@
 package io.polarj.sql.exec.ddl;
 
 import io.polarj.engine.api.Catalog;
+import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableIndex;
 import io.polarj.engine.schema.CheckConstraint;
 import io.polarj.engine.schema.Collation;
@@ -61,7 +62,7 @@ final class MysqlLimits {
           "VERSION");
   private static final Pattern INNODB_COLUMN = Pattern.compile("(?i)DB_(ROW_ID|TRX_ID|ROLL_PTR)");
   private static final TableIndex BY_CHECK =
-      table -> table.checks().stream().map(check -> indexKey(table, check));
+      table -> table.checks().stream().map(check -> indexKey(table.schema(), check.name()));
 
   private final TableDef table;
   private final Catalog catalog;
@@ -185,15 +186,20 @@ final class MysqlLimits {
     }
   }
 
-  private static String indexKey(TableDef table, CheckConstraint check) {
-    return TableIndex.key(table.schema(), TableIndex.ignoringCase(check.name()));
+  private static String indexKey(String schema, String check) {
+    return TableIndex.key(schema, TableIndex.ignoringCase(check));
+  }
+
+  /** Whether another table of the same database has a CHECK of this name. */
+  static boolean hasCheckElsewhere(Catalog catalog, ObjectName table, String check) {
+    return catalog.find(BY_CHECK, indexKey(table.schema(), check)).stream()
+        .anyMatch(other -> !other.name().equals(table.table()));
   }
 
   private void checkCondition(CheckConstraint check) {
     checkName(check.name());
     refuseIf(
-        catalog.find(BY_CHECK, indexKey(table, check)).stream()
-            .anyMatch(other -> !other.name().equals(table.name())),
+        hasCheckElsewhere(catalog, ObjectName.of(table), check.name()),
         "a second CHECK named '" + check.name() + "' in one database");
     refuseIf(
         readsSession(check.condition())

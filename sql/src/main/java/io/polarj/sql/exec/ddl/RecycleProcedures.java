@@ -11,7 +11,6 @@ import io.polarj.sql.catalog.system.StoredViews;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.metadata.account.Privilege;
-import io.polarj.sql.metadata.account.Resource;
 import io.polarj.sql.metadata.program.RoutineKind;
 import io.polarj.sql.metadata.variable.RetentionVariables;
 import io.polarj.sql.parse.ast.TableName;
@@ -34,8 +33,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The procedures of {@code dbms_recycle}. They need privileges on the original table or database,
- * and treat an entry that the account may not see as missing. Single-use.
+ * The procedures of {@code dbms_recycle}. They need {@link EntryPrivileges}, and treat an entry
+ * that the account may not see as missing. Single-use.
  */
 @NullMarked
 public final class RecycleProcedures {
@@ -124,15 +123,8 @@ public final class RecycleProcedures {
 
   private List<BinEntry> visible() {
     return BinEntry.all(steps.engine().catalog()).stream()
-        .filter(entry -> session.privileges().sees(resource(entry)))
+        .filter(entry -> new EntryPrivileges(session, entry).sees())
         .toList();
-  }
-
-  private static Resource resource(BinEntry entry) {
-    Recycled origin = entry.origin();
-    return entry.table() == null
-        ? Resource.database(origin.schema())
-        : Resource.table(origin.schema(), origin.table());
   }
 
   private BinEntry named(String name) {
@@ -228,7 +220,7 @@ public final class RecycleProcedures {
   }
 
   private void purge(BinEntry entry) {
-    session.privileges().require(Privilege.DROP, resource(entry));
+    new EntryPrivileges(session, entry).require(Privilege.DROP);
     List<BinEntry> entries = Stream.concat(Stream.of(entry), tablesOf(entry).stream()).toList();
     steps.locking(
         entry, List.of(), () -> steps.engine().recycleBin().purge(entries, steps.waitSeconds()));

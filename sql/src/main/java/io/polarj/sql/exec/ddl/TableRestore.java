@@ -20,8 +20,10 @@ import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.account.Resource;
 import io.polarj.sql.metadata.program.TableTriggers;
 import io.polarj.sql.metadata.program.Trigger;
+import io.polarj.sql.session.Definers;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Store;
+import io.polarj.sql.session.binlog.MysqlNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -59,19 +62,25 @@ final class TableRestore {
     origin = new ObjectName(entry.origin().schema(), entry.origin().table());
   }
 
-  /** The rules of RENAME TABLE. Another name could have other readers, so it needs SELECT too. */
+  /** The rules for reading and renaming the original, and for creating what comes back with it. */
   void authorize() {
-    require(origin, Privilege.ALTER, Privilege.DROP);
+    EntryPrivileges original = new EntryPrivileges(session, entry);
+    original.require(Privilege.ALTER, Privilege.DROP, Privilege.SELECT);
     require(target, Privilege.CREATE, Privilege.INSERT);
-    if (!target.equals(origin)) {
-      require(origin, Privilege.SELECT);
-      if (exists()) {
-        require(target, Privilege.ALTER, Privilege.DROP);
-      }
+    if (exists()) {
+      require(target, Privilege.ALTER, Privilege.DROP);
+    } else {
+      NewConstraints.parents(renamedConstraints(), target.schema())
+          .forEach(parent -> require(parent, Privilege.REFERENCES));
     }
-    if (restoresTriggers() && !TableTriggers.of(recycled).all().isEmpty()) {
-      require(origin, Privilege.TRIGGER);
+    List<Trigger> triggers = TableTriggers.of(recycled).all();
+    if (restoresTriggers() && !triggers.isEmpty()) {
+      original.require(Privilege.TRIGGER);
       require(target, Privilege.TRIGGER);
+      if (target.schema().equals(origin.schema())) {
+        triggers.forEach(
+            trigger -> new Definers(session).requireAssignable(trigger.context().definer()));
+      }
     }
   }
 
@@ -108,14 +117,39 @@ final class TableRestore {
         () -> {
           authorize(); // The target may have been created or dropped during the wait.
           restore();
-          for (Reference reference : Reference.declaredBy(Stream.of(current()))) {
-            if (!reference.parent().equals(target) && !together.contains(reference.parent())) {
-              steps.warn(
-                  "The restored rows were not checked against foreign key '%s'; look for rows that '%s' has lost since"
-                      .formatted(reference.key().name(), reference.parent()));
-            }
-          }
+          warnOfPossibleOrphans(together);
         });
+  }
+
+  /** A key holds if it bound the entry's rows, and its parent's rows are from the same moment. */
+  private void warnOfPossibleOrphans(Set<ObjectName> together) {
+    for (Reference reference : Reference.declaredBy(Stream.of(current()))) {
+      boolean sameMoment =
+          reference.parent().equals(target) || together.contains(reference.parent());
+      if (!sameMoment || !boundRecycledRows(reference.key())) {
+        steps.warn(
+            "The restored rows were not checked against foreign key '%s'; look for rows without a parent in '%s'"
+                .formatted(reference.key().name(), reference.parent()));
+      }
+    }
+    for (Reference reference : engine.catalog().referencesTo(target)) {
+      ObjectName child = ObjectName.of(reference.child());
+      if (!child.equals(target) && !together.contains(child)) {
+        steps.warn(
+            "The rows of '%s' were not checked against foreign key '%s'; look for rows without a parent in '%s'"
+                .formatted(child, reference.key().name(), target));
+      }
+    }
+  }
+
+  private boolean boundRecycledRows(ForeignKey key) {
+    return renamedConstraints().stream()
+        .anyMatch(constraint ->
+            constraint instanceof ForeignKey old
+                && old.columns().equals(key.columns())
+                && old.parentSchema().equals(key.parentSchema())
+                && old.parentTable().equals(key.parentTable())
+                && old.parentColumns().equals(key.parentColumns()));
   }
 
   private void restore() {
@@ -164,11 +198,11 @@ final class TableRestore {
         TableTriggers.NONE
             .attachTo(recycled)
             .withName(target.schema(), target.table())
-            .withConstraints(recycled.constraints().stream().map(this::renamed).toList());
+            .withConstraints(renamedConstraints());
     List<ObjectName> related = new ArrayList<>(engine.catalog().relatedTables(target));
     related.addAll(NewConstraints.parents(renamed.constraints(), target.schema()));
     engine.blockWriters(related, steps.waitSeconds());
-    List<Constraint> valid = new ArrayList<>(renamed.checks());
+    List<Constraint> valid = checksWithFreeNames(renamed);
     rules.validate(renamed.withConstraints(valid), List.of());
     for (ForeignKey key : renamed.foreignKeys()) {
       try {
@@ -179,6 +213,47 @@ final class TableRestore {
       }
     }
     return renamed.withConstraints(valid);
+  }
+
+  /** MySQL allows the name of a CHECK once per database, so its replicas would stop at a second. */
+  private List<Constraint> checksWithFreeNames(TableDef table) {
+    List<Constraint> checks = new ArrayList<>(table.checks());
+    for (int i = 0; i < checks.size(); i++) {
+      Constraint check = checks.get(i);
+      if (!isFree(check.name())) {
+        String name =
+            IntStream.iterate(1, number -> number + 1)
+                .mapToObj(number -> generatedName(check, number))
+                .filter(this::isFree)
+                .filter(
+                    free -> checks.stream().map(Constraint::name).noneMatch(free::equalsIgnoreCase))
+                .findFirst()
+                .orElseThrow();
+        checks.set(i, check.withName(name));
+        steps.warn(
+            "CHECK '%s' was restored as '%s': its name is in use or too long"
+                .formatted(check.name(), name));
+      }
+    }
+    return checks;
+  }
+
+  private boolean isFree(String checkName) {
+    return MysqlNames.isValid(checkName)
+        && !MysqlLimits.hasCheckElsewhere(engine.catalog(), target, checkName);
+  }
+
+  /** The table's name is shortened if the result would be too long. */
+  private String generatedName(Constraint check, int number) {
+    String table = target.table();
+    while (!MysqlNames.isValid(check.generatedNamePrefix(table) + number)) {
+      table = table.substring(0, table.length() - 1);
+    }
+    return check.generatedNamePrefix(table) + number;
+  }
+
+  private List<Constraint> renamedConstraints() {
+    return recycled.constraints().stream().map(this::renamed).toList();
   }
 
   private Constraint renamed(Constraint constraint) {

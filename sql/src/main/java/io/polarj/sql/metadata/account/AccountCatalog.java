@@ -52,7 +52,12 @@ public final class AccountCatalog {
 
   /** Returns the account, or null. */
   public Account find(AccountName name) {
-    StoredAccount stored = TYPE.find(objects, "", name.toSql());
+    return findStored(name.toSql());
+  }
+
+  /** Returns the account whose catalog object has this name, or null. */
+  Account findStored(String objectName) {
+    StoredAccount stored = TYPE.find(objects, "", objectName);
     return stored == null ? null : CONVERTED.get(stored);
   }
 

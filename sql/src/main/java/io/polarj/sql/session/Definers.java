@@ -1,4 +1,4 @@
-package io.polarj.sql.exec.admin;
+package io.polarj.sql.session;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.TableIndex;
@@ -11,8 +11,6 @@ import io.polarj.sql.metadata.event.Event;
 import io.polarj.sql.metadata.program.RoutineKind;
 import io.polarj.sql.metadata.program.TableTriggers;
 import io.polarj.sql.metadata.view.ViewDefinition;
-import io.polarj.sql.session.Session;
-import io.polarj.sql.session.SessionSecurity;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -49,13 +47,13 @@ public final class Definers {
   }
 
   /** An object needs SYSTEM_USER if its definer has that privilege, even through a role. */
-  void requireChangeable(AccountName definer) {
+  public void requireChangeable(AccountName definer) {
     if (security.isConfigured(definer) || security.accounts().reachesSystemUser(definer)) {
       session.privileges().requireGlobal(Privilege.SYSTEM_USER);
     }
   }
 
-  void noteIfMissing(AccountName definer) {
+  public void noteIfMissing(AccountName definer) {
     if (!exists(definer)) {
       session.warnings().note(SqlError.NO_SUCH_DEFINER, definer.quoted());
     }
@@ -66,7 +64,7 @@ public final class Definers {
   }
 
   /** Checks a statement that would orphan the account's objects, or adopt orphaned ones. */
-  void requireUnreferenced(String operation, AccountName account) {
+  public void requireUnreferenced(String operation, AccountName account) {
     referenceTo(account)
         .ifPresent(kind -> {
           if (!session.privileges().allowsGlobal(Privilege.ALLOW_NONEXISTENT_DEFINER)) {
