@@ -8,6 +8,7 @@ import io.polarj.backup.repository.Manifest;
 import io.polarj.backup.repository.Repository;
 import io.polarj.backup.repository.RepositoryLock;
 import io.polarj.backup.schedule.BackupScheduler;
+import io.polarj.backup.schedule.JobResult;
 import io.polarj.backup.schedule.Policy;
 import io.polarj.backup.schedule.Schedule;
 import io.polarj.backup.schedule.ScheduleOwner;
@@ -48,8 +49,8 @@ class BackupSchedulerTest {
           Optional.of(new Policy.Keep(1, false)),
           Optional.of(Duration.ofDays(7)));
 
-  private final Map<String, CompletableFuture<String>> started = new TreeMap<>();
-  private long now = System.currentTimeMillis() + HOUR;
+  private final Map<String, CompletableFuture<JobResult>> started = new TreeMap<>();
+  private final ManualClock clock = new ManualClock(System.currentTimeMillis() + HOUR);
   private FormatLevel level = FormatLevel.NEWEST;
   private Mounts mounts;
   private Repository target;
@@ -61,7 +62,7 @@ class BackupSchedulerTest {
     mounts = new Mounts(root);
     target = mounts.repository(mounts.targets.getFirst());
     cluster = LocalCluster.create(mounts, level, Optional.empty());
-    cluster.clock = () -> now;
+    cluster.clock = clock::wallMillis;
     scheduler = schedulerOfCluster(1);
   }
 
@@ -80,7 +81,7 @@ class BackupSchedulerTest {
         .containsOnlyKeys("backup_age_seconds", "backup_next", "backup_verify_age_seconds");
     assertThat(runAfter(1)).containsExactly(CREATE, PRUNE);
 
-    now += 3 * WEEK;
+    clock.advance(3 * WEEK);
     assertThat(scheduler.details()).containsKey("backup_overdue");
     assertThat(runAfter(0)).containsExactly(CREATE, PRUNE, VERIFY);
     assertThat(Manifest.keys(target)).hasSize(1);
@@ -90,12 +91,12 @@ class BackupSchedulerTest {
   void failuresBackOffUntilAnyBackupSucceeds() throws IOException {
     assertThat(pollAfter(0)).containsExactly(CREATE);
     for (long seconds : new long[] {10, 20, 40, 80, 160, 320, 640, 1280, 2560, 3600, 3600}) {
-      end(CREATE, "no space");
+      end(CREATE, new JobResult.Failed("no space"));
       assertThat(pollAfter(seconds * 1000 - 1)).isEmpty();
       assertThat(scheduler.details()).containsEntry("backup_error", "create failed: no space");
       assertThat(pollAfter(1)).containsExactly(CREATE);
     }
-    end(CREATE, "no space");
+    end(CREATE, new JobResult.Failed("no space"));
     cluster.backUp(target.location(), false);
     assertThat(runAfter(MINUTE)).containsExactly(PRUNE, VERIFY);
     assertThat(scheduler.details()).doesNotContainKey("backup_error");
@@ -106,7 +107,7 @@ class BackupSchedulerTest {
     runAfter(0);
     List<String> goodBlocks = target.store().list(Repository.BLOCKS);
     cluster.engine().createSchema("later");
-    now += WEEK;
+    clock.advance(WEEK);
     Manifest damaged = cluster.backUp(target.location(), false);
     String block = Repository.blockKey(Contents.read(target, damaged).redo().getLast());
     assertThat(goodBlocks).doesNotContain(block);
@@ -142,9 +143,9 @@ class BackupSchedulerTest {
   @Test
   void aBackupOfAnotherHistoryNeitherCountsNorDisplacesTheLastOwnOne() throws IOException {
     Manifest own = cluster.backUp(target.location(), false);
-    now += MINUTE;
+    clock.advance(MINUTE);
     LocalCluster copy = cluster.createBranch();
-    copy.clock = () -> now;
+    copy.clock = clock::wallMillis;
     copy.engine().createSchema("diverged");
     copy.backUp(target.location(), false);
 
@@ -166,8 +167,8 @@ class BackupSchedulerTest {
     }
     assertThat(pollAfter(MINUTE)).containsExactly(CREATE, VERIFY);
     end(CREATE, run(CREATE));
-    assertThat(run(PRUNE)).isEmpty();
-    end(VERIFY, "a pruned block is missing");
+    assertThat(run(PRUNE)).isEqualTo(JobResult.SUCCEEDED);
+    end(VERIFY, new JobResult.Failed("a pruned block is missing"));
     assertThat(scheduler.details()).doesNotContainKey("backup_verify_error");
     assertThat(runAfter(0)).containsExactly(PRUNE, VERIFY);
   }
@@ -178,10 +179,10 @@ class BackupSchedulerTest {
     assertThat(pollAfter(WEEK)).containsExactly(CREATE, VERIFY);
     end(CREATE, run(CREATE));
     assertThat(pollAfter(6 * HOUR)).containsExactly(CREATE, VERIFY);
-    end(VERIFY, "");
+    end(VERIFY, JobResult.SUCCEEDED);
     end(CREATE, run(CREATE));
     assertThat(pollAfter(HOUR)).containsExactly(PRUNE);
-    end(PRUNE, "");
+    end(PRUNE, JobResult.SUCCEEDED);
     assertThat(runAfter(5 * HOUR)).containsExactly(CREATE);
     assertThat(runAfter(4 * HOUR)).containsExactly(PRUNE);
   }
@@ -192,7 +193,7 @@ class BackupSchedulerTest {
     List<Map<String, String>> reports = new ArrayList<>();
     mounts.fault =
         () -> {
-          now += MINUTE;
+          clock.advance(MINUTE);
           reports.add(scheduler.details());
           throw new IOException("timed out");
         };
@@ -206,10 +207,10 @@ class BackupSchedulerTest {
 
   @Test
   void aWrongClockNeitherStallsTheScheduleNorMakesItLoop() {
-    cluster.clock = () -> now + WEEK;
+    cluster.clock = () -> clock.wallMillis() + WEEK;
     assertThat(runAfter(0)).containsExactly(CREATE);
     assertThat(scheduler.details().get("backup_error")).contains("clocks");
-    cluster.clock = () -> now;
+    cluster.clock = clock::wallMillis;
     assertThat(runAfter(MINUTE)).contains(CREATE).doesNotContain(PRUNE);
   }
 
@@ -229,16 +230,16 @@ class BackupSchedulerTest {
             ScheduleOwner.of(id), cluster.engine().redo().timelines(), () -> level),
         target,
         arguments -> {
-          CompletableFuture<String> error = new CompletableFuture<>();
-          assertThat(started.put(String.join(" ", arguments), error)).isNull();
-          return error;
+          CompletableFuture<JobResult> result = new CompletableFuture<>();
+          assertThat(started.put(String.join(" ", arguments), result)).isNull();
+          return result;
         },
-        () -> now);
+        clock);
   }
 
   /** Returns the jobs that are then running. */
   private Set<String> pollAfter(long millis) {
-    now += millis;
+    clock.advance(millis);
     scheduler.poll();
     scheduler.poll();
     return started.keySet();
@@ -246,39 +247,41 @@ class BackupSchedulerTest {
 
   /** Runs jobs until none is due, and returns them. */
   private List<String> runAfter(long millis) {
-    now += millis;
+    clock.advance(millis);
     List<String> jobs = new ArrayList<>();
     for (int poll = 0; poll < 8; poll++) {
       scheduler.poll();
       jobs.addAll(started.keySet());
-      started.forEach((job, error) -> error.complete(run(job)));
+      started.forEach((job, result) -> result.complete(run(job)));
       started.clear();
     }
     return jobs;
   }
 
-  private void end(String job, String error) {
-    Objects.requireNonNull(started.remove(job)).complete(error);
+  private void end(String job, JobResult result) {
+    Objects.requireNonNull(started.remove(job)).complete(result);
     scheduler.poll();
   }
 
-  /** Returns the error. */
-  private String run(String job) {
+  private JobResult run(String job) {
     try {
       switch (job) {
         case VERIFY -> {
-          return String.join(
-              "; ", Verification.run(new Inventory(target), mounts.access(), _ -> {}));
+          List<String> findings = Verification.run(new Inventory(target), mounts.access(), _ -> {});
+          if (!findings.isEmpty()) {
+            return new JobResult.Failed(String.join("; ", findings));
+          }
         }
-        case PRUNE -> new Retention(1, now).prune(target, mounts.access(), false, true);
+        case PRUNE ->
+            new Retention(1, clock.wallMillis()).prune(target, mounts.access(), false, true);
         default ->
             cluster.backUp(
                 target.location(),
                 new BackupWriter.Options(0, !job.equals(CREATE), false, false, false));
       }
-      return "";
+      return JobResult.SUCCEEDED;
     } catch (IOException e) {
-      return e.toString();
+      return new JobResult.Failed(e.toString());
     }
   }
 }

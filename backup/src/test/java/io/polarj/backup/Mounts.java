@@ -10,6 +10,7 @@ import io.polarj.backup.repository.Repository;
 import io.polarj.backup.repository.Workers;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.backup.store.S3Settings;
+import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.disk.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,7 +97,9 @@ final class Mounts {
     Path file = root.resolve("key");
     PrivateFiles.write(file, String.join("\n", keys));
     encryption =
-        new Encryption(Optional.of(new MasterKeys(new KeySource.FromFile(file))), List.of());
+        new Encryption(
+            Optional.of(new MasterKeys(new KeySource.FromFile(file), SystemClock.INSTANCE)),
+            List.of());
   }
 
   StoreAccess access() {

@@ -2,6 +2,7 @@ package io.polarj.server;
 
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.net.HostNames;
+import io.polarj.server.backup.FailureReport;
 import io.polarj.server.backup.command.BackupCommand;
 import io.polarj.server.backup.command.ColdCommand;
 import io.polarj.server.backup.command.KeyCommand;
@@ -119,15 +120,18 @@ public final class PolarJ implements Runnable {
   }
 
   private static int failed(Exception e, PrintWriter err, String... arguments) {
+    String message;
     if (e instanceof StartException) {
       LOG.debug("refused", e);
-      err.println("polarj: " + e.getMessage());
+      message = String.valueOf(e.getMessage());
     } else {
       // The value of a container's --NAME=VALUE may be a password.
       LOG.error("polarj {} failed", String.join(" ", arguments).replaceFirst("(?s)=.*", "=..."), e);
-      err.println("polarj: internal error: " + e + " (the log has more)");
+      message = "internal error: " + e + " (the log has more)";
     }
+    err.println("polarj: " + message);
     err.flush();
+    FailureReport.sendIfRequested(message);
     return e instanceof ConfigurationException ? ConfigurationException.EXIT_CODE : 1;
   }
 

@@ -1,5 +1,6 @@
 package io.polarj.backup.encryption;
 
+import io.polarj.platform.clock.Clock;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -22,9 +23,11 @@ public final class MasterKeys {
   private record Reading(List<CipherKey> keys, @Nullable IOException failure, long endNanos) {}
 
   private final KeySource source;
+  private final Clock clock;
   private volatile Reading last = new Reading(List.of(), null, 0);
 
-  public MasterKeys(KeySource source) {
+  public MasterKeys(KeySource source, Clock clock) {
+    this.clock = clock;
     this.source = source;
   }
 
@@ -42,7 +45,7 @@ public final class MasterKeys {
   CipherKey require(String id, String location) throws IOException {
     Reading cached = last;
     boolean usable =
-        System.nanoTime() - cached.endNanos < CACHE_NANOS && find(cached.keys, id).isPresent();
+        clock.nanoTime() - cached.endNanos < CACHE_NANOS && find(cached.keys, id).isPresent();
     List<CipherKey> keys = usable ? cached.keys : read();
     return find(keys, id)
         .orElseThrow(() ->
@@ -62,9 +65,9 @@ public final class MasterKeys {
     synchronized (this) {
       if (last == before) {
         try {
-          last = new Reading(parse(source.read()), null, System.nanoTime());
+          last = new Reading(parse(source.read()), null, clock.nanoTime());
         } catch (IOException e) {
-          last = new Reading(List.of(), e, System.nanoTime());
+          last = new Reading(List.of(), e, clock.nanoTime());
         }
       }
       if (last.failure != null) {

@@ -4,6 +4,7 @@ import io.polarj.backup.repository.Repository;
 import io.polarj.backup.repository.RepositoryLock;
 import io.polarj.engine.redo.Timelines;
 import io.polarj.platform.FormatLevel;
+import io.polarj.platform.clock.Clock;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongSupplier;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -46,9 +47,9 @@ public final class BackupScheduler {
   /** Twice the time in which the default rate reads a large database. */
   private static final long GRACE_MILLIS = 2 * 3_600_000;
 
-  /** Starts {@code polarj backup} on the target. The result is its error, or an empty string. */
+  /** Starts {@code polarj backup} on the target. */
   public interface Launcher {
-    CompletableFuture<String> start(List<String> arguments);
+    CompletableFuture<JobResult> start(List<String> arguments);
   }
 
   /** The database to back up. */
@@ -58,30 +59,30 @@ public final class BackupScheduler {
       List<String> arguments,
       TargetState before,
       long startMillis,
-      CompletableFuture<String> error) {}
+      CompletableFuture<JobResult> result) {}
 
   private final Policy policy;
   private final Source source;
   private final Repository repository;
   private final Launcher launcher;
-  private final LongSupplier clock;
+  private final Clock clock;
   private final Map<Job, Run> running = new ConcurrentHashMap<>();
   private final Map<Job, Outcome> outcomes = new ConcurrentHashMap<>();
   private volatile TargetState target = TargetState.EMPTY;
   private volatile String targetError = "";
   private volatile boolean awaitsLock;
-  private volatile long readMillis;
+  private volatile long readNanos;
   private volatile boolean reading;
   private long pauseMillis;
 
-  /** {@code clock} returns milliseconds since the epoch. */
   public BackupScheduler(
-      Policy policy, Source source, Repository repository, Launcher launcher, LongSupplier clock) {
+      Policy policy, Source source, Repository repository, Launcher launcher, Clock clock) {
     this.policy = policy;
     this.source = source;
     this.repository = repository;
     this.launcher = launcher;
     this.clock = clock;
+    readNanos = clock.nanoTime();
   }
 
   /** Records the jobs that have ended, and starts at most one. Usually makes no request. */
@@ -89,15 +90,14 @@ public final class BackupScheduler {
     // Collected before the target is read, so that the read includes their effects.
     List<Job> ended =
         running.entrySet().stream()
-            .filter(run -> run.getValue().error.isDone())
+            .filter(run -> run.getValue().result.isDone())
             .map(Map.Entry::getKey)
             .toList();
-    long idleMillis = Math.abs(clock.getAsLong() - readMillis);
-    if (idleMillis < pauseMillis && (isBlocked() || (ended.isEmpty() && next().isEmpty()))) {
+    if (millisSinceRead() < pauseMillis && (isBlocked() || (ended.isEmpty() && next().isEmpty()))) {
       return;
     }
     long retryMillis = isBlocked() ? 2 * pauseMillis : FIRST_RETRY_MILLIS;
-    readMillis = clock.getAsLong();
+    readNanos = clock.nanoTime();
     reading = true;
     try {
       advance(ended);
@@ -115,6 +115,10 @@ public final class BackupScheduler {
     pauseMillis = isBlocked() ? Math.min(retryMillis, READ_INTERVAL_MILLIS) : READ_INTERVAL_MILLIS;
   }
 
+  private long millisSinceRead() {
+    return TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - readNanos);
+  }
+
   private boolean isBlocked() {
     return awaitsLock || !targetError.isEmpty();
   }
@@ -122,7 +126,10 @@ public final class BackupScheduler {
   private void advance(List<Job> ended) throws IOException {
     ScheduleOwner.requireLevel(source.level.get());
     boolean exists = repository.exists();
-    target = exists ? TargetState.read(repository, source.history, readMillis) : TargetState.EMPTY;
+    target =
+        exists
+            ? TargetState.read(repository, source.history, clock.wallMillis())
+            : TargetState.EMPTY;
     if (exists) {
       // Only a backup of this history shows that the target is this database's.
       source.cluster.require(repository, source.history, target.last().isPresent());
@@ -163,7 +170,7 @@ public final class BackupScheduler {
   }
 
   private boolean isDue(Job job) {
-    long now = clock.getAsLong();
+    long now = clock.wallMillis();
     Outcome last = outcome(job);
     return switch (job) {
       case CREATE -> now >= dueMillis() && last.olderThan(last.backoffMillis(), now);
@@ -219,40 +226,46 @@ public final class BackupScheduler {
 
   private void start(Job job) {
     List<String> arguments = arguments(job);
-    CompletableFuture<String> error =
+    CompletableFuture<JobResult> result =
         job == Job.PRUNE && !target.pruneKeepsLast()
             ? CompletableFuture.completedFuture(
-                target.manifests().getLast()
-                    + " is damaged, dated in the future or from another copy; create a newer backup, or delete that object")
+                new JobResult.Failed(
+                    target.manifests().getLast()
+                        + " is damaged, dated in the future or from another copy; create a newer backup, or delete that object and run `polarj backup create --init`"))
             : launcher.start(arguments);
-    running.put(job, new Run(arguments, target, clock.getAsLong(), error));
+    running.put(job, new Run(arguments, target, clock.wallMillis(), result));
   }
 
   private void finish(Job job, Run run) throws IOException {
-    String error = run.error.join();
+    JobResult result = run.result.join();
     if (job == Job.VERIFY
-        && !error.isEmpty()
+        && result instanceof JobResult.Failed
         && !Set.copyOf(target.manifests()).containsAll(run.before.manifests())) {
       LOG.info("backups were pruned during the scheduled verification, so it will be repeated");
       return;
     }
-    if (job == Job.CREATE && error.isEmpty() && target.lastId().equals(run.before.lastId())) {
-      error = "the new backup is missing or dated in the future; check the target and the clocks";
+    if (job == Job.CREATE
+        && result instanceof JobResult.Succeeded
+        && target.lastId().equals(run.before.lastId())) {
+      result =
+          new JobResult.Failed(
+              "the new backup is missing or dated in the future; check the target and the clocks");
     }
-    if (error.isEmpty()) {
-      LOG.info("the scheduled `backup {}` has succeeded", job.command());
-    } else {
-      LOG.error("the scheduled `backup {}` failed and will be retried: {}", job.command(), error);
-    }
-    int failures = error.isEmpty() ? 0 : outcome(job).failures() + 1;
+    String backup = run.before.lastId();
+    long now = clock.wallMillis();
     Outcome outcome =
-        new Outcome(
-            run.arguments,
-            run.before.lastId(),
-            run.startMillis,
-            clock.getAsLong(),
-            failures,
-            error);
+        switch (result) {
+          case JobResult.Succeeded() -> {
+            LOG.info("the scheduled `backup {}` has succeeded", job.command());
+            yield new Outcome(run.arguments, backup, run.startMillis, now, 0, "");
+          }
+          case JobResult.Failed(String reason) -> {
+            LOG.error(
+                "the scheduled `backup {}` failed and will be retried: {}", job.command(), reason);
+            int failures = outcome(job).failures() + 1;
+            yield new Outcome(run.arguments, backup, run.startMillis, now, failures, reason);
+          }
+        };
     outcomes.put(job, outcome);
     if (job != Job.CREATE) {
       repository.writeJson(job.key(), outcome);
@@ -261,7 +274,7 @@ public final class BackupScheduler {
 
   /** The figures for {@code polarj status}. */
   public Map<String, String> details() {
-    long now = clock.getAsLong();
+    long now = clock.wallMillis();
     long due = dueMillis();
     Map<String, String> details = new TreeMap<>();
     details.put(AGE, target.last().map(backup -> seconds(now - backup.millis())).orElse("none"));
@@ -271,14 +284,14 @@ public final class BackupScheduler {
       details.put(OVERDUE, "true");
     }
     running.forEach((job, run) -> {
-      if (!run.error.isDone()) {
+      if (!run.result.isDone()) {
         details.merge("backup_running", job.command(), (first, second) -> first + " " + second);
       }
     });
     if (awaitsLock) {
       details.put("backup_waiting", "for another command's lock on the target");
     }
-    problem(now).ifPresent(text -> details.put(ERROR, text));
+    problem().ifPresent(text -> details.put(ERROR, text));
     Outcome verification = outcome(Job.VERIFY);
     if (verification.failed()) {
       details.put(VERIFY_ERROR, verification.error());
@@ -288,12 +301,12 @@ public final class BackupScheduler {
     return details;
   }
 
-  private Optional<String> problem(long now) {
+  private Optional<String> problem() {
     if (!targetError.isEmpty()) {
       return Optional.of(targetError);
     }
-    if (reading && now - readMillis >= STALL_MILLIS) {
-      return Optional.of("the target has not responded for " + seconds(now - readMillis) + " s");
+    if (reading && millisSinceRead() >= STALL_MILLIS) {
+      return Optional.of("the target has not responded for " + seconds(millisSinceRead()) + " s");
     }
     return Stream.of(Job.CREATE, Job.PRUNE)
         .filter(job -> outcome(job).failed())

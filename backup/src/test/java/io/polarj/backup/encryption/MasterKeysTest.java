@@ -3,6 +3,8 @@ package io.polarj.backup.encryption;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.backup.ManualClock;
+import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.disk.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,19 +26,34 @@ class MasterKeysTest {
   private static final String ID = "5138fdafc288e91b";
 
   private static MasterKeys command(String command) {
-    return new MasterKeys(new KeySource.FromCommand(command, Duration.ofMinutes(1)));
+    return new MasterKeys(
+        new KeySource.FromCommand(command, Duration.ofMinutes(1)), SystemClock.INSTANCE);
   }
 
   @Test
   void aFileMustExistAndBeClosedToOthers(@TempDir Path root) throws IOException {
     Path file = root.resolve("key");
-    MasterKeys keys = new MasterKeys(new KeySource.FromFile(file));
+    MasterKeys keys = new MasterKeys(new KeySource.FromFile(file), SystemClock.INSTANCE);
     assertThatThrownBy(keys::ids).hasMessageContainingAll(file.toString(), "install the key");
     PrivateFiles.write(file, "# current\r\n " + HEX + "\r\n\n" + BASE64);
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--r-----"));
     assertThat(keys.ids()).containsExactly(ID, ID);
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--r--r--"));
     assertThatThrownBy(keys::ids).hasMessageContaining("chmod 600");
+  }
+
+  @Test
+  void aRemovedKeyIsAcceptedForOneMinute(@TempDir Path root) throws IOException {
+    Path file = root.resolve("key");
+    ManualClock clock = new ManualClock(0);
+    MasterKeys keys = new MasterKeys(new KeySource.FromFile(file), clock);
+    PrivateFiles.write(file, HEX);
+    assertThat(keys.ids()).containsExactly(ID);
+    PrivateFiles.write(file, "11".repeat(32));
+    clock.advance(59_999);
+    assertThat(keys.require(ID, "target").id()).isEqualTo(ID);
+    clock.advance(1);
+    assertThatThrownBy(() -> keys.require(ID, "target")).hasMessageContaining("wrong key");
   }
 
   @Test

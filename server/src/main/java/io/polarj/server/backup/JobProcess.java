@@ -1,5 +1,7 @@
 package io.polarj.server.backup;
 
+import io.polarj.backup.schedule.JobResult;
+import io.polarj.platform.clock.Clock;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,26 +10,47 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The process of a scheduled command. Thread-safe. */
+/**
+ * The process of a scheduled command. Its exit code and its {@link FailureReport} give the result.
+ * Any output counts as progress. Thread-safe.
+ */
 @NullMarked
 final class JobProcess {
   private static final Logger LOG = LoggerFactory.getLogger(JobProcess.class);
-  private static final String ERROR_PREFIX = "polarj: ";
-  private static final int MAX_ERROR_CHARS = 500;
 
   /** The time in which a stopped backup can delete its snapshot. */
   private static final long STOP_MILLIS = 2000;
 
   private final Process process;
-  private final CompletableFuture<String> error = new CompletableFuture<>();
-  private volatile long outputNanos = System.nanoTime();
+  private final Clock clock;
+  private final FailureReport report;
+  private final CompletableFuture<JobResult> result = new CompletableFuture<>();
+  private volatile long outputNanos;
 
-  JobProcess(List<String> command) throws IOException {
-    process = new ProcessBuilder(command).redirectErrorStream(true).start();
+  /** Explains the end of a process that could not write its report. */
+  private String lastErrorLine = "";
+
+  JobProcess(List<String> command, Clock clock) throws IOException {
+    this.clock = clock;
+    outputNanos = clock.nanoTime();
+    report = new FailureReport(Files.createTempFile("polarj-job", ".json"));
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().put(FailureReport.VARIABLE, report.file().toString());
+    try {
+      process = builder.start();
+    } catch (IOException e) {
+      deleteReport();
+      throw e;
+    }
+    Thread.ofPlatform()
+        .daemon()
+        .name("backup-job-output")
+        .start(() -> forEachLine(process.inputReader(), line -> LOG.info("{}", line)));
     Thread.ofPlatform().daemon().name("backup-job").start(this::follow);
     raiseOomScore();
   }
@@ -41,40 +64,56 @@ final class JobProcess {
     }
   }
 
-  /** Completes with an empty string if the command succeeds. */
-  CompletableFuture<String> error() {
-    return error;
+  CompletableFuture<JobResult> result() {
+    return result;
   }
 
-  /** Keeps the command's error message with the findings below it, or else its last line. */
+  /**
+   * Standard error has progress reports and a possibly long list of findings, so it is not logged.
+   */
   private void follow() {
-    String message = "";
-    try (BufferedReader output = process.inputReader()) {
+    forEachLine(process.errorReader(), line -> lastErrorLine = line);
+    int code = process.onExit().join().exitValue();
+    JobResult end = code == 0 ? JobResult.SUCCEEDED : failure(code);
+    deleteReport();
+    result.complete(end);
+  }
+
+  private void forEachLine(BufferedReader output, Consumer<String> visitor) {
+    try (output) {
       for (String line; (line = output.readLine()) != null; ) {
-        outputNanos = System.nanoTime();
-        if (!message.startsWith(ERROR_PREFIX) && !line.contains("%)")) {
-          LOG.info("{}", line); // Omits progress reports, and a possibly long list of findings.
-        }
-        message = message.startsWith(ERROR_PREFIX) ? message + "; " + line.strip() : line;
-        message = message.substring(0, Math.min(message.length(), MAX_ERROR_CHARS));
+        outputNanos = clock.nanoTime();
+        visitor.accept(line);
       }
     } catch (IOException e) {
-      message = "cannot read its output: " + e;
+      LOG.warn("cannot read the output of a scheduled command: {}", e.toString());
     }
-    int code = process.onExit().join().exitValue();
-    if (code == 0) {
-      error.complete("");
-    } else if (message.startsWith(ERROR_PREFIX)) {
-      error.complete(message.substring(ERROR_PREFIX.length()));
-    } else {
-      error.complete("the command exited with code " + code + " after: " + message);
+  }
+
+  private JobResult.Failed failure(int code) {
+    String exit = "the command exited with code " + code;
+    try {
+      return report
+          .read()
+          .orElseGet(() -> new JobResult.Failed("%s after: %.400s".formatted(exit, lastErrorLine)));
+    } catch (IOException e) {
+      return new JobResult.Failed(exit + ", and its report cannot be read: " + e);
+    }
+  }
+
+  private void deleteReport() {
+    try {
+      Files.deleteIfExists(report.file());
+    } catch (IOException e) {
+      LOG.warn("cannot delete the report of a scheduled command: {}", e.toString());
     }
   }
 
   void stopIfSilentFor(Duration limit) {
-    if (System.nanoTime() - outputNanos >= limit.toNanos()
-        && error.complete(
-            "the command was stopped after " + limit.toHours() + " h without progress")) {
+    if (clock.nanoTime() - outputNanos >= limit.toNanos()
+        && result.complete(
+            new JobResult.Failed(
+                "the command was stopped after " + limit.toHours() + " h without progress"))) {
       var _ = stop();
     }
   }

@@ -2,9 +2,12 @@ package io.polarj.server.backup;
 
 import io.polarj.backup.repository.Repository;
 import io.polarj.backup.schedule.BackupScheduler;
+import io.polarj.backup.schedule.JobResult;
 import io.polarj.backup.schedule.Policy;
 import io.polarj.backup.schedule.ScheduleOwner;
 import io.polarj.engine.storage.RedoFeed;
+import io.polarj.platform.clock.Clock;
+import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.loop.PeriodicTask;
 import io.polarj.server.config.BackupKeys;
 import io.polarj.server.config.ClusterIdentity;
@@ -34,6 +37,7 @@ public final class ScheduledBackups implements AutoCloseable {
   /** A last resort, since every request has a deadline. Listing a huge target prints nothing. */
   private static final Duration SILENCE_LIMIT = Duration.ofHours(6);
 
+  private final Clock clock = SystemClock.INSTANCE;
   private final Path data;
   private final Repository repository;
   private final UnaryOperator<List<String>> commandLine;
@@ -58,8 +62,7 @@ public final class ScheduledBackups implements AutoCloseable {
             settings.get(BackupKeys.BACKUP_SCHEDULE).orElseThrow(),
             settings.get(BackupKeys.BACKUP_KEEP),
             settings.get(BackupKeys.BACKUP_VERIFY_PERIOD));
-    scheduler =
-        new BackupScheduler(policy, source, repository, this::launch, System::currentTimeMillis);
+    scheduler = new BackupScheduler(policy, source, repository, this::launch, clock);
   }
 
   /** Empty without a schedule, and on a branch, which has its parent's settings and cluster ID. */
@@ -84,24 +87,25 @@ public final class ScheduledBackups implements AutoCloseable {
 
   private void poll() {
     synchronized (this) {
-      jobs.removeIf(job -> job.error().isDone());
+      jobs.removeIf(job -> job.result().isDone());
       jobs.forEach(job -> job.stopIfSilentFor(SILENCE_LIMIT));
     }
     scheduler.poll();
   }
 
-  private synchronized CompletableFuture<String> launch(List<String> job) {
+  private synchronized CompletableFuture<JobResult> launch(List<String> job) {
     if (thread.isShutdown()) {
-      return CompletableFuture.completedFuture("the primary has stopped");
+      return CompletableFuture.completedFuture(new JobResult.Failed("the primary has stopped"));
     }
     List<String> arguments = new ArrayList<>(List.of("backup"));
     arguments.addAll(job);
     arguments.addAll(List.of("--to=" + repository.location(), "--data=" + data));
     try {
-      jobs.add(new JobProcess(commandLine.apply(arguments)));
-      return jobs.getLast().error();
+      jobs.add(new JobProcess(commandLine.apply(arguments), clock));
+      return jobs.getLast().result();
     } catch (IOException e) {
-      return CompletableFuture.completedFuture("cannot start the command: " + e.getMessage());
+      return CompletableFuture.completedFuture(
+          new JobResult.Failed("cannot start the command: " + e.getMessage()));
     }
   }
 

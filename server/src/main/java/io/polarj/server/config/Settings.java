@@ -12,6 +12,7 @@ import io.polarj.engine.lsm.cold.ColdStore;
 import io.polarj.logstore.protocol.Layout;
 import io.polarj.pfs.polarswitch.SwitchSettings;
 import io.polarj.pfs.polarswitch.ring.DaemonSettings;
+import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.disk.DeviceMode;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.spill.SpillSpace;
@@ -68,7 +69,7 @@ public final class Settings {
     checkSchedule();
     encryption =
         new Encryption(
-            keySource().map(MasterKeys::new),
+            keySource().map(source -> new MasterKeys(source, SystemClock.INSTANCE)),
             get(BackupKeys.BACKUP_PLAIN_TARGETS).stream().map(ObjectStore::locationOf).toList());
   }
 

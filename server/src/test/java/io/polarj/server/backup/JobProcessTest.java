@@ -3,6 +3,8 @@ package io.polarj.server.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.polarj.backup.schedule.JobResult;
+import io.polarj.platform.clock.SystemClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,11 +19,38 @@ class JobProcessTest {
   private static final Duration LIMIT = Duration.ofMinutes(1);
 
   @Test
-  void theErrorIsTheMessageWithItsFindings() throws IOException {
-    assertThat(shell("echo step; echo 'polarj: damaged' >&2; echo '  a'; exit 1").error())
+  void theResultComesFromTheReportAndNotFromTheOutput(@TempDir Path directory) throws IOException {
+    Path saved = Files.createFile(directory.resolve("report"));
+    new FailureReport(saved).write("damaged (5%)\n  a");
+    String report = "cat '" + saved + "' >\"$" + FailureReport.VARIABLE + "\"; ";
+    assertThat(shell(report + "echo 'polarj: other' >&2; exit 1").result())
         .succeedsWithin(LIMIT)
-        .isEqualTo("damaged; a");
-    assertThat(shell("exit 3").error()).succeedsWithin(LIMIT).asString().contains("code 3");
+        .isEqualTo(new JobResult.Failed("damaged (5%); a"));
+    assertThat(shell("echo 'polarj: other' >&2").result())
+        .succeedsWithin(LIMIT)
+        .isEqualTo(JobResult.SUCCEEDED);
+    assertThat(shell("echo 'out of memory' >&2; exit 3").result())
+        .succeedsWithin(LIMIT)
+        .isEqualTo(new JobResult.Failed("the command exited with code 3 after: out of memory"));
+  }
+
+  @Test
+  void aFailedCommandReportsItsError(@TempDir Path directory) throws IOException {
+    List<String> command =
+        List.of(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "--enable-native-access=ALL-UNNAMED",
+            "-cp",
+            System.getProperty("java.class.path"),
+            "io.polarj.server.PolarJ",
+            "backup",
+            "verify",
+            "--data=" + directory);
+    assertThat(new JobProcess(command, SystemClock.INSTANCE).result())
+        .succeedsWithin(LIMIT)
+        .isEqualTo(
+            new JobResult.Failed(
+                "name the backup target with --to or --from, or set backup.target"));
   }
 
   @Test
@@ -30,29 +59,29 @@ class JobProcessTest {
     JobProcess job = shell("trap '' TERM; : >'" + ready + "'; read line");
     await().atMost(LIMIT).until(() -> Files.exists(ready));
     assertThat(job.stop()).succeedsWithin(LIMIT);
-    assertThat(job.error()).succeedsWithin(LIMIT).asString().contains("code 137");
+    assertThat(job.result()).succeedsWithin(LIMIT).asString().contains("code 137");
   }
 
   @Test
   void aSilentCommandFails() throws IOException {
     JobProcess job = shell("read line");
     job.stopIfSilentFor(Duration.ofHours(1));
-    assertThat(job.error()).isNotDone();
+    assertThat(job.result()).isNotDone();
     job.stopIfSilentFor(Duration.ZERO);
-    assertThat(job.error().join()).contains("without progress");
+    assertThat(job.result().join()).asString().contains("without progress");
   }
 
   @Test
   void theOomKillerPrefersTheCommand() throws IOException {
     JobProcess job = shell("until grep -qx 1000 /proc/$$/oom_score_adj; do :; done");
     try {
-      assertThat(job.error()).succeedsWithin(LIMIT).isEqualTo("");
+      assertThat(job.result()).succeedsWithin(LIMIT).isEqualTo(JobResult.SUCCEEDED);
     } finally {
       job.stop().join();
     }
   }
 
   private static JobProcess shell(String script) throws IOException {
-    return new JobProcess(List.of("sh", "-c", script));
+    return new JobProcess(List.of("sh", "-c", script), SystemClock.INSTANCE);
   }
 }

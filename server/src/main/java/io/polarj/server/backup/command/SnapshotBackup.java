@@ -132,7 +132,7 @@ public final class SnapshotBackup {
     try (VolumeAdmin admin = new VolumeAdmin(data)) {
       admin.deleteSnapshots(label::equals);
     } catch (StartException e) {
-      System.err.println("warning: the snapshot remains until the next backup: " + e.getMessage());
+      System.out.println("warning: the snapshot remains until the next backup: " + e.getMessage());
     }
   }
 }
