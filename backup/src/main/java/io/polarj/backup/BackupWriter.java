@@ -2,6 +2,7 @@ package io.polarj.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.polarj.backup.archive.Catalog;
 import io.polarj.backup.cold.ColdMember;
 import io.polarj.backup.cold.ColdTarget;
 import io.polarj.backup.encryption.Encryption;
@@ -61,7 +62,7 @@ public final class BackupWriter {
    * @param bytesPerSecond the limit for reading the snapshot, 0 for none, or {@link
    *     #AUTOMATIC_RATE}
    * @param checkReused whether existing blocks are read back, and replaced if they are damaged
-   * @param init whether a target that was emptied or replaced is accepted
+   * @param init whether a target that was emptied or replaced, or has lost objects, is accepted
    * @param includeCold whether the cold objects are copied into the target
    * @param full whether unchanged extents are read too
    */
@@ -144,6 +145,11 @@ public final class BackupWriter {
               coldObjects);
       lock.renew();
       repository.write(manifest, level);
+      if (options.init()) {
+        new Catalog(repository).rebuild();
+      } else {
+        new Catalog(repository).update();
+      }
       return manifest;
     }
   }

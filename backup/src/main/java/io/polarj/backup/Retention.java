@@ -1,5 +1,6 @@
 package io.polarj.backup;
 
+import io.polarj.backup.archive.Catalog;
 import io.polarj.backup.archive.Inventory;
 import io.polarj.backup.archive.Segment;
 import io.polarj.backup.archive.TimelineHead;
@@ -17,7 +18,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The backups that a prune keeps.
@@ -43,12 +46,19 @@ public record Retention(int count, long sinceMillis) {
       throws IOException {
     repository.requireExists();
     try (RepositoryLock lock = RepositoryLock.acquire(repository, "prune")) {
-      List<String> manifests = Manifest.keys(repository);
-      if (manifests.isEmpty()) {
+      List<String> present = Manifest.keys(repository);
+      if (present.isEmpty()) {
         throw new IOException(
             repository.location() + " has no complete backup, so nothing was pruned");
       }
-      Inventory inventory = stableInventory(repository, manifests.size());
+      Inventory inventory = stableInventory(repository, present.size());
+      // A lost backup counts, so that its blocks stay until it would have expired.
+      List<String> manifests =
+          Stream.concat(present.stream(), inventory.lostKeys().stream())
+              .filter(key -> key.startsWith(Manifest.PREFIX))
+              .sorted()
+              .toList();
+      requireKnownHistories(inventory);
       Set<String> kept = kept(inventory, manifests);
       List<String> expired = manifests.stream().filter(key -> !kept.contains(key)).toList();
       Unused unused = unused(inventory, kept);
@@ -57,7 +67,12 @@ public record Retention(int count, long sinceMillis) {
         requireColdObjects(inventory, access, lock);
       }
       if (!dryRun) {
+        List<String> unlisted =
+            Stream.concat(expired.stream(), unused.timelineKeys.stream()).toList();
+        Catalog catalog = new Catalog(repository);
+        catalog.updateWithout(unlisted);
         delete(repository, lock, expired, unused);
+        catalog.updateWithout(unlisted); // An archiver may have listed them again meanwhile.
         repository.store().removePartialWrites();
       }
       return new Pruned(
@@ -98,16 +113,45 @@ public record Retention(int count, long sinceMillis) {
   private static Inventory stableInventory(Repository repository, int manifests)
       throws IOException {
     Inventory inventory = new Inventory(repository);
-    if (inventory.backups().size() != manifests || !inventory.damage().isEmpty()) {
+    if (inventory.backups().size() != manifests || !inventory.damageAndLosses().isEmpty()) {
       Inventory again = new Inventory(repository);
       if (again.backups().size() != inventory.backups().size()
-          || !again.damage().equals(inventory.damage())) {
+          || !again.damageAndLosses().equals(inventory.damageAndLosses())) {
         throw new IOException(
             repository.location()
                 + " changed while it was read, so nothing was pruned; check its mount and retry");
       }
     }
     return inventory;
+  }
+
+  /** A history whose head is unknown may depend on any backup. */
+  private static void requireKnownHistories(Inventory inventory) throws IOException {
+    if (inventory.catalogDamage().isPresent()) {
+      throw incomplete(inventory.catalogDamage().get());
+    }
+    if (!inventory.unreadableHeads().isEmpty()) {
+      throw incomplete(
+          new DamagedObjectException(
+                  inventory.repository(),
+                  inventory.unreadableHeads().getFirst(),
+                  "is missing or damaged")
+              .getMessage());
+    }
+  }
+
+  private static Manifest readKept(Repository repository, String key) throws IOException {
+    try {
+      return repository.readJson(key, Manifest.class);
+    } catch (DamagedObjectException e) {
+      throw incomplete(e.getMessage());
+    }
+  }
+
+  private static IOException incomplete(String damage) {
+    return new IOException(
+        damage
+            + "; nothing was pruned, because the target is incomplete. Run `polarj backup verify`");
   }
 
   /**
@@ -119,14 +163,19 @@ public record Retention(int count, long sinceMillis) {
     long older = manifests.stream().filter(key -> key.compareTo(cutoff) <= 0).count();
     int first = (int) Math.max(0, Math.min(manifests.size() - count, older - 1));
     Set<String> kept = new HashSet<>(manifests.subList(first, manifests.size()));
-    long firstMillis =
-        inventory.repository().readJson(manifests.get(first), Manifest.class).millis();
+    long firstMillis = readKept(inventory.repository(), manifests.get(first)).millis();
+    Set<String> unreadable = new HashSet<>(manifests);
+    inventory.backups().forEach(backup -> unreadable.remove(backup.key()));
     for (TimelineHead history : inventory.leaves()) {
       if (history.endMillis() >= firstMillis) {
-        inventory.backupsOf(history).reversed().stream()
-            .filter(backup -> backup.millis() <= sinceMillis)
-            .findFirst()
-            .ifPresent(base -> kept.add(base.key()));
+        Optional<String> base =
+            inventory.backupsOf(history).reversed().stream()
+                .filter(backup -> backup.millis() <= sinceMillis)
+                .findFirst()
+                .map(Manifest::key);
+        base.ifPresent(kept::add);
+        // Any of these may be the true base.
+        unreadable.stream().filter(key -> key.compareTo(base.orElse("")) > 0).forEach(kept::add);
       }
     }
     return kept;
@@ -176,7 +225,7 @@ public record Retention(int count, long sinceMillis) {
     Repository repository = inventory.repository();
     List<Manifest> backups = new ArrayList<>();
     for (String key : kept) {
-      backups.add(repository.readJson(key, Manifest.class));
+      backups.add(readKept(repository, key));
     }
     BlockSet blocks =
         BlockWalk.requirePresent(

@@ -6,11 +6,13 @@ import io.polarj.backup.archive.Segment;
 import io.polarj.backup.archive.TimelineHead;
 import io.polarj.backup.cold.ColdVerification;
 import io.polarj.backup.cold.StoreAccess;
+import io.polarj.backup.encryption.EncryptedStore;
 import io.polarj.backup.repository.BlockWalk;
 import io.polarj.backup.repository.DamagedObjectException;
 import io.polarj.backup.repository.Manifest;
 import io.polarj.backup.repository.Repository;
 import io.polarj.backup.repository.Step;
+import io.polarj.backup.repository.StoreIdentity;
 import io.polarj.backup.repository.Workers;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -57,6 +59,10 @@ public final class Verification {
 
   private List<String> verify(ColdVerification cold) throws IOException {
     findings.addAll(inventory.problems());
+    if (repository.store() instanceof EncryptedStore encrypted) {
+      findings.addAll(encrypted.keys().damage());
+      readIdentities();
+    }
     if (inventory.backups().isEmpty()) {
       findings.add(
           "there is no complete backup: no valid manifest in "
@@ -76,6 +82,17 @@ public final class Verification {
     findings.addAll(cold.run(output, _ -> {}));
     findGaps();
     return findings.stream().distinct().sorted().toList();
+  }
+
+  /** They are empty, so only encrypted ones can be damaged. */
+  private void readIdentities() throws IOException {
+    for (String key : new StoreIdentity(repository.store()).keys()) {
+      try {
+        var _ = repository.store().get(key);
+      } catch (DamagedObjectException e) {
+        findings.add(e.getMessage());
+      }
+    }
   }
 
   private void followRedo(ColdVerification cold) throws IOException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.polarj.backup.archive.Inventory;
+import io.polarj.backup.archive.Reach;
 import io.polarj.backup.archive.RedoArchive;
 import io.polarj.backup.archive.Segment;
 import io.polarj.backup.archive.TimelineHead;
@@ -149,13 +150,16 @@ class BackupTest {
     for (String prefix : List.of("backups/", "blocks/", "redo/", "timelines/")) {
       assertThat(repository.store().list(prefix)).isNotEmpty();
       for (String key : repository.store().list(prefix)) {
+        if (key.equals(TargetFiles.CATALOG_FLAG)) {
+          continue; // It matters only without the catalog.
+        }
         byte[] bytes = Files.readAllBytes(target.resolve(key));
         byte[] flipped = bytes.clone();
         flipped[bytes.length / 2] ^= 1;
         Files.write(target.resolve(key), flipped);
         assertRefused(key);
         Files.delete(target.resolve(key));
-        assertRefused(prefix.equals("backups/") ? prefix : key);
+        assertRefused(key);
         Files.write(target.resolve(key), bytes);
       }
     }
@@ -223,10 +227,72 @@ class BackupTest {
   @Test
   void redoThatAMergeStoresAfterAPruneIsNoDamage() throws IOException {
     long lsn = database.backUp(repository).endLsn();
+    database.archive(repository, AMPLE).catchUp();
     repository.write(new Segment(1, lsn - 8, lsn).key(), new byte[8]);
     assertThat(findings()).isEmpty();
     repository.write(new Segment(1, lsn, lsn + 8).key(), new byte[8]);
     assertRefused(TimelineHead.PREFIX);
+  }
+
+  @Test
+  void aTargetWithoutACatalogWarnsAndStillNeedsAHeadForItsRedo() throws IOException {
+    database.archive(repository, AMPLE).catchUp();
+    Manifest backup = database.backUp(repository);
+    database.insert(1, 1);
+    database.archive(repository, AMPLE).catchUp();
+    Files.delete(target.resolve(TargetFiles.CATALOG));
+    Files.delete(target.resolve(TargetFiles.CATALOG_FLAG));
+    assertThat(findings()).isEmpty();
+    assertThat(ids(LATEST)).containsExactly(1L);
+    assertThat(description()).anyMatch(line -> line.matches("warning: .* no complete catalog.*"));
+
+    Directories.delete(target.resolve("timelines"));
+    for (Segment segment : Segment.list(repository).reversed()) {
+      assertRefused("timelines/");
+      repository.store().delete(segment.key());
+    }
+    assertThat(description().getFirst()).contains("LSN " + backup.endLsn(), "no redo after");
+  }
+
+  @Test
+  void redoPastTheHeadIsRestoredWithAWarning() throws IOException {
+    database.backUp(repository);
+    RedoArchive archive = database.archive(repository, AMPLE);
+    archive.catchUp();
+    String head = repository.store().list(TimelineHead.PREFIX).getFirst();
+    byte[] olderHead = repository.store().get(head).orElseThrow();
+    database.insert(1, 1);
+    archive.catchUp();
+    assertThat(description()).noneMatch(line -> line.startsWith("warning"));
+    repository.store().put(head, olderHead);
+    assertThat(description()).anyMatch(line -> line.matches("warning: .* redo past .*"));
+    assertThat(ids(LATEST)).containsExactly(1L);
+  }
+
+  @Test
+  void aLostBackupIsReportedUntilItExpiresOrIsAccepted() throws IOException {
+    database.backUp(repository);
+    database.insert(1, 1);
+    String lost = database.backUp(repository).key();
+    repository.store().delete(lost);
+    assertRefused(lost);
+    assertThatThrownBy(() -> new Retention(1, 0).prune(repository, ACCESS, false, false))
+        .hasMessageContainingAll(lost, "nothing was pruned");
+
+    String newer = database.backUp(repository).key();
+    assertThat(findings()).singleElement().asString().contains(lost);
+    assertThat(ids(LATEST)).containsExactly(1L);
+    new Retention(1, System.currentTimeMillis()).prune(repository, ACCESS, false, true);
+    assertThat(findings()).isEmpty();
+
+    repository.store().delete(newer);
+    database.backUp(repository, true);
+    assertThat(findings()).isEmpty();
+  }
+
+  private List<String> description() throws IOException {
+    Inventory inventory = new Inventory(repository);
+    return new Reach(inventory, List.of()).describe(inventory.leaves().getLast());
   }
 
   @Test
@@ -530,6 +596,27 @@ class BackupTest {
       assertThat(later.prune(repository, ACCESS, false, true).backups()).hasSize(2);
     }
     assertThat(findings()).isEmpty();
+  }
+
+  @Test
+  void aPruneRefusesIfTheBaseOrTheHeadOfARestoredClusterIsLost() throws IOException {
+    Manifest base = database.backUp(repository);
+    RedoArchive archive = database.archive(repository, AMPLE);
+    long fork = database.insert(1, 1);
+    database.insert(2, 1);
+    archive.catchUp();
+    database.backUp(repository);
+    try (LocalDatabase restored = restore(plan(new RestorePoint.Lsn(fork)))) {
+      restored.archive(repository, AMPLE).catchUp();
+    }
+    for (String key : List.of(base.key(), plan(LATEST).head().key())) {
+      Path away = Files.move(target.resolve(key), root.resolve("away"));
+      assertThatThrownBy(() ->
+              new Retention(1, System.currentTimeMillis()).prune(repository, ACCESS, false, true))
+          .hasMessageContainingAll(key, "nothing was pruned");
+      Files.move(away, target.resolve(key));
+    }
+    assertThat(ids(LATEST)).containsExactly(1L);
   }
 
   @Test

@@ -52,6 +52,7 @@ class EncryptedBackupTest {
     cluster.backUp(target, false);
     cluster.backUp(mounts.targets.getLast(), false);
     assertThat(blocks(target))
+        .filteredOn(key -> TargetFiles.kindOf(key).equals("blocks"))
         .isNotEmpty()
         .doesNotContainAnyElementsOf(blocks(mounts.targets.getLast()));
     for (String block : blocks(target)) {

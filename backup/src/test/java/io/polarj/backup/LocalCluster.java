@@ -2,6 +2,7 @@ package io.polarj.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.backup.archive.ClusterRecord;
 import io.polarj.backup.archive.RedoArchive;
 import io.polarj.backup.cold.ColdAdmin;
 import io.polarj.backup.cold.ColdMember;
@@ -56,6 +57,7 @@ final class LocalCluster implements AutoCloseable {
   private static final long AMPLE_BYTES = 1 << 30;
 
   final ColdUsers.Cluster name;
+  final ClusterRecord clusterRecord;
   final List<LocalCluster> standbys = new CopyOnWriteArrayList<>();
   final List<LocalCluster> branches = new ArrayList<>();
 
@@ -90,6 +92,7 @@ final class LocalCluster implements AutoCloseable {
     this.name = name;
     this.volume = volume;
     known = KnownStores.on(volume.files());
+    clusterRecord = new ClusterRecord(mounts.root.resolve("data-" + name.id()));
   }
 
   static EngineConfig config(Mounts mounts, ColdStore store) {
@@ -214,6 +217,7 @@ final class LocalCluster implements AutoCloseable {
 
   void archive() throws IOException {
     archiver.catchUp();
+    clusterRecord.put(archiver.recordEntry().orElseThrow());
   }
 
   int mergeSegments() throws IOException {
@@ -268,6 +272,7 @@ final class LocalCluster implements AutoCloseable {
                   options,
                   backupOutput::add)
               .write(clock.getAsLong(), Map.of());
+      mounts.ifMounted(target, repository -> clusterRecord.putBackup(repository, backup));
       mounts.ifMounted(target, repository -> assertSamePages(repository, backup, snapshot.files()));
       return backup;
     }

@@ -2,9 +2,13 @@ package io.polarj.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.backup.archive.Catalog;
+import io.polarj.backup.archive.ClusterRecord;
 import io.polarj.backup.archive.Inventory;
+import io.polarj.backup.archive.Reach;
 import io.polarj.backup.archive.SegmentMerger;
 import io.polarj.backup.archive.TimelineHead;
+import io.polarj.backup.encryption.EncryptedStore;
 import io.polarj.backup.repository.Manifest;
 import io.polarj.backup.repository.Repository;
 import io.polarj.backup.restore.ColdRestore;
@@ -18,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +37,13 @@ import java.util.function.BiFunction;
 /**
  * A seeded sequence of operator actions on clusters that share a cold store and two backup targets.
  * An action may fail only under a fault. In the end, everything that the targets offer must restore
- * to the rows of its time, and every cluster and branch must have its rows.
+ * to the rows of its time, and every cluster and branch must have its rows. {@link
+ * IncompleteCopies} of the targets must not pass for complete ones.
  */
 final class OperatorHistory implements AutoCloseable {
   private static final int STEPS = 30;
   private static final int MAX_CLUSTERS = 3;
+  private static final int INCOMPLETE_COPIES = 6;
 
   private interface Action {
     void run() throws IOException;
@@ -66,6 +73,12 @@ final class OperatorHistory implements AutoCloseable {
   /** A cluster cannot tell a missing mount from a new target until it has used that target. */
   private final Set<Map.Entry<LocalCluster, String>> used = new HashSet<>();
 
+  /** A failed command may have left objects there that neither the catalog nor a record names. */
+  private final Set<String> interruptedTargets = new HashSet<>();
+
+  private final Set<ClusterRecord> records = new HashSet<>();
+  private final Map<String, TargetFiles> olderCopies = new HashMap<>();
+  private final List<Path> strayFiles = new ArrayList<>();
   private final boolean encrypted;
   private FormatLevel level;
   private long nextId = 2;
@@ -90,6 +103,8 @@ final class OperatorHistory implements AutoCloseable {
     weigh(2, this::standby);
     weigh(3, _ -> restore());
     weigh(3, this::loseOrForget);
+    weigh(2, _ -> addStrayFile(any(mounts.targets)));
+    weigh(1, _ -> rotateKey(any(mounts.targets)));
   }
 
   /** Each history has a mix of its own, and leaves some operations out. */
@@ -119,6 +134,10 @@ final class OperatorHistory implements AutoCloseable {
     for (String target : mounts.targets) {
       checkOffers(target);
     }
+    for (String target : mounts.targets) {
+      checkIncompleteCopies(target);
+    }
+    assertThat(strayFiles).allMatch(Files::exists, "left alone");
     while (!restored.isEmpty()) {
       startRestored();
     }
@@ -238,12 +257,46 @@ final class OperatorHistory implements AutoCloseable {
   private void write(String name, LocalCluster cluster, String target, Action action)
       throws IOException {
     String detail = cluster.name + " " + target;
+    records.add(cluster.clusterRecord);
+    Action write = noteInterruption(target, action);
     if (used.contains(Map.entry(cluster, target))) {
-      command(name, detail, false, action);
-    } else if (!mounts.isMissing(target) && firstWrite(name, detail, action)) {
+      command(name, detail, false, write);
+    } else if (!mounts.isMissing(target) && firstWrite(name, detail, write)) {
       used.add(Map.entry(cluster, target));
     }
+    if (inventory(target).isPresent() && random.nextInt(3) == 0) {
+      olderCopies.put(target, TargetFiles.read(Path.of(target)));
+    }
     RestoreOracle.endMillisecond();
+  }
+
+  private Action noteInterruption(String target, Action action) {
+    return () -> {
+      try {
+        action.run();
+      } catch (IOException e) {
+        interruptedTargets.add(target);
+        throw e;
+      }
+    };
+  }
+
+  private void addStrayFile(String target) throws IOException {
+    if (!mounts.isMissing(target)) {
+      attempt(
+          "stray file",
+          target,
+          false,
+          () -> strayFiles.add(TargetFiles.addStray(Path.of(target), random)));
+    }
+  }
+
+  /** Afterwards, older objects depend on a file in keys/. */
+  private void rotateKey(String target) throws IOException {
+    if (inventory(target).isPresent() && mounts.open(target) instanceof EncryptedStore store) {
+      attempt("rotate key", target, false, store.keys()::rotate);
+      new Catalog(mounts.repository(target)).update(); // As the next backup would.
+    }
   }
 
   /** The cold store is often missing when it should record a target. A failed write is repeated. */
@@ -288,7 +341,9 @@ final class OperatorHistory implements AutoCloseable {
         "backup prune",
         target,
         inventory.isEmpty() || forgottenTargets.contains(target),
-        () -> retention.prune(mounts.repository(target), mounts.access(), false, verify));
+        noteInterruption(
+            target,
+            () -> retention.prune(mounts.repository(target), mounts.access(), false, verify)));
   }
 
   private void changeMounts() throws IOException {
@@ -536,6 +591,29 @@ final class OperatorHistory implements AutoCloseable {
           need.getValue() + " of " + need.getKey().description(),
           false,
           () -> oracle.checkWithDamage(inventory.get(), need.getKey(), need.getValue()));
+    }
+  }
+
+  private void checkIncompleteCopies(String target) throws IOException {
+    if (inventory(target).isEmpty() || forgottenTargets.contains(target)) {
+      return;
+    }
+    Repository repository = mounts.repository(target);
+    for (ClusterRecord record : records) {
+      assertThat(Reach.read(repository, record, log::add).shortfalls()).isEmpty();
+    }
+    if (interruptedTargets.contains(target)) {
+      new Catalog(repository).update();
+    }
+    log.add("copy " + target);
+    IncompleteCopies copies =
+        new IncompleteCopies(
+            mounts, oracle, random, target, log::add, name -> counts.merge(name, 1, Integer::sum));
+    for (int i = 0; i < INCOMPLETE_COPIES; i++) {
+      copies.checkOne();
+    }
+    if (olderCopies.containsKey(target) && !interruptedTargets.contains(target)) {
+      copies.checkUpdateOf(olderCopies.get(target), List.copyOf(records));
     }
   }
 

@@ -135,7 +135,7 @@ final class RestoreOracle {
     return ascending.stream();
   }
 
-  private ModelTables rowsAt(Timelines history, long lsn) {
+  ModelTables rowsAt(Timelines history, long lsn) {
     ModelTables atFork = forks.get(new LogPosition(lsn, history.idAt(lsn)));
     if (atFork != null) {
       return atFork;

@@ -5,16 +5,18 @@ import io.polarj.backup.repository.Manifest;
 import io.polarj.backup.repository.ReadAhead;
 import io.polarj.backup.repository.Repository;
 import io.polarj.engine.redo.RedoGroup;
+import io.polarj.engine.redo.Timelines;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The backups, timelines and redo segments in a repository at one moment. */
@@ -24,6 +26,8 @@ public final class Inventory {
   private final Repository repository;
   private final SegmentReader segmentReader;
   private final List<String> damage = new ArrayList<>();
+  private final Catalog.Comparison catalog;
+  private final Set<String> unreadableHeads = new TreeSet<>();
   private final List<Manifest> backups;
   private final List<String> timelineKeys;
   private final List<TimelineHead> archives;
@@ -49,30 +53,78 @@ public final class Inventory {
     repository.requireExists();
     this.repository = repository;
     segmentReader = new SegmentReader(repository);
+    catalog = new Catalog(repository).compare();
     backups = readAll(Manifest.keys(repository), Manifest.class);
     timelineKeys = TimelineHead.keys(repository);
     archives = readAll(timelineKeys, TimelineHead.class);
     // Listed after the heads, because a running archiver writes them in the opposite order.
     segments = listSegments ? Segment.list(repository) : Segment.ranges(repository);
-    Set<Long> known = new HashSet<>();
     Stream.concat(archives.stream(), backups.stream().map(TimelineHead::of))
-        .forEach(head -> {
-          heads.merge(
-              head.id(), head, (first, later) -> first.advance(later.endLsn(), later.endMillis()));
-          head.timelines().entries().forEach(timeline -> known.add(timeline.id()));
-        });
-    // A merge can store redo again after a prune has removed it and its timeline.
-    long oldestLsn = backups.stream().mapToLong(Manifest::endLsn).min().orElse(0);
+        .forEach(head ->
+            heads.merge(
+                head.id(),
+                head,
+                (first, later) -> first.advance(later.endLsn(), later.endMillis())));
     for (Segment segment : segments) {
       heads.computeIfPresent(segment.timeline(), (_, head) -> head.advance(segment.endLsn(), 0));
-      if (segment.endLsn() > oldestLsn && known.add(segment.timeline())) {
-        damage.add(
-            new DamagedObjectException(
-                    repository,
-                    TimelineHead.PREFIX + TimelineHead.name(segment.timeline()),
-                    "is missing or damaged")
-                .getMessage());
+    }
+    unreadableHeads.addAll(timelineKeys);
+    archives.forEach(head -> unreadableHeads.remove(head.key()));
+    catalog.damage().ifPresent(damage::add);
+    catalog.lost().stream().filter(this::mayHideNewerState).map(this::lost).forEach(damage::add);
+    catalog.lost().stream()
+        .filter(key -> key.startsWith(TimelineHead.PREFIX))
+        .forEach(unreadableHeads::add);
+    findRedoWithoutHead();
+  }
+
+  private boolean mayHideNewerState(String key) {
+    return key.startsWith(TimelineHead.PREFIX)
+        || (key.startsWith(Manifest.PREFIX)
+            && backups.stream().allMatch(backup -> backup.key().compareTo(key) < 0));
+  }
+
+  private String lost(String key) {
+    return new DamagedObjectException(repository, key, "is missing, but the catalog lists it")
+        .getMessage();
+  }
+
+  /**
+   * An archiver writes its head before any redo, so each segment lies in the history of a head. A
+   * manifest is no substitute, because it does not show where the archive ends.
+   */
+  private void findRedoWithoutHead() throws IOException {
+    Map<Long, Long> limits = new HashMap<>();
+    archives.forEach(head -> addLimits(head, limits));
+    // A merge can store redo again after a prune has removed it and its timeline.
+    long prunedLsn =
+        archives.isEmpty() ? 0 : backups.stream().mapToLong(Manifest::endLsn).min().orElse(0);
+    List<String> keys =
+        segments.stream()
+            .filter(segment ->
+                segment.endLsn() > Math.max(prunedLsn, limits.getOrDefault(segment.timeline(), 0L)))
+            .map(segment -> TimelineHead.PREFIX + TimelineHead.name(segment.timeline()))
+            .distinct()
+            .toList();
+    // An archiver may have started since the heads were listed.
+    if (!keys.isEmpty() && timelineKeys.containsAll(TimelineHead.keys(repository))) {
+      for (String key : keys) {
+        if (unreadableHeads.add(key)) {
+          damage.add(
+              new DamagedObjectException(
+                      repository, key, "is missing, so the end of its archived redo is unknown")
+                  .getMessage());
+        }
       }
+    }
+  }
+
+  /** Adds the LSN up to which the head's history follows each of its timelines. */
+  private static void addLimits(TimelineHead head, Map<Long, Long> limits) {
+    long limit = Long.MAX_VALUE;
+    for (Timelines.Timeline timeline : head.timelines().entries().reversed()) {
+      limits.merge(timeline.id(), limit, Math::max);
+      limit = timeline.forkLsn();
     }
   }
 
@@ -98,9 +150,47 @@ public final class Inventory {
     return backups;
   }
 
-  /** One message for each manifest or timeline that cannot be read. */
+  /** One message for each unreadable object that may describe a state which the others lack. */
   public List<String> damage() {
     return List.copyOf(damage);
+  }
+
+  /** The {@link #damage}, and all other objects of the {@link Catalog} that are missing. */
+  public List<String> damageAndLosses() {
+    return Stream.concat(damage.stream(), catalog.lost().stream().map(this::lost))
+        .distinct()
+        .toList();
+  }
+
+  /** The keys that the {@link Catalog} lists in vain. */
+  public List<String> lostKeys() {
+    return catalog.lost();
+  }
+
+  /** The keys of the heads that are damaged, or known to be missing. */
+  public List<String> unreadableHeads() {
+    return List.copyOf(unreadableHeads);
+  }
+
+  /** Why the {@link Catalog} cannot be read, if the target should have one. */
+  public Optional<String> catalogDamage() {
+    return catalog.damage();
+  }
+
+  boolean hasCatalog() {
+    return catalog.exists();
+  }
+
+  /** Reads the head again, because a running archiver has usually advanced it since the listing. */
+  boolean hasRedoPastHead(TimelineHead history) throws IOException {
+    long endLsn =
+        segments.stream()
+            .filter(segment -> segment.timeline() == history.id())
+            .mapToLong(Segment::endLsn)
+            .max()
+            .orElse(0);
+    return archives.stream().anyMatch(head -> head.id() == history.id() && head.endLsn() < endLsn)
+        && repository.readJson(history.key(), TimelineHead.class).endLsn() < endLsn;
   }
 
   /** The keys of all heads, including damaged ones. */
@@ -150,9 +240,9 @@ public final class Inventory {
         .toList();
   }
 
-  /** The damage, and the gaps that keep the end of a history from being restored. */
+  /** The damage, the losses, and the gaps that keep the end of a history from being restored. */
   public List<String> problems() {
-    List<String> problems = new ArrayList<>(damage);
+    List<String> problems = new ArrayList<>(damageAndLosses());
     for (TimelineHead head : leaves()) {
       afterNewestBackup(head)
           .flatMap(ArchivedRedo::gap)

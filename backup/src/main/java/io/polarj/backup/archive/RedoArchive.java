@@ -5,6 +5,7 @@ import io.polarj.backup.repository.DamagedObjectException;
 import io.polarj.backup.repository.KnownStores;
 import io.polarj.backup.repository.Manifest;
 import io.polarj.backup.repository.Repository;
+import io.polarj.backup.repository.StoreIdentity;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.redo.RedoCursor;
 import io.polarj.engine.redo.RedoFormat;
@@ -37,6 +38,7 @@ public final class RedoArchive {
   private final SegmentMerger merger;
   private final long startMillis = System.currentTimeMillis();
   private TimelineHead head;
+  private String identity = "";
   private volatile long archivedLsn;
   private volatile long gapEndLsn;
   private boolean detached;
@@ -54,6 +56,14 @@ public final class RedoArchive {
   /** Returns 0 until the repository has been reached. */
   public long archivedLsn() {
     return archivedLsn;
+  }
+
+  /** What the target holds now. Empty until it has been reached. For the archiving thread. */
+  public Optional<ClusterRecord.Entry> recordEntry() {
+    return Optional.ofNullable(head)
+        .map(end ->
+            ClusterRecord.Entry.of(
+                ClusterRecord.Kind.ARCHIVE, repository.location(), identity, end));
   }
 
   /** The end of skipped redo that no backup has made up for yet, or 0. */
@@ -112,6 +122,7 @@ public final class RedoArchive {
   }
 
   private void audit(TimelineHead upTo) throws IOException {
+    new Catalog(repository).include(upTo.key());
     Optional<Segment> missing;
     do {
       missing =
@@ -170,6 +181,7 @@ public final class RedoArchive {
     head = null; // If a step fails, the next pass begins here again.
     Encryption.requireLevel(repository.store(), redo.formatLevel());
     repository.claim(redo.checkpoint(), known, /* init= */ false);
+    identity = new StoreIdentity(repository.store()).read().orElse("");
     Inventory inventory = Inventory.ofRanges(repository);
     long archiveEnd = ownEnds(inventory.archives().stream()).max().orElse(0);
     TreeSet<Long> starts =
@@ -177,8 +189,7 @@ public final class RedoArchive {
     ownEnds(inventory.backups().stream().map(TimelineHead::of)).forEach(starts::add);
     for (long start : starts.tailSet(Math.max(1, archiveEnd))) {
       if (readable(start)) {
-        TimelineHead first =
-            new TimelineHead(redo.timelines(), RedoFormat.VERSION, start, start, startMillis, 0);
+        TimelineHead first = headAt(start, inventory);
         repository.writeJson(first.key(), first);
         audit(first);
         head = first;
@@ -187,6 +198,16 @@ public final class RedoArchive {
       }
     }
     throw new IOException("the redo after LSN " + archiveEnd + " cannot be read");
+  }
+
+  /** Continues the stored head if possible, so that all of its range stays subject to checks. */
+  private TimelineHead headAt(long lsn, Inventory inventory) {
+    TimelineHead fresh =
+        new TimelineHead(redo.timelines(), RedoFormat.VERSION, lsn, lsn, startMillis, 0);
+    return inventory.archives().stream()
+        .filter(stored -> stored.id() == fresh.id() && stored.endLsn() == lsn)
+        .findFirst()
+        .orElse(fresh);
   }
 
   private LongStream ownEnds(Stream<TimelineHead> heads) {

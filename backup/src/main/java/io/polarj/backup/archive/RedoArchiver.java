@@ -32,6 +32,7 @@ public final class RedoArchiver {
   private final RedoFeed redo;
   private final ObjectStore store;
   private final RedoArchive archive;
+  private final ClusterRecord clusterRecord;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("redo-archiver").factory());
@@ -39,13 +40,21 @@ public final class RedoArchiver {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("redo-merger").factory());
   private volatile String error = "";
+  private long recordedLsn;
+  private boolean recordFails;
   private int idleIntervals;
   private long auditNanos = System.nanoTime();
 
   /** The start of the pass in flight, or null. */
   private volatile Long passStartNanos;
 
-  private RedoArchiver(RedoFeed redo, ObjectStore store, RedoArchive archive, Duration interval) {
+  private RedoArchiver(
+      RedoFeed redo,
+      ObjectStore store,
+      RedoArchive archive,
+      ClusterRecord clusterRecord,
+      Duration interval) {
+    this.clusterRecord = clusterRecord;
     this.store = store;
     this.redo = redo;
     this.archive = archive;
@@ -59,9 +68,14 @@ public final class RedoArchiver {
    * most {@code maxHeldBytes} of redo, and closes the store when it stops.
    */
   public static RedoArchiver start(
-      RedoFeed redo, KnownStores known, ObjectStore store, long maxHeldBytes, Duration interval) {
+      RedoFeed redo,
+      KnownStores known,
+      ClusterRecord clusterRecord,
+      ObjectStore store,
+      long maxHeldBytes,
+      Duration interval) {
     RedoArchive archive = new RedoArchive(redo, known, new Repository(store), maxHeldBytes);
-    return new RedoArchiver(redo, store, archive, interval);
+    return new RedoArchiver(redo, store, archive, clusterRecord, interval);
   }
 
   private void poll() {
@@ -90,6 +104,7 @@ public final class RedoArchiver {
     passStartNanos = System.nanoTime();
     try {
       archive.catchUp();
+      archive.recordEntry().filter(entry -> entry.lsn() != recordedLsn).ifPresent(this::record);
       if (System.nanoTime() - auditNanos > AUDIT_INTERVAL_NANOS) {
         archive.audit();
         auditNanos = System.nanoTime();
@@ -107,6 +122,20 @@ public final class RedoArchiver {
       error = reason;
     } finally {
       passStartNanos = null;
+    }
+  }
+
+  /** A full data directory must not stop the archive. The older entry remains true. */
+  private void record(ClusterRecord.Entry entry) {
+    try {
+      clusterRecord.put(entry);
+      recordedLsn = entry.lsn();
+      recordFails = false;
+    } catch (IOException e) {
+      if (!recordFails) {
+        LOG.warn("cannot record the archive's end in the data directory: {}", e.toString());
+      }
+      recordFails = true;
     }
   }
 

@@ -66,8 +66,8 @@ public final class ColdAdmin {
     if (remembered.isPresent()) {
       new StoreIdentity(store).require(remembered.get());
     }
-    if (!inventory.damage().isEmpty()) {
-      throw new IOException(inventory.damage().getFirst());
+    if (!inventory.damageAndLosses().isEmpty()) {
+      throw new IOException(inventory.damageAndLosses().getFirst());
     }
     return inventory.backups().stream()
         .map(backup ->

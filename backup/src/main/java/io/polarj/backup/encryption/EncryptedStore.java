@@ -4,6 +4,7 @@ import io.polarj.backup.repository.DamagedObjectException;
 import io.polarj.backup.store.ObjectStore;
 import java.io.IOException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -63,6 +64,11 @@ public final class EncryptedStore extends StoreFilter {
   @Override
   public boolean encrypts() {
     return true;
+  }
+
+  @Override
+  public List<String> keyObjects() throws IOException {
+    return keys.copyNames();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.polarj.backup.encryption;
 
+import io.polarj.backup.repository.Envelope;
 import io.polarj.backup.store.MissingTargetException;
 import io.polarj.backup.store.ObjectStore;
 import java.io.IOException;
@@ -60,7 +61,7 @@ public final class StoreKeys {
   }
 
   private KeyObject decodeMarker(byte[] stored) throws IOException {
-    if (!KeyObject.hasMagic(stored) && store.list(KeyObject.PREFIX).isEmpty()) {
+    if (!KeyObject.hasMagic(stored) && copyNames().isEmpty()) {
       throw new IOException(
           store.location()
               + " is not encrypted, but a key is set; use a new location, or list this one in backup.plain.targets");
@@ -112,12 +113,28 @@ public final class StoreKeys {
             .filter(keys -> keys.copyName().equals(name));
   }
 
+  List<String> copyNames() throws IOException {
+    return store.list(KeyObject.PREFIX).stream()
+        .filter(name -> name.matches(KeyObject.PREFIX + "[0-9a-f]{16}"))
+        .toList();
+  }
+
+  /** One message for each copy that fails its checksum, even if no object needs it now. */
+  public List<String> damage() throws IOException {
+    List<String> damage = new ArrayList<>();
+    for (String name : copyNames()) {
+      if (store.get(name).flatMap(copy -> Envelope.body(ObjectStore.MARKER, copy)).isEmpty()) {
+        damage.add(damaged(name, "it holds a data key").getMessage());
+      }
+    }
+    return damage;
+  }
+
   /** The current keys come first. */
   private List<KeyObject> readAll() throws IOException {
     List<KeyObject> all = new ArrayList<>(List.of(current()));
-    for (String name : store.list(KeyObject.PREFIX)) {
-      if (name.matches(KeyObject.PREFIX + "[0-9a-f]{16}")
-          && !name.equals(all.getFirst().copyName())) {
+    for (String name : copyNames()) {
+      if (!name.equals(all.getFirst().copyName())) {
         all.add(
             readCopy(name)
                 .orElseThrow(() ->

@@ -32,6 +32,10 @@ public final class Repository {
   private static final byte[] MANIFEST_MAGIC = {'P', 'J', 'B', 2};
 
   private static final Pattern BLOCK_KEY = Pattern.compile(BLOCKS + "(..)/(?=\\1)([0-9a-f]{64})");
+
+  /** No content has a hash that begins like this. */
+  private static final String RESERVED_HASH = "0".repeat(63);
+
   private static final int COMPRESSION_LEVEL = 1;
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -99,13 +103,13 @@ public final class Repository {
         });
   }
 
-  /** Visits the hashes of the blocks under a prefix, and skips foreign objects. */
+  /** Visits the hashes of the blocks under a prefix, and skips foreign and reserved objects. */
   public void forEachBlock(String prefix, Consumer<String> visitor) throws IOException {
     forEachKey(
         prefix,
         key -> {
           Matcher block = BLOCK_KEY.matcher(key);
-          if (block.matches()) {
+          if (block.matches() && !block.group(2).startsWith(RESERVED_HASH)) {
             visitor.accept(block.group(2));
           }
         });
@@ -113,6 +117,11 @@ public final class Repository {
 
   public static String blockKey(String hash) {
     return BLOCKS + hash.substring(0, 2) + "/" + hash;
+  }
+
+  /** One of ten keys among the blocks that hold other objects. */
+  public static String reservedKey(int digit) {
+    return blockKey(RESERVED_HASH + digit);
   }
 
   public static String hash(byte[] content) {

@@ -4,6 +4,7 @@ import io.polarj.platform.loop.PeriodicTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -48,7 +49,7 @@ public final class RepositoryLock implements AutoCloseable {
     HELD.add(lock.key);
     try {
       lock.write();
-      for (String other : repository.store().list(PREFIX)) {
+      for (String other : keys(repository)) {
         if (!other.equals(lock.key)) {
           lock.removeIfExpired(other);
         }
@@ -69,12 +70,18 @@ public final class RepositoryLock implements AutoCloseable {
 
   /** Whether a backup or prune may be running. Writes nothing, so it cannot make one fail. */
   public static boolean isHeld(Repository repository) throws IOException {
-    for (String key : repository.store().list(PREFIX)) {
+    for (String key : keys(repository)) {
       if (liveHolder(repository, key).isPresent()) {
         return true;
       }
     }
     return false;
+  }
+
+  private static List<String> keys(Repository repository) throws IOException {
+    return repository.store().list(PREFIX).stream()
+        .filter(key -> key.matches(PREFIX + "[0-9a-f-]{36}"))
+        .toList();
   }
 
   private void removeIfExpired(String other) throws IOException {

@@ -3,6 +3,7 @@ package io.polarj.backup.repository;
 import io.polarj.backup.store.MissingTargetException;
 import io.polarj.backup.store.ObjectStore;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -51,10 +52,18 @@ public record StoreIdentity(ObjectStore store) {
 
   /** Empty for a store that only releases up to 0.3 have written to. */
   public Optional<String> read() throws IOException {
+    return all().stream().findFirst();
+  }
+
+  public List<String> all() throws IOException {
+    return keys().stream().map(key -> key.substring(PREFIX.length())).toList();
+  }
+
+  /** The keys of the objects that hold the IDs. */
+  public List<String> keys() throws IOException {
     return store.list(PREFIX).stream()
         .filter(key -> key.matches(PREFIX + "[0-9a-f-]{36}"))
-        .findFirst()
-        .map(key -> key.substring(PREFIX.length()));
+        .toList();
   }
 
   /** Throws unless the location holds the remembered store. */

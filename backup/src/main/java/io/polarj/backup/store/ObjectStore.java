@@ -67,6 +67,11 @@ public interface ObjectStore extends AutoCloseable {
     return false;
   }
 
+  /** The names of the objects that hold the data keys of an encrypted store. */
+  default List<String> keyObjects() throws IOException {
+    return List.of();
+  }
+
   /**
    * The form of a hexadecimal SHA-256 that may appear in a key. An encrypted store returns a keyed
    * hash of the same length, because the plain one would confirm a guess of the content.

@@ -1,5 +1,6 @@
 package io.polarj.server.backup;
 
+import io.polarj.backup.archive.ClusterRecord;
 import io.polarj.backup.archive.RedoArchiver;
 import io.polarj.backup.cold.StoreAccess;
 import io.polarj.backup.encryption.MasterKeys;
@@ -10,6 +11,7 @@ import io.polarj.server.config.BackupKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -89,10 +91,12 @@ public final class BackupTargets {
 
   /** Starts archiving if it is configured. Call this while the engine still holds all redo. */
   public static Optional<RedoArchiver> startArchiver(
-      RedoFeed redo, KnownStores known, long volumeBytes, Settings settings) {
+      RedoFeed redo, KnownStores known, Path data, long volumeBytes, Settings settings) {
     long maxHeldBytes = Math.min(settings.get(BackupKeys.BACKUP_REDO_MAX), volumeBytes / 4);
     Duration interval = settings.get(BackupKeys.BACKUP_ARCHIVE_INTERVAL);
     return archive(settings)
-        .map(store -> RedoArchiver.start(redo, known, store, maxHeldBytes, interval));
+        .map(store ->
+            RedoArchiver.start(
+                redo, known, new ClusterRecord(data), store, maxHeldBytes, interval));
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.server.backup;
 
+import io.polarj.backup.archive.ClusterRecord;
 import io.polarj.backup.cold.StoreAccess;
 import io.polarj.backup.restore.ColdRestore;
 import io.polarj.backup.restore.RestorePlan;
@@ -45,6 +46,7 @@ public final class RestoredDatabase {
           "log",
           "lost+found",
           COLD_DIRECTORY,
+          ClusterRecord.DIRECTORY,
           RestoredFiles.PARTIAL);
 
   private static final Set<String> BUNDLE_ENTRIES =
@@ -118,6 +120,7 @@ public final class RestoredDatabase {
       if (access.coldTarget().isEmpty() && result.coldStore().isPresent()) {
         configureColdStore(result.coldStore().get(), output);
       }
+      new ClusterRecord(data).delete();
       files.finish();
       return result.end();
     }

@@ -1,5 +1,6 @@
 package io.polarj.server.config;
 
+import io.polarj.backup.archive.ClusterRecord;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.net.Address;
 import java.io.IOException;
@@ -178,7 +179,13 @@ public final class DataDirectory implements AutoCloseable {
    */
   public void restrictIfDedicated() throws IOException {
     Set<String> own =
-        Set.of(Settings.FILE, SecurityDirectory.DEFAULT_NAME, PID_FILE, "lock", "log");
+        Set.of(
+            Settings.FILE,
+            SecurityDirectory.DEFAULT_NAME,
+            ClusterRecord.DIRECTORY,
+            PID_FILE,
+            "lock",
+            "log");
     try (Stream<Path> entries = Files.list(path)) {
       if (entries.allMatch(entry -> own.contains(entry.getFileName().toString()))
           && Files.getOwner(path).equals(Files.getOwner(path.resolve(PID_FILE)))) {

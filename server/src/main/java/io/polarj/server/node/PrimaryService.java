@@ -55,6 +55,7 @@ final class PrimaryService implements WriterService {
               : BackupTargets.startArchiver(
                   engine.redo(),
                   context.stores(),
+                  node.dataDirectory(),
                   context.access().volume().sizeBytes(),
                   node.settings());
       backups =

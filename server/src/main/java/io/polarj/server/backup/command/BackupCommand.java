@@ -3,7 +3,9 @@ package io.polarj.server.backup.command;
 import io.polarj.backup.BackupWriter;
 import io.polarj.backup.Retention;
 import io.polarj.backup.Verification;
+import io.polarj.backup.archive.ClusterRecord;
 import io.polarj.backup.archive.Inventory;
+import io.polarj.backup.archive.Reach;
 import io.polarj.backup.cold.ColdListing;
 import io.polarj.backup.repository.Manifest;
 import io.polarj.backup.repository.Repository;
@@ -13,11 +15,13 @@ import io.polarj.platform.disk.ByteSize;
 import io.polarj.server.admin.HistoryClient;
 import io.polarj.server.command.SizeArgument;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.StartException;
 import io.polarj.server.ctl.TextTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -58,7 +62,7 @@ public final class BackupCommand {
       @Option(
               names = "--init",
               description =
-                  "Accept a target that was emptied or replaced since the cluster last used it.")
+                  "Accept a target that was emptied or replaced since the cluster last used it, or has lost backups.")
           boolean init,
       @Option(
               names = "--include-cold",
@@ -97,6 +101,11 @@ public final class BackupCommand {
     } catch (IOException | RuntimeException e) {
       logInConsole(data, repository, false, String.valueOf(e.getMessage()));
       throw e;
+    }
+    try {
+      new ClusterRecord(data).putBackup(repository, backup);
+    } catch (IOException e) {
+      System.out.println("warning: cannot record the backup in " + data + ": " + e);
     }
     String summary =
         "backup %s is complete at LSN %d: %s of data, %s added to the target"
@@ -144,15 +153,7 @@ public final class BackupCommand {
             ByteSize.format(backup.storedBytes()));
       }
       System.out.print(inventory.backups().isEmpty() ? "no complete backup\n" : table.toString());
-      for (Inventory.Window window : inventory.windows()) {
-        System.out.printf(
-            "restorable from %s (LSN %d) to %s (LSN %d) on timeline %s%n",
-            Instant.ofEpochMilli(window.fromMillis()),
-            window.fromLsn(),
-            Instant.ofEpochMilli(window.toMillis()),
-            window.toLsn(),
-            window.timeline());
-      }
+      printWindows(inventory);
       if (ddl) {
         TextTable changes =
             new TextTable("TIMELINE", "DDL TIME", "LSN BEFORE", "OBJECTS", "STATEMENT");
@@ -174,18 +175,41 @@ public final class BackupCommand {
     });
   }
 
+  private static void printWindows(Inventory inventory) throws IOException {
+    for (Inventory.Window window : inventory.windows()) {
+      System.out.printf(
+          "restorable from %s (LSN %d) to %s (LSN %d) on timeline %s%n",
+          Instant.ofEpochMilli(window.fromMillis()),
+          window.fromLsn(),
+          Instant.ofEpochMilli(window.toMillis()),
+          window.toLsn(),
+          window.timeline());
+    }
+  }
+
   @Command(
       name = "verify",
       mixinStandardHelpOptions = true,
       description =
-          "Read all backups, the archived redo and their cold objects. Exits with 1 and names each damaged or missing object.")
+          "Read all backups, the archived redo and their cold objects, and show how far they reach. Exits with 1 and names each damaged or missing object.")
   void verify(@Mixin TargetOptions target) {
     target.run(repository -> {
-      Inventory inventory = new Inventory(repository);
-      requireNone(Verification.run(inventory, target.access(), System.out::println));
+      Reach reach = Reach.read(repository, new ClusterRecord(target.data()), System.out::println);
+      Inventory inventory = reach.inventory();
+      List<String> findings =
+          new ArrayList<>(Verification.run(inventory, target.access(), System.out::println));
+      // No copy can keep up with a running cluster.
+      boolean mayLag = reach.isCopy() && DataDirectory.inUse(target.data());
+      if (!mayLag) {
+        findings.addAll(reach.shortfalls());
+      }
+      printWindows(inventory);
+      requireNone(findings);
       inventory
           .backups()
           .forEach(backup -> System.out.println("backup " + backup.id() + " is intact"));
+      reach.describe(inventory.leaves().getLast()).forEach(System.out::println);
+      reach.shortfalls().forEach(shortfall -> System.out.println("warning: " + shortfall));
     });
   }
 
@@ -224,7 +248,7 @@ public final class BackupCommand {
   private static void requireNone(List<String> findings) throws IOException {
     if (!findings.isEmpty()) {
       throw new IOException(
-          "the target is damaged or incomplete; repair it, or create and verify a new backup before you prune the older ones\n  "
+          "the target is damaged or incomplete; copy the objects again, or create a new backup before you prune the older ones (with --init to accept missing ones)\n  "
               + String.join("\n  ", findings));
     }
   }

@@ -1,15 +1,20 @@
 package io.polarj.server.backup.command;
 
-import io.polarj.backup.archive.Inventory;
+import io.polarj.backup.archive.ClusterRecord;
+import io.polarj.backup.archive.Reach;
 import io.polarj.backup.restore.RestorePlan;
 import io.polarj.backup.restore.RestorePoint;
 import io.polarj.engine.replay.LogSummary;
 import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -61,12 +66,20 @@ public final class RestoreCommand implements Runnable {
     target.run(repository -> {
       RestoredDatabase database = new RestoredDatabase(target.data());
       database.requireUnused();
-      Inventory inventory = new Inventory(repository);
+      Reach reach = Reach.read(repository, new ClusterRecord(target.data()), System.out::println);
+      boolean backupAlone = backup != null && until == null && timeline == null;
       RestorePlan plan =
-          backup != null && until == null && timeline == null
-              ? RestorePlan.of(inventory, backup)
+          backupAlone
+              ? RestorePlan.of(reach.inventory(), backup)
               : RestorePlan.of(
-                  inventory, point, Optional.ofNullable(backup), Optional.ofNullable(timeline));
+                  reach.inventory(),
+                  point,
+                  Optional.ofNullable(backup),
+                  Optional.ofNullable(timeline));
+      List<String> ending =
+          backupAlone || !(point instanceof RestorePoint.Latest)
+              ? List.of()
+              : describeEnd(reach, plan);
       System.out.println("restoring backup " + plan.backup().id());
       boolean deferred = direct != null ? direct : !database.hasSpaceForFiles(plan);
       LogSummary end = database.create(plan, deferred, allowMissingCold, System.out::println);
@@ -76,6 +89,9 @@ public final class RestoreCommand implements Runnable {
               + (end.commitMillis() == 0
                   ? ""
                   : "; the last commit is from " + Instant.ofEpochMilli(end.commitMillis())));
+      ending.forEach(System.out::println);
+      Stream.concat(reach.inventory().damageAndLosses().stream(), reach.shortfalls().stream())
+          .forEach(finding -> System.out.println("warning: " + finding));
       if (deferred) {
         System.out.printf(
             "The first start reads and verifies the pages in %s. Keep this backup until then.%n",
@@ -85,6 +101,22 @@ public final class RestoreCommand implements Runnable {
           "A backup omits the passwords, TLS and archive settings of polarj.conf. Review %s,%nthen run `polarj up --data %s`.%n",
           target.data().resolve(Settings.FILE), target.data());
     });
+  }
+
+  /** For a restore of the latest state. Refuses a target that is known to lack that state. */
+  private List<String> describeEnd(Reach reach, RestorePlan plan) throws IOException {
+    if (!reach.shortfalls().isEmpty()) {
+      throw new IOException(
+          "%s. Complete the target, or accept the loss with --until %d"
+              .formatted(String.join("; ", reach.shortfalls()), plan.stopLsn()));
+    }
+    List<String> lines = new ArrayList<>(reach.describe(plan.head()));
+    if (timeline == null && reach.inventory().leaves().size() > 1) {
+      lines.add(
+          "warning: the target has several histories, and timeline %s was active last; see `polarj backup list`, and choose another with --timeline"
+              .formatted(plan.head().name()));
+    }
+    return lines;
   }
 
   private static RestorePoint parse(String until) {
