@@ -11,8 +11,8 @@ import io.polarj.engine.page.PageSectors;
 import io.polarj.engine.page.PageType;
 import io.polarj.engine.redo.RedoGroup;
 import io.polarj.platform.Invariant;
+import io.polarj.platform.memory.IoArena;
 import io.polarj.platform.memory.LazyMemory;
-import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.Map;
@@ -71,7 +71,7 @@ public final class BufferPool implements AutoCloseable {
 
   private static final long EXHAUSTED_NANOS = 30_000_000_000L;
 
-  private final Arena arena = Arena.ofShared();
+  private final IoArena arena = new IoArena();
   private final Frame[] frames;
   private final PageTable table;
   private final Lru lru;
@@ -409,7 +409,7 @@ public final class BufferPool implements AutoCloseable {
     if (!claim(frame, pageId)) {
       return null;
     }
-    try {
+    try (IoArena.Pin _ = arena.pin()) {
       if (read) {
         loader.finish(loader.begin(frame, pageId), null);
       } else {
@@ -572,7 +572,7 @@ public final class BufferPool implements AutoCloseable {
     addFree(frame);
   }
 
-  /** No page may be fixed any more. */
+  /** No page may be fixed any more. Reads in flight keep the memory until they complete. */
   @Override
   public void close() {
     readAhead.close();

@@ -11,8 +11,8 @@ import io.polarj.pfs.file.PolarFile;
 import io.polarj.pfs.file.SectorSet;
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.platform.loop.Uninterruptible;
+import io.polarj.platform.memory.IoArena;
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -46,7 +46,7 @@ final class PageWriter implements PageCleaner {
   private final Tablespaces tablespaces;
   private final LogWriter log;
   private final FlushBound bound;
-  private final Arena arena = Arena.ofShared();
+  private final IoArena arena = new IoArena();
   private final int batchPages;
   private final MemorySegment evictionStaging;
   private final MemorySegment backgroundStaging;
@@ -193,7 +193,7 @@ final class PageWriter implements PageCleaner {
       return true;
     }
     boolean written = false;
-    try {
+    try (IoArena.Pin _ = arena.pin()) {
       Map<Integer, PolarFile> files = new LinkedHashMap<>();
       List<List<Copy>> runs = runs(copies);
       CountDownLatch left = new CountDownLatch(runs.size());
@@ -273,9 +273,14 @@ final class PageWriter implements PageCleaner {
         staging.asSlice(
             first.bytes.address() - staging.address(), (long) run.size() * PageLayout.PAGE_BYTES);
     writeRequests.increment();
-    files
-        .get(space)
-        .writeAsync(Tablespace.offset(first.pageId), bytes, unchangedSectors(run), done);
+    try {
+      files
+          .get(space)
+          .writeAsync(Tablespace.offset(first.pageId), bytes, unchangedSectors(run), done);
+    } catch (RuntimeException e) {
+      // The caller must still wait for the earlier runs, which read the same staging area.
+      done.completed(new IOException("a page write could not be started", e));
+    }
   }
 
   private static SectorSet unchangedSectors(List<Copy> run) {

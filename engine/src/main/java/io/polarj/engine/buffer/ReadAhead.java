@@ -6,8 +6,8 @@ import io.polarj.engine.buffer.PageLoader.Load;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.page.PageId;
 import io.polarj.platform.loop.Uninterruptible;
+import io.polarj.platform.memory.IoArena;
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -43,14 +43,14 @@ final class ReadAhead implements AutoCloseable {
   private final BufferPool pool;
   private final PageLoader loader;
 
-  private final Arena arena;
+  private final IoArena arena;
   private final int runPages;
   private final ThreadPoolExecutor threads;
   private final Queue<MemorySegment> buffers = new ConcurrentLinkedQueue<>();
   final LongAdder pages = new LongAdder();
   final LongAdder requests = new LongAdder();
 
-  ReadAhead(BufferPool pool, PageLoader loader, Arena arena) {
+  ReadAhead(BufferPool pool, PageLoader loader, IoArena arena) {
     this.pool = pool;
     this.loader = loader;
 
@@ -174,7 +174,7 @@ final class ReadAhead implements AutoCloseable {
       long at = load.pageId() - first;
       MemorySegment image =
           at >= 0 && at < read ? buffer.asSlice(at * PAGE_BYTES, PAGE_BYTES) : null;
-      try {
+      try (IoArena.Pin _ = arena.pin()) {
         loader.finish(load, image);
         pages.increment();
         pool.publishUnused(load.frame());
@@ -188,7 +188,7 @@ final class ReadAhead implements AutoCloseable {
   /** Returns the number of pages read. After an error each page is read again on its own. */
   private int read(long first, long last, MemorySegment buffer) {
     MemorySegment target = buffer.asSlice(0, (last - first + 1) * PAGE_BYTES);
-    try {
+    try (IoArena.Pin _ = arena.pin()) {
       requests.increment();
       return loader.read(first, target);
     } catch (IOException | RuntimeException e) {

@@ -7,8 +7,8 @@ import io.polarj.pfs.file.OpenMode;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.file.PolarFile;
 import io.polarj.platform.Hashes;
+import io.polarj.platform.memory.IoArena;
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
@@ -42,7 +42,7 @@ public final class RedoReader implements RedoCursor {
   private final Memory memory;
   private final FileSystem fileSystem;
   private final long fileBytes;
-  private final Arena arena = Arena.ofShared();
+  private final IoArena arena = new IoArena();
   private final MemorySegment chunk =
       arena.allocate((long) CHUNK_BLOCKS * RedoFormat.BLOCK_BYTES, RedoFormat.BLOCK_BYTES);
   private PolarFile file;
@@ -173,7 +173,7 @@ public final class RedoReader implements RedoCursor {
       long rounded = (limitLsn + RedoFormat.BLOCK_BYTES - 1) / RedoFormat.BLOCK_BYTES;
       wanted = Math.min(wanted, rounded * RedoFormat.BLOCK_BYTES - blockLsn);
     }
-    int blocks = file.read(inFile, chunk.asSlice(0, wanted)) / RedoFormat.BLOCK_BYTES;
+    int blocks = read(inFile, chunk.asSlice(0, wanted)) / RedoFormat.BLOCK_BYTES;
     boolean[] valid = new boolean[blocks];
     IntStream range = IntStream.range(0, blocks);
     (blocks > 16 ? range.parallel() : range).forEach(i -> valid[i] = hasValidChecksum(i));
@@ -211,7 +211,7 @@ public final class RedoReader implements RedoCursor {
   private long epochOfBlock(long blockLsn) throws IOException {
     MemorySegment block = chunk.asSlice(0, RedoFormat.BLOCK_BYTES);
     boolean valid =
-        file.read(blockLsn % fileBytes, block) == RedoFormat.BLOCK_BYTES
+        read(blockLsn % fileBytes, block) == RedoFormat.BLOCK_BYTES
             && hasValidChecksum(0)
             && chunk.get(LONG, RedoFormat.BLOCK_LSN) == blockLsn;
     return valid ? chunk.get(LONG, RedoFormat.BLOCK_EPOCH) : 0;
@@ -277,7 +277,7 @@ public final class RedoReader implements RedoCursor {
     if (!openFile(probe / fileBytes)) {
       return;
     }
-    int read = file.read(probe % fileBytes, chunk.asSlice(0, RedoFormat.BLOCK_BYTES));
+    int read = read(probe % fileBytes, chunk.asSlice(0, RedoFormat.BLOCK_BYTES));
     if (read == RedoFormat.BLOCK_BYTES
         && hasValidChecksum(0)
         && chunk.get(LONG, RedoFormat.BLOCK_LSN) == probe
@@ -314,7 +314,7 @@ public final class RedoReader implements RedoCursor {
     if (length > 0) {
       long blockLsn = lsn() / RedoFormat.BLOCK_BYTES * RedoFormat.BLOCK_BYTES;
       if (!openFile(blockLsn / fileBytes)
-          || file.read(blockLsn % fileBytes, chunk.asSlice(0, RedoFormat.BLOCK_BYTES))
+          || read(blockLsn % fileBytes, chunk.asSlice(0, RedoFormat.BLOCK_BYTES))
               != RedoFormat.BLOCK_BYTES
           || !hasValidChecksum(0)) {
         throw new EngineException.Corruption(
@@ -323,6 +323,12 @@ public final class RedoReader implements RedoCursor {
       MemorySegment.copy(chunk, ValueLayout.JAVA_BYTE, RedoFormat.BLOCK_HEADER, tail, 0, length);
     }
     return tail;
+  }
+
+  private int read(long offset, MemorySegment target) throws IOException {
+    try (IoArena.Pin _ = arena.pin()) {
+      return file.read(offset, target);
+    }
   }
 
   private void closeFile() throws IOException {

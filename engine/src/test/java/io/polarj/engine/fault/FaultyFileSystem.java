@@ -85,6 +85,7 @@ public final class FaultyFileSystem implements FileSystem {
   private volatile boolean refusesNewDataBlocks;
   private volatile FullSnapshot snapshot;
   private final AtomicInteger failingReads = new AtomicInteger();
+  private volatile Consumer<MemorySegment> readObserver = _ -> {};
   private volatile CompletableFuture<?> readGate = CompletableFuture.completedFuture(null);
   private boolean readOnly;
   private volatile long usedBytes = 1L << 39;
@@ -132,6 +133,11 @@ public final class FaultyFileSystem implements FileSystem {
   /** Makes all reads wait until the gate completes. */
   public void holdReads(CompletableFuture<?> gate) {
     readGate = gate;
+  }
+
+  /** The observer receives the buffer of each read before it is filled, on the reader's thread. */
+  public void observeReads(Consumer<MemorySegment> reads) {
+    readObserver = reads;
   }
 
   private void requireSpace(String path) throws PfsException {
@@ -342,6 +348,7 @@ public final class FaultyFileSystem implements FileSystem {
     @Override
     public int read(long position, MemorySegment target) throws IOException {
       long offset = node.index(position);
+      readObserver.accept(target);
       readGate.join();
       if (path.startsWith("/data/") && failingReads.getAndUpdate(n -> Math.max(0, n - 1)) > 0) {
         throw new PfsException(Errno.EIO, path + ": the disk does not answer now");

@@ -8,6 +8,8 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +27,9 @@ final class UringPoller implements GuestPoller {
   private static final long WAKEUP = -1;
   private static final int CLOSE_ROUNDS = 500;
   private static final long CLOSE_ROUND_NANOS = 10_000_000;
+
+  /** Requests that outlived their ring. The kernel may still use their buffers, at any time. */
+  private static final Queue<UringRequest> ABANDONED = new ConcurrentLinkedQueue<>();
 
   private final Arena arena = Arena.ofShared();
   private final RingMemory ring;
@@ -151,6 +156,7 @@ final class UringPoller implements GuestPoller {
     IOException ended = new IOException("the device's loop has ended");
     for (UringRequest request : slots) {
       if (request != null) {
+        ABANDONED.add(request);
         request.fail(ended);
       }
     }
