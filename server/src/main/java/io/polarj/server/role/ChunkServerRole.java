@@ -175,10 +175,11 @@ public final class ChunkServerRole implements Role {
 
   private void replace(Path file, KnownDisks known, Settings settings, Runnable open) {
     int node = config.node();
-    refuse(
+    String waiting =
         "disk %s is missing, and is replaced only once the other copies of its chunks form a majority. Start them, or restore the file and restart. %s"
-            .formatted(file, known.remedy(node)),
-        null);
+            .formatted(file, known.remedy(node));
+    LOG.info("chunkserver {}: disk {} is missing; checking the other copies", node, file);
+    reportRefusal(waiting);
     PolarCtrlClient polarCtrl = new PolarCtrlClient(loop, network, config.controllers().getFirst());
     OtherCopies others = new OtherCopies(polarCtrl, node, settings.get(RaftKeys.RAFT_ELECTION));
     replacement =
@@ -186,6 +187,7 @@ public final class ChunkServerRole implements Role {
             file,
             others,
             () -> known.formatRequested(node),
+            () -> LOG.error("chunkserver {}: {}", node, waiting),
             () -> {
               try {
                 // The directory may have been unmounted during the wait.
@@ -196,7 +198,9 @@ public final class ChunkServerRole implements Role {
                 }
               }
             });
-    replacement.awaitDecision();
+    if (!replacement.awaitDecision()) {
+      LOG.warn("chunkserver {}: {}", node, waiting);
+    }
   }
 
   private void serve(Disks disks) throws DiskRefused {
@@ -244,8 +248,13 @@ public final class ChunkServerRole implements Role {
   }
 
   private void refuse(String reason, Throwable cause) {
+    LOG.error("chunkserver {}: {}", config.node(), reason, cause);
+    reportRefusal(reason);
+  }
+
+  /** Stops serving, and gives PolarCtrl the reason. */
+  private void reportRefusal(String reason) {
     refusal = reason;
-    LOG.error("chunkserver {}: {}", config.node(), refusal, cause);
     RefusedDisk reporter =
         new RefusedDisk(config, loop, network, new SecureRandom().nextLong(), refusal);
     stop(1);

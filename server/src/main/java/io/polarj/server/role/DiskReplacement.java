@@ -25,9 +25,15 @@ final class DiskReplacement implements AutoCloseable {
 
   /**
    * @param requested whether an operator has asked for an empty disk
+   * @param blocked runs once if too many other disks have failed
    * @param replace formats the disk and starts serving it
    */
-  DiskReplacement(Path file, OtherCopies others, BooleanSupplier requested, Runnable replace) {
+  DiskReplacement(
+      Path file,
+      OtherCopies others,
+      BooleanSupplier requested,
+      Runnable blocked,
+      Runnable replace) {
     thread =
         Thread.ofPlatform()
             .daemon()
@@ -36,7 +42,8 @@ final class DiskReplacement implements AutoCloseable {
               try {
                 // A file that returns may still be incomplete, so only a restart opens it.
                 while (!Files.exists(file)) {
-                  if ((requested.getAsBoolean() || majority(others)) && !Files.exists(file)) {
+                  if ((requested.getAsBoolean() || majority(others, blocked))
+                      && !Files.exists(file)) {
                     LOG.warn("replacing the missing disk {} with an empty one", file);
                     replace.run();
                     return;
@@ -51,10 +58,11 @@ final class DiskReplacement implements AutoCloseable {
             });
   }
 
-  private boolean majority(OtherCopies others) {
+  private boolean majority(OtherCopies others, Runnable blocked) {
     try {
       OtherCopies.Verdict verdict = others.check();
-      if (verdict == OtherCopies.Verdict.NO_MAJORITY) {
+      if (verdict == OtherCopies.Verdict.NO_MAJORITY && decided.getCount() > 0) {
+        blocked.run();
         decided.countDown();
       }
       return verdict == OtherCopies.Verdict.MAJORITY;
@@ -64,12 +72,16 @@ final class DiskReplacement implements AutoCloseable {
     }
   }
 
-  /** Waits a limited time until the disk is replaced, or is known to be irreplaceable for now. */
-  void awaitDecision() {
+  /**
+   * Waits a limited time until the disk is replaced, or is known to be irreplaceable for now.
+   * Returns whether either has happened.
+   */
+  boolean awaitDecision() {
     try {
-      var _ = decided.await(DECISION_LIMIT.toSeconds(), TimeUnit.SECONDS);
+      return decided.await(DECISION_LIMIT.toSeconds(), TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+      return false;
     }
   }
 
