@@ -447,7 +447,7 @@ final class SwitchCore {
   }
 
   private static String timeoutMessage(Piece piece, long now) {
-    return "chunk %s has not completed the request after %.0f s (%d attempts; last result: %s); check that a majority of its ChunkServers is up"
+    return "chunk %s has not completed the request after %.0f s (%d attempts; last result: %s); `polarj status` shows whether its ChunkServers are down, full or slow"
         .formatted(
             piece.chunk, (now - piece.startNanos) / 1e9, piece.attempts + 1, piece.lastFailure);
   }

@@ -303,7 +303,10 @@ public final class Operator {
     }
     String problem = planner.validate(found, source, to, now);
     if (to == 0 && found.changeable()) {
-      problem = "no other ChunkServer is up and has space for a replica of chunk " + chunk;
+      problem =
+          "no other ChunkServer can take a replica of chunk "
+              + chunk
+              + parts.nodes().obstacles(now);
     }
     if (problem != null) {
       throw new RefusedException(CtrlStatus.INVALID, problem);

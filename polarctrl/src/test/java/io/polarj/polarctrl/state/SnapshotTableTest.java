@@ -17,11 +17,14 @@ import io.polarj.polarctrl.store.StoreException;
 import io.polarj.polarctrl.view.SnapshotView;
 import io.polarj.polarctrl.view.VolumeView;
 import io.polarj.storage.protocol.ChunkId;
+import io.polarj.storage.protocol.DiskState;
 import io.polarj.storage.protocol.RestoreCount;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Snapshots of volumes as PolarCtrl drives them, through failures and restarts. */
 final class SnapshotTableTest {
@@ -174,6 +177,36 @@ final class SnapshotTableTest {
     bench.restart();
     bench.run(4);
     assertThat(list().getFirst().clones()).isEqualTo("'copy'");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aCloneDoesNotWaitForAnAbsentNodeAndIsRepairedWhenItReturns(boolean diskFailed) {
+    create("");
+    bench.run(4);
+    FakeChunkServers.Node absent = bench.servers.node(bench.voters(volume, 0).getFirst());
+    absent.up = diskFailed;
+    absent.disk = diskFailed ? DiskState.FAILED : DiskState.HEALTHY;
+    bench.runSeconds(5);
+    bench.plane.operator().cloneSnapshot("db", 1, "copy");
+    bench.runSeconds(5);
+    assertThat(find("copy").sizeBytes()).isEqualTo(find("db").sizeBytes());
+
+    absent.up = true;
+    absent.disk = DiskState.HEALTHY;
+    bench.runSeconds(120);
+    assertThat(bench.plane.operator().cluster().healthy()).isEqualTo(6);
+  }
+
+  @Test
+  void aCloneWaitsForAMajority() {
+    create("");
+    bench.run(4);
+    bench.voters(volume, 0).subList(0, 2).forEach(node -> bench.servers.node(node).up = false);
+    bench.runSeconds(5);
+    bench.plane.operator().cloneSnapshot("db", 1, "copy");
+    bench.runSeconds(20);
+    assertThat(find("copy").sizeBytes()).isZero();
   }
 
   @Test

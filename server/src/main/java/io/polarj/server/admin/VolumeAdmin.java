@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.polarj.polarctrl.view.ChunkState;
 import io.polarj.polarctrl.view.ChunkView;
+import io.polarj.polarctrl.view.NodeView;
 import io.polarj.polarctrl.view.ReplicaView;
 import io.polarj.polarctrl.view.SnapshotView;
 import io.polarj.server.config.ClusterIdentity;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -23,6 +25,10 @@ public final class VolumeAdmin implements AutoCloseable {
   private static final String VOLUMES = "/v1/volumes";
   private static final String SNAPSHOTS = VOLUMES + "/" + ClusterIdentity.VOLUME + "/snapshots";
   private static final Duration LIMIT = Duration.ofMinutes(2);
+
+  /** Longer than ChunkServers need to report to a PolarCtrl that has just started. */
+  private static final Duration BLOCKED_LIMIT = Duration.ofSeconds(5);
+
   private static final Pattern TRANSIENT = Pattern.compile("try again|is still growing");
   private static final long POLL_NANOS = 50_000_000L;
 
@@ -48,6 +54,8 @@ public final class VolumeAdmin implements AutoCloseable {
 
   /** Takes a snapshot and waits until it can be read. */
   public SnapshotView takeSnapshot(String label) {
+    // A snapshot that was begun without a majority could not be deleted again.
+    await("taking a snapshot", () -> health(ClusterIdentity.VOLUME).blockage().isEmpty());
     SnapshotView taken =
         CtlClient.JSON.convertValue(change(SNAPSHOTS, Map.of("name", label)), SnapshotView.class);
     await("taking a snapshot", this::idle);
@@ -87,13 +95,36 @@ public final class VolumeAdmin implements AutoCloseable {
   }
 
   public void cloneSnapshot(int number, String name) {
-    ctrl.post(SNAPSHOTS + "/" + number + "/clone", Map.of("name", name));
+    try {
+      ctrl.post(SNAPSHOTS + "/" + number + "/clone", Map.of("name", name));
+    } catch (StartException e) {
+      requireSnapshot(number);
+      throw e;
+    }
     await(
         "creating volume " + name,
+        name,
         () -> {
           JsonNode volume = volume(name);
           return volume.path("sizeBytes").equals(volume.path("targetBytes"));
         });
+  }
+
+  /** Explains the failure of a command whose snapshot has been deleted. */
+  public void requireSnapshot(int number) {
+    if (snapshots().stream()
+        .noneMatch(each -> each.number() == number && !each.state().equals("DELETING"))) {
+      throw new StartException(
+          "snapshot %d was deleted, which PolarCtrl does when full disks block writes%s; check `polarj status`, free space and run the command again"
+              .formatted(number, health(ClusterIdentity.VOLUME).faults()));
+    }
+  }
+
+  /** A warning line if a ChunkServer is down or its disk is not healthy. */
+  public Optional<String> degradation() {
+    return Optional.of(health(ClusterIdentity.VOLUME).faults())
+        .filter(faults -> !faults.isEmpty())
+        .map(faults -> "warning: the storage is degraded" + faults + "; see `polarj status`");
   }
 
   public boolean hasClone(int snapshot) {
@@ -120,13 +151,34 @@ public final class VolumeAdmin implements AutoCloseable {
     }
   }
 
-  private static void await(String operation, BooleanSupplier done) {
-    long deadline = System.nanoTime() + LIMIT.toNanos();
+  private StorageHealth health(String volume) {
+    return new StorageHealth(
+        volume(ClusterIdentity.VOLUME).path("unavailable").asInt(),
+        volume(volume).path("delayReason").asText(),
+        List.of(CtlClient.JSON.convertValue(ctrl.get("/v1/nodes"), NodeView[].class)));
+  }
+
+  private void await(String operation, BooleanSupplier done) {
+    await(operation, ClusterIdentity.VOLUME, done);
+  }
+
+  /** Gives up early if the operation on that volume needs an operator to make progress. */
+  private void await(String operation, String volume, BooleanSupplier done) {
+    long start = System.nanoTime();
+    long unblocked = start;
     while (!done.getAsBoolean()) {
-      if (System.nanoTime() - deadline > 0) {
+      StorageHealth health = health(volume);
+      Optional<String> blockage = health.blockage();
+      long now = System.nanoTime();
+      if (blockage.isEmpty()) {
+        unblocked = now;
+      } else if (now - unblocked > BLOCKED_LIMIT.toNanos()) {
+        throw new StartException(operation + " is not possible: " + blockage.get());
+      }
+      if (now - start > LIMIT.toNanos()) {
         throw new StartException(
-            "%s did not finish within %d s; check the storage with `polarj ctl chunks`"
-                .formatted(operation, LIMIT.toSeconds()));
+            "%s did not finish within %d s%s; check the storage with `polarj ctl chunks`"
+                .formatted(operation, LIMIT.toSeconds(), health.faults()));
       }
       LockSupport.parkNanos(POLL_NANOS);
     }

@@ -91,6 +91,7 @@ public final class BranchCommand {
     try {
       snapshot = admin.takeSnapshot(branch.volume()).number();
       admin.cloneSnapshot(snapshot, branch.volume());
+      admin.degradation().ifPresent(System.err::println);
       launch(branch, port);
     } catch (IOException | StartException e) {
       int own = snapshot;

@@ -32,6 +32,7 @@ final class TemporaryClone implements AutoCloseable {
     delete(other -> other.startsWith(LABEL) && owner.isAbandoned(other));
     int snapshot = admin.takeSnapshot(label).number();
     admin.cloneSnapshot(snapshot, volume(snapshot));
+    admin.degradation().ifPresent(System.err::println);
     return volume(snapshot);
   }
 

@@ -58,7 +58,8 @@ final class Problems {
         continue; // It may have been drained and stopped.
       }
       String name = "ChunkServer " + server.node();
-      if (server.state() != NodeState.UP) {
+      if (server.state() == NodeState.LOST
+          || (server.state() != NodeState.UP && !server.disk().equals("FAILED"))) {
         String text = name + " is " + (server.state() == NodeState.LOST ? "lost" : "down");
         found.add(new Problem(Kind.STORAGE, Severity.WARNING, text, server.diskMessage()));
       } else if (!server.disk().equals("HEALTHY")) {

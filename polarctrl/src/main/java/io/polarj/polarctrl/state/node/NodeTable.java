@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The ChunkServers and their liveness. A node without heartbeats is only suspect. It becomes lost
@@ -232,6 +233,44 @@ public final class NodeTable {
    */
   public List<Placement.Candidate> candidates(SortedMap<Integer, Long> provisioned, long nowNanos) {
     return nodes(provisioned, nowNanos, node -> node.beat.disk() == DiskState.HEALTHY);
+  }
+
+  /** Why the node is not among the {@link #candidates}, or an empty string if it is. */
+  public String obstacle(int number, long nowNanos) {
+    Node node = nodes.get(number);
+    String condition = node == null ? "is unknown" : condition(node, nowNanos);
+    return condition.isEmpty() ? "" : "ChunkServer " + number + " " + condition;
+  }
+
+  /** The obstacles of all nodes as a remark to append to a message, or an empty string. */
+  public String obstacles(long nowNanos) {
+    String all =
+        nodes.keySet().stream()
+            .map(number -> obstacle(number, nowNanos))
+            .filter(obstacle -> !obstacle.isEmpty())
+            .collect(Collectors.joining("; "));
+    boolean full =
+        nodes.values().stream()
+            .anyMatch(node -> live(node, nowNanos) && node.beat.disk() == DiskState.FULL);
+    String remedy = full ? "; free space, or run `polarj disk grow`" : "";
+    return all.isEmpty() ? "" : " (" + all + remedy + ")";
+  }
+
+  private String condition(Node node, long nowNanos) {
+    if (node.stored.admin() != NodeAdmin.IN_SERVICE) {
+      return node.stored.admin().lost() ? "is lost" : "is decommissioned";
+    }
+    if (!heard(node, nowNanos)) {
+      return "is down";
+    }
+    return switch (node.beat.disk()) {
+      case HEALTHY -> "";
+      case FULL -> "is full";
+      case RECOVERING -> "is still starting";
+      case FAILED -> "has a failed disk";
+      case FAILING -> "has a failing disk";
+      case SLOW -> "has a slow disk";
+    };
   }
 
   /** The {@link #candidates} and the nodes whose disks are slow. */

@@ -64,7 +64,8 @@ public final class Placement {
       List<Candidate> candidates, int count, int replicas, long chunkBytes) {
     if (candidates.size() < replicas) {
       throw new IllegalArgumentException(
-          replicas + " replicas need as many live ChunkServers; there are " + candidates.size());
+          "%d replicas need as many ChunkServers that can take them; there are %d"
+              .formatted(replicas, candidates.size()));
     }
     TreeMap<Integer, Candidate> byNode = new TreeMap<>();
     candidates.forEach(candidate -> byNode.put(candidate.node(), candidate));
@@ -82,7 +83,7 @@ public final class Placement {
         if (next == null) {
           throw new IllegalArgumentException(
               replicas
-                  + " replicas need live ChunkServers on as many hosts; there are "
+                  + " replicas need ChunkServers that can take them on as many hosts; there are "
                   + chosen.size()
                   + " hosts (the setting ctrl.shared.hosts allows several on one)");
         }

@@ -347,7 +347,8 @@ public final class MovePlanner {
       return context
           + "no other ChunkServer "
           + (settings.sharedHosts() ? "" : "on another host ")
-          + "is up and has space for a replica";
+          + "can take a replica"
+          + parts.nodes().obstacles(clock.nanoTime());
     }
     if (plans.diskBusy(need.id(), target)) {
       target = target(need, idleAlternatives(need, target, targets));
@@ -483,7 +484,7 @@ public final class MovePlanner {
       found = candidate.node() == target ? candidate : found;
     }
     if (found == null) {
-      return "node " + target + " is not up, not in service, or its disk is not healthy";
+      return parts.nodes().obstacle(target, nowNanos);
     }
     if (!fits(chunk, found)) {
       return "node " + target + " is out of space, or still holds an old replica of the chunk";

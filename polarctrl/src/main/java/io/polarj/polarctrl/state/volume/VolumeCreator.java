@@ -17,7 +17,6 @@ import io.polarj.polarctrl.store.CtrlStore;
 import io.polarj.polarctrl.store.StoreChange;
 import io.polarj.polarctrl.store.StoredChunk;
 import io.polarj.polarctrl.store.StoredSnapshot;
-import io.polarj.polarctrl.view.NodeState;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.CreateChunk;
 import io.polarj.storage.protocol.GroupMember;
@@ -207,10 +206,15 @@ public final class VolumeCreator {
                   new Refusal(
                       waiter.requestId(),
                       CtrlStatus.TIMED_OUT,
-                      left + " are not created yet: check that all ChunkServers are up"));
+                      left + " are not created yet" + delay(volume, nowNanos)));
         }
       }
     }
+  }
+
+  private String delay(Volume volume, long nowNanos) {
+    String problem = problem(volume);
+    return (problem.isEmpty() ? "" : ": " + problem) + nodes.obstacles(nowNanos);
   }
 
   /** Places and creates the chunks up to the target size. The volume may be new. */
@@ -225,7 +229,8 @@ public final class VolumeCreator {
           placement.place(candidates(info, nowNanos), wanted, info.replicas(), info.chunkBytes());
       checkCount(placed);
     } catch (IllegalArgumentException e) {
-      reply.accept(new Refusal(requestId, CtrlStatus.NOT_ENOUGH_NODES, e.getMessage()));
+      String problem = e.getMessage() + nodes.obstacles(nowNanos);
+      reply.accept(new Refusal(requestId, CtrlStatus.NOT_ENOUGH_NODES, problem));
       return;
     }
     List<StoredChunk> stored = new ArrayList<>();
@@ -393,19 +398,33 @@ public final class VolumeCreator {
   }
 
   /**
-   * Cancels the requests to lost nodes for chunks that have a majority without them. Such a chunk
+   * Cancels the requests to absent nodes for chunks that have a majority without them. Such a chunk
    * is repaired like any other once the volume has it. Also cancels the requests to the first
    * members of a chunk whose members have changed.
    */
   private void cancelUnnecessary(Volume volume, long nowNanos) {
     for (ControlCalls.Call call : volume.creations) {
       if (!call.ended()
-          && (nodes.state(call.node(), nowNanos) == NodeState.LOST || membersChanged(call.chunk()))
+          && (isAbsent(volume, call, nowNanos) || membersChanged(call.chunk()))
           && volumes.assess(call.chunk(), nowNanos).changeable()) {
         call.cancel();
         volume.replicasToCreate--;
       }
     }
+  }
+
+  /**
+   * A clone cannot choose its nodes, so it does not wait for one that is down or has a failed disk.
+   * It is then as degraded as its parent.
+   */
+  private boolean isAbsent(Volume volume, ControlCalls.Call call, long nowNanos) {
+    return switch (nodes.state(call.node(), nowNanos)) {
+      case UP -> false;
+      case LOST -> true;
+      case SUSPECT ->
+          origin(volume.info, call.chunk().index()).present()
+              && !nodes.awaited(call.node(), nowNanos);
+    };
   }
 
   /**

@@ -69,6 +69,11 @@ public final class SnapshotBackup {
                   .map(store -> new ColdMember(store, cluster.asColdUser(data), known));
           return new BackupWriter(repository, database.storage(), known, cold, options, output)
               .write(millis, SourceSettings.of(settings, snapshot.sizeBytes()));
+        } catch (PfsException e) {
+          if (e.errno() == Errno.ENOENT) { // The snapshot was gone before it could be mounted.
+            admin.requireSnapshot(snapshot.number());
+          }
+          throw e;
         }
       } catch (IOException | RuntimeException e) {
         if (isSnapshotGone(e)) {
