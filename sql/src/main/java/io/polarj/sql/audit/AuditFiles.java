@@ -2,6 +2,7 @@ package io.polarj.sql.audit;
 
 import io.polarj.platform.disk.PrivateFiles;
 import java.io.IOException;
+import java.io.SyncFailedException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -123,9 +124,16 @@ public final class AuditFiles implements AuditSink {
   }
 
   @Override
-  public void sync() throws IOException {
-    if (!Files.notExists(path(number))) {
-      PrivateFiles.sync(path(number));
+  public void sync() throws SyncFailedException {
+    try {
+      if (!Files.notExists(path(number))) {
+        PrivateFiles.sync(path(number));
+      }
+    } catch (IOException e) {
+      SyncFailedException failed =
+          new SyncFailedException("cannot sync " + path(number) + ": " + e);
+      failed.initCause(e);
+      throw failed;
     }
   }
 

@@ -134,11 +134,16 @@ public final class AuditLog {
     refused++;
   }
 
-  /** Never waits for the disk. */
+  /** Whether records should leave out their texts, so that the buffer holds more of them. */
+  public synchronized boolean congested() {
+    return pendingBytes > BUFFER_BYTES / 2;
+  }
+
+  /** Never waits for the disk. A record of any size is accepted unless the log is congested. */
   public void append(JsonLine record, boolean reserved) {
     byte[] line = record.toBytes();
     synchronized (this) {
-      if (!reserved && pendingBytes + line.length > BUFFER_BYTES) {
+      if (!reserved && pendingBytes + Math.min(line.length, BUFFER_BYTES / 2) > BUFFER_BYTES) {
         openGap();
         lost++;
         return;
@@ -155,6 +160,18 @@ public final class AuditLog {
     if (gap == null) {
       gap = new Gap(now().text(), lost, refused);
     }
+  }
+
+  /** The time as records show it. */
+  String time() {
+    return now().text();
+  }
+
+  /** Reports that the lines written since that time may not have reached the disk. */
+  void syncFailed(String since, long lines) {
+    append(
+        line("gap").put("since", since).put("lost", 0).put("refused", 0).put("unsynced", lines),
+        true);
   }
 
   /** Removes the waiting lines. They end with the record of a gap, if there was one. */

@@ -3,6 +3,7 @@ package io.polarj.sql.audit;
 import io.polarj.platform.loop.PeriodicTask;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.SyncFailedException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Executors;
@@ -26,6 +27,7 @@ public final class AuditWriter implements AutoCloseable {
   private static final int PERIODS_PER_SYNC = 10;
 
   private static final int BATCH_BYTES = 64 << 10;
+  private static final int CLOSING_SYNCS = 2;
   private static final long CLOSE_LIMIT_SECONDS = 3;
 
   private final AuditLog log;
@@ -35,12 +37,20 @@ public final class AuditWriter implements AutoCloseable {
           Thread.ofPlatform().daemon().name("audit-writer").factory());
   private final ByteArrayOutputStream batch = new ByteArrayOutputStream();
   private final Deque<byte[]> unwritten = new ArrayDeque<>();
-  private boolean unsynced;
+
+  /** The lines that were written after the last successful sync. */
+  private long unsynced;
+
+  /** No record of those lines ended before this time. */
+  private String unsyncedSince;
+
+  private int failedSyncs;
   private long periodsSinceSync;
 
   AuditWriter(AuditLog log, AuditSink sink) {
     this.log = log;
     this.sink = sink;
+    this.unsyncedSince = log.time();
   }
 
   public static AuditWriter start(AuditLog log, AuditSink sink) {
@@ -53,17 +63,21 @@ public final class AuditWriter implements AutoCloseable {
   void flush() {
     try {
       writeTaken(); // those of a failed attempt
+      String taken = log.time();
       unwritten.addAll(log.take());
       writeTaken();
-      if (++periodsSinceSync >= PERIODS_PER_SYNC && unsynced) {
+      if (++periodsSinceSync >= PERIODS_PER_SYNC && unsynced > 0) {
         sink.sync();
-        unsynced = false;
-        periodsSinceSync = 0;
+        synced(taken);
       }
       if (log.writeFailed(false)) {
         LOG.info("the audit log in {} is being written again", sink);
       }
     } catch (IOException e) {
+      // The kernel may have dropped the lines, and then reports the next sync as a success.
+      if (e instanceof SyncFailedException && failedSyncs++ == 0) {
+        log.syncFailed(unsyncedSince, unsynced);
+      }
       if (log.writeFailed(true)) {
         LOG.error(
             "cannot write the audit log in {} ({}); check the free space and the permissions",
@@ -71,6 +85,16 @@ public final class AuditWriter implements AutoCloseable {
             e.toString());
       }
     }
+  }
+
+  private void synced(String taken) {
+    if (failedSyncs > 1) { // The first gap record is itself in doubt, and ends too early.
+      log.syncFailed(unsyncedSince, unsynced);
+    }
+    failedSyncs = 0;
+    unsynced = 0;
+    unsyncedSince = taken;
+    periodsSinceSync = 0;
   }
 
   private void writeTaken() throws IOException {
@@ -81,7 +105,7 @@ public final class AuditWriter implements AutoCloseable {
         batch.writeBytes(next.next());
       }
       sink.write(batch.toByteArray());
-      unsynced = true;
+      unsynced += lines;
       for (int i = 0; i < lines; i++) {
         unwritten.remove();
       }
@@ -92,8 +116,11 @@ public final class AuditWriter implements AutoCloseable {
   private void finish() {
     flush();
     log.append(log.line("stop"), true);
-    periodsSinceSync = PERIODS_PER_SYNC;
-    flush();
+    // A sync can lead to a gap record, which needs another.
+    for (int i = 0; i < CLOSING_SYNCS; i++) {
+      periodsSinceSync = PERIODS_PER_SYNC;
+      flush();
+    }
   }
 
   /** Writes the remaining records, but does not let a hung disk prevent the node's stop. */

@@ -1,106 +1,263 @@
 package io.polarj.sql.audit;
 
+import io.polarj.sql.audit.Redaction.Mask;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.LexerOptions;
+import io.polarj.sql.metadata.account.AccountName;
+import io.polarj.sql.metadata.program.Routine;
+import io.polarj.sql.metadata.program.RoutineKind;
 import io.polarj.sql.parse.ast.AccountCommand;
+import io.polarj.sql.parse.ast.MySqlInsert;
+import io.polarj.sql.parse.ast.NamedCommand;
 import io.polarj.sql.parse.ast.Outline;
+import io.polarj.sql.parse.ast.ProgramCommand;
+import io.polarj.sql.parse.ast.ProgramDdl;
+import io.polarj.sql.parse.ast.SessionCommand;
 import io.polarj.sql.parse.ast.Statement;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A statement as far as the server has understood it, and its form in the audit log.
- *
- * @param tree null if the statement was not parsed, or has gone through the plan cache
+ * A statement as far as the server has understood it, and its form in the audit log. Its action and
+ * objects come from the syntax tree and the plans, never from the text, and are never cut. Not
+ * thread-safe.
  */
 @NullMarked
-public record AuditedStatement(
-    AuditClass type,
-    String sql,
-    LexerOptions lexer,
-    @Nullable Statement tree,
-    @Nullable Object[] parameters,
-    boolean malformed) {
+public final class AuditedStatement {
   private static final Object[] NO_PARAMETERS = {};
   private static final int MAX_PARAMETER_LENGTH = 1024;
+  private static final String USER_TABLE = Footprint.object("table", "mysql", "user");
 
   /** Enough for a binary key. A longer value could be a statement with a password. */
   private static final int MAX_BINARY_BYTES = 16;
 
+  private final String sql;
+  private final LexerOptions lexer;
+  private final @Nullable String database;
+  private final Set<String> resolved = new LinkedHashSet<>();
+  private AuditClass type = AuditClass.QUERY;
+  private @Nullable Object[] parameters = NO_PARAMETERS;
+  private boolean malformed;
+
+  /** Null if the statement was not parsed, or has gone through the plan cache. */
+  private @Nullable Statement tree;
+
+  /** A query or DML statement, possibly within this one, that has no plan yet. */
+  private @Nullable Statement binding;
+
+  private @Nullable String action;
+  private @Nullable Routine procedure;
+  private boolean builtIn;
+  private boolean storesSecrets;
+  private boolean secret;
+
+  /** A statement of the class QUERY that has no syntax tree. */
+  public AuditedStatement(String sql, LexerOptions lexer, @Nullable String database) {
+    this.sql = sql;
+    this.lexer = lexer;
+    this.database = database;
+  }
+
   public static AuditedStatement parsed(
-      Statement tree, Outline outline, @Nullable Object[] parameters) {
-    return new AuditedStatement(
-        AuditClass.of(tree), outline.text(), outline.lexerOptions(), tree, parameters, false);
+      Statement tree, Outline outline, @Nullable Object[] parameters, @Nullable String database) {
+    AuditedStatement statement =
+        new AuditedStatement(outline.text(), outline.lexerOptions(), database);
+    statement.type = AuditClass.of(tree);
+    statement.parameters = parameters;
+    statement.tree = tree;
+    statement.binds(tree);
+    return statement;
   }
 
-  public static AuditedStatement query(String sql, LexerOptions lexer) {
-    return new AuditedStatement(AuditClass.QUERY, sql, lexer, null, NO_PARAMETERS, false);
-  }
-
-  public static AuditedStatement unparsed(String sql) {
+  public static AuditedStatement unparsed(String sql, @Nullable String database) {
     List<String> keywords = Redaction.leadingKeywords(sql);
-    return new AuditedStatement(
-        AuditClass.ofKeywords(keywords),
-        String.join(" ", keywords),
-        LexerOptions.DEFAULT,
-        null,
-        NO_PARAMETERS,
-        true);
+    AuditedStatement statement =
+        new AuditedStatement(String.join(" ", keywords), LexerOptions.DEFAULT, database);
+    statement.type = AuditClass.ofKeywords(keywords);
+    statement.malformed = true;
+    return statement;
   }
 
-  public AuditedStatement as(AuditClass other) {
-    return new AuditedStatement(other, sql, lexer, tree, parameters, malformed);
+  public AuditClass type() {
+    return type;
   }
 
-  /**
-   * Adds the text and the parameters. A long statement loses its comments and values before it is
-   * cut, so that they cannot displace its clauses.
-   *
-   * @param secret whether its values may be passwords even if its text does not suggest so
-   */
-  public void describe(JsonLine line, boolean secret) {
-    boolean redacted =
-        malformed || secret || sql.length() > Redaction.MAX_LENGTH || Redaction.mentionsSecret(sql);
-    String text = redacted ? Redaction.mask(sql, lexer, mask()) : sql.strip();
-    line.put("statement", shortened(text, Redaction.MAX_LENGTH));
-    line.flag("redacted", redacted);
-    if (!redacted && parameters.length > 0) {
-      line.put("parameters", parameterTexts());
+  public void type(AuditClass other) {
+    type = other;
+  }
+
+  public @Nullable Statement tree() {
+    return tree;
+  }
+
+  public @Nullable String database() {
+    return database;
+  }
+
+  /** Whether its text is known to be valid SQL. */
+  public boolean understood() {
+    return action != null;
+  }
+
+  public void binds(Statement statement) {
+    binding = statement;
+    if (action == null) {
+      action = Actions.of(statement);
     }
   }
 
-  private Redaction.Mask mask() {
-    if (tree instanceof AccountCommand) {
-      return Redaction.Mask.PASSWORDS;
+  public void uses(Footprint footprint) {
+    binding = null;
+    if (action == null) {
+      action = footprint.action();
     }
-    return type == AuditClass.DDL ? Redaction.Mask.STRINGS : Redaction.Mask.ALL;
+    resolved.addAll(footprint.objects());
+    storesSecrets |= footprint.storesSecrets();
   }
 
-  private List<@Nullable String> parameterTexts() {
+  public void calls(Routine routine) {
+    if (routine.kind() == RoutineKind.PROCEDURE) {
+      procedure = routine;
+    } else {
+      resolved.add(Footprint.object("function", routine.schema(), routine.name()));
+    }
+  }
+
+  /** The arguments of a built-in procedure name objects. */
+  public void callsBuiltIn(List<String> arguments) {
+    builtIn = true;
+    arguments.forEach(argument -> resolved.add(Footprint.object("name", argument)));
+  }
+
+  /** Any of its values may be a password. */
+  public void hideValues() {
+    secret = true;
+  }
+
+  /** Adds the action, the objects and, if {@code withText}, the text and the parameters. */
+  public void describe(
+      JsonLine line, AccountName self, @Nullable SqlException error, boolean withText) {
+    Set<String> objects = objects(self);
+    line.put("action", action == null ? "UNKNOWN" : action);
+    if (!objects.isEmpty()) {
+      line.put("objects", new ArrayList<@Nullable String>(objects));
+    }
+    if (!withText) {
+      line.flag("truncated", true);
+    } else if (malformed || isMistypedPassword(error)) {
+      line.put("statement", String.join(" ", Redaction.leadingKeywords(sql)));
+      line.flag("redacted", true);
+    } else {
+      describeText(line, mask(objects, error != null), error != null);
+    }
+  }
+
+  private Set<String> objects(AccountName self) {
+    if (tree == null && binding == null) {
+      return resolved;
+    }
+    Set<String> objects = new LinkedHashSet<>();
+    NamedObjects named = new NamedObjects(objects, database, self);
+    if (tree != null) {
+      named.add(tree);
+    }
+    if (binding != null) {
+      named.addUnresolved(binding);
+    }
+    objects.addAll(resolved);
+    return objects;
+  }
+
+  /** {@code SET PASWORD = ...} is a valid assignment to an unknown variable. */
+  private boolean isMistypedPassword(@Nullable SqlException error) {
+    return error != null
+        && error.error() == SqlError.UNKNOWN_SYSTEM_VARIABLE
+        && tree instanceof SessionCommand.SetVariables;
+  }
+
+  /** Null if the text has no secret. */
+  private @Nullable Mask mask(Set<String> objects, boolean failed) {
+    boolean inserts = "INSERT".equals(action) || "REPLACE".equals(action);
+    if (secret || (inserts && objects.contains(USER_TABLE)) || passesSecrets(failed)) {
+      return Mask.ALL;
+    }
+    if (inserts && (storesSecrets || fillsUnknownColumns())) {
+      return Mask.ROWS;
+    }
+    if (!Secrets.mayOccurIn(sql, database)) {
+      return null;
+    }
+    return switch (tree) {
+      case AccountCommand _ -> failed ? Mask.STRINGS : Mask.PASSWORDS;
+      case ProgramDdl _ -> Mask.STRINGS;
+      case Statement.Ddl _ -> Mask.SECRET_STRINGS;
+      case null, default -> Mask.SECRETS;
+    };
+  }
+
+  private boolean fillsUnknownColumns() {
+    return binding instanceof Statement.Dml dml
+        && dml.node() instanceof MySqlInsert insert
+        && insert.getTargetColumnList() == null;
+  }
+
+  /** Its values are kept only if the code that receives them is known, and has no use for one. */
+  private boolean passesSecrets(boolean failed) {
+    return switch (tree) {
+      case ProgramCommand.Call _ ->
+          !builtIn && (failed || procedure == null || Secrets.mayBePassedTo(procedure));
+      case NamedCommand.Prepare prepare ->
+          failed
+              || prepare.source().contains("'")
+              || prepare.source().contains("\"")
+              || Secrets.mayOccurIn(prepare.source(), database);
+      case null, default -> false;
+    };
+  }
+
+  private void describeText(JsonLine line, @Nullable Mask mask, boolean failed) {
+    Redaction redaction =
+        mask == null && sql.length() <= Redaction.MAX_LENGTH
+            ? null
+            : new Redaction(sql, lexer, mask == null ? Mask.SECRETS : mask, failed);
+    line.put("statement", redaction == null ? sql.strip() : redaction.text());
+    boolean redacted = redaction != null && redaction.redacted();
+    boolean truncated = redaction != null && redaction.truncated();
     List<@Nullable String> texts = new ArrayList<>(parameters.length);
-    int length = 0;
-    for (Object parameter : parameters) {
-      if (length > Redaction.MAX_LENGTH) {
-        texts.add("...");
-        break;
-      }
-      String text = parameter == null ? null : text(parameter);
+    for (int i = 0, length = 0; i < parameters.length && length <= Redaction.MAX_LENGTH; i++) {
+      Object value = parameters[i];
+      boolean hidden =
+          (redaction != null && redaction.hidesParameter(i, value))
+              || (value instanceof String string && Secrets.mentionedIn(string));
+      String text = hidden ? "?" : text(value);
+      redacted |= hidden;
       texts.add(text);
       length += String.valueOf(text).length() + 1;
     }
-    return texts;
+    line.flag("redacted", redacted);
+    line.flag("truncated", truncated || texts.size() < parameters.length);
+    if (!texts.isEmpty()) {
+      line.put("parameters", texts);
+    }
   }
 
-  private static String text(Object parameter) {
-    if (parameter instanceof byte[] bytes) {
-      return bytes.length > MAX_BINARY_BYTES
-          ? "(" + bytes.length + " bytes)"
-          : "0x" + HexFormat.of().formatHex(bytes);
-    }
-    String text = shortened(parameter.toString(), MAX_PARAMETER_LENGTH);
-    return parameter instanceof Number || !Redaction.mentionsSecret(text) ? text : "?";
+  private static @Nullable String text(@Nullable Object parameter) {
+    return switch (parameter) {
+      case null -> null;
+      case byte[] bytes when bytes.length > MAX_BINARY_BYTES -> "(" + bytes.length + " bytes)";
+      case byte[] bytes -> "0x" + HexFormat.of().formatHex(bytes);
+      case String _, Number _ -> shortened(parameter.toString(), MAX_PARAMETER_LENGTH);
+      default -> {
+        String text = shortened(parameter.toString(), MAX_PARAMETER_LENGTH);
+        yield Secrets.mentionedIn(text) ? "?" : text;
+      }
+    };
   }
 
   public static String shortened(String text, int maxLength) {

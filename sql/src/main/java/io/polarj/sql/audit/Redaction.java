@@ -10,60 +10,126 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Removes passwords from statements, token by token. Cutting the text at a password, as the process
- * list does, would let a client hide the rest of its statement behind one.
+ * A statement without its secrets and comments, made token by token. Cutting the text at a
+ * password, as the process list does, would let a client hide the rest of its statement behind one.
+ * A long statement loses the ends of its long tokens before it is cut, so that they cannot displace
+ * its clauses.
  */
 @NullMarked
 final class Redaction {
   static final int MAX_LENGTH = 64 << 10;
 
-  private static final List<String> MARKERS =
-      List.of("PASSW", "IDENTIFIED", "AUTHENTICATION_STRING", "AES_");
+  private static final int MAX_TOKEN_LENGTH = 256;
   private static final Set<String> BEFORE_PASSWORD = Set.of("BY", "AS", "REPLACE", "=");
 
-  /** The literals to replace with {@code ?}. */
+  /** The values to replace with {@code ?}. */
   enum Mask {
     /** For a valid account statement, whose other strings are names. */
     PASSWORDS,
+    /** Those of the secret {@link Terms}. */
+    SECRETS,
+    /** The same, but no numbers, which are lengths in DDL. */
+    SECRET_STRINGS,
+    /** As SECRETS, and the strings in the rows of an INSERT. */
+    ROWS,
     STRINGS,
     ALL
   }
 
-  private Redaction() {}
+  private record Token(
+      TokenKind kind, String text, boolean spaced, boolean afterPasswordWord, Terms.Term term) {}
 
-  /** Whether the text may have a password, its hash or a key, even within a string or comment. */
-  static boolean mentionsSecret(String text) {
-    String upper = text.toUpperCase(Locale.ROOT);
-    for (String marker : MARKERS) {
-      if (upper.contains(marker)) {
-        return true;
-      }
-    }
-    return false;
-  }
+  private final Mask mask;
+  private final List<Token> parameters = new ArrayList<>();
+  private final String text;
+  private boolean redacted;
+  private boolean truncated;
 
-  /** Also removes comments. Stops once the result exceeds {@link #MAX_LENGTH}. */
-  static String mask(String sql, LexerOptions options, Mask mask) {
-    StringBuilder text = new StringBuilder();
-    Lexer lexer = new Lexer(sql, options);
-    String previous = "";
-    int previousEnd = 0;
-    while (text.length() <= MAX_LENGTH && advance(lexer)) {
+  /** In a statement that has {@code failed}, a name in a value's place may be a misquoted value. */
+  Redaction(String sql, LexerOptions options, Mask mask, boolean failed) {
+    this.mask = mask;
+    StringBuilder kept = new StringBuilder();
+    boolean inValues = false;
+    for (Token token : scan(sql, new Lexer(sql, options))) {
       boolean hidden =
-          switch (lexer.kind()) {
-            case STRING, BYTES ->
-                mask != Mask.PASSWORDS
-                    || BEFORE_PASSWORD.contains(previous.toUpperCase(Locale.ROOT));
-            case INTEGER, DECIMAL, DOUBLE -> mask == Mask.ALL;
+          switch (token.kind) {
+            case STRING, BYTES -> hides(token, false);
+            case INTEGER, DECIMAL, DOUBLE -> hides(token, true);
+            case WORD, QUOTED_IDENTIFIER ->
+                failed && inValues && isName(token) && hides(token, false);
             default -> false;
           };
-      previous = hidden ? "?" : token(sql, lexer);
-      text.append(text.isEmpty() || lexer.start() == previousEnd ? "" : " ").append(previous);
+      inValues |= token.text.equals("(") || token.text.endsWith("=");
+      if (token.kind == TokenKind.PARAMETER) {
+        parameters.add(token);
+      }
+      redacted |= hidden;
+      kept.append(token.spaced ? " " : "").append(hidden ? "?" : token.text);
+    }
+    text = kept.toString();
+  }
+
+  private List<Token> scan(String sql, Lexer lexer) {
+    int maxTokenLength = sql.length() > MAX_LENGTH ? MAX_TOKEN_LENGTH : MAX_LENGTH;
+    Terms terms = new Terms(sql, mask == Mask.ROWS);
+    List<Token> tokens = new ArrayList<>();
+    String previous = "";
+    int previousEnd = 0;
+    boolean more = advance(lexer);
+    for (int length = 0; more && length < MAX_LENGTH; more = advance(lexer)) {
+      String token = token(sql, lexer, maxTokenLength);
+      boolean spaced = !tokens.isEmpty() && lexer.start() > previousEnd;
+      boolean afterPasswordWord =
+          mask == Mask.PASSWORDS && BEFORE_PASSWORD.contains(previous.toUpperCase(Locale.ROOT));
+      tokens.add(new Token(lexer.kind(), token, spaced, afterPasswordWord, terms.add(lexer)));
+      truncated |= lexer.end() - lexer.start() > maxTokenLength;
+      length += token.length() + (spaced ? 1 : 0);
+      previous = token;
       previousEnd = lexer.end();
     }
-    return text.toString();
+    truncated |= more;
+    boolean secretFollows = false;
+    for (; more && !secretFollows; more = advance(lexer)) {
+      secretFollows = Secrets.mentionedIn(sql, lexer.start(), lexer.end());
+    }
+    terms.finish(secretFollows);
+    return tokens;
+  }
+
+  private static boolean isName(Token word) {
+    return !Keywords.reserved(word.text.toUpperCase(Locale.ROOT));
+  }
+
+  private boolean hides(Token value, boolean number) {
+    Terms.Term term = value.term;
+    return switch (mask) {
+      case PASSWORDS -> !number && value.afterPasswordWord;
+      case SECRETS -> term.secret() || (!number && term.assignsVariable());
+      case SECRET_STRINGS, ROWS -> !number && (term.secret() || term.assignsVariable());
+      case STRINGS -> !number;
+      case ALL -> true;
+    };
+  }
+
+  /** A parameter beyond the cut is hidden, since nothing is known about its place. */
+  boolean hidesParameter(int index, @Nullable Object value) {
+    return index >= parameters.size() || hides(parameters.get(index), value instanceof Number);
+  }
+
+  String text() {
+    return text;
+  }
+
+  /** Whether a literal was replaced. */
+  boolean redacted() {
+    return redacted;
+  }
+
+  boolean truncated() {
+    return truncated;
   }
 
   /**
@@ -74,7 +140,7 @@ final class Redaction {
     List<String> keywords = new ArrayList<>();
     Lexer lexer = new Lexer(sql, LexerOptions.DEFAULT);
     while (keywords.size() < 2 && advance(lexer)) {
-      String word = token(sql, lexer).toUpperCase(Locale.ROOT);
+      String word = token(sql, lexer, MAX_TOKEN_LENGTH).toUpperCase(Locale.ROOT);
       if (!Keywords.contains(word)) {
         break;
       }
@@ -83,8 +149,13 @@ final class Redaction {
     return keywords;
   }
 
-  private static String token(String sql, Lexer lexer) {
-    return sql.substring(lexer.start(), Math.min(lexer.end(), lexer.start() + MAX_LENGTH + 1));
+  /** A shortened token keeps its last character, which may be a closing quote. */
+  private static String token(String sql, Lexer lexer, int maxLength) {
+    return lexer.end() - lexer.start() <= maxLength
+        ? sql.substring(lexer.start(), lexer.end())
+        : sql.substring(lexer.start(), lexer.start() + maxLength)
+            + "..."
+            + sql.charAt(lexer.end() - 1);
   }
 
   /** An unterminated string or comment ends the text. */

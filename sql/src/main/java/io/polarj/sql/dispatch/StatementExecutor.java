@@ -2,6 +2,9 @@ package io.polarj.sql.dispatch;
 
 import io.polarj.engine.error.EngineException;
 import io.polarj.platform.spill.SpillException;
+import io.polarj.sql.audit.AuditedStatement;
+import io.polarj.sql.audit.Footprint;
+import io.polarj.sql.audit.Secrets;
 import io.polarj.sql.bind.VirtualTableWrite;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
@@ -24,7 +27,6 @@ import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.StatementKind;
 import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.memory.Allocation;
-import io.polarj.sql.metadata.account.Passwords;
 import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.account.Resource;
 import io.polarj.sql.metadata.event.Event;
@@ -146,11 +148,12 @@ public final class StatementExecutor {
         () -> {
           session
               .audit()
-              .runsQuery(
+              .runsCommand(
                   "EVENT "
                       + Identifiers.quote(event.schema())
                       + "."
-                      + Identifiers.quote(event.name()));
+                      + Identifiers.quote(event.name()),
+                  Footprint.of("EVENT", Footprint.object("event", event.schema(), event.name())));
           programs.runEvent(event);
         });
   }
@@ -421,7 +424,10 @@ public final class StatementExecutor {
     return lastError;
   }
 
-  private static String shortened(String sql) {
-    return Passwords.redact(sql.length() <= 500 ? sql : sql.substring(0, 500) + "...");
+  /** For the server log. The text may not even parse, so a misquoted secret can be anywhere. */
+  private String shortened(String sql) {
+    return Secrets.mayOccurIn(sql, session.currentSchema())
+        ? "a " + StatementKind.of(sql, LexerOptions.DEFAULT) + " statement that may have a secret"
+        : AuditedStatement.shortened(sql, 500);
   }
 }

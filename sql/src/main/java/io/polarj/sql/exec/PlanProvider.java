@@ -2,8 +2,11 @@ package io.polarj.sql.exec;
 
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.error.EngineException;
+import io.polarj.sql.audit.Footprint;
 import io.polarj.sql.bind.Binder;
+import io.polarj.sql.bind.BoundInsert;
 import io.polarj.sql.bind.BoundStatement;
+import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.catalog.CatalogTables;
 import io.polarj.sql.catalog.system.InformationSchema;
 import io.polarj.sql.error.SqlError;
@@ -14,6 +17,7 @@ import io.polarj.sql.exec.statement.StatementPlanner;
 import io.polarj.sql.exec.statement.StatementTables;
 import io.polarj.sql.parse.ast.Outline;
 import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.parse.ast.Trees;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.value.type.ParameterContext;
 import io.polarj.sql.value.type.ParameterType;
@@ -46,12 +50,14 @@ final class PlanProvider {
   }
 
   BoundStatement bind(Statement statement, Session session, List<ParameterType> types) {
+    session.audit().binds(statement);
     return onCurrentCatalog(session, () -> binder.bind(statement, session, types));
   }
 
   /** Binds a statement whose parameters have no values yet. */
   PreparedStatementPlan prepare(
       Session session, Outline outline, Statement statement, int parameterCount) {
+    session.audit().binds(statement);
     long version = engine.catalog().version();
     Binder.Description description =
         onCurrentCatalog(session, () -> binder.describe(statement, session, parameterCount));
@@ -131,11 +137,13 @@ final class PlanProvider {
     long version = engine.catalog().version();
     for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
       BoundStatement bound = binding.get();
+      Footprint footprint = footprint(statement, bound, session);
+      session.audit().uses(footprint);
       try {
         if (StatementTables.lock(session, bound)) {
           HintEffects hints = HintEffects.of(statement, catalogTables, session);
           return planner.plan(
-              bound, session, parameters, new StatementPlanner.Origin(version, hints));
+              bound, session, parameters, new StatementPlanner.Origin(version, hints, footprint));
         }
       } catch (EngineException.TableChanged e) {
         // On a standby, DDL can arrive while the statement is planned.
@@ -145,6 +153,20 @@ final class PlanProvider {
       }
     }
     throw SqlError.TABLE_DEF_CHANGED.with();
+  }
+
+  private Footprint footprint(Statement statement, BoundStatement bound, Session session) {
+    String database = session.currentSchema();
+    return Footprint.ofPlan(
+        statement,
+        Trees.tableNames(statement).stream()
+            .filter(name -> name.schema() != null || database != null)
+            .map(name -> name.qualified(database))
+            .filter(name -> !catalogTables.virtual(name.schema()))
+            .filter(name -> engine.catalog().objects().hasView(name.schema(), name.name()))
+            .toList(),
+        bound.tables().stream().map(PolarTable::def).toList(),
+        bound instanceof BoundInsert insert ? insert.table().def() : null);
   }
 
   long cachedPlans() {

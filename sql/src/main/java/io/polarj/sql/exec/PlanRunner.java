@@ -64,6 +64,7 @@ final class PlanRunner {
       String sizeClasses = "";
       for (int attempt = 0; attempt <= PlanProvider.MAX_ATTEMPTS; ) {
         plan = source.plan(attempt > 0, sizeClasses);
+        session.audit().uses(plan.basis().footprint());
         if (plan.writes()) {
           requireWritable(session, plan);
         }

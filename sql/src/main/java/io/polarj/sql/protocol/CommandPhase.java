@@ -2,6 +2,7 @@ package io.polarj.sql.protocol;
 
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.audit.Footprint;
 import io.polarj.sql.dispatch.StatementExecutor;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
@@ -277,12 +278,21 @@ public final class CommandPhase implements AutoCloseable {
         String schema = clientCodec().decode(in.readRest());
         session
             .audit()
-            .command("USE " + Identifiers.quote(schema), () -> session.database().use(schema));
+            .command(
+                "USE " + Identifiers.quote(schema),
+                Footprint.of("USE", Footprint.object("database", schema)),
+                () -> session.database().use(schema));
         reply.ok(session, 0, 0, 0, "");
       }
       case FIELD_LIST -> {
         String table = in.readNulTerminated(clientCodec());
-        session.audit().command("DESCRIBE " + Identifiers.quote(table), () -> fieldList(table));
+        session
+            .audit()
+            .command(
+                "DESCRIBE " + Identifiers.quote(table),
+                Footprint.of(
+                    "SHOW COLUMNS", Footprint.object("table", session.currentSchema(), table)),
+                () -> fieldList(table));
       }
       case STATISTICS -> statistics();
       case REFRESH -> refresh(in.readByte());
@@ -292,6 +302,7 @@ public final class CommandPhase implements AutoCloseable {
             .audit()
             .command(
                 "KILL " + id,
+                Footprint.of("KILL"),
                 () -> session.services().sessions().kill(id, true, session.privileges()));
         reply.ok(session, 0, 0, 0, "");
       }
@@ -318,7 +329,7 @@ public final class CommandPhase implements AutoCloseable {
 
   private void requestDump(PacketReader in, boolean byGtid) {
     Runnable request = () -> dump = new BinlogDump(channel, reply, session, in, byGtid);
-    session.audit().command("BINLOG DUMP", request);
+    session.audit().command("BINLOG DUMP", Footprint.of("BINLOG DUMP"), request);
   }
 
   /** A failure closes the connection, because it no longer has an authenticated user. */

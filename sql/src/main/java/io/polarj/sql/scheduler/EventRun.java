@@ -129,10 +129,16 @@ final class EventRun implements ServedConnection, Runnable {
       new StatementExecutor(server.engine(), own).execute(event);
     } catch (SqlException e) {
       own.statistics().increment(StatusCounter.POLARJ_EVENTS_FAILED);
-      LOG.warn("event {} of {} failed with error {}: {}", id, definer, e.code(), e.getMessage());
+      LOG.warn("event {} of {} failed with error {}: {}", id, definer, e.code(), reason(e));
     } finally {
       end(own);
     }
+  }
+
+  private static String reason(SqlException error) {
+    return error.error() == SqlError.PARSE
+        ? "a syntax error in dynamic SQL, whose text may have a password"
+        : error.getMessage();
   }
 
   private void end(Session own) {

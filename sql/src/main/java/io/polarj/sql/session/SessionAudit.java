@@ -3,19 +3,22 @@ package io.polarj.sql.session;
 import io.polarj.sql.audit.AuditClass;
 import io.polarj.sql.audit.AuditLog;
 import io.polarj.sql.audit.AuditedStatement;
+import io.polarj.sql.audit.Footprint;
 import io.polarj.sql.audit.JsonLine;
+import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.LexerOptions;
-import io.polarj.sql.lex.StatementKind;
 import io.polarj.sql.metadata.account.AccountName;
+import io.polarj.sql.metadata.program.Routine;
 import io.polarj.sql.parse.MySqlParser;
-import io.polarj.sql.parse.ast.NamedCommand;
 import io.polarj.sql.parse.ast.Outline;
 import io.polarj.sql.parse.ast.SessionCommand;
 import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.parse.ast.Trees;
 import java.net.InetAddress;
-import java.util.regex.Pattern;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -30,16 +33,25 @@ public final class SessionAudit {
   /** A client chooses its user name before it has authenticated. */
   private static final int MAX_NAME_LENGTH = 256;
 
-  private static final Pattern SUBQUERY = Pattern.compile("(?i)select|table");
+  /** After these errors, parsing the text again would be futile or too costly. */
+  private static final List<ErrorCode> UNPARSED =
+      List.of(
+          SqlError.PARSE,
+          SqlError.QUERY_INTERRUPTED,
+          SqlError.QUERY_TIMEOUT,
+          SqlError.OUT_OF_RESOURCES);
 
   private static final class Running {
     final String sql;
     final @Nullable Running outer;
     final int depth;
-    @Nullable String database;
+    final @Nullable String database;
 
     /** Null until it is identified. */
     @Nullable AuditedStatement statement;
+
+    /** The text of a stored program's expression, which is a statement only if it reads a table. */
+    @Nullable String expression;
 
     boolean reserved;
     boolean refused;
@@ -134,32 +146,81 @@ public final class SessionAudit {
   public void runs(
       Statement tree, Outline outline, @Nullable Object[] parameters, @Nullable String database) {
     if (running != null) {
-      running.database = database;
-      identify(running, AuditedStatement.parsed(tree, outline, parameters));
+      identify(running, AuditedStatement.parsed(tree, outline, parameters, database));
     }
   }
 
-  /** The same for work of the class QUERY that has no syntax tree. */
+  /** The same for a query or DML statement that may have a cached plan, and then is not parsed. */
   public void runsQuery(String text) {
     if (running != null) {
-      identify(running, AuditedStatement.query(text, lexer()));
+      identify(running, new AuditedStatement(text, lexer(), running.database));
     }
   }
 
-  /** An expression of a stored program counts as a statement if it may read a table. */
+  /** The same for work that has no SQL text of its own. */
+  public void runsCommand(String text, Footprint footprint) {
+    runsQuery(text);
+    uses(footprint);
+  }
+
   public void evaluates(String expression) {
-    if (running != null
-        && running.statement == null
-        && log.records(AuditClass.QUERY)
-        && SUBQUERY.matcher(expression).find()) {
-      runsQuery(expression);
+    if (running != null && running.statement == null) {
+      running.expression = expression;
+    }
+  }
+
+  /** The running statement is about to resolve the names of a query or DML statement. */
+  public void binds(Statement statement) {
+    if (running == null) {
+      return;
+    }
+    if (isExpression(running) && !Trees.tableNames(statement).isEmpty()) {
+      identifyExpression(running);
+    }
+    if (running.statement != null) {
+      running.statement.binds(statement);
+    }
+  }
+
+  /** The running statement has a plan, which may be one of several. */
+  public void uses(Footprint footprint) {
+    if (running == null) {
+      return;
+    }
+    if (isExpression(running) && !footprint.objects().isEmpty()) {
+      identifyExpression(running);
+    }
+    if (running.statement != null) {
+      running.statement.uses(footprint);
+    }
+  }
+
+  private static boolean isExpression(Running step) {
+    return step.statement == null && step.expression != null;
+  }
+
+  private void identifyExpression(Running step) {
+    runsQuery(Objects.requireNonNull(step.expression));
+  }
+
+  /** The running statement calls a stored procedure or function. */
+  public void calls(Routine routine) {
+    if (running != null && running.statement != null) {
+      running.statement.calls(routine);
+    }
+  }
+
+  public void callsBuiltIn(List<String> arguments) {
+    if (running != null && running.statement != null) {
+      running.statement.callsBuiltIn(arguments);
     }
   }
 
   /** For a statement whose class depends on the objects that it names. Call it before its work. */
   public void reclassify(AuditClass type) {
     if (running != null && running.statement != null) {
-      identify(running, running.statement.as(type));
+      running.statement.type(type);
+      identify(running, running.statement);
     }
   }
 
@@ -236,10 +297,10 @@ public final class SessionAudit {
   }
 
   /** Runs a protocol command that does the work of a statement. */
-  public void command(String text, Runnable work) {
+  public void command(String text, Footprint footprint, Runnable work) {
     begin(text);
     try {
-      runsQuery(text);
+      runsCommand(text, footprint);
       work.run();
     } catch (RuntimeException | Error e) {
       end(e);
@@ -249,51 +310,47 @@ public final class SessionAudit {
   }
 
   private void record(Running ended, @Nullable SqlException error) {
+    if (ended.refused) {
+      return;
+    }
     AuditedStatement statement = error == null ? ended.statement : failed(ended, error);
     if (statement == null) {
       return;
     }
-    // The arguments of a routine that changes accounts are often passwords.
-    boolean secret =
-        ended.secret || (error != null && statement.tree() instanceof NamedCommand.Prepare);
-    if (ended.outer != null) {
-      ended.outer.secret |= secret || statement.type() == AuditClass.ACCOUNT;
-    }
     boolean internal = error == null && statement.tree() instanceof SessionCommand.Standby;
-    if (ended.refused || internal || !log.records(statement.type())) {
+    if (internal || !log.records(statement.type())) {
       return;
     }
-    JsonLine line = log.line(statement.type().label()).put(origin(ended.database));
+    JsonLine line = log.line(statement.type().label()).put(origin(statement.database()));
     if (ended.depth > 0) {
       line.put("depth", ended.depth);
     }
-    statement.describe(line, secret);
+    if (ended.secret) {
+      statement.hideValues();
+    }
+    AccountName self = session.security().loadedPrivileges().account();
+    statement.describe(line, self, error, ended.reserved || !log.congested());
     log.append(line.put("error", error == null ? 0 : error.code()), ended.reserved);
   }
 
   /** Null for a step of a stored program that is not a statement. */
   private @Nullable AuditedStatement failed(Running ended, SqlException error) {
     AuditedStatement known = ended.statement;
-    boolean syntaxError = error.error() == SqlError.PARSE;
-    if (ended.outer != null
-        || (known != null && (known.tree() != null || !syntaxError || parses(ended.sql)))) {
+    if (ended.outer != null || (known != null && known.understood())) {
       return known;
     }
-    return !syntaxError && StatementKind.of(ended.sql, lexer()).planned()
-        ? AuditedStatement.query(ended.sql, lexer())
-        : AuditedStatement.unparsed(ended.sql);
-  }
-
-  /**
-   * A valid query can fail with a syntax error after it has sent rows, as in a full-text search.
-   */
-  private boolean parses(String sql) {
-    try {
-      MySqlParser.parse(sql, session.variables().parserOptions());
-      return true;
-    } catch (SqlException | StackOverflowError _) {
-      return false;
+    // It may have been rejected before it was parsed, or while it was being prepared.
+    if (UNPARSED.stream().noneMatch(code -> code == error.error())) {
+      try {
+        MySqlParser.Parsed parsed =
+            MySqlParser.parse(ended.sql, session.variables().parserOptions());
+        return AuditedStatement.parsed(
+            parsed.statement(), parsed.outline(), new Object[0], ended.database);
+      } catch (SqlException | StackOverflowError | OutOfMemoryError _) {
+        return AuditedStatement.unparsed(ended.sql, ended.database);
+      }
     }
+    return AuditedStatement.unparsed(ended.sql, ended.database);
   }
 
   private JsonLine line(String event, @Nullable String user) {

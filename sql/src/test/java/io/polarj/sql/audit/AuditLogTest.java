@@ -21,6 +21,8 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The audit log's lines, buffer and files. */
 @NullMarked
@@ -126,6 +128,32 @@ final class AuditLogTest {
       audit.flush();
     }
     assertThat(audit.unsyncedBytes).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 5})
+  void gapsCoverEveryRecordBeforeAFailedSync(int failures) throws IOException {
+    List<JsonNode> written = new ArrayList<>();
+    for (int period = 1; period <= 40; period++) {
+      audit.nanos = period * 1_000_000L;
+      if (period == 11) {
+        audit.failingSyncs = failures;
+      }
+      log.append(line(period, 0), false);
+      written.addAll(audit.flush());
+      assertThat(log.failing()).isEqualTo(period >= 20 && period < 20 + failures);
+    }
+    List<JsonNode> gaps = written.stream().filter(record -> record.has("unsynced")).toList();
+    assertThat(TestAudit.show(gaps, "event", "since"))
+        .hasSize(Math.min(failures, 2))
+        .containsOnly("gap 1970-01-01T00:00:00.010Z");
+    assertThat(gaps.getLast().get("unsynced").asInt()).isGreaterThanOrEqualTo(10 + failures - 1);
+  }
+
+  @Test
+  void noRecordIsLostForItsOwnSize() throws IOException {
+    log.append(line(1, AuditLog.BUFFER_BYTES + 1), false);
+    assertThat(TestAudit.show(audit.flush(), "number")).containsExactly("1");
   }
 
   @Test

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.polarj.platform.clock.Clock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.SyncFailedException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,7 @@ public final class TestAudit implements AuditSink, Clock {
   public boolean full;
   volatile long nanos;
   int unsyncedBytes;
+  int failingSyncs;
   private final AuditWriter writer;
   private final ByteArrayOutputStream disk = new ByteArrayOutputStream();
 
@@ -80,7 +82,11 @@ public final class TestAudit implements AuditSink, Clock {
   }
 
   @Override
-  public void sync() {
+  public void sync() throws SyncFailedException {
+    if (failingSyncs > 0) {
+      failingSyncs--;
+      throw new SyncFailedException("Input/output error");
+    }
     unsyncedBytes = 0;
   }
 

@@ -4,29 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.Unpooled;
-import io.polarj.platform.clock.SystemClock;
 import io.polarj.sql.audit.AuditLog.OnFailure;
-import io.polarj.sql.audit.TestAudit;
-import io.polarj.sql.exec.ServerInfo;
-import io.polarj.sql.exec.SqlEngine;
-import io.polarj.sql.metadata.variable.GlobalVariables;
-import io.polarj.sql.protocol.auth.Accounts;
-import io.polarj.sql.protocol.auth.AuthPlugin;
 import io.polarj.sql.scheduler.EventScheduler;
-import io.polarj.sql.session.SessionRegistry;
-import io.polarj.sql.session.SessionServices;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Random;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,73 +25,6 @@ final class AuditTest {
   private static final long SEED = Long.getLong("polarj.seed", 1);
 
   @AutoClose private static ServerFixture fixture;
-
-  /** A server with its own audit log on the fixture's database, and a session of root. */
-  private static final class Node implements AutoCloseable {
-    final TestAudit audit;
-    final SessionRegistry sessions;
-    final MySqlServer server;
-    final int port;
-    final RawClient root;
-
-    Node(String classes, OnFailure onFailure, String... setup) throws IOException {
-      audit = new TestAudit(classes, onFailure);
-      sessions = new SessionRegistry(audit.log);
-      server =
-          new MySqlServer(
-              new ServerContext(
-                  new SessionServices(
-                      fixture.engine, new GlobalVariables(), sessions, SystemClock.INSTANCE, 0),
-                  new SqlEngine(fixture.engine, ServerInfo.NONE),
-                  Accounts.of(Map.of("root", "", "ann", "secret")),
-                  AuthPlugin.NATIVE,
-                  null,
-                  null));
-      port = server.listen(new Listener("127.0.0.1", 0, false));
-      root = RawClient.connect(port);
-      for (String sql : setup) {
-        root.run(sql);
-      }
-      audit.flush();
-    }
-
-    List<String> records(String... fields) throws IOException {
-      return TestAudit.show(audit.flush(), fields);
-    }
-
-    /** Runs the statements as root, and returns all records since the previous call. */
-    List<String> after(String... statements) throws IOException {
-      for (String sql : statements) {
-        root.query(sql);
-      }
-      return records("depth", "event", "statement", "parameters", "error");
-    }
-
-    /** Logs in without a password, disconnects, and returns the error code. */
-    int logIn(byte[] user) throws IOException {
-      int before = sessions.size();
-      try (RawClient client = new RawClient(new Socket(InetAddress.getLoopbackAddress(), port))) {
-        client.read();
-        client.send(1, RawClient.login(0).writerIndex(32).writeBytes(user).writeZero(3));
-        return client.reply().error();
-      } finally {
-        awaitSessions(before);
-      }
-    }
-
-    void awaitSessions(int count) {
-      Awaitility.await()
-          .atMost(Duration.ofMinutes(1))
-          .pollInterval(Duration.ofMillis(2))
-          .until(() -> sessions.size() == count);
-    }
-
-    @Override
-    public void close() throws IOException {
-      root.close();
-      server.close();
-    }
-  }
 
   @BeforeAll
   static void start(@TempDir Path directory) throws IOException {
@@ -124,7 +43,7 @@ final class AuditTest {
 
   @Test
   void loginsAreRecordedHoweverTheyEnd() throws IOException {
-    try (Node node = new Node("login", OnFailure.DROP)) {
+    try (AuditedNode node = new AuditedNode(fixture, "login", OnFailure.DROP)) {
       node.logIn("app".getBytes(UTF_8));
       node.logIn("ann".getBytes(UTF_8));
       try (RawClient client = RawClient.connect(node.port)) {
@@ -156,7 +75,7 @@ final class AuditTest {
 
   @Test
   void textAndPreparedStatementsAreRecordedOnce() throws Exception {
-    try (Node node = new Node("query,ddl", OnFailure.DROP)) {
+    try (AuditedNode node = new AuditedNode(fixture, "query,ddl", OnFailure.DROP)) {
       node.root.query("DO 1; DROP TABLE missing; DO 3");
       node.root.reply();
       assertThat(node.after()).containsExactly("query DO 1 0", "ddl DROP TABLE missing 1051");
@@ -165,7 +84,7 @@ final class AuditTest {
               node.after("PREPARE s FROM 'SELECT ?, ?'", "SET @a = 'x'", "EXECUTE s USING @a, @b"))
           .containsExactly(
               "query PREPARE s FROM 'SELECT ?, ?' 0",
-              "query SET @a = 'x' 0",
+              "query SET @a = ? 0",
               "query SELECT ?, ? [\"x\",null] 0");
 
       int id = node.root.prepare("DELETE FROM t WHERE n = ?");
@@ -191,8 +110,9 @@ final class AuditTest {
 
   @Test
   void malformedAndDeniedStatementsAreRecorded() throws IOException {
-    try (Node node =
-            new Node(
+    try (AuditedNode node =
+            new AuditedNode(
+                fixture,
                 "query,ddl,account",
                 OnFailure.DROP,
                 "CREATE USER limited WITH MAX_QUERIES_PER_HOUR 3",
@@ -225,8 +145,9 @@ final class AuditTest {
 
   @Test
   void storedProgramsAreRecordedUnderTheirDefiner() throws IOException {
-    try (Node node =
-            new Node(
+    try (AuditedNode node =
+            new AuditedNode(
+                fixture,
                 "query",
                 OnFailure.DROP,
                 "CREATE TABLE fired (n INT)",
@@ -251,8 +172,9 @@ final class AuditTest {
 
   @Test
   void ddlAndAccountChangesAreRecordedInAnyDisguise() throws IOException {
-    try (Node node =
-        new Node("ddl,account", OnFailure.DROP, "CREATE PROCEDURE indirect() EXECUTE s")) {
+    try (AuditedNode node =
+        new AuditedNode(
+            fixture, "ddl,account", OnFailure.DROP, "CREATE PROCEDURE indirect() EXECUTE s")) {
       assertThat(
               node.after(
                   "SELECT 1",
@@ -303,7 +225,7 @@ final class AuditTest {
     List<String> separators = List.of(" ", " ", "\n", "/**/", " -- '\n", " /*!50000 */ ");
     List<String> modes = List.of("", "ANSI_QUOTES", "NO_BACKSLASH_ESCAPES");
     Random random = new Random(SEED);
-    try (Node node = new Node("all", OnFailure.DROP)) {
+    try (AuditedNode node = new AuditedNode(fixture, "all", OnFailure.DROP)) {
       for (int i = 0; i < 1000; i++) {
         List<String> words = new ArrayList<>(List.of(pick(random, forms).split(" ")));
         int typo = random.nextInt(2 * words.size());
@@ -332,8 +254,9 @@ final class AuditTest {
 
   @Test
   void passwordsThatArePassedAsValuesAreRedacted() throws IOException {
-    try (Node node =
-        new Node(
+    try (AuditedNode node =
+        new AuditedNode(
+            fixture,
             "all",
             OnFailure.DROP,
             "SET @p = 'qzx'",
@@ -365,7 +288,7 @@ final class AuditTest {
   @Test
   void noStatementOrUserNameForgesARecord() throws IOException {
     Random random = new Random(SEED);
-    try (Node node = new Node("all", OnFailure.DROP)) {
+    try (AuditedNode node = new AuditedNode(fixture, "all", OnFailure.DROP)) {
       for (int i = 0; i < 60; i++) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         random.ints(20, 1, 256).filter(c -> c != '*').forEach(text::write);
@@ -388,9 +311,13 @@ final class AuditTest {
 
   @Test
   void aFullDiskRefusesClientsButNotAdministrators() throws IOException {
-    try (Node node =
-            new Node(
-                "all", OnFailure.REFUSE, "CREATE TABLE refused (n INT)", "CREATE USER exempt");
+    try (AuditedNode node =
+            new AuditedNode(
+                fixture,
+                "all",
+                OnFailure.REFUSE,
+                "CREATE TABLE refused (n INT)",
+                "CREATE USER exempt");
         RawClient app = RawClient.connect(node.port, "app", "test")) {
       node.audit.full = true;
       assertThat(node.after()).isEmpty();
@@ -411,7 +338,8 @@ final class AuditTest {
   @Test
   void aFullDiskRefusesNothingThatMayBeDroppedOrIsNotAudited() throws IOException {
     for (OnFailure policy : OnFailure.values()) {
-      try (Node node = new Node(policy == OnFailure.DROP ? "all" : "login,ddl", policy);
+      try (AuditedNode node =
+              new AuditedNode(fixture, policy == OnFailure.DROP ? "all" : "login,ddl", policy);
           RawClient app = RawClient.connect(node.port, "app", "test")) {
         node.audit.full = true;
         node.audit.flush();

@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -136,7 +137,18 @@ class StatisticsTest {
         "CREATE USER u IDENTIFIED /* */ BY 'hidden'");
     assertThatThrownBy(() -> run("CREATE USER u IDENTIFIE BY hidden"))
         .isInstanceOf(SQLException.class);
+    for (String failing :
+        List.of(
+            "CALL missing('hidden')",
+            "CALL missing(unquoted)",
+            "SET PASWORD = unquoted",
+            "PREPARE s FROM 'CALL missing(''hidden'''",
+            "INSERT INTO mysql.user VALUES ('%', 'u', 'hidden')")) {
+      assertThatThrownBy(() -> run(failing)).isInstanceOf(SQLException.class);
+    }
     run(
+        "DO AES_ENCRYPT('text', 'hidden')",
+        "SET @p = 'hidden'",
         "SET @password = 'hidden'",
         "SET min_examined_row_limit = 4",
         "SELECT 'small' FROM t",
@@ -145,7 +157,7 @@ class StatisticsTest {
     assertThat(log)
         .content()
         .contains("Rows_sent: 1  Rows_examined: 3\nuse test;", "visible\n # Time", "BY <secret>;")
-        .doesNotContain("fast", "hidden", "small", "disabled");
+        .doesNotContain("fast", "hidden", "unquoted", "small", "disabled");
     assertThat(status("SESSION")).doesNotContainEntry("Slow_queries", "0");
     assertThat(server.services.sessions().statistics().digests().top(100).toString())
         .doesNotContain("visible", "hidden");

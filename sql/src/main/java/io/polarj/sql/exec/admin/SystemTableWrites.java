@@ -113,9 +113,6 @@ public final class SystemTableWrites {
       ResultSink sink) {
     GrantTable grants = GrantTable.of(table);
     if (grants != null) {
-      if (inserts && grants == GrantTable.USER) {
-        session.audit().hideValues();
-      }
       session.audit().reclassify(AuditClass.ACCOUNT);
       sink.ok(new GrantTableWrites(engine, session).change(grants, inserts, statement), 0, "");
     } else if (inserts && isLoadable(table)) {

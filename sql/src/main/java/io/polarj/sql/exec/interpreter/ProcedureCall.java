@@ -41,6 +41,7 @@ final class ProcedureCall {
     if (routine == null) {
       throw SqlError.SP_DOES_NOT_EXIST.with("PROCEDURE", name);
     }
+    session.audit().calls(routine);
     this.frame = new Frame(Programs.of(routine), routine, session);
   }
 
@@ -65,6 +66,7 @@ final class ProcedureCall {
   }
 
   private void passArguments(Object[] bound) {
+    session.audit().hideValues(); // An argument that reads a table gets a record of its own.
     int position = 0;
     for (int i = 0; i < arguments.size(); i++) {
       ProgramCommand.Argument argument = arguments.get(i);

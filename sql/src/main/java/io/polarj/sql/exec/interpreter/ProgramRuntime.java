@@ -114,6 +114,7 @@ public final class ProgramRuntime implements StoredPrograms {
       arguments.add(Values.toText(value instanceof TypedValue typed ? typed.value() : value));
       position += argument.parameterCount();
     }
+    session.audit().callsBuiltIn(arguments);
     engine.ddl().call(session, procedure, arguments, engine.views(), results(sink));
     sink.ok(0, 0, "");
   }
@@ -164,6 +165,7 @@ public final class ProgramRuntime implements StoredPrograms {
     if (activeCalls(function) > 0) {
       throw SqlError.SP_NO_RECURSION.with();
     }
+    session.audit().calls(function);
     Program program = Programs.of(function);
     try (Frame frame = new Frame(program, function, session)) {
       for (int i = 0; i < arguments.length; i++) {

@@ -1,6 +1,7 @@
 package io.polarj.sql.exec.statement;
 
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.audit.Footprint;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.plan.estimate.StatisticsUsed;
@@ -26,6 +27,7 @@ public interface StatementPlan extends Explainable {
       List<Expr> pastTimes,
       Set<Long> tablesForUpdate,
       HintEffects hints,
+      Footprint footprint,
       List<SubQueryPlan> subQueries,
       boolean locksReads,
       List<Expr> narrowedConstants,

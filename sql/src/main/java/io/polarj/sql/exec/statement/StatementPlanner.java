@@ -6,6 +6,7 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.audit.Footprint;
 import io.polarj.sql.bind.Binder;
 import io.polarj.sql.bind.BoundAssignment;
 import io.polarj.sql.bind.BoundDelete;
@@ -76,7 +77,7 @@ public final class StatementPlanner {
   private static final int MOVED_ROWS_READ_AHEAD = 1000;
 
   /** {@code catalogVersion}: the catalog's version before the statement was bound. */
-  public record Origin(long catalogVersion, HintEffects hints) {}
+  public record Origin(long catalogVersion, HintEffects hints, Footprint footprint) {}
 
   private final Engine engine;
   private final InformationSchema informationSchema;
@@ -126,6 +127,7 @@ public final class StatementPlanner {
         context.pastTimes(),
         bound.tablesForUpdate(),
         origin.hints(),
+        origin.footprint(),
         context.subQueryPlans(),
         context.locking().locksReads(),
         bound.narrowedConstants().stream().map(node -> expression(node, context)).toList(),

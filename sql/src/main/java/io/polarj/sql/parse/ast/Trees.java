@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 
@@ -26,6 +27,27 @@ public final class Trees {
         .filter(TableReference.class::isInstance)
         .map(TableReference.class::cast)
         .toList();
+  }
+
+  /** The names that a query or DML statement uses as tables, including common table expressions. */
+  public static List<TableName> tableNames(Statement statement) {
+    Stream<? extends SqlIdentifier> names =
+        switch (statement) {
+          case Statement.Query query -> tables(query.node()).stream();
+          case Statement.Dml dml when dml.node() instanceof MySqlInsert insert ->
+              Stream.concat(
+                  Stream.of((SqlIdentifier) insert.getTargetTable()), tables(insert).stream());
+          case Statement.Dml dml -> tables(dml.node()).stream();
+          default -> Stream.empty();
+        };
+    return statement instanceof Statement.Explain explain
+        ? tableNames(explain.statement())
+        : names.map(Trees::tableName).distinct().toList();
+  }
+
+  private static TableName tableName(SqlIdentifier name) {
+    int parts = name.names.size();
+    return new TableName(parts > 1 ? name.names.get(parts - 2) : null, name.names.getLast());
   }
 
   private static Stream<SqlNode> children(SqlNode node) {

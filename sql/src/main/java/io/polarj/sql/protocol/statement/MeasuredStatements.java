@@ -1,5 +1,6 @@
 package io.polarj.sql.protocol.statement;
 
+import io.polarj.sql.audit.Secrets;
 import io.polarj.sql.dispatch.StatementExecutor;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.LexerOptions;
@@ -124,11 +125,13 @@ public final class MeasuredStatements {
     VariableValues globals = session.services().globals().values();
     if (globals.get(SlowLogVariables.ENABLED)) {
       Instant now = Instant.ofEpochMilli(millis);
+      StatementDigest logged =
+          failed && Secrets.mayOccurIn(sql, digest.schema()) ? digest.withoutNames() : digest;
       node.slowLog()
           .append(
               Path.of(globals.get(SlowLogVariables.FILE)),
               new SlowQueryLog.Entry(
-                  now, client.id(), client.user(), client.host(), sql, digest, cost));
+                  now, client.id(), client.user(), client.host(), sql, logged, cost));
     }
   }
 }

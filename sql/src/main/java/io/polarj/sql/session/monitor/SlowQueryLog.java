@@ -1,6 +1,7 @@
 package io.polarj.sql.session.monitor;
 
 import io.polarj.platform.disk.PrivateFiles;
+import io.polarj.sql.audit.Secrets;
 import io.polarj.sql.lex.Identifiers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +12,6 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +23,6 @@ public final class SlowQueryLog {
   static final long DEFAULT_MAX_BYTES = 64L << 20;
   private static final Logger LOG = LoggerFactory.getLogger(SlowQueryLog.class);
   private static final int MAX_STATEMENT_LENGTH = 64 << 10;
-  private static final Pattern SENSITIVE = Pattern.compile("(?i)password|identified");
   private static final DateTimeFormatter TIME =
       new DateTimeFormatterBuilder().appendInstant(6).toFormatter(Locale.ROOT);
 
@@ -96,7 +95,7 @@ public final class SlowQueryLog {
   }
 
   private static String statement(Entry entry) {
-    if (SENSITIVE.matcher(entry.sql()).find()
+    if (Secrets.mayOccurIn(entry.sql(), entry.digest().schema())
         || entry.digest().hasPassword()
         || entry.digest().equals(StatementDigest.SYNTAX_ERROR)) {
       return entry.digest().text();

@@ -134,6 +134,13 @@ public record StatementDigest(String schema, String text, StatusCounter command)
     };
   }
 
+  /** For a failed statement, in which an unquoted secret would be a name. */
+  public StatementDigest withoutNames() {
+    return equals(SYNTAX_ERROR) || hasPassword()
+        ? this
+        : new StatementDigest(schema, text.split(" ", 2)[0] + " <secret>", command);
+  }
+
   boolean hasPassword() {
     return text.endsWith("<secret>");
   }

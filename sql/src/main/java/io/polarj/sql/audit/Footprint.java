@@ -1,0 +1,75 @@
+package io.polarj.sql.audit;
+
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.lex.Identifiers;
+import io.polarj.sql.parse.ast.MySqlInsert;
+import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.parse.ast.TableName;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a statement does, and to which objects. A cached plan keeps it, because the plan's later
+ * executions have no syntax tree.
+ *
+ * @param objects each with its kind, as {@code table shop.orders}
+ * @param storesSecrets whether it inserts into a secret column that its text does not name
+ */
+@NullMarked
+public record Footprint(String action, List<String> objects, boolean storesSecrets) {
+  /** Longer than the name of any object that can exist. */
+  private static final int MAX_NAME_LENGTH = 320;
+
+  private static final Pattern PLAIN_NAME = Pattern.compile("[\\w$]+");
+
+  public static Footprint of(String action, String... objects) {
+    return new Footprint(action, List.of(objects), false);
+  }
+
+  /**
+   * The footprint of a query or DML statement that has been bound.
+   *
+   * @param tables those that the binder has resolved, also within views
+   * @param target the table of an INSERT or REPLACE
+   */
+  public static Footprint ofPlan(
+      Statement statement,
+      List<TableName> views,
+      List<TableDef> tables,
+      @Nullable TableDef target) {
+    Stream<TableName> names =
+        Stream.concat(Stream.ofNullable(target), tables.stream())
+            .map(table -> new TableName(table.schema(), table.name()));
+    return new Footprint(
+        Actions.of(statement),
+        Stream.concat(names, views.stream())
+            .map(name -> object("table", name.schema(), name.name()))
+            .distinct()
+            .toList(),
+        target != null
+            && statement instanceof Statement.Dml dml
+            && dml.node() instanceof MySqlInsert insert
+            && (Secrets.mentionedIn(target.name())
+                || (insert.getTargetColumnList() == null
+                    && target.columns().stream()
+                        .anyMatch(column -> Secrets.mentionedIn(column.name())))));
+  }
+
+  /** An object with a qualified name. Null parts are left out. */
+  public static String object(String kind, @Nullable String... parts) {
+    StringBuilder text = new StringBuilder(kind);
+    char separator = ' ';
+    for (String part : parts) {
+      if (part != null) {
+        String name = AuditedStatement.shortened(part, MAX_NAME_LENGTH);
+        text.append(separator);
+        text.append(PLAIN_NAME.matcher(name).matches() ? name : Identifiers.quote(name));
+        separator = '.';
+      }
+    }
+    return text.toString();
+  }
+}
