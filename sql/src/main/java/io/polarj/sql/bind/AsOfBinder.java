@@ -31,7 +31,7 @@ final class AsOfBinder {
   /** The time of the reference's clause, or else the session's. Null for the current rows. */
   @Nullable AsOf bind(PolarTable table) {
     boolean hasHistory = !table.virtual() && Store.of(table.def()).has(Capability.HISTORY);
-    SqlNode time = table.asOfClause();
+    SqlNode time = table.modifiers().asOf();
     if (time == null) {
       String ofSession = bind.session.variable(QueryVariables.AS_OF_TIMESTAMP);
       if (ofSession.isEmpty() || !hasHistory) {
@@ -42,7 +42,7 @@ final class AsOfBinder {
     if (!hasHistory) {
       throw misuse(table, "a temporary or system table");
     }
-    if (table.lockingClause() != null) {
+    if (table.modifiers().lock() != null) {
       throw misuse(table, "a locking clause");
     }
     return shared(table.def(), constant(time));
@@ -50,7 +50,7 @@ final class AsOfBinder {
 
   /** The error for a use that needs the current rows of the table. */
   static RuntimeException misuse(PolarTable table, String use) {
-    Object source = table.asOfClause() == null ? QueryVariables.AS_OF_TIMESTAMP : "AS OF";
+    Object source = table.modifiers().asOf() == null ? QueryVariables.AS_OF_TIMESTAMP : "AS OF";
     return SqlError.WRONG_USAGE.with(source, use);
   }
 

@@ -82,10 +82,10 @@ final class BindSession {
   /** The table as a name in FROM refers to it. */
   PolarTable reference(PolarTable table, SqlIdentifier name) {
     PolarTable referenced = table.referencedBy(name);
-    PartitionNames.leaves(table.def(), referenced.partitions());
+    PartitionNames.leaves(table.def(), referenced.modifiers().partitions());
     validator.extensions().table(referenced);
     referenced = referenced.at(times.bind(referenced));
-    if (referenced.asOf() != null || (referenced.lockingClause() != null && !table.virtual())) {
+    if (referenced.asOf() != null || (referenced.modifiers().lock() != null && !table.virtual())) {
       references.add(referenced);
     }
     return referenced;

@@ -32,14 +32,14 @@ public sealed interface BoundStatement
   }
 
   default boolean hasLockingClause() {
-    return tables().stream().anyMatch(table -> table.lockingClause() != null);
+    return tables().stream().anyMatch(table -> table.modifiers().lock() != null);
   }
 
   /** The ids of the tables that are read FOR UPDATE. */
   default Set<Long> tablesForUpdate() {
     return tables().stream()
-        .filter(table -> table.lockingClause() != null)
-        .filter(table -> table.lockingClause().lock() == LockMode.EXCLUSIVE)
+        .filter(table -> table.modifiers().lock() != null)
+        .filter(table -> table.modifiers().lock().lock() == LockMode.EXCLUSIVE)
         .map(table -> table.def().id())
         .collect(Collectors.toUnmodifiableSet());
   }

@@ -325,7 +325,7 @@ final class HintResolver {
       if (reference == null) {
         warn(SqlError.HINT_UNRESOLVED_NAME, text(table), hint.name());
       } else if (decide(hint, new Subject(table.block(), table.alias(), access.name()))) {
-        reference.accessHints().add(parsed);
+        reference.modifiers(reference.modifiers().plus(parsed));
         indexHints.add(new StatementHints.IndexNames(reference, text(table), parsed));
       }
     }

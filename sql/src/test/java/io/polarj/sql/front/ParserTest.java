@@ -88,7 +88,7 @@ class ParserTest {
             BindTest.bind("SELECT SQL_CALC_FOUND_ROWS k FROM sbtest1 LIMIT 1 FOR UPDATE NOWAIT");
     assertThat(query.calcFoundRows()).isTrue();
     var scan = RelOptUtil.findAllTables(query.rel()).getFirst();
-    assertThat(scan.unwrap(PolarTable.class).lockingClause().onConflict())
+    assertThat(scan.unwrap(PolarTable.class).modifiers().lock().onConflict())
         .isEqualTo(LockWait.NOWAIT);
   }
 

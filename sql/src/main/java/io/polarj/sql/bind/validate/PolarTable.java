@@ -2,13 +2,9 @@ package io.polarj.sql.bind.validate;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.polarj.engine.api.LockMode;
-import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.parse.ast.AccessHint;
-import io.polarj.sql.parse.ast.IndexHint;
-import io.polarj.sql.parse.ast.TableHints;
+import io.polarj.sql.parse.ast.TableModifiers;
 import io.polarj.sql.parse.ast.TableReference;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.ArrayList;
@@ -23,7 +19,6 @@ import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.sql.SqlAccessType;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.validate.SqlModality;
 import org.apache.calcite.sql.validate.SqlMonotonicity;
 import org.apache.calcite.sql2rel.InitializerContext;
@@ -42,7 +37,7 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
   private final TableDef def;
   private final boolean virtual;
   private final List<String> names;
-  private final TableReference reference;
+  private final TableModifiers modifiers;
   private final ViewAccess viewAccess;
   private final String alias;
   private final AsOf asOf;
@@ -53,19 +48,19 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
     this.names = names;
     this.def = def;
     this.virtual = virtual;
-    this.reference = null;
+    this.modifiers = TableModifiers.NONE;
     this.viewAccess = null;
     this.alias = def.name();
     this.asOf = null;
   }
 
   private PolarTable(
-      PolarTable table, TableReference reference, ViewAccess viewAccess, String alias, AsOf asOf) {
+      PolarTable table, TableModifiers modifiers, ViewAccess viewAccess, String alias, AsOf asOf) {
     super(null, table.def.name(), table.getRowType());
     this.names = table.names;
     this.def = table.def;
     this.virtual = table.virtual;
-    this.reference = reference;
+    this.modifiers = modifiers;
     this.viewAccess = viewAccess;
     this.alias = alias;
     this.asOf = asOf;
@@ -73,11 +68,11 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
 
   /** This table as the target of a statement that names a view. */
   public PolarTable through(ViewAccess access) {
-    return new PolarTable(this, reference, access, alias, asOf);
+    return new PolarTable(this, modifiers, access, alias, asOf);
   }
 
   public PolarTable as(String newAlias) {
-    return new PolarTable(this, reference, viewAccess, newAlias, asOf);
+    return new PolarTable(this, modifiers, viewAccess, newAlias, asOf);
   }
 
   public String alias() {
@@ -89,16 +84,15 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
     return viewAccess;
   }
 
-  /** This table with the locking clause and index hints of a name in FROM. */
+  /** This table with the modifiers of a name in FROM. */
   public PolarTable referencedBy(SqlIdentifier name) {
     return name instanceof TableReference written
-        ? new PolarTable(this, written, viewAccess, alias, asOf)
+        ? new PolarTable(this, written.modifiers(), viewAccess, alias, asOf)
         : this;
   }
 
-  /** The expression of AS OF on this reference or on a view that contains it, or null. */
-  public SqlNode asOfClause() {
-    return reference == null ? null : reference.asOf();
+  public TableModifiers modifiers() {
+    return modifiers;
   }
 
   /** Null if the current rows are read. */
@@ -107,26 +101,12 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
   }
 
   public PolarTable at(AsOf time) {
-    return time == asOf ? this : new PolarTable(this, reference, viewAccess, alias, time);
-  }
-
-  /** The mode of the locking clause, or null if there is none. */
-  public ReadMode lockingClause() {
-    return reference == null ? null : reference.lock();
-  }
-
-  /** The lock that the enclosing stored program needs on this table. */
-  public LockMode programLock() {
-    return reference == null ? LockMode.NONE : reference.programLock();
-  }
-
-  public List<IndexHint> indexHints() {
-    return reference == null ? List.of() : reference.indexHints();
+    return time == asOf ? this : new PolarTable(this, modifiers, viewAccess, alias, time);
   }
 
   /** The first name in USE, FORCE or IGNORE INDEX that no visible index has. */
   public Optional<String> unknownHintedIndex() {
-    return indexHints().stream()
+    return modifiers.indexHints().stream()
         .flatMap(hint -> hint.indexes().stream())
         .filter(name ->
             def.indexes().stream()
@@ -135,22 +115,9 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
         .findFirst();
   }
 
-  /** The names in the PARTITION clause. */
-  public List<String> partitions() {
-    return reference == null ? List.of() : reference.partitions();
-  }
-
   /** The leaves of the PARTITION clause, or null if there is none. */
   public BitSet namedLeaves() {
-    return PartitionNames.leaves(def, partitions());
-  }
-
-  public List<AccessHint> accessHints() {
-    return reference == null ? List.of() : reference.accessHints();
-  }
-
-  public TableHints hints() {
-    return reference == null ? TableHints.NONE : reference.hints();
+    return PartitionNames.leaves(def, modifiers.partitions());
   }
 
   private static RelDataType rowType(TableDef def, RelDataTypeFactory types) {
@@ -183,12 +150,12 @@ public final class PolarTable extends RelOptAbstractTable implements Prepare.Pre
   /** Calcite takes scans with equal names for equal, so this includes all that selects rows. */
   @Override
   public List<String> getQualifiedName() {
-    if (asOf == null && partitions().isEmpty()) {
+    if (asOf == null && modifiers.partitions().isEmpty()) {
       return names;
     }
     List<String> parts = new ArrayList<>(names);
     parts.add(asOf == null ? "current" : "past " + asOf.ordinal());
-    parts.addAll(partitions());
+    parts.addAll(modifiers.partitions());
     return parts;
   }
 

@@ -48,10 +48,10 @@ final class Rewriter extends SqlShuttle {
     if (id instanceof TableReference table && !commonTables.reference(id)) {
       return views.apply(table, this);
     }
-    if (id instanceof TableReference common && !common.partitions().isEmpty()) {
+    if (id instanceof TableReference common && !common.modifiers().partitions().isEmpty()) {
       throw PartitionError.PARTITION_CLAUSE_ON_NONPARTITIONED.with();
     }
-    if (id instanceof TableReference common && common.asOf() != null) {
+    if (id instanceof TableReference common && common.modifiers().asOf() != null) {
       throw SqlError.WRONG_USAGE.with("AS OF", "a common table expression");
     }
     return id.clone(id.getParserPosition());

@@ -50,6 +50,6 @@ public record Updatability(MySqlValidator validator) {
     PolarTable table = source instanceof SqlIdentifier name ? validator.table(name) : null;
     return table != null
         && !table.virtual()
-        && !(source instanceof TableReference reference && reference.asOf() != null);
+        && !(source instanceof TableReference reference && reference.modifiers().asOf() != null);
   }
 }

@@ -2,6 +2,7 @@ package io.polarj.sql.bind.validate;
 
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.view.ViewDefinition;
+import io.polarj.sql.parse.ast.TableModifiers;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
@@ -13,14 +14,19 @@ public final class ViewAlias extends SqlIdentifier {
   private final ViewDefinition view;
   private final Privileges caller;
   private final Privileges owner;
-  private final SqlNode asOf;
+  private final TableModifiers modifiers;
 
-  ViewAlias(String alias, ViewDefinition view, Privileges caller, Privileges owner, SqlNode asOf) {
+  ViewAlias(
+      String alias,
+      ViewDefinition view,
+      Privileges caller,
+      Privileges owner,
+      TableModifiers modifiers) {
     super(alias, SqlParserPos.ZERO);
     this.view = view;
     this.caller = caller;
     this.owner = owner;
-    this.asOf = asOf;
+    this.modifiers = modifiers;
   }
 
   /** The alias of an item of FROM that is a view, or else null. */
@@ -44,12 +50,12 @@ public final class ViewAlias extends SqlIdentifier {
     return owner;
   }
 
-  /** The expression of AS OF on this view or on one that contains it, or null. */
-  public SqlNode asOf() {
-    return asOf;
+  /** Those of the view's name, with the time of a view that contains it. */
+  public TableModifiers modifiers() {
+    return modifiers;
   }
 
   ViewAlias renamed(String alias) {
-    return new ViewAlias(alias, view, caller, owner, asOf);
+    return new ViewAlias(alias, view, caller, owner, modifiers);
   }
 }

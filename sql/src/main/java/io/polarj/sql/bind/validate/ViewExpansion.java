@@ -15,6 +15,7 @@ import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ast.LockClause;
 import io.polarj.sql.parse.ast.ProgramTables;
 import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.parse.ast.TableModifiers;
 import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.parse.ast.TableReference;
 import io.polarj.sql.parse.ast.Trees;
@@ -108,7 +109,7 @@ public final class ViewExpansion {
 
   /** The expression of AS OF that applies to the innermost open view, or null. */
   SqlNode asOf() {
-    return open.isEmpty() ? null : open.getLast().asOf();
+    return open.isEmpty() ? null : open.getLast().modifiers().asOf();
   }
 
   Privileges privileges() {
@@ -149,23 +150,26 @@ public final class ViewExpansion {
     ViewDefinition view = find(name);
     List<Privilege> needed = changed.getOrDefault(name, List.of(Privilege.SELECT));
     require(name, needed);
-    if (open.isEmpty() && name.lock() != null && name.lock().lock() == LockMode.EXCLUSIVE) {
+    TableModifiers written = name.modifiers();
+    TableModifiers modifiers = written.asOf() == null ? written.withAsOf(asOf()) : written;
+    if (open.isEmpty()
+        && modifiers.lock() != null
+        && modifiers.lock().lock() == LockMode.EXCLUSIVE) {
       requireLockable(resource(name));
     }
-    SqlNode time = name.asOf() == null ? asOf() : name.asOf();
     if (view == null) {
-      requireReadableAt(name, time);
+      requireReadableAt(name, modifiers.asOf());
       TableReference copy = SqlNode.clone(name);
-      copy.asOf(time);
+      copy.modifiers(modifiers);
       return copy;
     }
     if (open.stream().anyMatch(alias -> alias.view().equals(view))) {
       throw SqlError.VIEW_RECURSIVE.with(view.schema(), view.name());
     }
-    if (!name.partitions().isEmpty()) {
+    if (!modifiers.partitions().isEmpty()) {
       throw PartitionError.PARTITION_CLAUSE_ON_NONPARTITIONED.with();
     }
-    name.indexHints().stream()
+    modifiers.indexHints().stream()
         .flatMap(hint -> hint.indexes().stream())
         .findFirst()
         .ifPresent(index -> {
@@ -183,14 +187,15 @@ public final class ViewExpansion {
             view.security() == ViewDefinition.Security.INVOKER
                 ? privileges()
                 : definerPrivileges(view),
-            time);
+            modifiers);
     SqlNode query = parse(view);
-    ProgramTables.inherit(name, query);
-    if (name.hinted()) {
-      Trees.tables(query).forEach(table -> table.inheritHints(name));
+    ProgramTables.inherit(modifiers, query);
+    if (modifiers.hinted()) {
+      Trees.tables(query)
+          .forEach(table -> table.modifiers(table.modifiers().withHints(modifiers.hints())));
     }
-    if (name.lock() != null) {
-      new LockClause(name.lock(), List.of()).applyTo(query);
+    if (modifiers.lock() != null) {
+      new LockClause(modifiers.lock(), List.of()).applyTo(query);
     }
     List<SqlNode> operands = new ArrayList<>();
     SqlNode body =
@@ -212,9 +217,9 @@ public final class ViewExpansion {
   /** Checks the accounts that chose the time at which a table is read. {@code time} may be null. */
   private void requireReadableAt(TableReference written, SqlNode time) {
     List<Privileges> choosers = new ArrayList<>(lookup.timeChoosers(session, time != null));
-    if (time != null && written.asOf() == null) {
+    if (time != null && written.modifiers().asOf() == null) {
       open.stream()
-          .filter(view -> view.asOf() == time)
+          .filter(view -> view.modifiers().asOf() == time)
           .findFirst()
           .ifPresent(withClause -> choosers.add(withClause.caller()));
     }

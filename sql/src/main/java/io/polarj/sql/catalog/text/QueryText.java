@@ -13,6 +13,7 @@ import io.polarj.sql.bind.validate.ViewAlias;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.parse.ast.LateralAlias;
+import io.polarj.sql.parse.ast.TableModifiers;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -278,8 +279,7 @@ public final class QueryText {
     SqlIdentifier alias = (SqlIdentifier) operands.get(1);
     String label = Identifiers.quote(alias.getSimple());
     if (alias instanceof ViewAlias view) {
-      return table(
-          view.view().schema(), view.view().name(), List.of(), view.asOf(), alias.getSimple());
+      return table(view.view().schema(), view.view().name(), view.modifiers(), alias.getSimple());
     }
     if (source instanceof SqlIdentifier id) {
       PolarTable table = validator.table(id);
@@ -288,8 +288,7 @@ public final class QueryText {
           : table(
                   table.def().schema(),
                   table.def().name(),
-                  table.referencedBy(id).partitions(),
-                  table.referencedBy(id).asOfClause(),
+                  table.referencedBy(id).modifiers(),
                   alias.getSimple())
               + hints(table.referencedBy(id));
     }
@@ -326,14 +325,13 @@ public final class QueryText {
         + ")";
   }
 
-  private String table(
-      String schema, String table, List<String> partitions, SqlNode time, String alias) {
+  private String table(String schema, String table, TableModifiers modifiers, String alias) {
     if (alias.equals(table)) {
       unaliased.add(List.of(schema, table));
     }
     return object(schema, table)
-        + (partitions.isEmpty() ? "" : " PARTITION" + nameList(partitions))
-        + (time == null ? "" : asOf(time))
+        + (modifiers.partitions().isEmpty() ? "" : " PARTITION" + nameList(modifiers.partitions()))
+        + (modifiers.asOf() == null ? "" : asOf(modifiers.asOf()))
         + (alias.equals(table) ? "" : " " + Identifiers.quote(alias));
   }
 
@@ -343,10 +341,10 @@ public final class QueryText {
   }
 
   private static String hints(PolarTable table) {
-    if (table.lockingClause() != null) {
+    if (table.modifiers().lock() != null) {
       throw SqlError.NOT_SUPPORTED_YET.with("a locking clause in a view");
     }
-    return table.indexHints().stream()
+    return table.modifiers().indexHints().stream()
         .map(hint ->
             " "
                 + hint.kind()

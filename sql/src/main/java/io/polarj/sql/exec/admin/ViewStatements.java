@@ -18,7 +18,6 @@ import io.polarj.sql.metadata.variable.CharsetVariables;
 import io.polarj.sql.metadata.view.ViewDefinition;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.parse.ast.TableName;
-import io.polarj.sql.parse.ast.TableReference;
 import io.polarj.sql.parse.ast.Trees;
 import io.polarj.sql.parse.ast.ViewCommand;
 import io.polarj.sql.session.Definers;
@@ -89,12 +88,12 @@ public final class ViewStatements {
 
   private void define(ViewCommand.Define define) {
     TableName name = qualified(define.name());
-    if (Trees.tables(define.query()).stream().anyMatch(TableReference::hinted)) {
+    if (Trees.tables(define.query()).stream().anyMatch(table -> table.modifiers().hinted())) {
       session
           .warnings()
           .warn(SqlError.NOT_SUPPORTED_YET, "optimizer hints and STRAIGHT_JOIN in a view");
     }
-    if (Trees.tables(define.query()).stream().anyMatch(table -> table.asOf() != null)) {
+    if (Trees.tables(define.query()).stream().anyMatch(table -> table.modifiers().asOf() != null)) {
       engine.engine().requireFormat(FormatLevel.V0_4, "A view with AS OF");
     }
     ViewQuery query = engine.bindView(define.query(), session);

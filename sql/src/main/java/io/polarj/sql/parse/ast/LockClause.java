@@ -54,10 +54,10 @@ public record LockClause(ReadMode mode, List<SqlIdentifier> tables) {
   }
 
   private void lock(Item item) {
-    if (item.table == null || item.table.lock() != null) {
+    if (item.table == null || item.table.modifiers().lock() != null) {
       throw SqlError.DUPLICATE_TABLE_LOCK.with(item.alias);
     }
-    item.table.lock(mode);
+    item.table.modifiers(item.table.modifiers().withLock(mode));
   }
 
   static Stream<Item> items(SqlNode from) {

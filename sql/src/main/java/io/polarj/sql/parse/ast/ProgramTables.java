@@ -50,21 +50,24 @@ public final class ProgramTables {
   public void assignLocks() {
     Map<List<String>, LockMode> strongest = new HashMap<>();
     for (LockClause.Item item : references) {
-      ReadMode clause = item.table().lock();
+      ReadMode clause = item.table().modifiers().lock();
       if (clause != null && strongest.get(key(item)) != LockMode.EXCLUSIVE) {
         strongest.put(key(item), clause.lock());
       }
     }
     written.forEach(item -> strongest.put(key(item), LockMode.EXCLUSIVE));
-    references.forEach(
-        item -> item.table().programLock(strongest.getOrDefault(key(item), LockMode.NONE)));
+    references.forEach(item -> mark(item, strongest.getOrDefault(key(item), LockMode.NONE)));
   }
 
   /** Passes the mark of a view's name on to the tables of its query. */
-  public static void inherit(TableReference view, SqlNode query) {
+  public static void inherit(TableModifiers view, SqlNode query) {
     if (query instanceof SqlSelect select) {
-      storedTables(select.getFrom()).forEach(item -> item.table().programLock(view.programLock()));
+      storedTables(select.getFrom()).forEach(item -> mark(item, view.programLock()));
     }
+  }
+
+  private static void mark(LockClause.Item item, LockMode mode) {
+    item.table().modifiers(item.table().modifiers().withProgramLock(mode));
   }
 
   /** The database is left out, because a name may be qualified in one statement only. */

@@ -1,8 +1,5 @@
 package io.polarj.sql.parse.ast;
 
-import io.polarj.engine.api.LockMode;
-import io.polarj.engine.api.ReadMode;
-import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -10,101 +7,56 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.util.Litmus;
 
 /**
- * A table name in FROM, with its hints, its time and the locking clause that applies to it. The
- * validator treats it as an ordinary identifier. Only the parser and view expansion modify it.
+ * A table name in FROM, with its {@link TableModifiers}. The validator treats it as an ordinary
+ * identifier. Only the parser and view expansion modify it.
  */
 public final class TableReference extends SqlIdentifier {
-  private final List<IndexHint> indexHints = new ArrayList<>(0);
-  private final List<String> partitions = new ArrayList<>(0);
-  private LockMode programLock = LockMode.NONE;
-  private final List<AccessHint> accessHints = new ArrayList<>(0);
-  private TableHints hints = TableHints.NONE;
-  private ReadMode lock;
-  private SqlNode asOf;
+  private TableModifiers modifiers = TableModifiers.forParser();
 
   public TableReference(SqlIdentifier name) {
     super(name.names, name.getParserPosition());
   }
 
-  public List<IndexHint> indexHints() {
-    return indexHints;
+  public TableModifiers modifiers() {
+    return modifiers;
   }
 
-  /** The names in the PARTITION clause. */
+  public void modifiers(TableModifiers changed) {
+    modifiers = changed;
+  }
+
+  /** The names in the PARTITION clause, for the parser to add to. */
   public List<String> partitions() {
-    return partitions;
+    return modifiers.partitions();
   }
 
-  /** The expression of AS OF TIMESTAMP, or null. */
-  public SqlNode asOf() {
-    return asOf;
+  /** For the parser to add to. */
+  public List<IndexHint> indexHints() {
+    return modifiers.indexHints();
   }
 
   public void asOf(SqlNode time) {
-    asOf = time;
-  }
-
-  public List<AccessHint> accessHints() {
-    return accessHints;
-  }
-
-  public TableHints hints() {
-    return hints;
-  }
-
-  public boolean hinted() {
-    return !hints.equals(TableHints.NONE) || !accessHints.isEmpty();
-  }
-
-  /** Lets the join hints of a view apply to a table in it. */
-  public void inheritHints(TableReference view) {
-
-    hints = view.hints;
+    modifiers = modifiers.withAsOf(time);
   }
 
   /** The table's own hints, for the parser to modify. */
   public TableHints editHints() {
-    if (hints.equals(TableHints.NONE)) {
-      hints = new TableHints();
+    if (modifiers.hints().equals(TableHints.NONE)) {
+      modifiers = modifiers.withHints(new TableHints());
     }
-    return hints;
-  }
-
-  /** The mode of the locking clause, or null if there is none. */
-  public ReadMode lock() {
-    return lock;
-  }
-
-  void lock(ReadMode mode) {
-    lock = mode;
-  }
-
-  /** The lock that the enclosing stored program needs on this table: see {@link ProgramTables}. */
-  public LockMode programLock() {
-    return programLock;
-  }
-
-  void programLock(LockMode mode) {
-    programLock = mode;
+    return modifiers.hints();
   }
 
   @Override
   public SqlNode clone(SqlParserPos position) {
     TableReference copy = new TableReference(new SqlIdentifier(names, position));
-    copy.indexHints.addAll(indexHints);
-    copy.partitions.addAll(partitions);
-    copy.programLock = programLock;
-    copy.accessHints.addAll(accessHints);
-    copy.hints = hints;
-    copy.lock = lock;
-    copy.asOf = asOf;
+    copy.modifiers = modifiers;
     return copy;
   }
 
   @Override
   public boolean equalsDeep(SqlNode node, Litmus litmus) {
-    if (node instanceof TableReference other
-        && !(partitions.equals(other.partitions) && equalDeep(asOf, other.asOf, Litmus.IGNORE))) {
+    if (node instanceof TableReference other && !modifiers.selectSameRows(other.modifiers)) {
       return litmus.fail("{} and {} read different rows", this, node);
     }
     return super.equalsDeep(node, litmus);

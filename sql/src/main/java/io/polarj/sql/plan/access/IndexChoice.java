@@ -29,12 +29,13 @@ record IndexChoice(List<IndexHint> hints, List<AccessHint> accessHints, List<Lon
       throw SqlError.KEY_DOES_NOT_EXIST.with(unknown.get(), table.def().name());
     }
     List<AccessHint> resolved =
-        table.accessHints().stream()
+        table.modifiers().accessHints().stream()
             .filter(
                 hint -> table.def().indexes().stream().map(IndexDef::name).anyMatch(hint::covers))
             .toList();
     boolean overridden = resolved.stream().anyMatch(hint -> FOR_SEARCH.contains(hint.kind()));
-    return new IndexChoice(overridden ? List.of() : table.indexHints(), resolved, unreadable);
+    return new IndexChoice(
+        overridden ? List.of() : table.modifiers().indexHints(), resolved, unreadable);
   }
 
   private boolean has(Set<AccessHint.Kind> kinds, Predicate<AccessHint> test) {

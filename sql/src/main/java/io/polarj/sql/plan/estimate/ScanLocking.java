@@ -86,8 +86,8 @@ public final class ScanLocking {
     if (table.asOf() != null) {
       return ReadMode.SNAPSHOT;
     }
-    LockMode lock = locking.lock(table.programLock());
-    ReadMode clause = table.lockingClause();
+    LockMode lock = locking.lock(table.modifiers().programLock());
+    ReadMode clause = table.modifiers().lock();
     if (clause != null) {
       return lock == LockMode.EXCLUSIVE ? new ReadMode(lock, clause.onConflict()) : clause;
     }

@@ -104,6 +104,6 @@ record JoinInput(RelNode rel, int offset, List<RexNode> on) {
 
   /** The hints of the input's tables. */
   Stream<TableHints> hints() {
-    return Subtree.tables(rel).map(PolarTable::hints);
+    return Subtree.tables(rel).map(table -> table.modifiers().hints());
   }
 }

@@ -57,7 +57,7 @@ public record SubQueryBody(RelNode rows, List<RexNode> values) {
   /** The strategies that the hints of the subquery allow. */
   public Set<TableHints.Strategy> strategies() {
     return Subtree.tables(rows)
-        .map(table -> table.hints().strategies())
+        .map(table -> table.modifiers().hints().strategies())
         .min(Comparator.comparingInt(Set::size))
         .orElse(TableHints.NONE.strategies());
   }
