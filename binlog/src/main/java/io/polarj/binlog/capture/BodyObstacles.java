@@ -12,19 +12,13 @@ import io.polarj.sql.session.binlog.MysqlNames;
 import io.polarj.sql.value.type.Collations;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Finds the names and syntax for which MySQL 8.4 refuses to create a view or stored program. Single
  * use.
  */
 final class BodyObstacles {
-  /** The first words of the statements that MySQL lacks, or refuses in a program. */
-  private static final Pattern OWN_STATEMENT =
-      Pattern.compile(
-          "(SHOW MASTER|(SHOW|START|STOP|RESET) SLAVE|(RESET|CHANGE|PURGE) MASTER|FLUSH HOSTS|ALTER VIEW|CHECK TABLE|MIGRATION|FLASHBACK)\\b");
-
   private final StatementText text;
   private final List<String> obstacles = new ArrayList<>();
 
@@ -119,10 +113,13 @@ final class BodyObstacles {
   }
 
   private void checkStatement(Outline.Nested nested) {
-    int first = text.first(nested.span());
-    Matcher own = OWN_STATEMENT.matcher(text.at(first).upper() + " " + text.at(first + 1).upper());
-    if (own.lookingAt()) {
-      refuse(own.group());
+    List<Token> tokens =
+        IntStream.rangeClosed(text.first(nested.span()), text.last(nested.span()))
+            .mapToObj(text::at)
+            .toList();
+    String refused = MysqlStatements.refused(nested.statement(), tokens);
+    if (refused != null) {
+      refuse(refused);
     } else if (nested.statement() instanceof Statement.Ddl && isUnchecked(nested)) {
       obstacles.add(
           "MySQL checks the expressions and partitions of a program's DDL at once, and PolarJ only when it runs");
