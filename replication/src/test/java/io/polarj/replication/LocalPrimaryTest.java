@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.LogPosition;
+import io.polarj.engine.api.TransactionEngine;
 import io.polarj.replication.replica.LocalPrimaries;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,7 +38,8 @@ final class LocalPrimaryTest {
   private boolean sendsRequest(Engine replica, boolean leaseHeld, LogPosition position) {
     Runnable remove = primaries.add(Cluster.PRIMARY, () -> leaseHeld, () -> position);
     long before = requests(replica);
-    replica.awaitLatestCommit(Duration.ofNanos(Cluster.LONG_NANOS), () -> {});
+    TransactionEngine transactions = replica;
+    transactions.awaitLatestCommit(Duration.ofNanos(Cluster.LONG_NANOS), () -> {});
     remove.run();
     return requests(replica) > before;
   }

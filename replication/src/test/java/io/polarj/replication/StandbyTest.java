@@ -250,7 +250,7 @@ class StandbyTest {
               source
                   .primary
                   .openTableToWrite(t, Accounts.SCHEMA, "sales")
-                  .placedBy(row -> (int) ((Long) row[0] / 1000));
+                  .placedBy(row -> (int) ((Long) row[0] / 1000), _ -> new byte[0]);
           LongStream.range(0, 2000).forEach(id -> table.insert(t, new Object[] {id, id, null}));
         });
     standby.follow(source);

@@ -70,6 +70,7 @@ public interface Catalog {
   }
 
   /** An estimate of the heap that the definitions and open tables use. Needs no lease. */
+  @Internal
   default long heapBytes() {
     return 0;
   }

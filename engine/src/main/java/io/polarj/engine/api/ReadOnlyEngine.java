@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** The engine of a replica, which refuses all DDL with {@code ReadOnly}. */
+@SuppressWarnings("deprecation") // It replaces the deprecated defaults.
 public interface ReadOnlyEngine extends Engine {
   /** The error for a write on a replica. */
   static EngineException.ReadOnly refused() {

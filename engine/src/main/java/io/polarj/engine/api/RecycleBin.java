@@ -23,6 +23,7 @@ public interface RecycleBin {
   record SchemaContents(Collation collation, CatalogObjects objects) {}
 
   /** What became of the data that a DROP or TRUNCATE removed. */
+  @Internal
   enum Outcome {
     /** The bin is off, or nothing was removed. */
     NOT_OFFERED,
@@ -34,6 +35,7 @@ public interface RecycleBin {
   }
 
   /** The outcome of the latest removal in the enclosing {@link DdlEngine#runDdl}. */
+  @Internal
   default Outcome outcome() {
     throw new EngineException.NotSupported("reporting what the recycle bin kept");
   }

@@ -112,14 +112,22 @@ public interface Table {
   }
 
   /**
-   * Makes a partitioned table writable. The function gives the leaf of each new row version, and
-   * may throw before anything is written. An update to another leaf moves the row.
+   * @deprecated Use {@link #placedBy(ToIntFunction, Function)}. Without the rows' keys, a dropped
+   *     RANGE partition can be restored only after a scan of its successor.
    */
+  @Deprecated(since = "0.5")
   default Table placedBy(ToIntFunction<Object[]> placement) {
     throw new UnsupportedOperationException("table " + def().name() + " is not partitioned");
   }
 
-  /** With each row's key among the RANGE bounds, for {@link RecycleBin#mayHaveRowsBelow}. */
+  /**
+   * Makes a partitioned table writable.
+   *
+   * @param placement gives the leaf of each new row version, and may throw before anything is
+   *     written. An update to another leaf moves the row.
+   * @param rangeKey gives a row's key among the RANGE bounds, for {@link
+   *     RecycleBin#mayHaveRowsBelow}. An empty key is below all bounds.
+   */
   default Table placedBy(ToIntFunction<Object[]> placement, Function<Object[], byte[]> rangeKey) {
     return placedBy(placement);
   }

@@ -77,6 +77,7 @@ public interface Transaction {
   }
 
   /** An estimate of the heap that the locks of this transaction use. Takes constant time. */
+  @Internal
   default long lockBytes() {
     return 0;
   }

@@ -2,6 +2,7 @@ package io.polarj.engine.instance;
 
 import io.polarj.engine.alter.ObservedContents;
 import io.polarj.engine.alter.SortSpace;
+import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.CatalogEdit;
 import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.DdlEngine;
@@ -41,6 +42,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -53,7 +55,7 @@ import java.util.stream.Stream;
  * after it. Startup removes those that a crash left without a row. Tables stay readable and
  * writable while they are copied or indexed. Thread-safe.
  */
-public abstract sealed class PrimaryDdl implements DdlEngine permits PrimaryEngine {
+public final class PrimaryDdl implements DdlEngine {
   /** Keeps the key of a catalog object within the limit of the dictionary tree. */
   private static final int MAX_OBJECT_NAME_LENGTH = 300;
 
@@ -90,9 +92,26 @@ public abstract sealed class PrimaryDdl implements DdlEngine permits PrimaryEngi
     return bin;
   }
 
-  /** Durable on return. Older releases refuse the database from then on. Never lowers the level. */
-  public void raiseFormatLevel(FormatLevel level) {
-    FormatUpgrade.raise(kernel, dictionary, level);
+  @Override
+  public boolean readOnly() {
+    return false;
+  }
+
+  @Override
+  public Catalog catalog() {
+    return catalog;
+  }
+
+  @Override
+  public FormatLevel formatLevel() {
+    return kernel.formatLevel();
+  }
+
+  @Override
+  public Optional<Long> nextAutoIncrement(TableDef table) {
+    return table.autoIncrementColumn() < 0
+        ? Optional.empty()
+        : Optional.of(tables.nextAutoIncrement(table.id()));
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.polarj.engine.instance;
 
 import io.polarj.engine.api.Catalog;
-import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.Flashback;
 import io.polarj.engine.api.HotPages;
@@ -39,38 +38,51 @@ import java.util.Optional;
 
 /**
  * The engine of the one node that writes: the SQL layer's interface to the {@link
- * PrimaryComponents}. It inherits its DDL, and {@link StoredDatabase} opens it. Replication and
- * backup use {@link #redo} and {@link #bounds}, and tools use {@link #diagnostics}. Thread-safe.
+ * PrimaryComponents}. {@link StoredDatabase} opens it, and {@link #ddl} runs its DDL. Replication
+ * and backup use {@link #redo} and {@link #bounds}, and tools use {@link #diagnostics}.
+ * Thread-safe.
  *
  * <p>It serves queries as soon as the redo has been scanned. A background thread rolls back the
  * transactions that a crash left unfinished, and their rows stay locked until then.
  */
-public final class PrimaryEngine extends PrimaryDdl implements Engine {
+public final class PrimaryEngine implements ForwardedDdl {
   private final PrimaryComponents components;
   private final Kernel kernel;
   private final Transactions transactions;
   private final CatalogCache catalog;
   private final TableRegistry tables;
   private final DdlRunner ddlStatements;
+  private final PrimaryDdl ddl;
   private final EngineBounds bounds;
   private final EngineDiagnostics diagnostics;
   private final TableJobs jobs;
   private volatile boolean closed;
 
   PrimaryEngine(PrimaryComponents components) {
-    super(components);
     this.components = components;
     kernel = components.kernel;
     transactions = components.transactions;
     catalog = components.catalog;
     tables = components.tables;
     ddlStatements = components.ddlStatements;
+    ddl = new PrimaryDdl(components);
     bounds = new EngineBounds(components);
     diagnostics = new EngineDiagnostics(components);
     jobs = TableJobs.of(this, components);
   }
 
   @Override
+  public PrimaryDdl ddl() {
+    return ddl;
+  }
+
+  /** Durable on return. Older releases refuse the database from then on. Never lowers the level. */
+  public void raiseFormatLevel(FormatLevel level) {
+    FormatUpgrade.raise(kernel, dictionary(), level);
+  }
+
+  @Override
+  @SuppressWarnings("deprecation") // It replaces the deprecated default.
   public void awaitLatestCommit(Duration timeout, Runnable cancelCheck) {
     // The primary has every commit.
   }
@@ -177,9 +189,7 @@ public final class PrimaryEngine extends PrimaryDdl implements Engine {
 
   @Override
   public Optional<Long> nextAutoIncrement(TableDef table) {
-    return table.autoIncrementColumn() < 0
-        ? Optional.empty()
-        : Optional.of(tables.nextAutoIncrement(table.id()));
+    return ddl.nextAutoIncrement(table);
   }
 
   @Override

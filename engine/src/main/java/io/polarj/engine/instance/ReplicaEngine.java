@@ -414,6 +414,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   }
 
   @Override
+  @SuppressWarnings("deprecation") // It replaces the deprecated default.
   public void awaitLatestCommit(Duration timeout, Runnable cancelCheck) {
     throw new EngineException.NotSupported("strict reads on a replica without a primary");
   }

@@ -17,7 +17,7 @@ public record TableJobs(
   static TableJobs of(PrimaryEngine engine, PrimaryComponents components) {
     QuietRebuilds rebuilds =
         new QuietRebuilds(
-            components, engine, new SettledTables(components.purge, components.flashback));
+            components, engine.ddl(), new SettledTables(components.purge, components.flashback));
     StatisticsRefresher refresher =
         new StatisticsRefresher(
             engine,
@@ -29,7 +29,7 @@ public record TableJobs(
         refresher,
         new PartitionArchiver(components, rebuilds),
         new LsmShrinker(components, rebuilds, components.lsmSizes, refresher::refreshes),
-        new RetentionJob(components, engine.bin));
+        new RetentionJob(components, engine.ddl().bin));
   }
 
   /** Does not wait for the jobs, which may be blocked until the engine aborts their waits. */

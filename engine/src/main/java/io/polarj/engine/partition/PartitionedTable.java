@@ -90,6 +90,7 @@ public final class PartitionedTable implements Table {
 
   /** Without their keys, all rows count as below the floors. */
   @Override
+  @Deprecated(since = "0.5")
   public Table placedBy(ToIntFunction<Object[]> function) {
     return placedBy(function, _ -> new byte[0]);
   }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** An implementation that was written for an earlier release keeps working. */
 @NullMarked
+@SuppressWarnings("deprecation") // It tests the deprecated defaults.
 class ReleasedEngineTest {
   private static final List<ObjectName> TABLES = List.of(new ObjectName("shop", "orders"));
   private static final DdlRequest REQUEST =

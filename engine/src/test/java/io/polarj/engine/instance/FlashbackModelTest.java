@@ -155,7 +155,7 @@ final class FlashbackModelTest {
       Table table = database.primary.openTableToWrite(writer, SCHEMA, TABLE);
       int leaves = Partitioning.tableIds(table.def()).size();
       if (leaves > 0) {
-        table = table.placedBy(row -> (int) ((Long) row[1] % leaves));
+        table = table.placedBy(row -> (int) ((Long) row[1] % leaves), _ -> new byte[0]);
       }
       Row old = table.get(writer, table.def().primary(), new Object[] {id}, ReadMode.FOR_UPDATE);
       RowBatch batch =

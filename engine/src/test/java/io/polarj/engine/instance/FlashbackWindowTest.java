@@ -364,7 +364,10 @@ final class FlashbackWindowTest {
     pass(HOUR.plus(MINUTE));
     run(
         primary,
-        t -> Fixture.open(primary, t).placedBy(_ -> 0).insert(t, Fixture.row(1, 5L, "one")));
+        t ->
+            Fixture.open(primary, t)
+                .placedBy(_ -> 0, _ -> new byte[0])
+                .insert(t, Fixture.row(1, 5L, "one")));
     pass(MINUTE.multipliedBy(30));
     assertThat(primary.jobs().archiver().runOnce()).isFalse();
     Instant time = database.now();

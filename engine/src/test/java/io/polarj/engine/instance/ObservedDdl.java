@@ -15,18 +15,20 @@ record ObservedDdl(Consumer<String> observer) implements Client {
   static final String WAITING = "Waiting for table metadata lock";
 
   static void alter(Engine engine, TableChange change, Consumer<String> observer) {
-    engine.runDdl(
-        new DdlRequest(
-            List.of(change.table()),
-            false,
-            new ObservedDdl(observer),
-            null,
-            60,
-            DdlRequest.ReplicaWait.DEFAULT),
-        () -> {
-          engine.alterTables(List.of(change), TableChange.Verifier.NONE, 60);
-          return null;
-        });
+    engine
+        .ddl()
+        .runDdl(
+            new DdlRequest(
+                List.of(change.table()),
+                false,
+                new ObservedDdl(observer),
+                null,
+                60,
+                DdlRequest.ReplicaWait.DEFAULT),
+            () -> {
+              engine.alterTables(List.of(change), TableChange.Verifier.NONE, 60);
+              return null;
+            });
   }
 
   @Override

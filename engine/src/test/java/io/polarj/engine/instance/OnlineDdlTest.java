@@ -282,11 +282,11 @@ class OnlineDdlTest {
   void sortSpillsAndFailsCleanlyAtItsSpaceLimit(@TempDir Path directory) {
     Ledger ledger = new Ledger(engine, true, 6000, 1);
     SpillSpace tiny = new SpillSpace(directory, 1000);
-    engine.spillSpace(tiny);
+    engine.ddl().spillSpace(tiny);
     assertThatThrownBy(() -> alter(Change.ADD_INDEXES, _ -> {})).isInstanceOf(SpillException.class);
     assertThat(tiny.openFiles()).isZero();
     SpillSpace enough = new SpillSpace(directory, Long.MAX_VALUE);
-    engine.spillSpace(enough);
+    engine.ddl().spillSpace(enough);
     alter(Change.ADD_INDEXES, _ -> {});
     assertThat(enough.writtenBytes()).isPositive();
     assertThat(enough.openFiles()).isZero();

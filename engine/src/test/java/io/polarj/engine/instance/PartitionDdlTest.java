@@ -102,7 +102,10 @@ class PartitionDdlTest {
     engine.createTable(partitioned(table(T.table()), 0, 0, 0));
     engine.createTable(table(PLAIN.table()));
     Transaction writer = engine.begin(IsolationLevel.REPEATABLE_READ, false);
-    Table table = engine.openTableToWrite(writer, SCHEMA, T.table()).placedBy(row -> idOf(row) % 3);
+    Table table =
+        engine
+            .openTableToWrite(writer, SCHEMA, T.table())
+            .placedBy(row -> idOf(row) % 3, _ -> new byte[0]);
     for (long id = 0; id < 60; id++) {
       table.insert(writer, new Object[] {id, -id});
       engine

@@ -250,6 +250,7 @@ final class LeasedEngine implements ReadOnlyEngine {
   }
 
   @Override
+  @SuppressWarnings("deprecation") // It replaces the deprecated default.
   public void awaitLatestCommit(Duration timeout, Runnable cancelCheck) {
     consistentReads.awaitLatest(timeout, cancelCheck, this::isApplied);
   }

@@ -159,7 +159,7 @@ final class SqlFront {
       Address writesGoTo) {
     if (engine instanceof PrimaryEngine primary) {
       globals.follow(engine.catalog());
-      primary.spillSpace(node.spillSpace());
+      primary.ddl().spillSpace(node.spillSpace());
       primary.jobs().archiver().start();
       primary.jobs().lsmShrinker().start();
       binlog.applyTo(primary);

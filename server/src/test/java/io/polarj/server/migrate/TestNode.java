@@ -98,7 +98,10 @@ final class TestNode implements AutoCloseable {
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {Engine.class},
-            (_, method, arguments) -> {
+            (proxy, method, arguments) -> {
+              if (method.getName().equals("ddl")) {
+                return proxy;
+              }
               Object[] result = new Object[1];
               Runnable call =
                   () -> {

@@ -82,15 +82,17 @@ public final class DdlRunner {
             names,
             true,
             () -> {
-              engine.changeObjects(
-                  objects -> {
-                    CatalogObjects changed = change.apply(objects);
-                    changed
-                        .differences(objects)
-                        .forEach(key -> session.schemas().requireWritable(key.schema()));
-                    return LateGrants.recordedIn(changed, engine.catalog());
-                  },
-                  waitSeconds);
+              engine
+                  .ddl()
+                  .changeObjects(
+                      objects -> {
+                        CatalogObjects changed = change.apply(objects);
+                        changed
+                            .differences(objects)
+                            .forEach(key -> session.schemas().requireWritable(key.schema()));
+                        return LateGrants.recordedIn(changed, engine.catalog());
+                      },
+                      waitSeconds);
               return 0;
             });
   }
@@ -197,6 +199,6 @@ public final class DdlRunner {
   private void purgeIfRecycled(TableDef table) {
     BinEntry.all(engine.catalog()).stream()
         .filter(entry -> entry.tableIds().contains(table.id()))
-        .forEach(entry -> engine.recycleBin().purge(List.of(entry), 1));
+        .forEach(entry -> engine.ddl().recycleBin().purge(List.of(entry), 1));
   }
 }

@@ -57,7 +57,7 @@ final class EventRun implements ServedConnection, Runnable {
     if (find(services.engine().catalog().objects())
         .filter(event -> event.due(sinceSecond, nowSecond()))
         .isPresent()) {
-      services.engine().changeObjects(this::claim, LOCK_WAIT_SECONDS);
+      services.engine().ddl().changeObjects(this::claim, LOCK_WAIT_SECONDS);
     }
     if (claimed != null) {
       execute(claimed);
@@ -74,10 +74,14 @@ final class EventRun implements ServedConnection, Runnable {
     Engine engine = services.engine();
     Runnable change =
         () ->
-            engine.changeObjects(
-                objects ->
-                    find(objects).equals(Optional.of(event)) ? event.complete(objects) : objects,
-                LOCK_WAIT_SECONDS);
+            engine
+                .ddl()
+                .changeObjects(
+                    objects ->
+                        find(objects).equals(Optional.of(event))
+                            ? event.complete(objects)
+                            : objects,
+                    LOCK_WAIT_SECONDS);
     if (event.options().preserve()) {
       change.run();
       return;

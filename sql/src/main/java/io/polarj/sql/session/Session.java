@@ -305,7 +305,7 @@ public final class Session implements EvalSettings {
     locks.interrupt();
     Thread running = statement.runner();
     if (running != null) {
-      services.engine().interruptDefinition(running);
+      services.engine().ddl().interruptDefinition(running);
     }
   }
 

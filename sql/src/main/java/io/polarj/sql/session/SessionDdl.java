@@ -51,7 +51,7 @@ public final class SessionDdl {
             ReplicationVariables.ddlReplicaWait(session.variables().values()));
     boolean succeeded = false;
     try {
-      long affected = session.services().engine().runDdl(request, ddl::getAsLong);
+      long affected = session.services().engine().ddl().runDdl(request, ddl::getAsLong);
       succeeded = true;
       return affected;
     } finally {

@@ -20,7 +20,7 @@ public enum Store {
   ENGINE("TABLE") {
     @Override
     public TableStore tables(Session session) {
-      return session.services().engine();
+      return session.services().engine().ddl();
     }
 
     @Override

@@ -262,6 +262,7 @@ public final class ProgramStatements {
               edit.accept(table, triggers);
               engine
                   .engine()
+                  .ddl()
                   .alterTables(
                       List.of(
                           new TableChange(name, new TableTriggers(triggers).attachTo(table), null)),

@@ -169,13 +169,15 @@ final class TableMaintenance {
               if (current == null) {
                 throw SqlError.NO_SUCH_TABLE.with(name.schema(), name.table());
               }
-              engine.alterTables(
-                  List.of(
-                      partitions.isEmpty()
-                          ? new TableChange(name, current, row -> row)
-                          : rebuilding(current, partitions)),
-                  TableChange.Verifier.NONE,
-                  WAIT_SECONDS);
+              engine
+                  .ddl()
+                  .alterTables(
+                      List.of(
+                          partitions.isEmpty()
+                              ? new TableChange(name, current, row -> row)
+                              : rebuilding(current, partitions)),
+                      TableChange.Verifier.NONE,
+                      WAIT_SECONDS);
               return 0;
             });
   }

@@ -54,7 +54,7 @@ final class DatabaseRestore {
     session = steps.session();
     engine = steps.engine();
     schema = entry.origin().schema();
-    contents = engine.recycleBin().contents(entry);
+    contents = engine.ddl().recycleBin().contents(entry);
   }
 
   void run(List<BinEntry> tables, Defaults defaults) {
@@ -75,7 +75,7 @@ final class DatabaseRestore {
         List.of(),
         () -> {
           restoreAll(objects);
-          engine.recycleBin().purge(List.of(entry), steps.waitSeconds());
+          engine.ddl().recycleBin().purge(List.of(entry), steps.waitSeconds());
         });
   }
 
@@ -142,7 +142,7 @@ final class DatabaseRestore {
           schema,
           sql,
           steps.lenient(),
-          () -> engine.createSchema(schema, collation, steps.waitSeconds()));
+          () -> engine.ddl().createSchema(schema, collation, steps.waitSeconds()));
     }
   }
 
@@ -206,11 +206,13 @@ final class DatabaseRestore {
   }
 
   private void store(ObjectKey key) {
-    engine.changeObjects(
-        objects ->
-            objects.definition(key) == null
-                ? objects.with(key, contents.objects().definition(key))
-                : objects,
-        steps.waitSeconds());
+    engine
+        .ddl()
+        .changeObjects(
+            objects ->
+                objects.definition(key) == null
+                    ? objects.with(key, contents.objects().definition(key))
+                    : objects,
+            steps.waitSeconds());
   }
 }

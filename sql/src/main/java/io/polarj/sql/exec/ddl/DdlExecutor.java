@@ -129,10 +129,12 @@ public final class DdlExecutor {
       session.warnings().note(SqlError.DB_CREATE_EXISTS, create.name());
       return;
     }
-    engine.createSchema(
-        create.name(),
-        Collations.of(create.options(), session.variable(CharsetVariables.COLLATION_SERVER)),
-        waitSeconds);
+    engine
+        .ddl()
+        .createSchema(
+            create.name(),
+            Collations.of(create.options(), session.variable(CharsetVariables.COLLATION_SERVER)),
+            waitSeconds);
   }
 
   private void alterDatabase(Statement.AlterDatabase alter) {
@@ -140,8 +142,12 @@ public final class DdlExecutor {
     if (!engine.catalog().schemaExists(schema)) {
       throw SqlError.NO_SUCH_DB.with(schema);
     }
-    engine.alterSchema(
-        schema, Collations.of(alter.options(), engine.catalog().collation(schema)), waitSeconds);
+    engine
+        .ddl()
+        .alterSchema(
+            schema,
+            Collations.of(alter.options(), engine.catalog().collation(schema)),
+            waitSeconds);
     session.database().refreshCollation();
   }
 
@@ -156,10 +162,10 @@ public final class DdlExecutor {
       session.warnings().note(SqlError.DB_DROP_EXISTS, drop.name());
       return 0;
     }
-    engine.blockWriters(List.of(ObjectName.ofSchema(drop.name())), waitSeconds);
+    engine.ddl().blockWriters(List.of(ObjectName.ofSchema(drop.name())), waitSeconds);
     List<TableDef> tables = engine.catalog().tables(drop.name());
     prepareToDrop(tables);
-    engine.dropSchema(drop.name(), waitSeconds);
+    engine.ddl().dropSchema(drop.name(), waitSeconds);
     RecycleProcedures.reportOutcome(session, drop.name());
     session.database().dropped(drop.name());
     return tables.size();
@@ -316,9 +322,11 @@ public final class DdlExecutor {
   /** Refuses to drop referenced tables, and locks the parents that lose a child. */
   private void prepareToDrop(List<TableDef> tables) {
     rules(Store.ENGINE).requireDroppable(tables);
-    engine.blockWriters(
-        Reference.declaredBy(tables.stream()).stream().map(Reference::parent).toList(),
-        waitSeconds);
+    engine
+        .ddl()
+        .blockWriters(
+            Reference.declaredBy(tables.stream()).stream().map(Reference::parent).toList(),
+            waitSeconds);
   }
 
   private void rename(RenameTable statement) {
@@ -327,7 +335,7 @@ public final class DdlExecutor {
             .flatMap(step -> Stream.of(step.from(), step.to()))
             .flatMap(name -> engine.catalog().relatedTables(qualified(name)).stream())
             .toList();
-    engine.blockWriters(related, waitSeconds);
+    engine.ddl().blockWriters(related, waitSeconds);
     CatalogEdit edit = new CatalogEdit(engine.catalog());
     statement.renames().forEach(step -> edit.rename(qualified(step.from()), qualified(step.to())));
     edit.changes()
@@ -337,7 +345,7 @@ public final class DdlExecutor {
         .forEach(change ->
             new ConstraintRules(edit, Store.ENGINE, session, defaults)
                 .validate(change.definition(), List.of()));
-    engine.alterTables(edit.changes(), TableChange.Verifier.NONE, waitSeconds);
+    engine.ddl().alterTables(edit.changes(), TableChange.Verifier.NONE, waitSeconds);
   }
 
   private ObjectName qualified(TableName name) {

@@ -184,7 +184,7 @@ final class PartitionRestore {
     for (int leaf : PartitionNames.leaves(complete, List.of(successor)).stream().toArray()) {
       long id = partitioning.leaves().get(leaf).tableId();
       Partition previous = partitioning.partitions().get(leaf / leavesPerPartition - 1);
-      if (!steps.engine().recycleBin().mayHaveRowsBelow(id, previous.values().getFirst())) {
+      if (!steps.engine().ddl().recycleBin().mayHaveRowsBelow(id, previous.values().getFirst())) {
         continue;
       }
       Stream<Object[]> rows = index < 0 ? steps.rows(id, 0) : steps.rows(id, index).limit(1);

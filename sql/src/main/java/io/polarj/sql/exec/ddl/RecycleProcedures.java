@@ -109,7 +109,7 @@ public final class RecycleProcedures {
   /** Call it after DROP or TRUNCATE of permanent data, within the statement's locks. */
   static void reportOutcome(Session session, Object removed) {
     String warning =
-        switch (session.services().engine().recycleBin().outcome()) {
+        switch (session.services().engine().ddl().recycleBin().outcome()) {
           case NOT_OFFERED, KEPT -> null;
           case KEPT_AT_LOW_SPACE ->
               "Storage is almost full. The recycle bin has the data of '%s', but may purge it at any time";
@@ -223,6 +223,8 @@ public final class RecycleProcedures {
     new EntryPrivileges(session, entry).require(Privilege.DROP);
     List<BinEntry> entries = Stream.concat(Stream.of(entry), tablesOf(entry).stream()).toList();
     steps.locking(
-        entry, List.of(), () -> steps.engine().recycleBin().purge(entries, steps.waitSeconds()));
+        entry,
+        List.of(),
+        () -> steps.engine().ddl().recycleBin().purge(entries, steps.waitSeconds()));
   }
 }

@@ -50,7 +50,7 @@ record RestoreSteps(Session session) {
             target,
             false,
             () -> {
-              engine().blockDdl(List.of(entry.storedName()), waitSeconds());
+              engine().ddl().blockDdl(List.of(entry.storedName()), waitSeconds());
               if (!entry.existsIn(engine().catalog())) {
                 throw RecycleProcedures.missing(entry.name());
               }
@@ -90,12 +90,13 @@ record RestoreSteps(Session session) {
         table.schema(),
         sql,
         settings,
-        () -> engine().alterTables(change, TableChange.Verifier.NONE, waitSeconds()));
+        () -> engine().ddl().alterTables(change, TableChange.Verifier.NONE, waitSeconds()));
   }
 
   /** The caller has blocked the writers. */
   Stream<Object[]> rows(long tableId, int index) {
     return engine()
+        .ddl()
         .recycleBin()
         .rows(tableId, index, waitSeconds())
         .peek(_ -> session.checkInterrupted());

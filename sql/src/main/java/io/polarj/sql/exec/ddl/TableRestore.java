@@ -160,12 +160,13 @@ final class TableRestore {
     if (logged) {
       requireSpaceForEvents();
     }
-    engine.blockWriters(List.of(target), steps.waitSeconds());
+    engine.ddl().blockWriters(List.of(target), steps.waitSeconds());
     List<Trigger> triggers = restoresTriggers() ? missingTriggers() : List.of();
     if (!exists()) {
       TableDef definition = definition();
       if (!logged && entry.partitions().isEmpty()) {
         engine
+            .ddl()
             .recycleBin()
             .restore(entry, new TableTriggers(triggers).attachTo(definition), steps.waitSeconds());
         return;
@@ -177,6 +178,7 @@ final class TableRestore {
     Map<Long, Long> replacements = prepareRefill();
     triggers.forEach(this::add);
     engine
+        .ddl()
         .recycleBin()
         .refill(entry, target, replacements, logged ? this::logRows : null, steps.waitSeconds());
   }
@@ -184,7 +186,8 @@ final class TableRestore {
   /** Events are written to undo and to the log. A shortage of space would purge the entry. */
   private void requireSpaceForEvents() {
     long compression = IndexStructure.of(recycled) == IndexStructure.LSM ? 4 : 1;
-    if (engine.recycleBin().spareBytes() < 2 * compression * engine.recycleBin().bytes(entry)) {
+    if (engine.ddl().recycleBin().spareBytes()
+        < 2 * compression * engine.ddl().recycleBin().bytes(entry)) {
       throw new SqlException(
           SqlError.RECORD_FILE_FULL,
           "There is not enough space to write the rows of '%s' to the binary log. Add space, or restore after SET sql_log_bin = 0 and reload the log's consumers"
@@ -201,7 +204,7 @@ final class TableRestore {
             .withConstraints(renamedConstraints());
     List<ObjectName> related = new ArrayList<>(engine.catalog().relatedTables(target));
     related.addAll(NewConstraints.parents(renamed.constraints(), target.schema()));
-    engine.blockWriters(related, steps.waitSeconds());
+    engine.ddl().blockWriters(related, steps.waitSeconds());
     List<Constraint> valid = checksWithFreeNames(renamed);
     rules.validate(renamed.withConstraints(valid), List.of());
     for (ForeignKey key : renamed.foreignKeys()) {
@@ -277,8 +280,11 @@ final class TableRestore {
   private List<Trigger> missingTriggers() {
     List<Trigger> missing = new ArrayList<>();
     for (Trigger trigger : TableTriggers.of(recycled).all()) {
-      engine.blockDdl(
-          List.of(TableTriggers.lockName(target.schema(), trigger.name())), steps.waitSeconds());
+      engine
+          .ddl()
+          .blockDdl(
+              List.of(TableTriggers.lockName(target.schema(), trigger.name())),
+              steps.waitSeconds());
       TableDef owner = TableTriggers.owner(engine.catalog(), target.schema(), trigger.name());
       if (!target.schema().equals(origin.schema())) {
         steps.warn(
@@ -308,7 +314,7 @@ final class TableRestore {
                 .capture()
                 .createTable(
                     () -> new ReplicaEffects(engine.catalog(), session).ofCreation(table),
-                    () -> engine.createTable(table, steps.waitSeconds())));
+                    () -> engine.ddl().createTable(table, steps.waitSeconds())));
   }
 
   private void add(Trigger trigger) {

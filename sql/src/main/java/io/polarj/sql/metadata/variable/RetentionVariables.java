@@ -29,7 +29,7 @@ public final class RetentionVariables {
   private RetentionVariables() {}
 
   static void apply(VariableValues globals, Engine primary) {
-    primary.recycleBin().retention(Duration.ofSeconds(globals.get(RECYCLE_SECONDS)));
+    primary.ddl().recycleBin().retention(Duration.ofSeconds(globals.get(RECYCLE_SECONDS)));
     Duration window = Duration.ofSeconds(globals.get(FLASHBACK_SECONDS));
     primary.flashback().configure(new Flashback.Limits(window, globals.get(FLASHBACK_BYTES)));
   }

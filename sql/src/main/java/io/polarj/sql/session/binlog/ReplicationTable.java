@@ -60,28 +60,30 @@ public final class ReplicationTable {
     }
     engine.requireFormat(FormatLevel.V0_3, "replication from MySQL");
     if (!engine.catalog().schemaExists(Catalog.INTERNAL_SCHEMA)) {
-      engine.createSchema(Catalog.INTERNAL_SCHEMA);
+      engine.ddl().createSchema(Catalog.INTERNAL_SCHEMA);
     }
     ColumnType name =
         new ColumnType(TypeKind.VARBINARY, false, 512, 0, Collation.BINARY, List.of());
-    engine.createTable(
-        new TableDef(
-            0,
-            0,
-            Catalog.INTERNAL_SCHEMA,
-            TABLE,
-            List.of(
-                ColumnDef.of("name", name, false),
-                ColumnDef.of("number", ColumnType.of(TypeKind.BIGINT), false),
-                ColumnDef.of("value", ColumnType.of(TypeKind.LONGBLOB), false)),
-            List.of(
-                new IndexDef(
-                    0,
-                    "PRIMARY",
-                    true,
-                    true,
-                    List.of(new IndexColumn(0, 0), new IndexColumn(1, 0)))),
-            Map.of()));
+    engine
+        .ddl()
+        .createTable(
+            new TableDef(
+                0,
+                0,
+                Catalog.INTERNAL_SCHEMA,
+                TABLE,
+                List.of(
+                    ColumnDef.of("name", name, false),
+                    ColumnDef.of("number", ColumnType.of(TypeKind.BIGINT), false),
+                    ColumnDef.of("value", ColumnType.of(TypeKind.LONGBLOB), false)),
+                List.of(
+                    new IndexDef(
+                        0,
+                        "PRIMARY",
+                        true,
+                        true,
+                        List.of(new IndexColumn(0, 0), new IndexColumn(1, 0)))),
+                Map.of()));
   }
 
   public <T> Optional<T> read(String name, Class<T> type) {

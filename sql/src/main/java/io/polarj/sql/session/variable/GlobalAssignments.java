@@ -142,7 +142,7 @@ public final class GlobalAssignments {
             List.of(),
             true,
             () -> {
-              engine.changeObjects(objects -> edited(objects, edits), waitSeconds);
+              engine.ddl().changeObjects(objects -> edited(objects, edits), waitSeconds);
               return 0;
             });
     session.services().globals().follow(engine.catalog());
