@@ -29,10 +29,14 @@ import org.apache.calcite.sql.SqlWithItem;
 
 /** State shared by the binders of one statement. Not thread-safe. */
 final class BindSession {
+  /** An expression in all stages of planning. */
+  private static final long NODE_BYTES = 192;
+
   final MySqlTypeFactory types = new MySqlTypeFactory();
   final MySqlRexBuilder rex = new MySqlRexBuilder(types);
   final RelOptCluster cluster;
   final Session session;
+  private long nodes;
   final MySqlValidator validator;
 
   /** The working tables of the recursive queries that are being bound. */
@@ -102,5 +106,11 @@ final class BindSession {
 
   boolean cacheable() {
     return cacheable;
+  }
+
+  /** Counts the memory of bound nodes, whose number WITH clauses can multiply. */
+  void countNodes(int count) {
+    nodes += count;
+    session.statement().plansWith(nodes * NODE_BYTES);
   }
 }

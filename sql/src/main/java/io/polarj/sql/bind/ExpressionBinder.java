@@ -115,6 +115,7 @@ final class ExpressionBinder {
     if (expression instanceof SqlCall call) {
       bind.validator.parameters().visit(call);
     }
+    bind.countNodes(1);
     return switch (expression) {
       case SqlLiteral e -> bind.rex.constant(Expressions.constant(e), bind.validator.typeOf(e));
       case SqlDynamicParam e -> bind.parameter(e.getIndex());

@@ -30,6 +30,9 @@ import org.apache.calcite.sql.SqlWith;
 
 /** Binds query expressions, and delegates each SELECT to {@link SelectBinder}. */
 final class QueryBinder {
+  /** A query block takes as much memory as this many expressions. */
+  private static final int NODES_PER_QUERY = 16;
+
   private final BindSession bind;
   private int boundQueries;
 
@@ -55,6 +58,7 @@ final class QueryBinder {
     if (++boundQueries > StatementLimits.MAX_QUERY_BLOCKS) {
       throw SqlError.STATEMENT_TOO_LARGE.with(StatementLimits.MAX_QUERY_BLOCKS, "query blocks");
     }
+    bind.countNodes(NODES_PER_QUERY);
     return switch (query) {
       case SqlSelect select -> new SelectBinder(bind, this, outer, select).bind(top);
       case SqlWith with -> bind(with.body, outer, top);

@@ -26,7 +26,6 @@ import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.StatementKind;
 import io.polarj.sql.lex.StatementLimits;
-import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.account.Resource;
 import io.polarj.sql.metadata.event.Event;
@@ -128,10 +127,8 @@ public final class StatementExecutor {
           sql,
           true,
           () -> {
-            try (Allocation _ = session.memory().allocate(SqlEngine.planningBytes(session, sql))) {
-              MySqlParser.Parsed parsed = parse(sql, options);
-              run(sql, parsed.statement(), parsed.outline(), NO_PARAMETERS, sink);
-            }
+            MySqlParser.Parsed parsed = parse(sql, options);
+            run(sql, parsed.statement(), parsed.outline(), NO_PARAMETERS, sink);
           });
     }
   }
@@ -196,6 +193,7 @@ public final class StatementExecutor {
   private MySqlParser.Parsed parse(String sql, ParserOptions options) {
     Statement statement = null;
     try {
+      SqlEngine.countPlanning(session, sql);
       MySqlParser.Parsed parsed = MySqlParser.parse(sql, options);
       parsed.requireNoParameters();
       statement = parsed.statement();

@@ -24,7 +24,6 @@ import io.polarj.sql.lex.DigestedStatement;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.lex.StatementSize;
-import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
@@ -85,19 +84,15 @@ public final class SqlEngine {
     this.ddlRunner = new DdlRunner(engine, server, catalogTables, binder, plans, runner);
   }
 
+  /** Counts the memory for parsing and planning a text, or throws if there is none. */
+  public static void countPlanning(Session session, String sql) {
+    LexerOptions lexer = session.variables().parserOptions().lexer();
+    session.statement().plansWith(StatementSize.of(sql, lexer).planningBytes());
+  }
+
   /** Prepares a statement with {@code ?} parameters. */
   public PreparedPlan prepare(Session session, String sql) {
-    try (Allocation _ = session.memory().allocate(planningBytes(session, sql))) {
-      return parseAndBind(session, sql);
-    }
-  }
-
-  /** The memory that parsing and planning a statement need. */
-  public static long planningBytes(Session session, String sql) {
-    return StatementSize.of(sql, session.variables().parserOptions().lexer()).planningBytes();
-  }
-
-  private PreparedPlan parseAndBind(Session session, String sql) {
+    countPlanning(session, sql);
     MySqlParser.Parsed parsed = MySqlParser.parse(sql, session.variables().parserOptions());
     if (parsed.parameterCount() > StatementLimits.MAX_PLACEHOLDERS) {
       throw SqlError.PS_MANY_PARAM.with();
@@ -168,30 +163,24 @@ public final class SqlEngine {
     }
     session.statistics().parameterized(sql, digest.text());
     Object[] parameters = digest.parameters();
-    Allocation planning = session.memory().allocate();
+
     Supplier<Statement> statement =
         () -> {
-          planning.resize(planningBytes(session, digest.text()));
+          countPlanning(session, digest.text());
           MySqlParser.Parsed parsed = MySqlParser.parse(digest, sql, options);
           if (parsed.parameterCount() != parameters.length) {
             parsed.requireNoParameters();
           }
           return parsed.statement();
         };
-    try (planning) {
-      runner.run(
-          session,
-          parameters,
-          sink,
-          (fresh, sizeClasses) ->
-              plans.cached(
-                  session,
-                  digest.text(),
-                  statement,
-                  Parameters.of(parameters),
-                  fresh,
-                  sizeClasses));
-    }
+
+    runner.run(
+        session,
+        parameters,
+        sink,
+        (fresh, sizeClasses) ->
+            plans.cached(
+                session, digest.text(), statement, Parameters.of(parameters), fresh, sizeClasses));
   }
 
   public void load(Session session, LoadData load, FileSource files, ResultSink sink) {

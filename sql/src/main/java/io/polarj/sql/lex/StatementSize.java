@@ -1,6 +1,5 @@
 package io.polarj.sql.lex;
 
-import io.polarj.sql.memory.ConnectionMemory;
 import org.jspecify.annotations.NullMarked;
 
 /** Estimates the heap that the stages of a statement need from the size of its text. */
@@ -27,14 +26,10 @@ public record StatementSize(long characters, long tokens) {
     return new StatementSize(sql.length(), tokens);
   }
 
-  /**
-   * The memory for parsing and planning. It is 0 for a short statement, which must always run.
-   * Throws if the statement has too many tokens.
-   */
+  /** The memory for parsing and planning. Throws if the statement has too many tokens. */
   public long planningBytes() {
     StatementLimits.checkSize(tokens);
-    long bytes = PLANNING_BYTES_PER_TOKEN * tokens + characters;
-    return bytes <= ConnectionMemory.GUARANTEED_BYTES ? 0 : bytes;
+    return PLANNING_BYTES_PER_TOKEN * tokens + characters;
   }
 
   /** The memory that a syntax tree or a plan with that many result columns retains. */

@@ -2,6 +2,7 @@ package io.polarj.sql.session;
 
 import io.polarj.platform.clock.Clock;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.ConnectionMemory;
 import io.polarj.sql.metadata.account.Passwords;
 import io.polarj.sql.session.cpu.ProcessorShare;
@@ -19,6 +20,7 @@ import java.util.Optional;
  */
 public final class CurrentStatement {
   private final Clock clock;
+  private final Allocation planning;
   private final Deque<String> enclosing = new ArrayDeque<>();
   private final ProcessorShare processor = new ProcessorShare();
   private volatile String text;
@@ -33,8 +35,9 @@ public final class CurrentStatement {
   private boolean hasDeadline;
   private long deadlineNanos;
 
-  CurrentStatement(Clock clock) {
+  CurrentStatement(Allocation planning, Clock clock) {
     this.clock = clock;
+    this.planning = planning;
     this.sinceMillis = clock.wallMillis();
   }
 
@@ -68,6 +71,7 @@ public final class CurrentStatement {
     text = enclosing.poll();
     if (text == null) {
       runner = null;
+      planning.close();
       processor.release();
       sinceMillis = clock.wallMillis();
     }
@@ -78,6 +82,16 @@ public final class CurrentStatement {
     text = sql;
     waitState = sql == null ? null : "executing on " + node;
     sinceMillis = clock.wallMillis() - elapsedMillis;
+  }
+
+  /**
+   * Counts the memory for parsing and planning until the outermost statement ends. The largest
+   * estimate holds, because the stages estimate the same trees. Throws if there is no memory.
+   */
+  public void plansWith(long bytes) {
+    if (bytes > Math.max(planning.bytes(), ConnectionMemory.GUARANTEED_BYTES)) {
+      planning.resize(bytes);
+    }
   }
 
   public void waitState(String state) {

@@ -40,6 +40,9 @@ public enum Greed {
   LONG_PACKET((c, n, size) -> c.query("DO '" + "x".repeat(grown(size, n)) + "'").error()),
   LONG_STATEMENT((c, n, _) ->
       c.query("SELECT 1 FROM numbers WHERE id IN (" + "1,".repeat(grown(1000, n)) + "1)").error()),
+  COMMON_TABLES(Greed::doubleCommonTables),
+  REGULAR_EXPRESSION(
+      (c, n, _) -> c.query("SELECT 'a' REGEXP REPEAT('.', %d)".formatted(grown(1000, n))).error()),
   COMPUTED_VALUES((c, n, size) ->
       c.query(
               "SELECT 1 FROM numbers WHERE id = 1 AND GREATEST(%s, '') = ''"
@@ -155,5 +158,17 @@ public enum Greed {
       client.skipDefinitions(1);
     }
     return error;
+  }
+
+  /** Each common table uses the previous one twice. */
+  private static int doubleCommonTables(RawClient client, int number, int size) throws IOException {
+    StringBuilder sql =
+        new StringBuilder(
+            "WITH t0 AS (SELECT id FROM numbers WHERE id IN (%s))"
+                .formatted(list(size / 5000, "id + #")));
+    for (int i = 0; i < number; i++) {
+      sql.append(", t%d AS (SELECT * FROM t%d UNION ALL SELECT * FROM t%d)".formatted(i + 1, i, i));
+    }
+    return Math.max(0, -prepare(client, sql + " SELECT * FROM t" + number));
   }
 }

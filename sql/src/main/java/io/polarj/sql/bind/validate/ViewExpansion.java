@@ -5,7 +5,9 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.StatementLimits;
+import io.polarj.sql.lex.StatementSize;
 import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.account.Privileges;
@@ -61,6 +63,7 @@ public final class ViewExpansion {
 
   private final TableLookup lookup;
   private final Session session;
+  private long expandedBytes;
   private final List<ViewAlias> open = new ArrayList<>(0);
   private final List<ViewDefinition> used = new ArrayList<>(0);
   private final IdentityHashMap<TableReference, List<Privilege>> changed = new IdentityHashMap<>(2);
@@ -176,6 +179,8 @@ public final class ViewExpansion {
           throw SqlError.KEY_DOES_NOT_EXIST.with(index, view.name());
         });
     used.add(view);
+    expandedBytes += StatementSize.of(view.query(), LexerOptions.DEFAULT).planningBytes();
+    session.statement().plansWith(expandedBytes);
     if (used.size() > StatementLimits.MAX_QUERY_BLOCKS) {
       throw SqlError.STATEMENT_TOO_LARGE.with(StatementLimits.MAX_QUERY_BLOCKS, "query blocks");
     }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 
 /**
@@ -29,6 +30,7 @@ public final class FieldReader {
   private final String lineEnd;
   private final IntPredicate leadByte;
   private final int maxFieldBytes;
+  private final IntConsumer onGrowth;
 
   /** The bytes that can begin a delimiter, an escape or a character that may contain one. */
   private final boolean[] special = new boolean[256];
@@ -41,8 +43,16 @@ public final class FieldReader {
   private boolean escapedN;
   private boolean lineEnded;
 
+  /**
+   * {@code onGrowth} gets each new size of the field buffer first, and may refuse it by throwing.
+   */
   public FieldReader(
-      InputStream in, LoadData.Format format, CharacterSet charset, int maxFieldBytes) {
+      InputStream in,
+      LoadData.Format format,
+      CharacterSet charset,
+      int maxFieldBytes,
+      IntConsumer onGrowth) {
+    this.onGrowth = onGrowth;
     this.in = in;
     this.format = format;
     this.maxFieldBytes = maxFieldBytes;
@@ -195,7 +205,7 @@ public final class FieldReader {
     }
     int count = end - position;
     if (length + count > field.length) {
-      field = Arrays.copyOf(field, length + Math.max(count, length / 2));
+      grow(length + Math.max(count, length / 2));
     }
     System.arraycopy(buffer, position, field, length, count);
     length += count;
@@ -214,9 +224,14 @@ public final class FieldReader {
     }
   }
 
+  private void grow(int bytes) {
+    onGrowth.accept(bytes);
+    field = Arrays.copyOf(field, bytes);
+  }
+
   private void append(int value) {
     if (length == field.length) {
-      field = Arrays.copyOf(field, length + length / 2);
+      grow(length + length / 2);
     }
     field[length++] = (byte) value;
   }

@@ -8,6 +8,7 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.load.FieldReader;
+import io.polarj.sql.expr.LargeValues;
 import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.operator.Execution;
@@ -34,6 +35,7 @@ final class LoadRun {
 
   private final LoadData statement;
   private final InsertTarget target;
+  private final Execution execution;
   private final Session session;
   private final CharacterSet charset;
   private final TextCodec codec;
@@ -49,6 +51,7 @@ final class LoadRun {
   LoadRun(LoadData statement, InsertPlan plan, InputStream file, Execution execution) {
     this.statement = statement;
     target = plan.target();
+    this.execution = execution;
     session = execution.session();
     charset = LoadPlan.charset(statement, session);
     codec = TextCodec.of(charset);
@@ -58,7 +61,8 @@ final class LoadRun {
             file,
             statement.format(),
             charset,
-            Math.toIntExact(session.variable(Variables.MAX_ALLOWED_PACKET)));
+            Math.toIntExact(session.variable(Variables.MAX_ALLOWED_PACKET)),
+            bytes -> LargeValues.expect(file, bytes, execution));
     rows =
         new InsertRun(
             new InsertTarget(target.rows(), target.mode(), target.defaults(), null), execution, 0);
@@ -88,6 +92,7 @@ final class LoadRun {
       rowNumber++;
       for (Destination destination : destinations) {
         Object value = read(destination);
+        LargeValues.expect(destination, LargeValues.length(value), execution);
         if (destination.column() == null) {
           session.variables().user(destination.name(), LoadPlan.variable(value, charset));
         } else {

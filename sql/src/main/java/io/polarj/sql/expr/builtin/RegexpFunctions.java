@@ -9,6 +9,7 @@ import static io.polarj.sql.expr.function.StringFunction.define;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.expr.LargeValues;
 import io.polarj.sql.expr.Truth;
 import io.polarj.sql.expr.function.StringArguments;
 import io.polarj.sql.expr.function.StringFunction.Result;
@@ -21,6 +22,9 @@ import java.util.regex.PatternSyntaxException;
 final class RegexpFunctions {
   private static final Pattern POSIX_CLASS = Pattern.compile("\\[:(\\w+):]");
   private static final int CACHED_CHARACTERS = 100_000;
+
+  /** A compiled pattern is about this many times larger than a computed string. */
+  private static final long PATTERN_GROWTH = 16;
 
   private record Source(String text, int flags) {}
 
@@ -115,6 +119,7 @@ final class RegexpFunctions {
   }
 
   private static Matcher matcher(StringArguments a, int matchTypeIndex, long position) {
+    LargeValues.expect(PATTERNS, PATTERN_GROWTH * a.string(1).length(), a.context());
     Pattern pattern = PATTERNS.get(new Source(a.string(1), flags(a, a.string(matchTypeIndex, ""))));
     String text = a.string(0);
     if (position < 1 || position > StringFunctions.count(text) + 1L) {

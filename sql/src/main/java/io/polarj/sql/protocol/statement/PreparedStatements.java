@@ -48,9 +48,10 @@ public final class PreparedStatements {
 
   public void prepare(String sql) {
     DeferredPlan.requireRoom(session);
-    List<String> statements =
-        StatementSplitter.split(sql, session.variables().parserOptions().lexer());
-    PreparedPlan statement = executor.prepare(statements.size() == 1 ? statements.get(0) : sql);
+    StatementSplitter statements = new StatementSplitter(sql);
+    String first =
+        statements.hasNext() ? statements.next(session.variables().parserOptions().lexer()) : sql;
+    PreparedPlan statement = executor.prepare(statements.hasNext() ? sql : first);
     if (statement.columns().size() > 0xffff) {
       throw SqlError.TOO_MANY_RESULT_COLUMNS.with();
     }
