@@ -110,7 +110,7 @@ public final class BlockingChannel<M> {
       long left = deadline - System.nanoTime();
       if (left <= 0) {
         channel.close();
-        throw new UncheckedIOException(new Closed("timed out writing to the client", null));
+        throw undeliverable("timed out writing to the client");
       }
       loop.run(left);
       if (channel.bytesBeforeWritable() < pending) {
@@ -119,8 +119,19 @@ public final class BlockingChannel<M> {
       }
     }
     if (!channel.isActive()) {
-      throw new UncheckedIOException(new Closed("the client disconnected", null));
+      throw undeliverable("the client disconnected");
     }
+  }
+
+  /** The commands that follow an aborted one must not run, or keep their memory. */
+  private UncheckedIOException undeliverable(String reason) {
+    discardInbox();
+    return new UncheckedIOException(new Closed(reason, null));
+  }
+
+  private void discardInbox() {
+    inbox.forEach(release);
+    inbox.clear();
   }
 
   /**
@@ -157,8 +168,7 @@ public final class BlockingChannel<M> {
   public void shutDown() {
     channel.flush().close();
     loop.shutDown(() -> !channel.isRegistered());
-    inbox.forEach(release);
-    inbox.clear();
+    discardInbox();
   }
 
   private final class Inbox extends ChannelInboundHandlerAdapter {
