@@ -122,7 +122,7 @@ final class ConnectionMemoryTest {
     int error = 0;
     root.run("SET GLOBAL connection_memory_limit = DEFAULT");
     try (RawClient greedy = RawClient.connect(server.port, "app", "test")) {
-      assertThat(Greed.USER_VARIABLES.untilRefused(greedy, 30_000)).isIn(1038, 4081);
+      assertThat(Greed.USER_VARIABLES.untilRefused(greedy, 30_000)).isEqualTo(4081);
       while (error == 0 && ++prepared < 1000) {
         client.run("XA START '" + prepared + "'");
         client.run("XA END '" + prepared + "'");

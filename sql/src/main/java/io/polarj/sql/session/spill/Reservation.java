@@ -22,10 +22,11 @@ public final class Reservation {
     bytes += more;
   }
 
-  /** For state that cannot spill. */
+  /** For a computed value. Fails with error 4081 if the pool is exhausted. */
   public void resize(long newBytes) {
     if (newBytes > bytes) {
-      grow(newBytes - bytes);
+      memory.useForValue(newBytes - bytes);
+      bytes = newBytes;
     } else {
       shrink(bytes - newBytes);
     }

@@ -116,17 +116,25 @@ public final class StatementMemory implements AutoCloseable {
     return true;
   }
 
+  /** For buffers, whose error is 1038 if the pool is full. */
   void use(long bytes) {
+    try {
+      useForValue(bytes);
+    } catch (SqlException e) {
+      throw e.error() == SqlError.GLOBAL_CONNECTION_MEMORY_LIMIT
+          ? SqlError.OUT_OF_SORTMEMORY.with()
+          : e;
+    }
+  }
+
+  void useForValue(long bytes) {
     if (closed) {
       throw new IllegalStateException("the statement has ended");
     }
     if (usedBytes + bytes > takenBytes) {
       long more = shortfall(bytes);
       if (!connection.tryTake(more)) {
-        SqlException refusal = connection.refusal(more);
-        throw refusal.error() == SqlError.CONNECTION_MEMORY_LIMIT
-            ? refusal
-            : SqlError.OUT_OF_SORTMEMORY.with();
+        throw connection.refusal(more);
       }
       takenBytes += more;
     }
