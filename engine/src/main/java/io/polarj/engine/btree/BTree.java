@@ -59,6 +59,7 @@ import java.util.function.ObjIntConsumer;
 public final class BTree implements IndexStore {
   public static final int MAX_KEY_BYTES = NodeLayout.MAX_KEY;
   public static final int MAX_VALUE_BYTES = OverflowChain.MAX_VALUE;
+  public static final int MAX_INLINE_BYTES = NodeLayout.MAX_INLINE;
 
   private final TreeContext tree;
   private final TreeSearch search;
@@ -107,6 +108,11 @@ public final class BTree implements IndexStore {
 
   @Override
   public byte[] get(byte[] key) {
+    return getPrefix(key, WHOLE);
+  }
+
+  @Override
+  public byte[] getPrefix(byte[] key, int bytes) {
     Mtr mtr = tree.mtrs().read();
     try {
       PageRef leaf = search.leaf(mtr, key, Latch.SHARED);
@@ -116,7 +122,7 @@ public final class BTree implements IndexStore {
       }
       byte[] stored = NodeLayout.storedValue(leaf, slot);
       return NodeLayout.overflow(leaf, NodeLayout.record(leaf, slot))
-          ? new OverflowChain(tree).read(mtr, stored, pageNo -> {})
+          ? new OverflowChain(tree).readPrefix(mtr, stored, bytes)
           : stored;
     } finally {
       mtr.commit();
@@ -264,17 +270,22 @@ public final class BTree implements IndexStore {
 
   @Override
   public TreeCursor ascending(byte[] low, byte[] high) {
-    return new TreeCursor(tree, search, low, high, false);
+    return new TreeCursor(tree, search, low, high, false, WHOLE);
   }
 
   @Override
   public TreeCursor descending(byte[] low, byte[] high) {
-    return new TreeCursor(tree, search, low, high, true);
+    return new TreeCursor(tree, search, low, high, true, WHOLE);
   }
 
   @Override
   public TreeCursor scan(KeyBounds bounds, boolean reverse) {
-    return new TreeCursor(tree, search, bounds.low(), bounds.high(), reverse);
+    return scanPrefixes(bounds, reverse, WHOLE);
+  }
+
+  @Override
+  public TreeCursor scanPrefixes(KeyBounds bounds, boolean reverse, int bytes) {
+    return new TreeCursor(tree, search, bounds.low(), bounds.high(), reverse, bytes);
   }
 
   /** Estimates the number of records in a range with two dives. Exact within one leaf. */

@@ -42,7 +42,7 @@ final class BulkAppend {
   }
 
   long run(Iterator<Map.Entry<byte[], byte[]>> sorted) {
-    TreeCursor end = new TreeCursor(tree, search, null, null, true);
+    TreeCursor end = new TreeCursor(tree, search, null, null, true, IndexStore.WHOLE);
     last = end.next() ? end.key() : null;
     lastWritten = last;
     long records = 0;

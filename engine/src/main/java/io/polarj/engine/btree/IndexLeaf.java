@@ -30,6 +30,11 @@ public interface IndexLeaf extends AutoCloseable {
 
   byte[] value(int slot);
 
+  /** The value, which may be cut as by {@link IndexStore#getPrefix}. */
+  default byte[] valuePrefix(int slot, int bytes) {
+    return value(slot);
+  }
+
   /** The fence key at which this leaf begins; null for the first leaf. */
   byte[] lowFence();
 

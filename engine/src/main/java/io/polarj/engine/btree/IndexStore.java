@@ -16,6 +16,9 @@ import java.util.function.UnaryOperator;
  * Changes are made under the leaf's latch and reported to a {@link LeafListener}.
  */
 public interface IndexStore {
+  /** In place of the length of a prefix: the whole value. */
+  int WHOLE = Integer.MAX_VALUE;
+
   /** Decides under the leaf latch whether the key at that position of a batch is removed. */
   @FunctionalInterface
   interface RemovalTest {
@@ -35,6 +38,11 @@ public interface IndexStore {
   /** Returns a copy of the value, or null if the key is absent. */
   byte[] get(byte[] key);
 
+  /** Like {@link #get}, but a value in pages of its own may be cut after at least {@code bytes}. */
+  default byte[] getPrefix(byte[] key, int bytes) {
+    return get(key);
+  }
+
   /**
    * Passes the value and the position of each key that is present to the consumer, which must not
    * use the store.
@@ -51,6 +59,11 @@ public interface IndexStore {
   }
 
   IndexCursor scan(KeyBounds bounds, boolean reverse);
+
+  /** A scan that may cut its values as {@link #getPrefix} does. */
+  default IndexCursor scanPrefixes(KeyBounds bounds, boolean reverse, int bytes) {
+    return scan(bounds, reverse);
+  }
 
   /** Scans upwards from {@code low}, inclusive, to {@code high}, exclusive. Null is unbounded. */
   default IndexCursor ascending(byte[] low, byte[] high) {

@@ -77,10 +77,15 @@ public final class LatchedLeaf implements IndexLeaf {
 
   @Override
   public byte[] value(int slot) {
+    return valuePrefix(slot, IndexStore.WHOLE);
+  }
+
+  @Override
+  public byte[] valuePrefix(int slot, int bytes) {
     PageRef page = leaf.page();
     byte[] stored = NodeLayout.storedValue(page, slot);
     return NodeLayout.overflow(page, NodeLayout.record(page, slot))
-        ? new OverflowChain(tree).read(mtr, stored, pageNo -> {})
+        ? new OverflowChain(tree).readPrefix(mtr, stored, bytes)
         : stored;
   }
 

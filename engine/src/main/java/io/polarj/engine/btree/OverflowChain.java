@@ -161,14 +161,24 @@ final class OverflowChain {
 
   /** Reads the value, and passes each page number of the chain to {@code pageSeen}. */
   byte[] read(Mtr mtr, byte[] reference, IntConsumer pageSeen) {
+    return read(mtr, reference, IndexStore.WHOLE, pageSeen);
+  }
+
+  /** Reads only the pages that hold the first {@code bytes} of the value. */
+  byte[] readPrefix(Mtr mtr, byte[] reference, int bytes) {
+    return read(mtr, reference, bytes, _ -> {});
+  }
+
+  private byte[] read(Mtr mtr, byte[] reference, int bytes, IntConsumer pageSeen) {
     int length = length(reference);
     int pageNo = first(reference);
     if (length < 0 || length > MAX_VALUE) {
       throw tree.corrupt(tree.page(pageNo), "overflow chain of " + length + " bytes");
     }
-    byte[] value = new byte[length];
+    byte[] value =
+        new byte[Math.min(length, Math.ceilDiv(Math.min(bytes, length), PAGE_DATA) * PAGE_DATA)];
     int position = 0;
-    for (int at = 0; at < length; position++) {
+    for (int at = 0; at < value.length; position++) {
       long pageId = tree.page(pageNo);
       if (pageNo == NO_PAGE) {
         throw tree.corrupt(pageId, "overflow chain ends after " + at + " of " + length + " bytes");
@@ -183,7 +193,7 @@ final class OverflowChain {
       at += count;
     }
     int stored = ByteBuffer.wrap(reference).order(ByteOrder.LITTLE_ENDIAN).getInt(8);
-    if (Hashes.crc32c(value) != stored) {
+    if (value.length == length && Hashes.crc32c(value) != stored) {
       throw tree.corrupt(tree.page(first(reference)), "overflow chain fails its checksum");
     }
     return value;

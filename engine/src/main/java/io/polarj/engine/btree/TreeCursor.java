@@ -31,6 +31,7 @@ public final class TreeCursor implements IndexCursor {
   private final byte[] high;
   private final boolean reverse;
   private final ScanAhead ahead;
+  private final int prefixBytes;
 
   /** The next copy begins at this key, or below it in reverse. Null is the edge of the tree. */
   private byte[] position;
@@ -41,12 +42,19 @@ public final class TreeCursor implements IndexCursor {
   private int slot;
   private int remaining;
 
-  TreeCursor(TreeContext tree, TreeSearch search, byte[] low, byte[] high, boolean reverse) {
+  TreeCursor(
+      TreeContext tree,
+      TreeSearch search,
+      byte[] low,
+      byte[] high,
+      boolean reverse,
+      int prefixBytes) {
     this.tree = tree;
     this.search = search;
     this.low = low;
     this.high = high;
     this.reverse = reverse;
+    this.prefixBytes = prefixBytes;
     this.ahead = new ScanAhead(reverse ? low : high, reverse);
     this.position = reverse ? high : low;
   }
@@ -81,7 +89,7 @@ public final class TreeCursor implements IndexCursor {
     position = boundary;
     byte[] to = ended ? high : boundary;
     return () -> {
-      TreeCursor part = new TreeCursor(tree, search, from, to, false);
+      TreeCursor part = new TreeCursor(tree, search, from, to, false, prefixBytes);
       part.ahead.openFully();
       return part;
     };
@@ -208,7 +216,7 @@ public final class TreeCursor implements IndexCursor {
         longValues = new byte[NodeLayout.count(page)][];
       }
       byte[] reference = NodeLayout.storedValue(page, i);
-      longValues[i] = new OverflowChain(tree).read(mtr, reference, pageNo -> {});
+      longValues[i] = new OverflowChain(tree).readPrefix(mtr, reference, prefixBytes);
       bytes += longValues[i].length;
     }
     return from + step * remaining;

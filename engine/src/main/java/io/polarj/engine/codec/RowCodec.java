@@ -69,6 +69,27 @@ public final class RowCodec {
     return HEADER + format.bitmapBytes + format.fixedBytes + format.variableFields * Short.BYTES;
   }
 
+  /** No row of any version has more bytes before its variable-length data. */
+  public int maxFixedBytes() {
+    RowFormat format = new RowFormat(layout.fields(), forms.length);
+    return HEADER + format.bitmapBytes + format.fixedBytes + format.variableFields * Integer.BYTES;
+  }
+
+  /** Where the row ends. The array may be cut anywhere after {@link #maxFixedBytes} of the row. */
+  public int end(byte[] bytes, int offset) {
+    StoredRow row = new StoredRow(this, bytes, offset);
+    int last = row.format.variableFields - 1;
+    return last < 0 ? row.dataAt : row.dataAt + row.storedEnd(last);
+  }
+
+  /** How long such an array must be for the column to be read from it. */
+  public int end(byte[] bytes, int offset, int column) {
+    StoredRow row = new StoredRow(this, bytes, offset);
+    return row.lacks(column) || forms[column].width() > 0 || row.isNull(column)
+        ? row.dataAt
+        : row.dataAt + row.storedEnd(row.format.positions[column]);
+  }
+
   private RowFormat format(int version) {
     RowFormat format = formats[version];
     if (format == null) {

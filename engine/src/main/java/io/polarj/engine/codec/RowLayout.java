@@ -2,6 +2,7 @@ package io.polarj.engine.codec;
 
 import io.polarj.engine.schema.ColumnDef;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -39,11 +40,31 @@ public record RowLayout(int version, List<Field> fields, byte[] defaults) {
     fields = List.copyOf(fields);
   }
 
-  /** The layout of a new table. */
+  /** The layout that stores the columns in the order of their definition. */
   public static RowLayout initial(List<ColumnDef> columns) {
     List<Field> fields =
         IntStream.range(0, columns.size()).mapToObj(i -> field(columns, i, 0)).toList();
     return new RowLayout(0, fields, new byte[0]);
+  }
+
+  /**
+   * The layout of a new table. A long row is read from its start, so the types that can be longest
+   * come last.
+   */
+  public static RowLayout longColumnsLast(List<ColumnDef> columns) {
+    List<Field> fields = new ArrayList<>(initial(columns).fields);
+    fields.sort(Comparator.comparingInt(field -> sizeClass(columns.get(field.column))));
+    return new RowLayout(0, fields, new byte[0]);
+  }
+
+  private static int sizeClass(ColumnDef column) {
+    return switch (column.type().kind()) {
+      case TEXT, BLOB -> 1;
+      case JSON, GEOMETRY -> 2;
+      case MEDIUMTEXT, MEDIUMBLOB -> 3;
+      case LONGTEXT, LONGBLOB -> 4;
+      default -> 0;
+    };
   }
 
   private static Field field(List<ColumnDef> columns, int column, int first) {

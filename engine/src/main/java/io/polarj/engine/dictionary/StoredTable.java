@@ -25,7 +25,7 @@ public record StoredTable(TableDef def, List<StoredIndex> indexes, RowLayout lay
 
   /** A table without earlier row versions. */
   public StoredTable(TableDef def, List<StoredIndex> indexes) {
-    this(def, indexes, RowLayout.initial(def.columns()));
+    this(def, indexes, RowLayout.longColumnsLast(def.columns()));
   }
 
   public long id() {

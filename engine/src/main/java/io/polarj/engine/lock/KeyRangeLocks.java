@@ -90,7 +90,9 @@ public final class KeyRangeLocks {
   }
 
   private boolean lockedImplicitly(LockedIndex index, IndexLeaf leaf, int slot) {
-    return index.target(leaf.pageId(), slot, leaf.key(slot), leaf.value(slot)).writer()
+    return index
+            .target(leaf.pageId(), slot, leaf.key(slot), leaf.valuePrefix(slot, Long.BYTES))
+            .writer()
         == holder.transactionId;
   }
 

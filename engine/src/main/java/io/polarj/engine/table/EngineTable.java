@@ -151,19 +151,18 @@ public final class EngineTable implements Table {
   }
 
   private Row getClustered(EngineTransaction own, byte[] key, ReadMode mode) {
-    byte[] version;
-    if (mode.lock() == LockMode.NONE) {
-      long snapshot = snapshot(own, table.clustered());
-      try {
-        version = reader.read(own, snapshot, key);
-      } catch (EngineException e) {
-        throw reader.translate(e, table.clustered(), snapshot);
-      }
-      reader.requireReadable(snapshot);
-    } else {
-      version = reader.locked(own, key, mode);
+    if (mode.lock() != LockMode.NONE) {
+      return reader.locked(own, key, mode);
     }
-    return version == null ? null : new VersionedRow(table, key, version);
+    long snapshot = snapshot(own, table.clustered());
+    Row row;
+    try {
+      row = reader.read(own, snapshot, key, mode);
+    } catch (EngineException e) {
+      throw reader.translate(e, table.clustered(), snapshot);
+    }
+    reader.requireReadable(snapshot);
+    return row;
   }
 
   @Override
@@ -195,12 +194,13 @@ public final class EngineTable implements Table {
           reverse,
           new LockingCursor(table, tree, reader, own, rules, mode, indexOnly, counts.read));
     }
-    IndexCursor cursor = tree.tree().scan(bounds, reverse);
+    IndexCursor cursor = tree.tree().scanPrefixes(bounds, reverse, table.prefixBytes(mode));
     return ExactScan.of(
         tree.codec(),
         range,
         reverse,
-        new SnapshotCursor(table, tree, reader, own, cursor, snapshot, indexOnly, counts.read));
+        new SnapshotCursor(
+            table, tree, reader, own, cursor, snapshot, indexOnly, mode, counts.read));
   }
 
   private static final class EmptyCursor implements RowCursor {
@@ -306,8 +306,8 @@ public final class EngineTable implements Table {
   }
 
   private static VersionedRow versioned(Row row) {
-    if (row instanceof VersionedRow versioned) {
-      return versioned;
+    if (row instanceof ClusteredRow stored) {
+      return stored.whole();
     }
     throw new IllegalArgumentException("the row was not returned by a read of a stored table");
   }

@@ -101,9 +101,9 @@ final class LockingCursor implements EntryCursor {
 
   private boolean alreadyWritten(Row row) {
     return skipWrittenSince != null
-        && row instanceof VersionedRow stored
+        && row instanceof ClusteredRow stored
         && transaction.wroteSince(
-            skipWrittenSince, Version.trx(stored.version()), Version.pointer(stored.version()));
+            skipWrittenSince, Version.trx(stored.head()), Version.pointer(stored.head()));
   }
 
   @Override
@@ -130,11 +130,10 @@ final class LockingCursor implements EntryCursor {
 
   @Override
   public Row reread(byte[] entryKey, Row earlier) {
-    if (!(earlier instanceof VersionedRow stored)) {
+    if (!(earlier instanceof ClusteredRow stored)) {
       return earlier;
     }
-    byte[] version = reader.locked(transaction, stored.key(), mode);
-    Row row = version == null ? null : new VersionedRow(table, stored.key(), version);
+    Row row = reader.locked(transaction, stored.key(), mode);
     return row != null
             && !alreadyWritten(row)
             && index.codec().isEntryOf(entryKey, row, table.rowId(stored.key()))
@@ -146,8 +145,8 @@ final class LockingCursor implements EntryCursor {
   private boolean lockNextRecord() {
     Step step = step(condition == null ? mode.onConflict() : LockWait.SKIP_LOCKED);
     if (step == Step.BLOCKED && condition != null) {
-      byte[] committed = reader.lastCommitted(transaction, key);
-      if (committed == null || !condition.test(new VersionedRow(table, key, committed))) {
+      Row committed = reader.lastCommitted(transaction, key, mode);
+      if (committed == null || !condition.test(committed)) {
         passRecord();
         return false;
       }
@@ -224,7 +223,7 @@ final class LockingCursor implements EntryCursor {
 
   private Step visit(IndexLeaf leaf, int slot, LockWait onConflict) {
     key = leaf.key(slot);
-    value = leaf.value(slot);
+    value = leaf.valuePrefix(slot, table.prefixBytes(mode));
     boolean deleted = index.deleted(value);
     boolean inRange = rules.bounds().contains(key);
     RowLockMode lock = inRange ? lockInRange(deleted) : rules.pastRange();
@@ -254,15 +253,13 @@ final class LockingCursor implements EntryCursor {
   /** The row of the locked record, or null if SKIP LOCKED skips its clustered record. */
   private Row currentRow() {
     if (index.def().primary()) {
-      return new VersionedRow(table, key, value);
+      return reader.lockedRow(key, value, mode);
     }
     if (covering && !index.codec().isShortened(key)) {
       return index.codec().row(key);
     }
     // The lock on the entry keeps any change of its key from committing, so the row matches it.
-    byte[] rowKey = index.codec().clusteredKey(key);
-    byte[] version = reader.locked(transaction, rowKey, mode);
-    return version == null ? null : new VersionedRow(table, rowKey, version);
+    return reader.locked(transaction, index.codec().clusteredKey(key), mode);
   }
 
   @Override

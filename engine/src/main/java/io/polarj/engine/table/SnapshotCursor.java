@@ -1,5 +1,6 @@
 package io.polarj.engine.table;
 
+import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.btree.IndexCursor;
@@ -22,6 +23,7 @@ final class SnapshotCursor implements EntryCursor {
   private final IndexCursor cursor;
   private final long snapshot;
   private final boolean indexOnly;
+  private final ReadMode mode;
   private final LongAdder reads;
   private final int statement;
   private byte[] entryKey;
@@ -35,6 +37,7 @@ final class SnapshotCursor implements EntryCursor {
       IndexCursor cursor,
       long snapshot,
       boolean indexOnly,
+      ReadMode mode,
       LongAdder reads) {
     this.table = table;
     this.index = index;
@@ -43,6 +46,7 @@ final class SnapshotCursor implements EntryCursor {
     this.cursor = cursor;
     this.snapshot = snapshot;
     this.indexOnly = indexOnly || index.hasPostings();
+    this.mode = mode;
     this.reads = reads;
     this.statement = transaction.statements();
   }
@@ -86,7 +90,7 @@ final class SnapshotCursor implements EntryCursor {
           ? null
           : () ->
               new SnapshotCursor(
-                  table, index, reader, transaction, part.get(), snapshot, indexOnly, reads);
+                  table, index, reader, transaction, part.get(), snapshot, indexOnly, mode, reads);
     } catch (EngineException e) {
       throw reader.translate(e, index, snapshot);
     }
@@ -109,8 +113,7 @@ final class SnapshotCursor implements EntryCursor {
   }
 
   private Row clusteredRow() {
-    byte[] version = reader.visible(transaction, snapshot, entryKey, cursor.value());
-    return version == null ? null : new VersionedRow(table, entryKey, version);
+    return reader.visible(transaction, snapshot, entryKey, cursor.value(), mode);
   }
 
   private Row secondaryRow() {
@@ -125,12 +128,8 @@ final class SnapshotCursor implements EntryCursor {
       return index.codec().row(entryKey);
     }
     byte[] key = index.codec().clusteredKey(entryKey);
-    byte[] version = reader.read(transaction, snapshot, key);
-    if (version == null) {
-      return null;
-    }
-    VersionedRow row = new VersionedRow(table, key, version);
-    if (!index.codec().isEntryOf(entryKey, row, table.rowId(key))) {
+    Row row = reader.read(transaction, snapshot, key, mode);
+    if (row == null || !index.codec().isEntryOf(entryKey, row, table.rowId(key))) {
       return null;
     }
     return index.hasPostings() ? index.codec().row(entryKey) : row;

@@ -1,5 +1,8 @@
 package io.polarj.engine.table;
 
+import io.polarj.engine.api.ReadMode;
+import io.polarj.engine.btree.BTree;
+import io.polarj.engine.btree.IndexStore;
 import io.polarj.engine.codec.KeyCodec;
 import io.polarj.engine.codec.RowCodec;
 import io.polarj.engine.codec.RowLayout;
@@ -22,6 +25,7 @@ public final class TableData {
   private final IndexTree clustered;
   private final List<IndexTree> secondaries;
   private final RowCodec rows;
+  private final int headBytes;
   private final boolean hiddenKey;
   private final boolean cold;
   private final Counters counters;
@@ -50,6 +54,7 @@ public final class TableData {
     this.clustered = clustered;
     this.secondaries = List.copyOf(secondaries);
     this.rows = new RowCodec(def.columns(), layout);
+    this.headBytes = Math.max(BTree.MAX_INLINE_BYTES + 1, Version.HEADER + rows.maxFixedBytes());
     this.hiddenKey = def.primary().columns().isEmpty();
     this.cold = TableStorage.of(def).cold();
     this.counters = counters;
@@ -86,6 +91,16 @@ public final class TableData {
 
   public RowCodec rows() {
     return rows;
+  }
+
+  /** How much of a row version a read in that mode needs at first. A shorter version is whole. */
+  int prefixBytes(ReadMode mode) {
+    return mode.defersLongValues() ? headBytes : IndexStore.WHOLE;
+  }
+
+  /** The whole length of a row version, which may have been cut. */
+  int length(byte[] version) {
+    return version.length < headBytes ? version.length : rows.end(version, Version.HEADER);
   }
 
   boolean hiddenKey() {

@@ -1,7 +1,9 @@
 package io.polarj.engine.table;
 
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.trx.BytePatch;
+import io.polarj.engine.trx.UndoLog;
 import io.polarj.engine.trx.UndoRecord;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -61,6 +63,23 @@ final class Version {
               undo.previousPointer(),
               undo.previousFlags());
     };
+  }
+
+  /**
+   * Like {@link #before}, for a version of {@code length} bytes and an undo record that may both be
+   * cut. Returns null if they determine fewer than the first {@code bytes} of the result.
+   */
+  static byte[] prefixBefore(byte[] version, int length, UndoLog.Prefix prefix, int bytes) {
+    UndoRecord undo = prefix.record();
+    if (undo.kind() != UndoRecord.Kind.PATCH) {
+      byte[] before = before(version, undo);
+      return prefix.cut() && before.length < bytes ? null : before;
+    }
+    int maxBytes = Math.clamp((long) bytes + PageLayout.PAGE_BYTES, 0, Integer.MAX_VALUE);
+    byte[] before = BytePatch.applyToPrefix(undo.before(), prefix.cut(), version, length, maxBytes);
+    return before.length < Math.min(bytes, BytePatch.resultLength(undo.before()))
+        ? null
+        : stamp(checked(before), undo.previousTrx(), undo.previousPointer(), undo.previousFlags());
   }
 
   static byte[] checked(byte[] version) {

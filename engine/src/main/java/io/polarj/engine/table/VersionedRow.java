@@ -6,13 +6,13 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /** A row version with its clustered key, so that it can be changed. Immutable. */
-final class VersionedRow implements Row {
+final class VersionedRow implements ClusteredRow {
   private static final int OVERHEAD_BYTES = 112;
 
   private record Images(TableData table) implements ImageCodec {
     @Override
     public byte[] encode(Row row) {
-      VersionedRow stored = (VersionedRow) row;
+      VersionedRow stored = ((ClusteredRow) row).whole();
       return ByteBuffer.allocate(Integer.BYTES + stored.key.length + stored.version.length)
           .putInt(stored.key.length)
           .put(stored.key)
@@ -42,8 +42,19 @@ final class VersionedRow implements Row {
     this.columns = table.rows().row(version, Version.HEADER);
   }
 
-  byte[] key() {
+  @Override
+  public byte[] key() {
     return key;
+  }
+
+  @Override
+  public byte[] head() {
+    return version;
+  }
+
+  @Override
+  public VersionedRow whole() {
+    return this;
   }
 
   byte[] version() {

@@ -65,4 +65,42 @@ public final class BytePatch {
           "an undo record does not fit its row of " + source.length + " bytes");
     }
   }
+
+  /** The length of the patch's result. */
+  public static int resultLength(byte[] patch) {
+    return Varint.get(ByteBuffer.wrap(patch), BTree.MAX_VALUE_BYTES);
+  }
+
+  /**
+   * Returns as much of the result, up to {@code maxBytes}, as follows from a prefix of the source
+   * and a patch that may be {@code cut} as well.
+   */
+  public static byte[] applyToPrefix(
+      byte[] patch, boolean cut, byte[] source, int sourceLength, int maxBytes) {
+    ByteBuffer in = ByteBuffer.wrap(patch);
+    int end = Varint.get(in, BTree.MAX_VALUE_BYTES);
+    int suffix = Varint.get(in, Math.min(sourceLength, end));
+    int suffixFrom = sourceLength - suffix;
+    int suffixTo = end - suffix;
+    int known =
+        source.length < Math.min(suffixTo, sourceLength)
+            ? source.length
+            : suffixTo + Math.max(0, source.length - suffixFrom);
+    byte[] result = Arrays.copyOf(source, Math.min(known, maxBytes));
+    if (result.length > suffixTo) {
+      System.arraycopy(source, suffixFrom, result, suffixTo, result.length - suffixTo);
+    }
+    int at = 0;
+    while (at < result.length && in.remaining() > (cut ? 2 * Varint.MAX_BYTES : 0)) {
+      at = Math.min(result.length, at + Varint.get(in, end - at));
+      int length = Math.min(Varint.get(in, end - at), result.length - at);
+      length = cut ? Math.min(length, in.remaining()) : length;
+      if (length > in.remaining()) {
+        throw new EngineException.Corruption("an undo record ends within a changed range");
+      }
+      in.get(result, at, length);
+      at += length;
+    }
+    return cut ? Arrays.copyOf(result, at) : result;
+  }
 }

@@ -63,15 +63,23 @@ final class LongUndoBodies {
     }
   }
 
-  /** Returns null if the chain ends before the body does, because purge has begun to free it. */
-  byte[] read(byte[] pointer) {
+  static int length(byte[] pointer) {
+    return ByteBuffer.wrap(pointer).order(ByteOrder.LITTLE_ENDIAN).getInt();
+  }
+
+  /**
+   * Reads the pages that hold the first {@code bytes} of a body. Returns null if the chain ends too
+   * early, because purge has begun to free it.
+   */
+  byte[] read(byte[] pointer, int bytes) {
     ByteBuffer in = ByteBuffer.wrap(pointer).order(ByteOrder.LITTLE_ENDIAN);
     int total = in.getInt();
     int next = in.getInt();
     if (total < 0) {
       throw new EngineException.Corruption("undo body of " + total + " bytes");
     }
-    ByteBuffer body = ByteBuffer.allocate(total);
+    long pages = Math.ceilDiv(bytes, UndoLayout.LONG_CAPACITY);
+    ByteBuffer body = ByteBuffer.allocate((int) Math.min(total, pages * UndoLayout.LONG_CAPACITY));
     while (body.hasRemaining()) {
       if (next == PageLayout.NO_PAGE) {
         return null;

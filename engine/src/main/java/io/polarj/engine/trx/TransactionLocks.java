@@ -121,7 +121,8 @@ public final class TransactionLocks {
     try (IndexLeaf leaf = index.tree().latchLeaf(key)) {
       int slot = leaf.find(key);
       if (slot >= 0) {
-        table.unlock(holder, index.target(leaf.pageId(), slot, key, leaf.value(slot)), mode);
+        byte[] writerId = leaf.valuePrefix(slot, Long.BYTES);
+        table.unlock(holder, index.target(leaf.pageId(), slot, key, writerId), mode);
       }
     }
   }

@@ -251,7 +251,36 @@ public final class UndoLog {
    * The undo record at a roll pointer, or null if that position has no record of the transaction.
    */
   public UndoRecord read(long position, long trxId) {
-    Entry entry;
+    Entry entry = entryOf(position, trxId);
+    return entry == null ? null : wholeRecord(entry);
+  }
+
+  /** A record whose {@link UndoRecord#before} may lack its end. */
+  public record Prefix(UndoRecord record, boolean cut) {}
+
+  /** Like {@link #read}, but a long record may be cut after at least {@code bytes}. */
+  public Prefix readPrefix(long position, long trxId, int bytes) {
+    Entry entry = entryOf(position, trxId);
+    if (entry == null) {
+      return null;
+    }
+    if (entry.hasLongBody() && !entry.isEnd() && bytes < LongUndoBodies.length(entry.body)) {
+      byte[] body = longBodies.read(entry.body, bytes);
+      UndoRecord record = body == null ? null : UndoRecord.decodePrefix(entry.kind, trxId, body);
+      if (record != null) {
+        return new Prefix(record, body.length < LongUndoBodies.length(entry.body));
+      }
+    }
+    UndoRecord record = wholeRecord(entry);
+    return record == null ? null : new Prefix(record, false);
+  }
+
+  private UndoRecord wholeRecord(Entry stored) {
+    Entry entry = withFullBody(stored);
+    return entry.isEnd() ? null : entry.record();
+  }
+
+  private Entry entryOf(long position, long trxId) {
     Mtr mtr = reading();
     try {
       PageRef page = mtr.fix(PageId.of(spaceId, page(position)), Latch.SHARED);
@@ -262,12 +291,10 @@ public final class UndoLog {
           || page.getLong(at + UndoLayout.RECORD_TRX) != trxId) {
         return null;
       }
-      entry = entry(page, at);
+      return entry(page, at);
     } finally {
       mtr.commit();
     }
-    entry = withFullBody(entry);
-    return entry.isEnd() ? null : entry.record();
   }
 
   Entry withFullBody(Entry entry) {
@@ -280,7 +307,7 @@ public final class UndoLog {
         entry.kind,
         entry.flags,
         entry.trxId,
-        longBodies.read(entry.body));
+        longBodies.read(entry.body, Integer.MAX_VALUE));
   }
 
   /** Throws {@code Corruption} unless a complete record starts at the offset. */

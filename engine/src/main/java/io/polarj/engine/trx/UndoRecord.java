@@ -183,6 +183,17 @@ public record UndoRecord(
     }
   }
 
+  /** Returns null if the prefix ends within the index entries, or shortly after them. */
+  static UndoRecord decodePrefix(int code, long trxId, byte[] prefix) {
+    try {
+      UndoRecord record = decode(code, trxId, prefix);
+      return record.before.length < 2 * Varint.MAX_BYTES ? null : record;
+    } catch (EngineException.Corruption _) {
+      // Decoding the whole body reports real damage.
+      return null;
+    }
+  }
+
   private static UndoRecord decodeFixed(Kind kind, long trxId, ByteBuffer in) {
     long tableId = in.getLong();
     byte[] key = bytes(in, in.getShort() & 0xffff);

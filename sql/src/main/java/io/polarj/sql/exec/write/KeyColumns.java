@@ -59,7 +59,13 @@ public final class KeyColumns {
       return false;
     }
     try (RowCursor cursor =
-        rows.scan(transaction, index(), KeyRange.prefix(key), false, true, ReadMode.FOR_SHARE)) {
+        rows.scan(
+            transaction,
+            index(),
+            KeyRange.prefix(key),
+            false,
+            true,
+            ReadMode.FOR_SHARE.deferringLongValues())) {
       cursor.lockRowsWithoutGaps();
       return cursor.next() != null;
     }

@@ -190,7 +190,13 @@ public final class TableEstimates {
   private Object[] edgeKey(IndexDef index, int columns, boolean reverse) {
     Transaction sampling = context.beginSampling();
     try (RowCursor cursor =
-        table.scan(sampling, index, KeyRange.ALL, reverse, false, ReadMode.SNAPSHOT)) {
+        table.scan(
+            sampling,
+            index,
+            KeyRange.ALL,
+            reverse,
+            false,
+            ReadMode.SNAPSHOT.deferringLongValues())) {
       Row row = cursor.next();
       if (row == null) {
         return null;

@@ -33,7 +33,7 @@ public final class PlacementCheck {
                   KeyRange.ALL,
                   false,
                   false,
-                  ReadMode.SNAPSHOT)) {
+                  ReadMode.SNAPSHOT.deferringLongValues())) {
         for (Row row = rows.next(); row != null; row = rows.next()) {
           session.checkInterrupted();
           misplaced += partitioner.leafOf(row.toArray(), context) == leaf ? 0 : 1;
