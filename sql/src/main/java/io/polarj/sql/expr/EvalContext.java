@@ -15,6 +15,7 @@ import java.util.function.Supplier;
  */
 public class EvalContext {
   private static final Object[] NONE = new Object[0];
+  private static final int LONG_VALUE = 1000;
   private final Object[] parameters;
   private final EvalSettings settings;
   private final Session session;
@@ -55,6 +56,24 @@ public class EvalContext {
 
   public Object parameter(int index) {
     return parameters[index];
+  }
+
+  /** Throws after KILL or the statement's deadline. A long evaluation calls it periodically. */
+  public void checkInterrupted() {
+    if (settings != null) {
+      settings.checkInterrupted();
+    }
+  }
+
+  /** Operators check for KILL only after many rows, which is too late if their values are long. */
+  public void checkInterruptedIfLong(Object value) {
+    int length =
+        value instanceof String text
+            ? text.length()
+            : value instanceof byte[] bytes ? bytes.length : 0;
+    if (length > LONG_VALUE) {
+      checkInterrupted();
+    }
   }
 
   /** Null while constants are folded. */

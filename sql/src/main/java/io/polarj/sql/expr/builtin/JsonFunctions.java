@@ -63,14 +63,12 @@ public final class JsonFunctions {
         2,
         2,
         MySqlTypes.TRUTH,
-        a ->
-            Truth.of(JsonSchemas.report(a.document(0), a.document(1)).get("valid").booleanValue()));
-    strict(
-        "JSON_SCHEMA_VALIDATION_REPORT",
-        2,
-        2,
-        JSON,
-        a -> JsonSchemas.report(a.document(0), a.document(1)));
+        a -> Truth.of(schemaReport(a).get("valid").booleanValue()));
+    strict("JSON_SCHEMA_VALIDATION_REPORT", 2, 2, JSON, JsonFunctions::schemaReport);
+  }
+
+  private static JsonNode schemaReport(JsonArguments a) {
+    return JsonSchemas.report(a.document(0), a.document(1), a::checkInterrupted);
   }
 
   private static void queries() {
@@ -108,7 +106,8 @@ public final class JsonFunctions {
         MySqlTypes.TRUTH,
         a ->
             a.partAt(2)
-                .map(part -> Truth.of(JsonDocuments.contains(part, a.document(1))))
+                .map(part ->
+                    Truth.of(JsonDocuments.contains(part, a.document(1), a::checkInterrupted)))
                 .orElse(null));
     strict(
         "JSON_OVERLAPS",
@@ -158,7 +157,11 @@ public final class JsonFunctions {
           return (row, context) -> {
             Object[] values = new Object[operands.size()];
             Arrays.setAll(values, i -> operands.get(i).eval(row, context));
-            Object result = body.apply(new JsonArguments(lowerName, types, values));
+
+            Object result =
+                body.apply(
+                    new JsonArguments(lowerName, types, values)
+                        .checkedBy(context::checkInterrupted));
             return result instanceof JsonNode node ? JsonText.print(node) : result;
           };
         };
@@ -207,13 +210,13 @@ public final class JsonFunctions {
     for (int i = 1; i < a.count(); i++) {
       JsonPath path = a.path(i);
       several |= path.hasWildcard();
-      found.addAll(path.find(document));
+      found.addAll(path.find(document, a::checkInterrupted));
     }
     return several && !found.isEmpty() ? found : found.get(0);
   }
 
   private static Object value(JsonArguments a) {
-    List<JsonNode> found = a.path(1).find(a.document(0));
+    List<JsonNode> found = a.path(1).find(a.document(0), a::checkInterrupted);
     if (found.size() != 1 || found.getFirst().isNull()) {
       return null;
     }
@@ -246,7 +249,7 @@ public final class JsonFunctions {
 
   private static Long containsPath(JsonArguments a) {
     JsonNode document = a.document(0);
-    IntPredicate exists = i -> !a.path(i).find(document).isEmpty();
+    IntPredicate exists = i -> !a.path(i).find(document, a::checkInterrupted).isEmpty();
     IntStream paths = IntStream.range(2, a.count());
     return Truth.of(a.isAll(1) ? paths.allMatch(exists) : paths.anyMatch(exists));
   }
@@ -301,7 +304,12 @@ public final class JsonFunctions {
                 document,
                 text ->
                     LikePattern.matches(
-                        text, pattern, escape.length == 0 ? -1 : escape[0], Collation.UTF8MB4_BIN)))
+                        text,
+                        pattern,
+                        escape.length == 0 ? -1 : escape[0],
+                        Collation.UTF8MB4_BIN,
+                        a::checkInterrupted),
+                a::checkInterrupted))
         .distinct()
         .forEach(found::add);
     return all && found.size() > 1 ? found : found.get(0);

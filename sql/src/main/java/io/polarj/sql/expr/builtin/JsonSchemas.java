@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.ExecutionContext;
+import com.networknt.schema.OutputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaContext;
 import com.networknt.schema.SchemaException;
@@ -46,10 +47,13 @@ final class JsonSchemas {
                           .regularExpressionFactory(JsonSchemas::pattern)
                           .build()));
 
+  /** The check for KILL. The library compiles patterns without a reference to the validation. */
+  private static final ScopedValue<Runnable> CHECK = ScopedValue.newInstance();
+
   private JsonSchemas() {}
 
   /** The result of JSON_SCHEMA_VALIDATION_REPORT, which describes the first violation. */
-  static JsonNode report(JsonNode schema, JsonNode document) {
+  static JsonNode report(JsonNode schema, JsonNode document, Runnable check) {
     if (!schema.isObject()) {
       throw SqlError.WRONG_ARGUMENTS.with("JSON schema validation: the schema must be an object");
     }
@@ -58,14 +62,30 @@ final class JsonSchemas {
       throw SqlError.NOT_SUPPORTED_YET.with("references in JSON Schema");
     }
     try {
-      return describe(REGISTRY.getSchema(schema), document);
+      return ScopedValue.where(CHECK, check)
+          .call(() -> describe(REGISTRY.getSchema(schema), document));
     } catch (SchemaException | IllegalArgumentException e) {
       throw SqlError.WRONG_ARGUMENTS.with("JSON schema validation: " + e.getMessage());
     }
   }
 
   private static JsonNode describe(Schema schema, JsonNode document) {
-    var violations = schema.validate(document);
+    // References can make the number of evaluated keywords exponential.
+    ExecutionContext run =
+        new ExecutionContext(schema.createExecutionContext().getExecutionConfig()) {
+          @Override
+          public void evaluationPathAddLast(String keyword) {
+            CHECK.get().run();
+            super.evaluationPathAddLast(keyword);
+          }
+
+          @Override
+          public void evaluationPathAddLast(int branch) {
+            CHECK.get().run();
+            super.evaluationPathAddLast(branch);
+          }
+        };
+    var violations = schema.validate(run, document, OutputFormat.DEFAULT);
     ObjectNode report = JsonNodeFactory.instance.objectNode().put("valid", violations.isEmpty());
     if (violations.isEmpty()) {
       return report;
@@ -86,7 +106,7 @@ final class JsonSchemas {
 
   private static RegularExpression pattern(String expression) {
     Pattern pattern = EcmaPatterns.compile(expression);
-    return text -> pattern.matcher(new RegexpFunctions.BoundedText(text)).find();
+    return text -> pattern.matcher(new RegexpFunctions.BoundedText(text, CHECK.get())).find();
   }
 
   /** Compares items as JSON values, so that 1 equals 1.0. The library compares their classes. */

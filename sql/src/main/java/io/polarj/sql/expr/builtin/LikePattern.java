@@ -28,6 +28,8 @@ public final class LikePattern {
           StringFunction.Result.TRUTH,
           LikePattern::like);
 
+  private static final int STEPS_PER_CHECK = 1 << 16;
+
   private LikePattern() {}
 
   private static Object like(StringArguments a) {
@@ -42,7 +44,8 @@ public final class LikePattern {
                 a.string(0),
                 a.string(1),
                 escape.isEmpty() ? -1 : escape.codePointAt(0),
-                a.collation()));
+                a.collation(),
+                a.context()::checkInterrupted));
   }
 
   /** {@code escape} is -1 for none. */
@@ -63,11 +66,20 @@ public final class LikePattern {
   }
 
   public static boolean matches(String value, String pattern, int escape, Collation collation) {
+    return matches(value, pattern, escape, collation, () -> {});
+  }
+
+  /** {@code check} runs now and then, because the time is the product of both lengths at worst. */
+  static boolean matches(
+      String value, String pattern, int escape, Collation collation, Runnable check) {
     int t = 0;
     int p = 0;
     int starText = -1;
     int starPattern = -1;
-    while (t < value.length()) {
+    for (int steps = 1; t < value.length(); steps++) {
+      if (steps % STEPS_PER_CHECK == 0) {
+        check.run();
+      }
       int wanted = p < pattern.length() ? pattern.codePointAt(p) : -1;
       int next = p + Character.charCount(wanted);
       if (wanted == '%' && wanted != escape) {

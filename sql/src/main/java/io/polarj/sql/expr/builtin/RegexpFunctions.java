@@ -22,6 +22,7 @@ import java.util.regex.PatternSyntaxException;
 final class RegexpFunctions {
   private static final Pattern POSIX_CLASS = Pattern.compile("\\[:(\\w+):]");
   private static final int CACHED_CHARACTERS = 100_000;
+  private static final int MAX_TABLE_CHARACTERS = 1000;
 
   /** A compiled pattern is about this many times larger than a computed string. */
   private static final long PATTERN_GROWTH = 16;
@@ -126,7 +127,7 @@ final class RegexpFunctions {
       throw SqlError.REGEXP_INDEX_OUT_OF_BOUNDS.with();
     }
     return pattern
-        .matcher(new BoundedText(text))
+        .matcher(new BoundedText(text, a.context()::checkInterrupted))
         .region(text.offsetByCodePoints(0, (int) position - 1), text.length())
         .useAnchoringBounds(false)
         .useTransparentBounds(true);
@@ -157,14 +158,19 @@ final class RegexpFunctions {
         || source.text().contains("[:>:]")) {
       throw SqlError.REGEXP_ILLEGAL_ARGUMENT.with();
     }
+    // For a pattern that starts with a literal, Java builds a search table in quadratic time.
+    String lead =
+        source.text().length() > MAX_TABLE_CHARACTERS && "*+?{".indexOf(source.text().charAt(0)) < 0
+            ? "(?:)"
+            : "";
     try {
       return Pattern.compile(
-          POSIX_CLASS.matcher(source.text()).replaceAll("\\\\p{Is$1}"), source.flags());
+          lead + POSIX_CLASS.matcher(source.text()).replaceAll("\\\\p{Is$1}"), source.flags());
     } catch (PatternSyntaxException e) {
       throw switch (e.getDescription()) {
         case "Unclosed group", "Unmatched closing ')'" -> SqlError.REGEXP_MISMATCHED_PAREN.with();
         case "Unclosed character class" -> SqlError.REGEXP_MISSING_CLOSE_BRACKET.with();
-        default -> SqlError.REGEXP_RULE_SYNTAX.with(e.getIndex() + 1);
+        default -> SqlError.REGEXP_RULE_SYNTAX.with(e.getIndex() + 1 - lead.length());
       };
     }
   }
@@ -174,10 +180,14 @@ final class RegexpFunctions {
     private static final long BASE_READS = 100_000_000;
     private static final long READS_PER_CHARACTER = 100;
 
+    private static final long READS_PER_CHECK = 1 << 16;
+
     private final String text;
+    private final Runnable check;
     private long readsLeft;
 
-    BoundedText(String text) {
+    BoundedText(String text, Runnable check) {
+      this.check = check;
       this.text = text;
       this.readsLeft = BASE_READS + READS_PER_CHARACTER * text.length();
     }
@@ -186,6 +196,9 @@ final class RegexpFunctions {
     public char charAt(int index) {
       if (--readsLeft < 0) {
         throw SqlError.REGEXP_TIME_OUT.with();
+      }
+      if (readsLeft % READS_PER_CHECK == 0) {
+        check.run();
       }
       return text.charAt(index);
     }

@@ -227,24 +227,26 @@ public final class StringFunctions {
       return "";
     }
     if (count > 0) {
-      int at = occurrences(text, delimiter).skip(count - 1).findFirst().orElse(text.length());
+      int at = occurrences(a, text, delimiter).skip(count - 1).findFirst().orElse(text.length());
       return text.substring(0, at);
     }
     int at = text.length();
     if (a.collation().characterSet().maxBytes() > 1) {
-      long before = occurrences(text, delimiter).count() + count;
-      at = before < 0 ? -1 : occurrences(text, delimiter).skip(before).findFirst().orElseThrow();
+      long before = occurrences(a, text, delimiter).count() + count;
+      at = before < 0 ? -1 : occurrences(a, text, delimiter).skip(before).findFirst().orElseThrow();
     } else {
       for (long i = 0; i > count && at >= 0; i--) {
-        at = text.lastIndexOf(delimiter, at - delimiter.length());
+        at = Substrings.lastIndexOf(text, delimiter, at - delimiter.length(), a.context());
       }
     }
     return at < 0 ? text : text.substring(at + delimiter.length());
   }
 
-  private static IntStream occurrences(String text, String part) {
+  private static IntStream occurrences(StringArguments a, String text, String part) {
     return IntStream.iterate(
-        text.indexOf(part), at -> at >= 0, at -> text.indexOf(part, at + part.length()));
+        Substrings.indexOf(text, part, 0, a.context()),
+        at -> at >= 0,
+        at -> Substrings.indexOf(text, part, at + part.length(), a.context()));
   }
 
   private static String replace(StringArguments a) {
@@ -254,8 +256,8 @@ public final class StringFunctions {
       return text;
     }
     double growth = a.string(2).length() - from.length();
-    return growth <= 0 || a.fits(text.length() + growth * occurrences(text, from).count())
-        ? text.replace(from, a.string(2))
+    return growth <= 0 || a.fits(text.length() + growth * occurrences(a, text, from).count())
+        ? Substrings.replace(text, from, a.string(2), a.context())
         : null;
   }
 

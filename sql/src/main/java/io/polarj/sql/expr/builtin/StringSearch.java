@@ -94,7 +94,7 @@ final class StringSearch {
     }
     int start = text.offsetByCodePoints(0, (int) from - 1);
     if (a.collation().isBin() || needle.isEmpty()) {
-      int at = text.indexOf(needle, start);
+      int at = Substrings.indexOf(text, needle, start, a.context());
       return at < 0 ? 0 : text.codePointCount(0, at) + 1L;
     }
     int missingBytes = a.encode(needle).length;
@@ -102,6 +102,7 @@ final class StringSearch {
       for (; missingBytes > 0 && end < text.length(); end = text.offsetByCodePoints(end, 1)) {
         missingBytes -= width(a, text.codePointAt(end));
       }
+      a.context().checkInterruptedIfLong(text);
       if (missingBytes == 0
           && CollationOrder.equal(a.collation(), text.substring(start, end), needle)) {
         return text.codePointCount(0, start) + 1L;
@@ -122,6 +123,7 @@ final class StringSearch {
     String wanted = a.string(0) + ",";
     String[] items = a.string(1).isEmpty() ? new String[0] : a.string(1).split(",", -1);
     for (int i = 0; i < items.length; i++) {
+      a.context().checkInterruptedIfLong(a.string(1));
       if (CollationOrder.equal(a.collation(), items[i] + ",", wanted)) {
         return i + 1L;
       }
@@ -141,6 +143,7 @@ final class StringSearch {
             Result.INTEGER,
             a -> {
               for (int i = 1; !a.isNull(0) && i < a.count(); i++) {
+                a.context().checkInterrupted();
                 if (!a.isNull(i)
                     && (numeric
                         ? Comparison.compare(a.number(0), a.number(i), Collation.BINARY) == 0

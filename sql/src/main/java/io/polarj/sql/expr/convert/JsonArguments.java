@@ -20,11 +20,22 @@ public final class JsonArguments {
   private final String function;
   private final List<ColumnType> types;
   private final Object[] values;
+  private Runnable check = () -> {};
 
   public JsonArguments(String function, List<ColumnType> types, Object... values) {
     this.function = function;
     this.types = types;
     this.values = values;
+  }
+
+  /** Sets the check for KILL, which runs for each document or path that is read. */
+  public JsonArguments checkedBy(Runnable newCheck) {
+    check = newCheck;
+    return this;
+  }
+
+  public void checkInterrupted() {
+    check.run();
   }
 
   public int count() {
@@ -49,6 +60,7 @@ public final class JsonArguments {
 
   /** An argument that is JSON or a string to parse as JSON. */
   public JsonNode document(int index) {
+    check.run();
     if (isJson(index)) {
       return value(index);
     }
@@ -86,6 +98,7 @@ public final class JsonArguments {
   }
 
   public JsonPath path(int index) {
+    check.run();
     return JsonPath.parse(text(index));
   }
 

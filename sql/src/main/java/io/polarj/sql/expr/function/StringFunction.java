@@ -153,6 +153,7 @@ public record StringFunction(
       long longest = 0;
       for (int i = 0; i < values.length; i++) {
         values[i] = arguments[i].eval(row, context);
+        context.checkInterruptedIfLong(values[i]);
         if (strict && values[i] == null) {
           return null;
         }
@@ -162,6 +163,7 @@ public record StringFunction(
         LargeValues.expect(name, longest, context);
       }
       Object value = body.apply(new StringArguments(name, values, collation, context));
+      context.checkInterruptedIfLong(value);
       return binary && value instanceof String bytes
           ? bytes.getBytes(StandardCharsets.ISO_8859_1)
           : value;

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -14,14 +16,17 @@ public final class JsonDocuments {
 
   private JsonDocuments() {}
 
-  public static boolean contains(JsonNode target, JsonNode candidate) {
+  /** {@code check} runs for each comparison, because every pair of items may be compared. */
+  public static boolean contains(JsonNode target, JsonNode candidate, Runnable check) {
+    check.run();
     if (target.isArray()) {
       return items(candidate)
-          .allMatch(wanted -> items(target).anyMatch(item -> contains(item, wanted)));
+          .allMatch(wanted -> items(target).anyMatch(item -> contains(item, wanted, check)));
     }
     if (target.isObject() && candidate.isObject()) {
       return JsonText.keys(candidate).stream()
-          .allMatch(name -> target.has(name) && contains(target.get(name), candidate.get(name)));
+          .allMatch(
+              name -> target.has(name) && contains(target.get(name), candidate.get(name), check));
     }
     return equal(target, candidate);
   }
@@ -31,7 +36,12 @@ public final class JsonDocuments {
       return JsonText.keys(a).stream()
           .anyMatch(name -> b.has(name) && equal(a.get(name), b.get(name)));
     }
-    return items(a).anyMatch(x -> items(b).anyMatch(y -> equal(x, y)));
+    if (!a.isArray() || a.size() <= 1) {
+      return items(a).anyMatch(x -> items(b).anyMatch(y -> equal(x, y)));
+    }
+    Set<JsonNode> left =
+        items(a).collect(Collectors.toCollection(() -> new TreeSet<>(JsonOrder.INSTANCE)));
+    return items(b).anyMatch(left::contains);
   }
 
   private static Stream<JsonNode> items(JsonNode node) {
@@ -65,14 +75,7 @@ public final class JsonDocuments {
       }
       return object;
     }
-    ArrayNode array = NODES.arrayNode();
-    for (JsonNode part : List.of(a, b)) {
-      if (part.isArray()) {
-        part.forEach(array::add);
-      } else {
-        array.add(part);
-      }
-    }
-    return array;
+    ArrayNode array = a instanceof ArrayNode own ? own : NODES.arrayNode().add(a);
+    return b instanceof ArrayNode items ? array.addAll(items) : array.add(b);
   }
 }

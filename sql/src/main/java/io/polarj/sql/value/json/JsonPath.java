@@ -223,8 +223,13 @@ public final class JsonPath {
   }
 
   public List<JsonNode> find(JsonNode document) {
+    return find(document, () -> {});
+  }
+
+  /** {@code check} runs for each step from a match, and may throw. */
+  public List<JsonNode> find(JsonNode document, Runnable check) {
     if (hasWildcard()) {
-      return locate(document).stream().map(Match::node).toList();
+      return locate(document, check).stream().map(Match::node).toList();
     }
     JsonNode node = document;
     for (int i = 0; node != null && i < legs.size(); i++) {
@@ -237,12 +242,14 @@ public final class JsonPath {
   }
 
   /** The matches in document order, each only once. */
-  private List<Match> locate(JsonNode document) {
+  private List<Match> locate(JsonNode document, Runnable check) {
     List<Match> found = List.of(new Match("$", document));
     for (Leg leg : legs) {
       Map<String, Match> next = new LinkedHashMap<>();
-      found.forEach(
-          match -> step(leg, match).forEach(child -> next.putIfAbsent(child.path, child)));
+      for (Match match : found) {
+        check.run();
+        step(leg, match).forEach(child -> next.putIfAbsent(child.path, child));
+      }
       found = List.copyOf(next.values());
     }
     return found;
@@ -371,8 +378,8 @@ public final class JsonPath {
   }
 
   /** The paths of the matching strings at or below this path. */
-  public Stream<String> search(JsonNode document, Predicate<String> matches) {
-    return locate(document).stream()
+  public Stream<String> search(JsonNode document, Predicate<String> matches, Runnable check) {
+    return locate(document, check).stream()
         .flatMap(match -> match.withDescendants().stream())
         .filter(match -> match.node.isTextual() && matches.test(match.node.textValue()))
         .map(Match::path);
