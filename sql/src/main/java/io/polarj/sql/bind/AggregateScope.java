@@ -6,8 +6,10 @@ import io.polarj.sql.bind.validate.Expressions;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.aggregate.MySqlAggregate;
 import io.polarj.sql.expr.builtin.FunctionLibrary;
+import io.polarj.sql.parse.ast.WindowCall;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import org.apache.calcite.rel.RelCollation;
 import org.apache.calcite.rel.RelCollations;
@@ -45,6 +47,11 @@ final class AggregateScope implements ExpressionBinder.Hook {
   private final boolean computedGroups;
   private final List<RexNode> projected = new ArrayList<>();
   private final List<AggregateCall> calls = new ArrayList<>();
+  private final Numbering<RexNode> projectedFields = new Numbering<>(projected);
+  private final Numbering<AggregateCall> callFields = new Numbering<>(calls);
+  private final ExpressionBinder keyBinder;
+  private final IdentityHashMap<SqlNode, Boolean> rowExpressions = new IdentityHashMap<>(0);
+  private RelDataType knownType;
 
   AggregateScope(
       BindSession bind,
@@ -55,6 +62,7 @@ final class AggregateScope implements ExpressionBinder.Hook {
     this.bind = bind;
     this.input = input;
     this.inputBinder = inputBinder;
+    this.keyBinder = inputBinder.remembering();
     this.groups = groups;
     this.rollup = rollup;
     this.computedGroups = groups.stream().anyMatch(g -> !(g instanceof RexInputRef));
@@ -69,15 +77,33 @@ final class AggregateScope implements ExpressionBinder.Hook {
     if (!computedGroups
         || expression instanceof SqlIdentifier
         || expression instanceof SqlLiteral
-        || Expressions.hasAggregate(expression)
-        || Expressions.hasSubQuery(expression)
-        || Expressions.hasWindow(expression)
+        || !isRowExpression(expression)
         || Expressions.isInterval(expression)
         || expression.getKind() == SqlKind.ROW) {
       return null;
     }
-    int group = groups.indexOf(inputBinder.bind(expression));
+    int group = groupOf(keyBinder.bind(expression));
     return group < 0 ? null : groupRef(group);
+  }
+
+  /** Whether it has no aggregate, subquery or window function. */
+  private boolean isRowExpression(SqlNode expression) {
+    Boolean known = rowExpressions.get(expression);
+    if (known == null) {
+      known =
+          !Expressions.isAggregate(expression)
+              && !Expressions.isQuery(expression)
+              && !WindowCall.is(expression)
+              && Expressions.children(expression).stream().allMatch(this::isRowExpression);
+      rowExpressions.put(expression, known);
+    }
+    return known;
+  }
+
+  /** The position of a grouping key, or -1. The keys are the first projected fields. */
+  private int groupOf(RexNode value) {
+    int field = projectedFields.indexOf(value);
+    return field < groups.size() ? field : -1;
   }
 
   List<RexNode> keys() {
@@ -107,13 +133,13 @@ final class AggregateScope implements ExpressionBinder.Hook {
 
   /** A field of FROM in the grouped row: a grouping key, or else any value of the group. */
   RexNode map(int field) {
-    for (int i = 0; i < groups.size(); i++) {
-      if (groups.get(i) instanceof RexInputRef reference && reference.getIndex() == field) {
-        return groupRef(i);
-      }
-    }
+
     RexNode value =
         bind.rex.makeInputRef(input.rowType().getFieldList().get(field).getType(), field);
+    int group = groupOf(value);
+    if (group >= 0) {
+      return groupRef(group);
+    }
     RelDataType type = bind.types.createTypeWithNullability(value.getType(), true);
     return add(new MySqlAggregate("ANY_VALUE", type, null), false, List.of(value), type, List.of());
   }
@@ -160,7 +186,7 @@ final class AggregateScope implements ExpressionBinder.Hook {
       throw SqlError.INVALID_GROUP_FUNC_USE.with();
     }
     for (int i = 0; i < arguments.size(); i++) {
-      if (!groups.contains(arguments.get(i))) {
+      if (groupOf(arguments.get(i)) < 0) {
         throw SqlError.GROUPING_NOT_IN_GROUP_BY.with(i + 1);
       }
     }
@@ -207,15 +233,6 @@ final class AggregateScope implements ExpressionBinder.Hook {
     };
   }
 
-  private int project(RexNode node) {
-    int index = projected.indexOf(node);
-    if (index < 0) {
-      index = projected.size();
-      projected.add(node);
-    }
-    return index;
-  }
-
   private RexNode add(
       SqlAggFunction function,
       boolean distinct,
@@ -224,7 +241,7 @@ final class AggregateScope implements ExpressionBinder.Hook {
       List<Ordering.Key> orderBy) {
     List<Integer> indexes = new ArrayList<>();
     for (RexNode argument : arguments) {
-      indexes.add(project(argument));
+      indexes.add(projectedFields.intern(argument));
     }
     List<RelFieldCollation> order = new ArrayList<>();
     for (Ordering.Key item : orderBy) {
@@ -233,19 +250,15 @@ final class AggregateScope implements ExpressionBinder.Hook {
       int field =
           argument >= 0 && argument < indexes.size()
               ? indexes.get(argument)
-              : project(inputBinder.bind(item.expression()));
+              : projectedFields.intern(inputBinder.bind(item.expression()));
       order.add(QueryBinder.collation(field, item.descending()));
     }
     RelCollation collation = order.isEmpty() ? RelCollations.EMPTY : RelCollations.of(order);
     AggregateCall call =
         AggregateCall.create(
             function, distinct, false, false, List.of(), indexes, -1, null, collation, type, null);
-    int index = calls.indexOf(call);
-    if (index < 0) {
-      index = calls.size();
-      calls.add(call);
-    }
-    return bind.rex.makeInputRef(type, groups.size() + index);
+
+    return bind.rex.makeInputRef(type, groups.size() + callFields.intern(call));
   }
 
   /** The type of the grouped row, with the groups and aggregates collected so far. */
@@ -258,6 +271,14 @@ final class AggregateScope implements ExpressionBinder.Hook {
       builder.add("$a" + i, calls.get(i).getType());
     }
     return builder.build();
+  }
+
+  /** A type of the grouped row that has at least the fields up to this one. */
+  RelDataType typeThrough(int field) {
+    if (knownType == null || field >= knownType.getFieldCount()) {
+      knownType = groupedType();
+    }
+    return knownType;
   }
 
   /** Builds the aggregation. Call it after all clauses have been bound. */

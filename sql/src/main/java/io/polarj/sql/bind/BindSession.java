@@ -72,6 +72,11 @@ final class BindSession {
     return rex.makeDynamicParam(validator.parameterType(index), index);
   }
 
+  /** Throws after KILL or the statement's deadline. */
+  void step() {
+    session.statement().step();
+  }
+
   ColumnType typeOf(SqlNode expression) {
     return MySqlTypes.columnType(validator.typeOf(expression));
   }

@@ -55,6 +55,9 @@ final class ExpressionBinder {
   private final ComparisonBinder comparisons;
   private final IdentityHashMap<SqlNode, RexNode> sharedOperands = new IdentityHashMap<>(0);
 
+  /** Null unless the binder is {@link #remembering}. */
+  private IdentityHashMap<SqlNode, RexNode> remembered;
+
   ExpressionBinder(BindSession bind, QueryBinder queries, RowScope scope) {
     this(bind, queries, scope, null);
   }
@@ -99,7 +102,25 @@ final class ExpressionBinder {
     return bind.rex.truth(MySqlFunction.TRUTH, node);
   }
 
+  /** A binder of the same row for a caller that binds each subexpression again. */
+  ExpressionBinder remembering() {
+    ExpressionBinder copy = new ExpressionBinder(bind, new QueryBinder(bind), scope, hook);
+    copy.remembered = new IdentityHashMap<>();
+    return copy;
+  }
+
   RexNode bind(SqlNode expression) {
+    bind.step();
+    if (remembered == null || sharedOperands.containsKey(expression)) {
+      return bindAnew(expression);
+    }
+    if (!remembered.containsKey(expression)) {
+      remembered.put(expression, bindAnew(expression));
+    }
+    return remembered.get(expression);
+  }
+
+  private RexNode bindAnew(SqlNode expression) {
     if (sharedOperands.containsKey(expression)) {
       return sharedOperands.get(expression);
     }

@@ -24,7 +24,7 @@ record FromResult(RelNode rel, List<Source> sources) {
     for (Source source : sources) {
       if (source.alias().equals(column.table())
           && source.schema().equals(Objects.requireNonNullElse(column.schema(), ""))) {
-        for (int i = 0; i < source.fields().size(); i++) {
+        for (int i : source.names().find(column.name())) {
           if (source.fields().get(i).name().equals(column.name())) {
             return source.offset() + i;
           }

@@ -6,7 +6,9 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
@@ -54,6 +56,7 @@ final class QueryBinder {
    * BY needs may remain.
    */
   QueryResult bind(SqlNode query, RowScope outer, boolean top) {
+    bind.step();
     // A common table expression is bound once for each use, which can grow exponentially.
     if (++boundQueries > StatementLimits.MAX_QUERY_BLOCKS) {
       throw SqlError.STATEMENT_TOO_LARGE.with(StatementLimits.MAX_QUERY_BLOCKS, "query blocks");
@@ -154,8 +157,9 @@ final class QueryBinder {
       return rel;
     }
     List<RelFieldCollation> distinct = new ArrayList<>();
+    Set<Integer> fields = new HashSet<>();
     for (RelFieldCollation collation : order) {
-      if (distinct.stream().noneMatch(c -> c.getFieldIndex() == collation.getFieldIndex())) {
+      if (fields.add(collation.getFieldIndex())) {
         distinct.add(collation);
       }
     }
@@ -172,6 +176,7 @@ final class QueryBinder {
       return bind.rex.makeCall(variable.getOperator());
     }
     if (value instanceof SqlDynamicParam parameter) {
+      bind.validator.parameters().counts(parameter);
       return bind.parameter(parameter.getIndex());
     }
     Object number = Expressions.constant((SqlLiteral) value);

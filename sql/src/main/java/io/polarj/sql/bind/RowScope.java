@@ -106,8 +106,10 @@ final class RowScope {
             if (correlation == null) {
               correlation = bind.cluster.createCorrel();
             }
+            RelDataType type =
+                grouping == null ? rowType() : grouping.typeThrough(field.getIndex());
             return bind.rex.makeFieldAccess(
-                bind.rex.makeCorrel(rowType(), correlation), field.getIndex());
+                bind.rex.makeCorrel(type, correlation), field.getIndex());
           }
         });
   }

@@ -10,7 +10,9 @@ import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.parse.ast.MySqlOperators;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.AggregateCall;
@@ -42,6 +44,7 @@ final class SelectBinder {
   private AggregateScope grouping;
   private RowScope output;
   private final List<RexNode> projected = new ArrayList<>();
+  private final Numbering<RexNode> projectedFields = new Numbering<>(projected);
   private final List<Field> fields = new ArrayList<>();
   private int firstUnselectedKey;
 
@@ -80,12 +83,13 @@ final class SelectBinder {
     }
     RexNode having = select.getHaving() == null ? null : binder.condition(select.getHaving());
     List<RelFieldCollation> order = new ArrayList<>();
-    for (Ordering.Key item : orderBy) {
+    for (int i = 0; i < orderBy.size(); i++) {
+      Ordering.Key item = orderBy.get(i);
       int field = orderField(item, binder);
       if (field >= fields.size()
           && firstUnselectedKey == 0
           && !computedFromSelectList(projected.get(field))) {
-        firstUnselectedKey = orderBy.indexOf(item) + 1;
+        firstUnselectedKey = i + 1;
       }
       if (field >= 0) {
         order.add(QueryBinder.collation(field, item.descending()));
@@ -186,7 +190,8 @@ final class SelectBinder {
   }
 
   private boolean computedFromSelectList(RexNode key) {
-    if (projected.subList(0, fields.size()).contains(key)) {
+    int field = projectedFields.indexOf(key);
+    if (field >= 0 && field < fields.size()) {
       return true;
     }
     return key instanceof RexCall call
@@ -204,11 +209,12 @@ final class SelectBinder {
     RowScope input = inputScope();
     ExpressionBinder binder = new ExpressionBinder(bind, queries, input);
     List<RexNode> groups = new ArrayList<>();
+    Set<RexNode> seen = new HashSet<>();
     List<SqlNode> written = select.getGroup() == null ? List.of() : select.getGroup().getList();
     boolean rollup = written.size() == 1 && written.get(0).getKind() == SqlKind.ROLLUP;
     for (SqlNode expression : rollup ? ((SqlCall) written.get(0)).getOperandList() : written) {
       RexNode group = binder.bind(expression);
-      if (rollup || !groups.contains(group)) {
+      if (rollup || seen.add(group)) {
         groups.add(group);
       }
     }
@@ -235,15 +241,7 @@ final class SelectBinder {
       return key.ordinal();
     }
     RexNode node = binder.bind(key.expression());
-    if (node instanceof RexLiteral) {
-      return -1;
-    }
-    int known = projected.indexOf(node);
-    if (known >= 0) {
-      return known;
-    }
-    projected.add(node);
-    return projected.size() - 1;
+    return node instanceof RexLiteral ? -1 : projectedFields.intern(node);
   }
 
   private RelNode project(RelNode rel) {

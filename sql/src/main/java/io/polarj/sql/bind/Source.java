@@ -1,11 +1,11 @@
 package io.polarj.sql.bind;
 
 import io.polarj.sql.bind.validate.ColumnName;
+import io.polarj.sql.bind.validate.NameIndex;
 import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.error.SqlError;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 
 /**
  * An item of FROM under its alias. Its fields are those of the row from {@code offset} on, unless
@@ -17,7 +17,18 @@ record Source(
     int offset,
     List<Field> fields,
     PolarTable table,
-    MergedView view) {
+    MergedView view,
+    NameIndex names) {
+  Source(
+      String schema,
+      String alias,
+      int offset,
+      List<Field> fields,
+      PolarTable table,
+      MergedView view) {
+    this(schema, alias, offset, fields, table, view, new NameIndex(fields, Field::name));
+  }
+
   Source(String schema, String alias, int offset, List<Field> fields) {
     this(schema, alias, offset, fields, null, null);
   }
@@ -33,18 +44,17 @@ record Source(
   }
 
   int ordinal(String column) {
-    return IntStream.range(0, fields.size())
-        .filter(i -> fields.get(i).name().equalsIgnoreCase(column))
+    return names.find(column).stream()
         .findFirst()
         .orElseThrow(() -> SqlError.BAD_FIELD.with(column, "field list"));
   }
 
   Source renamed(String newAlias) {
-    return new Source(schema, newAlias, offset, fields, table, view);
+    return new Source(schema, newAlias, offset, fields, table, view, names);
   }
 
   Source shifted(int by) {
     return new Source(
-        schema, alias, offset + by, fields, table, view == null ? null : view.shifted(by));
+        schema, alias, offset + by, fields, table, view == null ? null : view.shifted(by), names);
   }
 }

@@ -8,6 +8,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.aggregate.MySqlAggregate;
 import io.polarj.sql.expr.builtin.FunctionLibrary;
 import io.polarj.sql.expr.function.Volatility;
+import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.parse.ast.WindowCall;
 import io.polarj.sql.parse.ast.WindowFrame;
 import io.polarj.sql.value.type.MySqlTypes;
@@ -54,6 +55,7 @@ final class WindowScope implements ExpressionBinder.Hook {
   private final ExpressionBinder input;
   private final List<Pending> pending = new ArrayList<>();
   private final List<RexNode> inputs = new ArrayList<>();
+  private final Numbering<RexNode> inputFields = new Numbering<>(inputs);
 
   /** {@code grouping} is null in a query without aggregation. */
   WindowScope(BindSession bind, AggregateScope grouping, ExpressionBinder input) {
@@ -69,6 +71,9 @@ final class WindowScope implements ExpressionBinder.Hook {
     }
     WindowCall window = WindowCall.of(expression);
     RelDataType type = bind.validator.typeOf(expression);
+    if (window.frame() != null && window.frame().rows()) {
+      window.offsets().forEach(bind.validator.parameters()::counts);
+    }
     Pending call =
         new Pending(
             window,
@@ -92,13 +97,16 @@ final class WindowScope implements ExpressionBinder.Hook {
   }
 
   private List<RexNode> arguments(WindowCall window, RelDataType type) {
-    List<RexNode> arguments = input.bindAll(window.arguments());
     int count =
         switch (window.function()) {
           case "NTILE" -> 0;
           case "LAG", "LEAD", "NTH_VALUE" -> 1;
-          default -> arguments.size();
+          default -> window.arguments().size();
         };
+    if (count < window.arguments().size()) {
+      bind.validator.parameters().counts(window.arguments().get(count));
+    }
+    List<RexNode> arguments = input.bindAll(window.arguments());
     if (count < arguments.size() && !Volatility.isConstant(arguments.get(count))) {
       throw SqlError.WRONG_ARGUMENTS.with(window.function().toLowerCase(Locale.ROOT));
     }
@@ -142,6 +150,9 @@ final class WindowScope implements ExpressionBinder.Hook {
               _ -> new ArrayList<>())
           .add(i);
     }
+    if (bySort.size() > StatementLimits.MAX_WINDOWS) {
+      throw SqlError.TOO_MANY_WINDOWS.with(bySort.size(), StatementLimits.MAX_WINDOWS);
+    }
     RelNode result =
         inputs.size() == rel.getRowType().getFieldCount()
             ? rel
@@ -156,12 +167,13 @@ final class WindowScope implements ExpressionBinder.Hook {
               sort.getValue().stream().map(calls::get).toList());
       appended.addAll(sort.getValue());
     }
+    Numbering<Integer> resultFields = new Numbering<>(appended);
     RexShuttle results =
         new RexShuttle() {
           @Override
           public RexNode visitLocalRef(RexLocalRef call) {
             return new RexInputRef(
-                inputs.size() + appended.indexOf(call.getIndex()), call.getType());
+                inputs.size() + resultFields.indexOf(call.getIndex()), call.getType());
           }
         };
     projected.replaceAll(expression -> expression.accept(results));
@@ -185,10 +197,7 @@ final class WindowScope implements ExpressionBinder.Hook {
   }
 
   private int field(RexNode value) {
-    if (!inputs.contains(value)) {
-      inputs.add(value);
-    }
-    return inputs.indexOf(value);
+    return inputFields.intern(value);
   }
 
   private WindowRel.Call call(Pending call) {

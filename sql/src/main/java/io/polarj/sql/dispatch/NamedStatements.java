@@ -57,6 +57,7 @@ final class NamedStatements implements SessionState.Part {
     Object[] values =
         variables.stream().map(variable -> session.variables().user(variable).value()).toArray();
     session.statement().text(prepared.sql());
+    executor.engine().requireNumericCounts(prepared, values);
     if (prepared.statement() instanceof ProgramCommand.Call call
         && call.parameterCount() == values.length) {
       session

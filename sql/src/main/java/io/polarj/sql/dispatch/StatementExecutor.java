@@ -118,7 +118,7 @@ public final class StatementExecutor {
 
   /** Runs a statement of text. A query or DML statement with a cached plan is not parsed again. */
   public void execute(String sql, ResultSink sink) {
-    ParserOptions options = session.variables().parserOptions();
+    ParserOptions options = session.interruptibleParsing();
     StatementKind kind = StatementKind.of(sql, options.lexer());
     if (kind.planned()) {
       around(sql, false, () -> runPlanned(sql, kind, sink));

@@ -107,6 +107,11 @@ public enum SqlError implements ErrorCode {
       "The statement is too large: it expands to more than %d %s. Split it into smaller statements"),
   STATEMENT_TOO_DEEP(1436, "HY000", "The statement is nested deeper than %d levels. Simplify it"),
   TOO_MANY_TABLES(1116, "HY000", "Too many tables; PolarJ can only use %d tables in a join"),
+  TOO_HIGH_LEVEL_OF_NESTING(1473, "HY000", "Too high level of nesting for select"),
+  TOO_MANY_WINDOWS(
+      4086,
+      "HY000",
+      "Too many windows in SELECT: %d. Maximum allowed is %d. Use named windows to share windows between window functions."),
   TOO_MANY_RESULT_COLUMNS(1117, "42000", "Too many columns"),
   OUT_OF_RESOURCES(
       1041, "HY000", "Out of memory. Send smaller values, or give the server more heap"),

@@ -8,6 +8,7 @@ import io.polarj.sql.value.type.ParameterContext;
 import io.polarj.sql.value.type.ParameterType;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The parameters of one execution, and the types for which its plan is made. */
@@ -15,6 +16,8 @@ record Parameters(Object[] values, ParameterType[] types) {
   static final Parameters NONE = of(new Object[0]);
 
   private static final Pattern INTEGER = Pattern.compile(" *+[+-]?\\d++ *+");
+  private static final Pattern COUNT = Pattern.compile("\\s*+([+-]?)0*+(\\d*+)");
+  private static final int MAX_COUNT_DIGITS = 18;
   private static final int MAX_DECIMAL_DIGITS = 65;
 
   /** Each parameter has the type of its value, as a literal does. */
@@ -40,6 +43,7 @@ record Parameters(Object[] values, ParameterType[] types) {
           case INTEGER, UNSIGNED, DECIMAL, DOUBLE -> parameters.readNumber(i, text, context);
           case DATE, DATETIME -> parameters.readDate(i, text, context);
           case TIME -> parameters.readTime(i, text);
+          case COUNT -> parameters.readCount(i, text);
         }
       }
     }
@@ -68,6 +72,19 @@ record Parameters(Object[] values, ParameterType[] types) {
       set(index, Values.unsigned(number.longValue()), context);
     } else {
       set(index, NumericTypes.literal(number), ParameterContext.DECIMAL);
+    }
+  }
+
+  /** As in MySQL, a negative count is read as unsigned, and so means all rows. */
+  private void readCount(int index, String text) {
+    Matcher count = COUNT.matcher(text);
+    String digits = count.lookingAt() ? count.group(2) : "";
+    if (digits.isEmpty()) {
+      set(index, 0L, ParameterContext.COUNT);
+    } else if (digits.length() > MAX_COUNT_DIGITS || count.group(1).equals("-")) {
+      set(index, Values.unsigned(-1), ParameterContext.UNSIGNED);
+    } else {
+      set(index, Long.parseLong(digits), ParameterContext.COUNT);
     }
   }
 

@@ -120,11 +120,8 @@ final class PlanRunner {
       session.statistics().runs(plan);
     }
     plan.basis().hints().warn(session);
+    TimeLimit.beforeRunning(session, plan);
     if (plan.reads() && !plan.writes()) {
-      long hinted = plan.basis().hints().maxExecutionMillis();
-      session
-          .statement()
-          .limitTime(hinted > 0 ? hinted : session.variable(Variables.MAX_EXECUTION_TIME));
       execution.allowParallelScans();
     }
     StoredPrograms programs = session.programs();

@@ -36,6 +36,7 @@ import io.polarj.sql.session.monitor.TableActivity;
 import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.session.spill.RowQueue;
+import io.polarj.sql.value.type.ParameterContext;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -93,7 +94,7 @@ public final class SqlEngine {
   /** Prepares a statement with {@code ?} parameters. */
   public PreparedPlan prepare(Session session, String sql) {
     countPlanning(session, sql);
-    MySqlParser.Parsed parsed = MySqlParser.parse(sql, session.variables().parserOptions());
+    MySqlParser.Parsed parsed = MySqlParser.parse(sql, session.interruptibleParsing());
     if (parsed.parameterCount() > StatementLimits.MAX_PLACEHOLDERS) {
       throw SqlError.PS_MANY_PARAM.with();
     }
@@ -127,7 +128,22 @@ public final class SqlEngine {
     switch (statement.statement()) {
       case Statement.Ddl ddl -> ddlRunner.run(session, ddl, sink);
       case Statement.Explain explain -> explain(session, explain, execution, sink);
-      default -> runner.run(session, execution.values(), sink, execution);
+      default -> {
+        TimeLimit.beforePlanning(session, statement.statement());
+        runner.run(session, execution.values(), sink, execution);
+      }
+    }
+  }
+
+  /** As in MySQL, EXECUTE takes no text for a row count, although the binary protocol does. */
+  public void requireNumericCounts(PreparedPlan prepared, Object[] values) {
+    PreparedStatementPlan statement = (PreparedStatementPlan) prepared;
+    for (int i = 0; i < Math.min(values.length, statement.parameterCount()); i++) {
+      if (values[i] instanceof String
+          && statement.contexts().list().size() > i
+          && statement.contexts().list().get(i) == ParameterContext.COUNT) {
+        throw SqlError.WRONG_ARGUMENTS.with("EXECUTE");
+      }
     }
   }
 
@@ -148,8 +164,9 @@ public final class SqlEngine {
 
   /** Runs one statement given as text. */
   public void execute(Session session, String sql, ResultSink sink) {
-    ParserOptions options = session.variables().parserOptions();
-    DigestedStatement digest = Digest.of(sql, options.lexer());
+    ParserOptions options = session.interruptibleParsing();
+    TimeLimit.beforeParsing(session, sql);
+    DigestedStatement digest = Digest.of(sql, options.lexer(), options.step());
     if (!digest.kind().planned()) {
       MySqlParser.Parsed parsed = MySqlParser.parse(sql, options);
       parsed.requireNoParameters();
@@ -171,6 +188,7 @@ public final class SqlEngine {
           if (parsed.parameterCount() != parameters.length) {
             parsed.requireNoParameters();
           }
+          TimeLimit.beforePlanning(session, parsed.statement());
           return parsed.statement();
         };
 

@@ -49,10 +49,15 @@ public final class Digest {
 
   /** Digests a single statement. Statements other than queries and DML are returned unchanged. */
   public static DigestedStatement of(String sql, LexerOptions options) {
-    return new Digest(sql, options).run();
+    return of(sql, options, () -> {});
   }
 
-  private DigestedStatement run() {
+  /** {@code step} runs for each token, and may throw. */
+  public static DigestedStatement of(String sql, LexerOptions options, Runnable step) {
+    return new Digest(sql, options).run(step);
+  }
+
+  private DigestedStatement run(Runnable step) {
     try {
       lexer.advance();
       StatementKind kind = StatementKind.of(lexer, sql);
@@ -60,6 +65,7 @@ public final class Digest {
         return new DigestedStatement(kind, sql, NONE);
       }
       for (int tokens = 1; lexer.kind() != TokenKind.END; tokens++) {
+        step.run();
         StatementLimits.checkSize(tokens);
         if (!take()) {
           return new DigestedStatement(kind, sql, NONE);

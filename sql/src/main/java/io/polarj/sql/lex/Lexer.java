@@ -56,9 +56,15 @@ public final class Lexer {
 
   /** All tokens, the last one of kind END. */
   public static List<Token> tokens(String source, LexerOptions options) {
+    return tokens(source, options, () -> {});
+  }
+
+  /** {@code step} runs for each token, and may throw. */
+  public static List<Token> tokens(String source, LexerOptions options, Runnable step) {
     Lexer lexer = new Lexer(source, options);
     List<Token> tokens = new ArrayList<>();
     do {
+      step.run();
       lexer.advance();
       tokens.add(lexer.token());
       StatementLimits.checkSize(tokens.size());

@@ -19,6 +19,12 @@ public final class StatementLimits {
   /** Tables in one FROM clause. */
   public static final int MAX_JOINED_TABLES = 256;
 
+  /** Levels of SELECTs within a SELECT, as in MySQL. The queries of views do not count. */
+  public static final int MAX_SELECT_NESTING = 63;
+
+  /** Named windows of one SELECT, and windows that differ in PARTITION BY or ORDER BY. */
+  public static final int MAX_WINDOWS = 127;
+
   /** SELECTs and set operations, after common table expressions are expanded. */
   public static final int MAX_QUERY_BLOCKS = 50_000;
 

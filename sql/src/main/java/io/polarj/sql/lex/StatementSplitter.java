@@ -60,7 +60,8 @@ public final class StatementSplitter {
   public String next(LexerOptions options, ToIntFunction<String> programLength) {
     int end = sql.indexOf(';', position) < 0 ? sql.length() : statementEnd(options, position);
     if (end < sql.length()
-        && DEFINITIONS.contains(StatementKind.of(sql.substring(position, end), options))) {
+        && DEFINITIONS.contains(StatementKind.of(sql.substring(position, end), options))
+        && programLength.applyAsInt(sql.substring(position, end)) > 0) {
       end = statementEnd(options, position + programLength.applyAsInt(rest()));
     }
     String statement = sql.substring(position, end);

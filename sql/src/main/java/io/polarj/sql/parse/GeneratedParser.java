@@ -47,7 +47,7 @@ final class GeneratedParser {
 
   private static List<Token> lex(String sql, ParserOptions options) {
     try {
-      return Lexer.tokens(sql, options.lexer());
+      return Lexer.tokens(sql, options.lexer(), options.step());
     } catch (UnterminatedException e) {
       throw SqlError.syntax(sql, e.offset());
     }

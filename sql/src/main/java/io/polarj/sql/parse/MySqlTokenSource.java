@@ -61,6 +61,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager
   private final VariableResolver variables;
   private final IntoClause into;
   private final Outline outline;
+  private final Runnable step;
   private boolean definition;
   private boolean inserts;
   private int expressionDepth = NO_DEPTH;
@@ -75,6 +76,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager
   MySqlTokenSource(String sql, List<Token> tokens, ParserOptions parserOptions, Outline outline) {
     super(null);
     this.outline = outline;
+    this.step = parserOptions.step();
     this.into = new IntoClause(sql, tokens, parserOptions);
     this.tokens = tokens;
     this.variables = parserOptions.variables();
@@ -137,6 +139,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager
 
   @Override
   public io.polarj.sql.parse.generated.Token getNextToken() {
+    step.run();
     readTargets();
     if (ahead(0).isOperator(";") && ahead(1).kind() == TokenKind.END) {
       index++;

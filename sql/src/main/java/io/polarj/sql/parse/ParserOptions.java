@@ -6,14 +6,26 @@ import io.polarj.sql.metadata.variable.SqlModes;
 import io.polarj.sql.parse.ast.VariableResolver;
 import io.polarj.sql.value.charset.ConnectionCharsets;
 
-/** The sql_mode, character sets and program variables under which a statement is parsed. */
+/**
+ * The sql_mode, character sets and program variables under which a statement is parsed.
+ *
+ * @param step runs for each token, and may throw to end the parse
+ */
 public record ParserOptions(
-    SqlModes modes, ConnectionCharsets charsets, VariableResolver variables) {
+    SqlModes modes, ConnectionCharsets charsets, VariableResolver variables, Runnable step) {
   public static final ParserOptions DEFAULT =
       new ParserOptions(SqlModes.DEFAULT, ConnectionCharsets.UTF8);
 
   public ParserOptions(SqlModes modes, ConnectionCharsets charsets) {
-    this(modes, charsets, _ -> null);
+    this(modes, charsets, _ -> null, () -> {});
+  }
+
+  public ParserOptions withStep(Runnable newStep) {
+    return new ParserOptions(modes, charsets, variables, newStep);
+  }
+
+  ParserOptions withVariables(VariableResolver resolver) {
+    return new ParserOptions(modes, charsets, resolver, step);
   }
 
   /** The key under which the plan for a text is cached. */

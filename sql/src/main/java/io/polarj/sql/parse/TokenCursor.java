@@ -68,7 +68,7 @@ final class TokenCursor {
 
   /** Makes the following expressions see the variables of a stored program. */
   void resolveIn(VariableResolver variables) {
-    options = new ParserOptions(options.modes(), options.charsets(), variables);
+    options = options.withVariables(variables);
   }
 
   Token peek() {
@@ -79,6 +79,7 @@ final class TokenCursor {
     try {
       while (tokens.size() <= position + ahead
           && (tokens.isEmpty() || tokens.getLast().kind() != TokenKind.END)) {
+        options.step().run();
         lexer.advance();
         tokens.add(lexer.token());
         StatementLimits.checkSize(tokens.size());

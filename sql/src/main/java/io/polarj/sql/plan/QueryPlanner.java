@@ -1,5 +1,6 @@
 package io.polarj.sql.plan;
 
+import com.google.common.base.Suppliers;
 import io.polarj.sql.bind.rel.JsonTableRel;
 import io.polarj.sql.bind.rel.LateralJoin;
 import io.polarj.sql.bind.rel.Materialized;
@@ -30,6 +31,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Filter;
@@ -59,7 +62,7 @@ public final class QueryPlanner extends LevelPlanner {
     RequiredFields needs =
         rawAllowed ? new RequiredFields(ImmutableBitSet.of(), all) : RequiredFields.evaluated(all);
     return new QueryPlanner(context, Set.of(), false)
-        .plan(LogicalRewrites.rewrite(rel), Request.of(needs))
+        .plan(LogicalRewrites.rewrite(rel, context), Request.of(needs))
         .node();
   }
 
@@ -67,7 +70,7 @@ public final class QueryPlanner extends LevelPlanner {
   public static PlanNode changes(PlanContext context, RelNode rel) {
     ImmutableBitSet all = ImmutableBitSet.range(rel.getRowType().getFieldCount());
     return new QueryPlanner(context, Set.of(), true)
-        .plan(LogicalRewrites.rewrite(rel), Request.of(RequiredFields.evaluated(all)))
+        .plan(LogicalRewrites.rewrite(rel, context), Request.of(RequiredFields.evaluated(all)))
         .node();
   }
 
@@ -99,7 +102,7 @@ public final class QueryPlanner extends LevelPlanner {
       double rowsRead) {
     return new QueryPlanner(context, outer, false)
         .plan(
-            LogicalRewrites.rewrite(rel),
+            LogicalRewrites.rewrite(rel, context),
             new Request(RequiredFields.evaluated(needed), List.of(), List.of(), rowsRead));
   }
 
@@ -108,11 +111,12 @@ public final class QueryPlanner extends LevelPlanner {
     Set<Integer> visible = new HashSet<>(compilation().outer());
     visible.add(variable);
     return new QueryPlanner(context(), visible, false)
-        .plan(LogicalRewrites.rewrite(rel), Request.of(needs));
+        .plan(LogicalRewrites.rewrite(rel, context()), Request.of(needs));
   }
 
   @Override
   public Planned plan(RelNode rel, Request request) {
+    context().step();
     return switch (rel) {
       case Filter filter -> filter(filter, request);
       case Project project -> project(project, request);
@@ -155,6 +159,7 @@ public final class QueryPlanner extends LevelPlanner {
     // LogicalRewrites has already pushed down every condition that can pass the projection.
     List<RexNode> kept = request.conditions();
     RequiredFields above = request.needs().plus(fields(kept));
+    ImmutableBitSet used = above.all();
     ImmutableBitSet.Builder evaluated = ImmutableBitSet.builder();
     ImmutableBitSet.Builder passed = ImmutableBitSet.builder();
     int[] from = new int[projects.size() + (returnsStoredRows() ? 1 : 0)];
@@ -168,15 +173,14 @@ public final class QueryPlanner extends LevelPlanner {
         } else if (above.passed().get(i)) {
           passed.set(ref.getIndex());
         }
-      } else if (above.all().get(i)) {
+      } else if (used.get(i)) {
         evaluated.addAll(compilation().references(projects.get(i)).fields());
       }
     }
     if (returnsStoredRows()) {
       from[projects.size()] = width(project.getInput());
     }
-    List<Request.FieldOrder> order =
-        request.order().stream().filter(key -> !isConstant(project, key.field())).toList();
+    List<Request.FieldOrder> order = withoutConstants(request.order(), project);
     Request below =
         new Request(
             new RequiredFields(evaluated.build(), passed.build()),
@@ -187,7 +191,7 @@ public final class QueryPlanner extends LevelPlanner {
     for (int i = 0; i < projects.size(); i++) {
       if (from[i] < 0) {
         expressions[i] =
-            above.all().get(i) || References.assigns(projects.get(i))
+            used.get(i) || References.assigns(projects.get(i))
                 ? compilation().compile(projects.get(i))
                 : (row, context) -> null;
       }
@@ -202,10 +206,15 @@ public final class QueryPlanner extends LevelPlanner {
     return filtered(planned, kept);
   }
 
-  /** Whether all rows have the same value in the field, so that it orders nothing. */
-  private boolean isConstant(Project project, int field) {
-    RexNode item = project.getProjects().get(field);
-    return readsNoRow(item) && (Volatility.of(item).isFixed() || Subtree.hasNoEffects(project));
+  /** A field that has the same value in all rows orders nothing. */
+  private List<Request.FieldOrder> withoutConstants(
+      List<Request.FieldOrder> order, Project project) {
+    Supplier<Boolean> noEffects = Suppliers.memoize(() -> Subtree.hasNoEffects(project));
+    Predicate<RexNode> constant =
+        item -> readsNoRow(item) && (Volatility.of(item).isFixed() || noEffects.get());
+    return order.stream()
+        .filter(key -> !constant.test(project.getProjects().get(key.field())))
+        .toList();
   }
 
   private static boolean identity(int[] from, int inputWidth) {

@@ -62,9 +62,8 @@ final class SemiJoins {
   /** Plans the input with the request's conditions. */
   Planned plan() {
     Planned filtered = planner.plan(input, request);
-    for (RexNode condition : request.conditions()) {
-      Candidate candidate =
-          condition instanceof RexSubQuery subQuery ? candidate(subQuery, filtered) : null;
+    for (RexSubQuery subQuery : Subtree.subQueriesWithChoice(request.conditions())) {
+      Candidate candidate = candidate(subQuery, filtered);
       Planned driven = candidate == null ? null : driven(candidate, filtered);
       if (driven != null) {
         return driven;
@@ -141,7 +140,7 @@ final class SemiJoins {
   }
 
   private Planned joined(Candidate candidate) {
-    RelNode rows = LogicalRewrites.rewrite(candidate.keys().rel());
+    RelNode rows = LogicalRewrites.rewrite(candidate.keys().rel(), planner.context());
     ImmutableBitSet all = ImmutableBitSet.range(rows.getRowType().getFieldCount());
     RelNode distinct = LogicalAggregate.create(rows, List.of(), all, null, List.of());
     int width = input.getRowType().getFieldCount();

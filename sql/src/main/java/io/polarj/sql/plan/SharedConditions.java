@@ -37,8 +37,10 @@ final class SharedConditions {
   /** Returns conjuncts that select the same rows. */
   static List<RexNode> of(List<RexNode> conditions, PlanContext context) {
     List<RexNode> shared = new ArrayList<>(conditions);
+    int tried = 0;
     for (int i = 0; i < conditions.size(); i++) {
       if (conditions.get(i) instanceof RexSubQuery in
+          && tried++ < Subtree.MAX_SIBLINGS_WITH_CHOICE
           && equatesIntegerColumns(in)
           && conditions.stream().allMatch(Subtree::allowsChoice)) {
         SubQueryBody body = SubQueryBody.of(in);

@@ -19,6 +19,11 @@ import java.util.Optional;
  * threads may call {@link #kill}, {@link #runner}, {@link #digest} and {@link #process}.
  */
 public final class CurrentStatement {
+  /** A statement that is planned in fewer steps is checked only when it runs. */
+  private static final int UNCHECKED_STEPS = 1000;
+
+  private static final int STEPS_PER_CHECK = 8;
+
   private final Clock clock;
   private final Allocation planning;
   private final Deque<String> enclosing = new ArrayDeque<>();
@@ -32,6 +37,9 @@ public final class CurrentStatement {
   private volatile boolean connectionKilled;
   private Instant time = Instant.EPOCH;
   private boolean timeIsSet;
+  private long steps;
+  private boolean timed;
+  private long timedSinceNanos;
   private boolean hasDeadline;
   private long deadlineNanos;
 
@@ -48,8 +56,8 @@ public final class CurrentStatement {
     } else {
       runner = Thread.currentThread();
       statementKilled = false;
-      hasDeadline = false;
       processor.statementStarted();
+      steps = 0;
     }
     text = sql;
   }
@@ -73,6 +81,8 @@ public final class CurrentStatement {
       runner = null;
       planning.close();
       processor.release();
+      timed = false;
+      hasDeadline = false;
       sinceMillis = clock.wallMillis();
     }
   }
@@ -117,13 +127,27 @@ public final class CurrentStatement {
     return runner;
   }
 
-  /** Zero means no limit. Only the outermost statement sets one. */
+  /**
+   * Zero means no limit. The time counts from the statement's first limit. Only the outermost
+   * statement sets one.
+   */
   public void limitTime(long millis) {
     if (!enclosing.isEmpty()) {
       return;
     }
     hasDeadline = millis > 0;
-    deadlineNanos = hasDeadline ? System.nanoTime() + millis * 1_000_000 : 0;
+    if (hasDeadline && !timed) {
+      timed = true;
+      timedSinceNanos = System.nanoTime();
+    }
+    deadlineNanos = timedSinceNanos + millis * 1_000_000;
+  }
+
+  /** Counts a step of parsing or planning, and throws after KILL or the deadline. */
+  public void step() {
+    if (++steps > UNCHECKED_STEPS && steps % STEPS_PER_CHECK == 0 && runner != null) {
+      checkInterrupted();
+    }
   }
 
   /**

@@ -11,6 +11,7 @@ import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.variable.MemoryVariables;
 import io.polarj.sql.metadata.variable.SystemVariable;
 import io.polarj.sql.metadata.variable.Variables;
+import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.session.monitor.SessionStatistics;
 import io.polarj.sql.session.monitor.StatusCounter;
 import java.time.Instant;
@@ -281,6 +282,11 @@ public final class Session implements EvalSettings {
   /** Runs a function or trigger, which leaves the counters of the calling statement unchanged. */
   public void asSubstatement(Runnable body) {
     counters.preservedDuring(() -> transactions.asSubstatement(body));
+  }
+
+  /** The options for the text of the running statement, whose parse KILL can end. */
+  public ParserOptions interruptibleParsing() {
+    return variables.parserOptions().withStep(statement::step);
   }
 
   /** Ends a statement. In autocommit mode this commits, so it can throw. */

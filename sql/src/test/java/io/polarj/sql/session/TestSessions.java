@@ -38,6 +38,11 @@ public final class TestSessions {
     return session;
   }
 
+  /** What KILL does to its target. */
+  public static void kill(Session session, boolean connection) {
+    session.kill(connection);
+  }
+
   /** A session on the {@link #emptyEngine}. */
   public static Session open() {
     return open(emptyEngine(), false);

@@ -3,8 +3,9 @@ package io.polarj.sql.bind.validate;
 import io.polarj.sql.error.SqlError;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlLiteral;
@@ -19,6 +20,10 @@ import org.apache.calcite.sql.util.SqlShuttle;
 final class CommonTables {
   private static final class Visible {
     final String name;
+
+    /** The outer table of the same name, or null. */
+    Visible hidden;
+
     int references;
 
     Visible(String name) {
@@ -27,16 +32,26 @@ final class CommonTables {
   }
 
   private final Deque<Visible> visible = new ArrayDeque<>();
+  private final Map<String, Visible> byName = new HashMap<>();
 
   /** Counts a name in FROM, and returns whether it means a common table expression. */
   boolean reference(SqlIdentifier table) {
-    for (Visible candidate : visible) {
-      if (table.names.equals(List.of(candidate.name))) {
-        candidate.references++;
-        return true;
-      }
+    Visible found = table.names.size() == 1 ? byName.get(table.names.getFirst()) : null;
+    if (found != null) {
+      found.references++;
     }
-    return false;
+    return found != null;
+  }
+
+  private void push(Visible table) {
+    visible.push(table);
+    table.hidden = byName.put(table.name, table);
+  }
+
+  private Visible pop() {
+    Visible table = visible.pop();
+    byName.put(table.name, table.hidden);
+    return table;
   }
 
   /** Copies the query, with each recursive item as a {@link RecursiveQuery}. */
@@ -53,7 +68,7 @@ final class CommonTables {
     }
     SqlNode body = Rewriter.requireQuery(with.body.accept(rewriter));
     for (int i = items.size() - 1; i >= 0; i--) {
-      if (visible.pop().references > 1) {
+      if (pop().references > 1) {
         items.set(i, new ReusedWithItem((SqlWithItem) items.get(i)));
       }
     }
@@ -64,11 +79,11 @@ final class CommonTables {
     Visible table = new Visible(item.name.getSimple());
     boolean seesItself = item.recursive.booleanValue();
     if (seesItself) {
-      visible.push(table);
+      push(table);
     }
     SqlNode query = Rewriter.requireQuery(item.query.accept(rewriter));
     if (!seesItself) {
-      visible.push(table);
+      push(table);
     }
     return new SqlWithItem(
         SqlParserPos.ZERO,

@@ -12,7 +12,6 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.util.Litmus;
 
 /**
  * The columns of FROM that are functionally dependent on some known expressions. Dependencies come
@@ -21,13 +20,13 @@ import org.apache.calcite.util.Litmus;
  */
 final class Dependencies {
   private final QueryScope scope;
-  private final List<SqlNode> known;
+  private final ExpressionSet known;
   private final Set<Column> determined = new HashSet<>();
 
   /** {@code where} may be null. */
   Dependencies(QueryScope scope, SqlNode where, List<SqlNode> known) {
     this.scope = scope;
-    this.known = known;
+    this.known = new ExpressionSet(known);
     known.stream().map(this::column).filter(Objects::nonNull).forEach(determined::add);
     int before;
     do {
@@ -46,9 +45,7 @@ final class Dependencies {
 
   /** The columns outside of aggregates that can give the expression several values. */
   List<Column> undetermined(SqlNode expression) {
-    if (Expressions.isAggregate(expression)
-        || known.stream()
-            .anyMatch(k -> k.equals(expression) || k.equalsDeep(expression, Litmus.IGNORE))) {
+    if (Expressions.isAggregate(expression) || known.contains(expression)) {
       return List.of();
     }
     Column column = column(expression);

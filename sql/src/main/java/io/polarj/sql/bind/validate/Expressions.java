@@ -119,7 +119,7 @@ public final class Expressions {
   }
 
   /** The operands of an expression. A subquery has none. */
-  static List<SqlNode> children(SqlNode node) {
+  public static List<SqlNode> children(SqlNode node) {
     if (isQuery(node)) {
       return List.of();
     }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -31,9 +32,19 @@ record FromColumns(
     List<Column> star,
     Set<Column> joined,
     Map<String, Column> preferred,
-    List<JoinCondition> conditions) {
+    List<JoinCondition> conditions,
+    NameIndex starNames) {
   static final FromColumns NONE =
       new FromColumns(List.of(), List.of(), Set.of(), Map.of(), List.of());
+
+  private FromColumns(
+      List<Item> items,
+      List<Column> star,
+      Set<Column> joined,
+      Map<String, Column> preferred,
+      List<JoinCondition> conditions) {
+    this(items, star, joined, preferred, conditions, new NameIndex(star, Column::name));
+  }
 
   /**
    * An ON condition. It restricts the rows of the {@code filtered} tables, among which the {@code
@@ -51,10 +62,39 @@ record FromColumns(
       RelDataType rowType,
       PolarTable table,
       SelectValidation query,
-      ViewDefinition view) {
+      ViewDefinition view,
+      NameIndex names) {
+    Item(
+        String schema,
+        String alias,
+        RelDataType rowType,
+        PolarTable table,
+        SelectValidation query,
+        ViewDefinition view) {
+      this(
+          schema,
+          alias,
+          rowType,
+          table,
+          query,
+          view,
+          new NameIndex(rowType.getFieldList(), RelDataTypeField::getName));
+    }
+
     /** The object on which privileges are needed; null for a derived table. */
     Resource resource() {
       return table != null ? Store.resourceOf(table.def()) : view != null ? view.resource() : null;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return this == other;
+    }
+
+    /** Hashing the row type would take time in proportion to its width. */
+    @Override
+    public int hashCode() {
+      return System.identityHashCode(this);
     }
 
     boolean shows(int ordinal) {
@@ -136,8 +176,8 @@ record FromColumns(
       star.addAll(first.star);
       star.addAll(second.star);
     } else {
-      List<Column> kept = common.stream().map(first::joined).toList();
-      List<Column> hidden = common.stream().map(second::joined).toList();
+      Set<Column> kept = common.stream().map(first::joined).collect(Collectors.toSet());
+      Set<Column> hidden = common.stream().map(second::joined).collect(Collectors.toSet());
       kept.stream().filter(Column::invisible).forEach(joined::add);
       first.star.stream().filter(kept::contains).forEach(star::add);
       first.star.stream().filter(c -> !kept.contains(c)).forEach(star::add);
@@ -173,16 +213,16 @@ record FromColumns(
       Column one = preferred.get(name.name().toLowerCase(Locale.ROOT));
       return one != null
           ? List.of(one)
-          : star.stream().filter(c -> c.name().equalsIgnoreCase(name.name())).toList();
+          : starNames.find(name.name()).stream().map(star::get).toList();
     }
     List<Column> found = new ArrayList<>(1);
     for (Item item : items) {
       if (!item.named(name)) {
         continue;
       }
-      for (RelDataTypeField field : item.rowType().getFieldList()) {
-        if (field.getName().equalsIgnoreCase(name.name()) && item.shows(field.getIndex())) {
-          found.add(new Column(item, field.getIndex()));
+      for (int ordinal : item.names().find(name.name())) {
+        if (item.shows(ordinal)) {
+          found.add(new Column(item, ordinal));
         }
       }
     }
@@ -194,9 +234,9 @@ record FromColumns(
     ColumnName name = ColumnName.of(identifier);
     for (Item item : items) {
       if (item.named(name)) {
-        RelDataTypeField field = NameRules.INSTANCE.field(item.rowType(), name.name());
-        if (field != null) {
-          return new Column(item, field.getIndex());
+        List<Integer> ordinals = item.names().find(name.name());
+        if (!ordinals.isEmpty()) {
+          return new Column(item, ordinals.getFirst());
         }
       }
     }

@@ -116,7 +116,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
 
   /** A validated copy of a query. */
   public SqlNode query(SqlNode query) {
-    return validate(Rewriter.requireQuery(query.accept(new Rewriter(views()::expand))));
+    return validate(Rewriter.requireQuery(query.accept(rewriter())));
   }
 
   /**
@@ -183,11 +183,20 @@ public final class MySqlValidator extends SqlValidatorImpl {
         (commonTables.isEmpty()
                 ? written
                 : new SqlWith(pos, new SqlNodeList(commonTables, pos), written))
-            .accept(new Rewriter(views()::expand));
+            .accept(rewriter());
     SqlSelect select = (SqlSelect) (query instanceof SqlWith with ? with.body : query);
     feeds.put(select, preferFirst);
     validate(query);
     return select;
+  }
+
+  private Rewriter rewriter() {
+    return new Rewriter(views()::expand, this::step);
+  }
+
+  /** Throws after KILL or the statement's deadline. */
+  void step() {
+    session.statement().step();
   }
 
   /** Makes the WITH clause of UPDATE or DELETE visible to its feed. */
@@ -274,6 +283,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
 
   /** The type of a validated expression. For a query, this is the type of its first column. */
   public RelDataType typeOf(SqlNode expression) {
+    step();
     if (Expressions.isQuery(expression)) {
       RelDataType row = getNamespace(expression).getRowType();
       return typeFactory.createTypeWithNullability(row.getFieldList().get(0).getType(), true);
@@ -441,6 +451,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
 
   @Override
   protected void validateFrom(SqlNode item, RelDataType targetRowType, SqlValidatorScope scope) {
+    step();
     ViewAlias alias = ViewAlias.of(item);
     if (item.getKind() == SqlKind.AS
         && !(((SqlCall) item).operand(1) instanceof LateralAlias)

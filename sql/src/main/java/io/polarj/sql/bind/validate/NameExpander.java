@@ -50,6 +50,7 @@ final class NameExpander extends SqlShuttle {
 
   @Override
   public SqlNode visit(SqlCall call) {
+    validator.step();
     if (call.getOperator().equals(MySqlOperators.DEFAULT_OF)
         && validator.resolveDefault(call, scope.from)) {
       return call;

@@ -68,6 +68,13 @@ public final class ParameterInference {
     }
   }
 
+  /** The value is a number of rows. */
+  public void counts(SqlNode value) {
+    if (needed && value instanceof SqlDynamicParam parameter) {
+      contexts.put(parameter.getIndex(), ParameterContext.COUNT);
+    }
+  }
+
   /** The same for the validated query of INSERT ... SELECT, or of an argument of CALL. */
   public void inserted(SqlNode query, List<ColumnType> columns) {
     if (query instanceof SqlSelect select) {

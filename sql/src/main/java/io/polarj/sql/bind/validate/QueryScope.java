@@ -27,6 +27,8 @@ final class QueryScope {
   FromColumns from = FromColumns.NONE;
   Clause clause = Clause.FROM;
 
+  private final NameIndex groupedColumns =
+      new NameIndex(groups, key -> key instanceof SqlIdentifier id ? ColumnName.of(id).name() : "");
   private final MySqlValidator validator;
   private final SqlSelect select;
   private final QueryScope enclosing;
@@ -51,6 +53,7 @@ final class QueryScope {
 
   /** The expressions of this query on which a validated expression directly depends. */
   List<SqlNode> inputs(SqlNode expression) {
+    validator.step();
     List<SqlNode> recorded = referencesOf.get(expression);
     return recorded != null ? recorded : Expressions.children(expression);
   }
@@ -72,6 +75,7 @@ final class QueryScope {
 
   /** The expression that a name stands for. The innermost query that knows the name wins. */
   SqlNode resolve(SqlIdentifier id) {
+    validator.step();
     ColumnName name = ColumnName.of(id);
     if (id instanceof AssignedColumn && from.candidates(name).size() == 1) {
       return validator.fullName(from.candidates(name).getFirst());
@@ -115,8 +119,7 @@ final class QueryScope {
   private SqlNode local(ColumnName name) {
     if (clause == Clause.HAVING && !insideAggregate && name.table() == null) {
       SqlNode selected = alias(name);
-      List<SqlNode> grouped =
-          groups.stream().filter(group -> SelectList.isColumn(group, name.name())).toList();
+      List<SqlNode> grouped = groupedColumns.find(name.name()).stream().map(groups::get).toList();
       if (grouped.size() == 1) {
         return grouped.getFirst();
       }

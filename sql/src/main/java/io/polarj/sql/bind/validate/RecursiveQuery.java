@@ -2,6 +2,7 @@ package io.polarj.sql.bind.validate;
 
 import io.polarj.sql.error.SqlError;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlCall;
@@ -98,7 +99,7 @@ public final class RecursiveQuery extends SqlWith {
     }
     steps.forEach(step -> checkStep((SqlSelect) step, name));
     boolean distinct = isDistinct(union);
-    items.add(new Seed(item, without(union, steps, distinct)));
+    items.add(new Seed(item, without(union, Set.copyOf(steps), distinct)));
     return new RecursiveQuery(
         items, Rewriter.balanced(SqlStdOperatorTable.UNION_ALL, steps), distinct, limits);
   }
@@ -115,7 +116,7 @@ public final class RecursiveQuery extends SqlWith {
   }
 
   /** The union without its trailing recursive blocks, or null if it has no others. */
-  private static SqlNode without(SqlNode query, List<SqlNode> steps, boolean distinct) {
+  private static SqlNode without(SqlNode query, Set<SqlNode> steps, boolean distinct) {
     if (query.getKind() != SqlKind.UNION) {
       return steps.contains(query) ? null : query;
     }

@@ -36,17 +36,24 @@ final class Rewriter extends SqlShuttle {
   private int height;
   private int nestedRepeats;
   private long calls;
+  private int enclosingSelects;
+  private int enclosingViews;
+  private final Runnable step;
   private final BiFunction<TableReference, Rewriter, SqlNode> views;
 
   /** {@code views} replaces a name in FROM by the query of its view, if it has one. */
-  Rewriter(BiFunction<TableReference, Rewriter, SqlNode> views) {
+  Rewriter(BiFunction<TableReference, Rewriter, SqlNode> views, Runnable step) {
     this.views = views;
+    this.step = step;
   }
 
   @Override
   public SqlNode visit(SqlIdentifier id) {
     if (id instanceof TableReference table && !commonTables.reference(id)) {
-      return views.apply(table, this);
+      enclosingViews++;
+      SqlNode source = views.apply(table, this);
+      enclosingViews--;
+      return source;
     }
     if (id instanceof TableReference common && !common.modifiers().partitions().isEmpty()) {
       throw PartitionError.PARTITION_CLAUSE_ON_NONPARTITIONED.with();
@@ -78,6 +85,12 @@ final class Rewriter extends SqlShuttle {
       throw SqlError.STATEMENT_TOO_DEEP.with(StatementLimits.MAX_TREE_HEIGHT);
     }
     StatementLimits.checkSize(++calls);
+    step.run();
+    int selects = call instanceof SqlSelect && enclosingViews == 0 ? 1 : 0;
+    enclosingSelects += selects;
+    if (enclosingSelects > 1 + StatementLimits.MAX_SELECT_NESTING) {
+      throw SqlError.TOO_HIGH_LEVEL_OF_NESTING.with();
+    }
     SqlNode copy =
         switch (call.getKind()) {
           case AND, OR, UNION -> chain(call);
@@ -86,6 +99,7 @@ final class Rewriter extends SqlShuttle {
           default -> copy(call);
         };
     height--;
+    enclosingSelects -= selects;
     nestedRepeats -= repeats;
     return copy;
   }
@@ -96,7 +110,9 @@ final class Rewriter extends SqlShuttle {
   private SqlNode chain(SqlCall call) {
     List<SqlNode> operands = new ArrayList<>();
     SqlNode rest = call;
-    while (rest instanceof SqlCall link && link.getOperator().equals(call.getOperator())) {
+    boolean mixed = false;
+    while (rest instanceof SqlCall link && continues(call, link)) {
+      mixed |= !link.getOperator().equals(call.getOperator());
       operands.add(link.operand(1).accept(this));
       rest = link.operand(0);
     }
@@ -105,7 +121,19 @@ final class Rewriter extends SqlShuttle {
       operands.forEach(Rewriter::requireQuery);
     }
     Collections.reverse(operands);
-    return balanced(call.getOperator(), operands);
+    if (!mixed) {
+      return balanced(call.getOperator(), operands);
+    }
+    SqlNode last = operands.removeLast();
+    return call.getOperator()
+        .createCall(SqlParserPos.ZERO, balanced(SqlStdOperatorTable.UNION_ALL, operands), last);
+  }
+
+  /** UNION also removes the duplicates of each UNION ALL to its left. */
+  private static boolean continues(SqlCall chain, SqlCall link) {
+    return link.getOperator().equals(chain.getOperator())
+        || (link.getKind() == SqlKind.UNION
+            && chain.getOperator().equals(SqlStdOperatorTable.UNION));
   }
 
   static SqlNode balanced(SqlOperator operator, List<SqlNode> operands) {

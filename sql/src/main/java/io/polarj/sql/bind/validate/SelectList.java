@@ -20,6 +20,7 @@ final class SelectList {
   record Item(String name, SqlNode expression, List<ColumnRead> unchecked) {}
 
   private final List<Item> items = new ArrayList<>();
+  private final NameIndex names = new NameIndex(items, Item::name);
 
   void add(Item item) {
     items.add(item);
@@ -45,10 +46,7 @@ final class SelectList {
    */
   int find(String name, Clause clause) {
     int found = -1;
-    for (int i = 0; i < items.size(); i++) {
-      if (!items.get(i).name().equalsIgnoreCase(name)) {
-        continue;
-      }
+    for (int i : names.find(name)) {
       requireReadable(i);
       if (!(expression(i) instanceof SqlIdentifier)) {
         return i;

@@ -59,7 +59,7 @@ public final class SyntaxCheck extends SqlBasicVisitor<Void> {
   }
 
   private static void checkQuery(SqlNode query) {
-    Rewriter.requireQuery(query.accept(new Rewriter((table, _) -> table)))
+    Rewriter.requireQuery(query.accept(new Rewriter((table, _) -> table, () -> {})))
         .accept(new SyntaxCheck());
   }
 

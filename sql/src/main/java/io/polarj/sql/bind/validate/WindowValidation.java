@@ -2,6 +2,7 @@ package io.polarj.sql.bind.validate;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.parse.ast.WindowCall;
 import io.polarj.sql.parse.ast.WindowFrame;
 import io.polarj.sql.value.type.MySqlTypes;
@@ -22,7 +23,6 @@ import org.apache.calcite.sql.util.SqlShuttle;
  * references to named windows remain.
  */
 final class WindowValidation {
-  private static final int MAX_WINDOWS = 127;
 
   private final MySqlValidator validator;
   private final QueryScope scope;
@@ -38,8 +38,8 @@ final class WindowValidation {
 
   /** Validates the WINDOW clause. */
   void define(List<SqlNode> definitions) {
-    if (definitions.size() > MAX_WINDOWS) {
-      throw SqlError.STATEMENT_TOO_LARGE.with(MAX_WINDOWS, "named windows");
+    if (definitions.size() > StatementLimits.MAX_WINDOWS) {
+      throw SqlError.TOO_MANY_WINDOWS.with(definitions.size(), StatementLimits.MAX_WINDOWS);
     }
     for (SqlNode definition : definitions) {
       if (Expressions.hasSubQuery(definition)) {

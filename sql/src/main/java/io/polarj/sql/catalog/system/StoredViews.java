@@ -101,6 +101,7 @@ public final class StoredViews {
     try {
       return Optional.of(binder.bindView(ViewExpansion.parse(view), session));
     } catch (SqlException invalid) {
+      session.checkInterrupted();
       return Optional.empty();
     }
   }

@@ -18,10 +18,10 @@ final class Clauses {
 
   /** Removes and returns the first clause of a kind whose target is {@code name}, or null. */
   <T extends AlterAction> T take(Class<T> kind, Function<T, String> target, String name) {
-    for (T clause : remaining(kind)) {
-      if (name.equalsIgnoreCase(target.apply(clause))) {
-        remaining.remove(clause);
-        return clause;
+    for (int i = 0; i < remaining.size(); i++) {
+      if (kind.isInstance(remaining.get(i))
+          && name.equalsIgnoreCase(target.apply(kind.cast(remaining.get(i))))) {
+        return kind.cast(remaining.remove(i));
       }
     }
     return null;

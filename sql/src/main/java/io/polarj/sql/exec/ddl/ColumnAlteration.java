@@ -12,6 +12,7 @@ import io.polarj.sql.parse.ast.Statement.AlterAction;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,6 +46,9 @@ final class ColumnAlteration {
   private final Session session;
   private final List<Column> columns = new ArrayList<>();
 
+  /** The old columns that CHANGE or MODIFY redefines, by their clause. */
+  private final IdentityHashMap<AlterAction, Column> changed = new IdentityHashMap<>();
+
   /** {@code collation} is the table's default after the statement. */
   ColumnAlteration(TableDef old, List<AlterAction> actions, Collation collation, Session session) {
     this.old = old;
@@ -59,6 +63,10 @@ final class ColumnAlteration {
       successor(i).ifPresent(columns::add);
     }
     requireInputsRemain();
+    long added = definitions.stream().filter(put -> put.replaced() == null).count();
+    if (added > 0 && columns.size() + added > TableDefinition.MAX_COLUMNS) {
+      throw SqlError.TOO_MANY_RESULT_COLUMNS.with();
+    }
     definitions.forEach(this::place);
     for (AlterAction clause : clauses.remaining(AlterAction.class)) {
       if (alteredColumn(clause) != null) {
@@ -71,11 +79,13 @@ final class ColumnAlteration {
     for (AlterAction.DropColumn drop : clauses.remaining(AlterAction.DropColumn.class)) {
       throw SqlError.CANT_DROP_FIELD_OR_KEY.with(drop.name());
     }
-    return columns.stream().map(this::converted).toList();
+    List<AlterAction.Convert> conversions = clauses.remaining(AlterAction.Convert.class);
+    return columns.stream().map(column -> converted(column, conversions)).toList();
   }
 
   /** Empty if the old column is dropped. */
   private Optional<Column> successor(int source) {
+    session.statement().step();
     ColumnDef column = old.columns().get(source);
     String name = column.name();
     if (clauses.take(AlterAction.DropColumn.class, AlterAction.DropColumn::name, name) != null) {
@@ -87,7 +97,8 @@ final class ColumnAlteration {
       if (column.virtual() != put.column().virtual()) {
         throw SqlError.UNSUPPORTED_FOR_GENERATED_COLUMN.with("Changing the STORED status");
       }
-      return Optional.of(defined(put, source));
+      changed.put(put, defined(put, source));
+      return Optional.of(changed.get(put));
     }
     AlterAction clause = clauses.take(AlterAction.class, ColumnAlteration::alteredColumn, name);
     ColumnDef altered =
@@ -190,9 +201,10 @@ final class ColumnAlteration {
 
   /** Inserts an added column, or moves a changed one. */
   private void place(AlterAction.PutColumn put) {
+    session.statement().step();
     Column column = put.replaced() == null ? defined(put, -1) : changedBy(put);
     if (put.place() != null) {
-      columns.remove(column);
+      columns.removeIf(each -> each == column);
       String after = put.place().after();
       columns.add(after == null ? 0 : position(after) + 1, column);
     } else if (put.replaced() == null) {
@@ -201,10 +213,7 @@ final class ColumnAlteration {
   }
 
   private Column changedBy(AlterAction.PutColumn put) {
-    boolean unmatched = clauses.remaining(AlterAction.PutColumn.class).contains(put);
-    return columns.stream()
-        .filter(column -> !unmatched && put.equals(column.clause()))
-        .findFirst()
+    return Optional.ofNullable(changed.get(put))
         .orElseThrow(() -> SqlError.BAD_FIELD.with(put.replaced(), old.name()));
   }
 
@@ -218,9 +227,9 @@ final class ColumnAlteration {
   }
 
   /** CONVERT TO CHARACTER SET also applies to the columns that the statement defines. */
-  private Column converted(Column column) {
+  private static Column converted(Column column, List<AlterAction.Convert> conversions) {
     ColumnDef def = column.def();
-    for (AlterAction.Convert convert : clauses.remaining(AlterAction.Convert.class)) {
+    for (AlterAction.Convert convert : conversions) {
       boolean written = column.clause() instanceof AlterAction.PutColumn;
       def =
           written

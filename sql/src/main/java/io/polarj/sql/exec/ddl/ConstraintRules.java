@@ -20,6 +20,7 @@ import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Store;
 import io.polarj.sql.session.Store.Capability;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -50,14 +51,16 @@ record ConstraintRules(Catalog catalog, Store store, Session session, Defaults e
     }
     validatePartitioning(table);
     validateNames(table);
+    Set<Constraint> isAdded = new HashSet<>(added);
     for (ForeignKey key : table.foreignKeys()) {
-      validateChild(table, key, added.contains(key));
+      session.statement().step();
+      validateChild(table, key, isAdded.contains(key));
     }
     for (Reference reference : catalog.referencesTo(ObjectName.of(table))) {
       validateParent(reference, table, false);
     }
     for (CheckConstraint check : table.checks()) {
-      validateCheck(table, check, added.contains(check));
+      validateCheck(table, check, isAdded.contains(check));
     }
   }
 
@@ -123,6 +126,7 @@ record ConstraintRules(Catalog catalog, Store store, Session session, Defaults e
     }
     Set<String> keys = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     for (ForeignKey key : table.foreignKeys()) {
+      session.statement().step();
       if (key.name().length() > MAX_NAME_LENGTH) {
         throw SqlError.TOO_LONG_IDENT.with(key.name());
       }

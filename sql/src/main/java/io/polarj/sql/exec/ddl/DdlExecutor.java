@@ -194,6 +194,9 @@ public final class DdlExecutor {
     if (!absent(store, schema, create.name().name(), create.ifNotExists())) {
       return;
     }
+    if (create.columns().size() > TableDefinition.MAX_COLUMNS) {
+      throw SqlError.TOO_MANY_RESULT_COLUMNS.with();
+    }
     Collation collation = Collations.of(create.options(), engine.catalog().collation(schema));
     List<ColumnDef> columns =
         create.columns().stream()

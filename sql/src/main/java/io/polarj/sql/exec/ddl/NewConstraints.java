@@ -8,9 +8,12 @@ import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlError;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.stream.LongStream;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Completes constraints as the parser delivers them, with null for an omitted name or schema. */
 final class NewConstraints {
@@ -27,7 +30,9 @@ final class NewConstraints {
   /** Generated names are numbered after those in {@code existing}. */
   static List<Constraint> complete(
       List<Constraint> written, List<Constraint> existing, TableDef table, Catalog catalog) {
-    List<Constraint> numbered = new ArrayList<>(existing);
+    Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    written.stream().map(Constraint::name).filter(Objects::nonNull).forEach(names::add);
+    Map<String, Long> numbers = new HashMap<>();
     List<Constraint> completed = new ArrayList<>();
     for (Constraint given : written) {
       Constraint constraint =
@@ -36,29 +41,26 @@ final class NewConstraints {
             case ForeignKey key -> resolved(key, table, catalog);
           };
       if (constraint.name() == null) {
-        constraint =
-            constraint.withName(
-                nextName(constraint.generatedNamePrefix(table.name()), numbered, written));
-        numbered.add(constraint);
+        String prefix = constraint.generatedNamePrefix(table.name());
+        long number = numbers.computeIfAbsent(prefix, _ -> highestNumber(prefix, existing)) + 1;
+        while (names.contains(prefix + number)) {
+          number++;
+        }
+        numbers.put(prefix, number);
+        constraint = constraint.withName(prefix + number);
       }
       completed.add(constraint);
     }
     return completed;
   }
 
-  private static String nextName(String prefix, List<Constraint> taken, List<Constraint> written) {
-    long highest =
-        taken.stream()
-            .filter(constraint -> constraint.name().startsWith(prefix))
-            .map(constraint -> constraint.name().substring(prefix.length()))
-            .filter(suffix -> suffix.matches("[0-9]{1,18}"))
-            .mapToLong(Long::parseLong)
-            .reduce(0, Math::max);
-    return LongStream.iterate(highest + 1, number -> number + 1)
-        .mapToObj(number -> prefix + number)
-        .filter(name -> written.stream().noneMatch(other -> name.equalsIgnoreCase(other.name())))
-        .findFirst()
-        .orElseThrow();
+  private static long highestNumber(String prefix, List<Constraint> constraints) {
+    return constraints.stream()
+        .filter(constraint -> constraint.name().startsWith(prefix))
+        .map(constraint -> constraint.name().substring(prefix.length()))
+        .filter(suffix -> suffix.matches("[0-9]{1,18}"))
+        .mapToLong(Long::parseLong)
+        .reduce(0, Math::max);
   }
 
   private static ObjectName parent(ForeignKey key, String childSchema) {

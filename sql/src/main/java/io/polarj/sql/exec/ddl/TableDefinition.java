@@ -24,6 +24,7 @@ import java.util.Set;
 /** Validates CREATE TABLE and CREATE INDEX, and builds definitions from them. Stateless. */
 public final class TableDefinition {
   static final int MAX_KEY_BYTES = 3072;
+  static final int MAX_COLUMNS = 4096;
 
   private static final int MAX_SECONDARY_INDEXES = 64;
   private static final String PRIMARY = "PRIMARY";
@@ -73,8 +74,12 @@ public final class TableDefinition {
     columns.addAll(FunctionalIndexes.hiddenColumns(specs, expressions));
     List<IndexDef> indexes = new ArrayList<>();
     for (int i = 0; i < specs.size(); i++) {
+      session.statement().step();
       if (!isRedundant(specs, i)) {
         indexes.add(index(specs.get(i), columns, indexes));
+      }
+      if (indexes.size() - 1 > MAX_SECONDARY_INDEXES) {
+        break; // The table is refused below, and naming more indexes would take cubic time.
       }
     }
     indexes.sort(IndexOrder.of(columns));

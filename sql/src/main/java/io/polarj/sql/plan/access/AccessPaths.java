@@ -15,6 +15,7 @@ import io.polarj.sql.operator.RowReader;
 import io.polarj.sql.operator.TableAccess;
 import io.polarj.sql.plan.analysis.Request;
 import io.polarj.sql.plan.analysis.RequiredFields;
+import io.polarj.sql.plan.analysis.Subtree;
 import io.polarj.sql.plan.estimate.Compilation;
 import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.RangeSize;
@@ -113,7 +114,7 @@ public final class AccessPaths {
 
   public AccessPaths(TableScan scan, int offset, PlanContext context, Compilation compilation) {
     this.table = scan.getTable().unwrap(PolarTable.class);
-    this.mode = context.locking().resolve(scan);
+    this.mode = context.locking().resolve(scan).deferringLongValues();
     this.updates = context.locking().updates(scan);
     this.choice = IndexChoice.of(table, context.unreadableIndexes(table));
     this.def = table.def();
@@ -247,9 +248,12 @@ public final class AccessPaths {
   List<AccessPath> pathsOf(IndexRanges ranges, Goal goal) {
     AccessPath plain = path(ranges, goal);
     List<AccessPath> paths = new ArrayList<>(List.of(plain));
+    int tried = 0;
     for (Term term : goal.terms()) {
       if (term.restriction() instanceof Restriction.InSubQuery in
           && (locks() || statistics.analyzed())
+          && ranges.layout().find(in.column()) != null
+          && tried++ < Subtree.MAX_SIBLINGS_WITH_CHOICE
           && ranges.canLookUp(in)) {
         List<Term> terms = Stream.concat(goal.plainTerms().stream(), Stream.of(term)).toList();
         IndexRanges lookups = new IndexRanges(ranges.layout(), terms, 0);
@@ -326,6 +330,7 @@ public final class AccessPaths {
   }
 
   AccessPath path(IndexRanges ranges, RangeSize size, Goal goal) {
+    context.step();
     IndexDef index = ranges.index();
     AccessType type = size.wholeIndex() && ranges.skipped() == 0 ? AccessType.SCAN : ranges.type();
     List<RexNode> rest = ranges.rest(goal.conditions());

@@ -17,6 +17,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
@@ -31,10 +32,14 @@ import org.apache.calcite.util.ImmutableBitSet;
 final class RestrictionFinder {
   private static final RexBuilder REX = new RexBuilder(new MySqlTypeFactory());
 
+  /** Deeper conditions give no ranges, because each level is analyzed again for those above. */
+  private static final int MAX_DEPTH = 24;
+
   private final TableDef table;
   private final int offset;
   private final ImmutableBitSet known;
   private final Compilation compilation;
+  private int depth;
 
   /** {@code known}: the fields of the row that have values before the table is read. */
   RestrictionFinder(TableDef table, int offset, ImmutableBitSet known, Compilation compilation) {
@@ -70,12 +75,22 @@ final class RestrictionFinder {
   /** The rows for which the condition is true, or with {@code negated} false; never NULL. */
   private Restriction of(RexNode condition, boolean negated) {
     if (!isConstant(condition, false)) {
-      return ofCall(condition, negated);
+      return nested(() -> ofCall(condition, negated));
     }
     return new Restriction.Constant(
         negated
             ? REX.makeCall(condition.getType(), SqlStdOperatorTable.NOT, List.of(condition))
             : condition);
+  }
+
+  private Restriction nested(Supplier<Restriction> analysis) {
+    if (depth == MAX_DEPTH) {
+      return Restriction.unknown();
+    }
+    depth++;
+    Restriction restriction = analysis.get();
+    depth--;
+    return restriction;
   }
 
   private Restriction ofCall(RexNode condition, boolean negated) {
@@ -131,9 +146,9 @@ final class RestrictionFinder {
       case AND, OR ->
           connected(
               Disjunctions.flatten(call, call.getKind()),
-              operand -> orNull(operand, negated),
+              operand -> nested(() -> orNull(operand, negated)),
               call.isA(SqlKind.AND) != negated);
-      case NOT -> orNull(call.getOperands().getFirst(), !negated);
+      case NOT -> nested(() -> orNull(call.getOperands().getFirst(), !negated));
       case IS_TRUE,
           IS_FALSE,
           IS_NOT_TRUE,

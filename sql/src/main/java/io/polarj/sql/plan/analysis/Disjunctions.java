@@ -22,6 +22,9 @@ import org.apache.calcite.util.ImmutableBitSet;
 public final class Disjunctions {
   private static final RexBuilder REX = new RexBuilder(new MySqlTypeFactory());
 
+  /** Each candidate for a common factor is compared with every other operand. */
+  private static final int MAX_CANDIDATES = 64;
+
   private Disjunctions() {}
 
   /** The operands of nested calls of one operator, in order. */
@@ -47,7 +50,7 @@ public final class Disjunctions {
     List<List<RexNode>> branches =
         flatten(or, SqlKind.OR).stream().map(branch -> flatten(branch, SqlKind.AND)).toList();
     List<RexNode> common = new ArrayList<>();
-    for (RexNode candidate : branches.getFirst()) {
+    for (RexNode candidate : branches.getFirst().stream().limit(MAX_CANDIDATES).toList()) {
       if (branches.stream().allMatch(branch -> contains(branch, candidate))
           && repeatable(candidate)
           && !contains(common, candidate)) {

@@ -14,6 +14,7 @@ import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexSubQuery;
 
 /** Properties of a relational expression that limit how it may be planned. */
 public final class Subtree {
@@ -23,7 +24,19 @@ public final class Subtree {
    */
   private static final int MAX_LEVELS_WITH_CHOICE = 3;
 
+  /** Each alternative plan for a subquery also covers all the other conditions. */
+  public static final int MAX_SIBLINGS_WITH_CHOICE = 8;
+
   private Subtree() {}
+
+  /** The conjuncts for which the planner considers other strategies than filtering. */
+  public static List<RexSubQuery> subQueriesWithChoice(List<RexNode> conditions) {
+    return conditions.stream()
+        .filter(RexSubQuery.class::isInstance)
+        .map(RexSubQuery.class::cast)
+        .limit(MAX_SIBLINGS_WITH_CHOICE)
+        .toList();
+  }
 
   /** The tables that the tree reads, except in subqueries. */
   public static Stream<PolarTable> tables(RelNode rel) {

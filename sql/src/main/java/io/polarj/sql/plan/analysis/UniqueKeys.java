@@ -23,6 +23,9 @@ import org.apache.calcite.util.ImmutableBitSet;
 
 /** What the NOT NULL unique keys of tables imply for the rows of a query. */
 public final class UniqueKeys {
+  /** Each sort key is compared with only this many of the first ones. */
+  private static final int MAX_DECIDING_KEYS = 32;
+
   private UniqueKeys() {}
 
   /** Whether no two rows are equal in these fields. Only a query of one table is recognized. */
@@ -79,7 +82,9 @@ public final class UniqueKeys {
       if (earlier.isEmpty() || !determine(rel, earlier, key.field())) {
         needed.add(key);
       }
-      earlier = earlier.set(key.field());
+      if (earlier.cardinality() < MAX_DECIDING_KEYS) {
+        earlier = earlier.set(key.field());
+      }
     }
     return needed;
   }

@@ -14,6 +14,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 
 /** Compiles the expressions of one query level, and tracks the enclosing levels. */
 public final class Compilation {
+  private final PlanContext context;
   private final RexCompiler compiler;
   private final RexCompiler conditions;
   private final SubQueryPlanner subQueries;
@@ -22,6 +23,7 @@ public final class Compilation {
 
   /** {@code outer} holds the ids of the enclosing levels' correlation variables. */
   public Compilation(PlanContext context, Set<Integer> outer) {
+    this.context = context;
     this.outer = Set.copyOf(outer);
     this.subQueries = context.subQueryPlanner(this.outer);
     this.compiler = new RexCompiler(subQueries);
@@ -37,21 +39,25 @@ public final class Compilation {
   }
 
   public Expr compile(RexNode node) {
+    context.step();
     return compiler.compile(node);
   }
 
   /** Compiles a condition that may return false instead of NULL. */
   public Expr filter(RexNode condition) {
+    context.step();
     return condition instanceof RexSubQuery in && in.getKind() == SqlKind.IN
         ? subQueries.in(in, conditions.operands(in), false)
         : conditions.compile(condition);
   }
 
   public Expr comparand(RexNode node, Converter converter) {
+    context.step();
     return conditions.comparand(node, converter);
   }
 
   public Expr toStore(RexNode node) {
+    context.step();
     return compiler.toStore(node);
   }
 
@@ -62,15 +68,16 @@ public final class Compilation {
 
   /** The fields that any of the expressions reads. */
   public ImmutableBitSet fields(List<RexNode> nodes) {
-    ImmutableBitSet all = ImmutableBitSet.of();
+    ImmutableBitSet.Builder all = ImmutableBitSet.builder();
     for (RexNode node : nodes) {
-      all = all.union(references(node).fields());
+      all.addAll(references(node).fields());
     }
-    return all;
+    return all.build();
   }
 
   /** The fields that the expression reads, including those read by its subqueries. */
   public References references(RexNode node) {
+    context.step();
     References found = references.get(node);
     if (found == null) {
       found = References.of(node, outer);

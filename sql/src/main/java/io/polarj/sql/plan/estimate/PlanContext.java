@@ -76,6 +76,11 @@ public final class PlanContext {
     this.virtualTables = virtualTables;
   }
 
+  /** Throws after KILL or the statement's deadline. */
+  public void step() {
+    peek.session().statement().step();
+  }
+
   /** The tables that executions open, in the order of their ordinals. */
   public List<TableDef> tables() {
     return List.copyOf(tables);

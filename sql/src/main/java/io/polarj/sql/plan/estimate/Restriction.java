@@ -377,8 +377,15 @@ public sealed interface Restriction {
 
     @Override
     public boolean restricts(int column) {
-      return branches.stream().anyMatch(branch -> branch.restricts(column))
-          && branches.stream().allMatch(branch -> branch.restricts(column) || branch.canFold());
+      boolean any = false;
+      for (Restriction branch : branches) {
+        if (branch.restricts(column)) {
+          any = true;
+        } else if (!branch.canFold()) {
+          return false;
+        }
+      }
+      return any;
     }
 
     @Override

@@ -17,6 +17,11 @@ import org.apache.calcite.util.ImmutableBitSet;
  */
 final class JoinOrder {
   private static final int EXHAUSTIVE = 8;
+
+  /** MySQL's limit. In a larger join, each greedy step compares only a few inputs. */
+  private static final int FULLY_GREEDY = 61;
+
+  private static final int FEW_CANDIDATES = 8;
   private static final double OUTPUT_ROW_COST = 0.1;
 
   /** The first inputs of an order. Its operators are made only if it is chosen. */
@@ -95,11 +100,24 @@ final class JoinOrder {
     return best.get(significant);
   }
 
+  /** Inputs that share a condition with the joined ones are preferred. */
+  private ImmutableBitSet greedyCandidates(ImmutableBitSet joined) {
+    if (significant.cardinality() <= FULLY_GREEDY) {
+      return significant;
+    }
+    return ImmutableBitSet.of(
+        significant.asList().stream()
+            .filter(input -> graph.mayFollow(joined, input))
+            .sorted(Comparator.comparing(input -> !graph.neighbors(input).intersects(joined)))
+            .limit(FEW_CANDIDATES)
+            .toList());
+  }
+
   private Partial greedy(Partial start) {
     Partial partial = start;
     while (!partial.joined().contains(significant)) {
       partial =
-          extensions(partial, significant)
+          extensions(partial, greedyCandidates(partial.joined()))
               .min(Comparator.comparingDouble(Partial::cost))
               .orElseThrow();
     }

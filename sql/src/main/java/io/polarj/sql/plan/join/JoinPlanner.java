@@ -180,6 +180,7 @@ public final class JoinPlanner {
 
   /** Only the joined neighbors affect a step, so most join orders share their steps. */
   JoinStep step(int input, ImmutableBitSet joined) {
+    planner.context().step();
     return steps.computeIfAbsent(
         new StepKey(input, joined.intersect(graph.neighbors(input))),
         key -> new JoinStep(this, input, key.joinedNeighbors()));

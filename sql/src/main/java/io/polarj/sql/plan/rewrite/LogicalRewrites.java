@@ -3,16 +3,15 @@ package io.polarj.sql.plan.rewrite;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.bind.rel.StoredCalls;
 import io.polarj.sql.plan.analysis.References;
+import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.plan.Contexts;
-import org.apache.calcite.plan.RelOptCostImpl;
+import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.plan.RelOptRuleCall;
 import org.apache.calcite.plan.RelOptUtil;
-import org.apache.calcite.plan.hep.HepPlanner;
-import org.apache.calcite.plan.hep.HepProgram;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Filter;
@@ -57,33 +56,27 @@ public final class LogicalRewrites {
                   .withSimplifyValues(false)
                   .withBloat(-1)));
 
-  private static final HepProgram PROGRAM =
-      HepProgram.builder()
-          .addRuleCollection(
-              List.of(
-                  new BelowProject(),
-                  new BelowAggregate(),
-                  new BelowSort(),
-                  new FilterBelowMaterialized(),
-                  new BelowSetOperation(),
-                  new IntoJoin(),
-                  new OutOfJoin(),
-                  new MergeProjects(),
-                  new ProjectAboveJoin(),
-                  CoreRules.PROJECT_REMOVE))
-          .build();
+  private static final List<RelOptRule> RULES =
+      List.of(
+          new BelowProject(),
+          new BelowAggregate(),
+          new BelowSort(),
+          new FilterBelowMaterialized(),
+          new BelowSetOperation(),
+          new IntoJoin(),
+          new OutOfJoin(),
+          new MergeProjects(),
+          new ProjectAboveJoin(),
+          CoreRules.PROJECT_REMOVE);
 
   private LogicalRewrites() {}
 
   /** Returns an equivalent tree with the same row order and fields. */
-  public static RelNode rewrite(RelNode rel) {
+  public static RelNode rewrite(RelNode rel, PlanContext context) {
     RelNode prepared = prepared(FunctionTiming.arrange(rel));
-    if (!anyRuleMayApply(prepared)) {
-      return prepared;
-    }
-    HepPlanner planner = new HepPlanner(PROGRAM, null, true, null, RelOptCostImpl.FACTORY);
-    planner.setRoot(prepared);
-    return planner.findBestExp();
+    return anyRuleMayApply(prepared)
+        ? new RuleDriver(RULES, context::step).rewrite(prepared)
+        : prepared;
   }
 
   /** Isolates the conditions that must not move in separate filters. */

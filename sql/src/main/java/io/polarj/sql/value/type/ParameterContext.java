@@ -17,7 +17,9 @@ public enum ParameterContext {
   DOUBLE(Double.class, 0),
   DATE(LocalDate.class, 0),
   DATETIME(LocalDateTime.class, 6),
-  TIME(Duration.class, 6);
+  TIME(Duration.class, 6),
+  /** A number of rows, as in LIMIT. Text counts by its leading digits. */
+  COUNT(Long.class, 0);
 
   private final Class<?> valueClass;
   private final int scale;
