@@ -18,6 +18,7 @@ record Parameters(Object[] values, ParameterType[] types) {
   private static final Pattern INTEGER = Pattern.compile(" *+[+-]?\\d++ *+");
   private static final Pattern COUNT = Pattern.compile("\\s*+([+-]?)0*+(\\d*+)");
   private static final int MAX_COUNT_DIGITS = 18;
+  private static final BigDecimal ALL_ROWS = new BigDecimal(Long.toUnsignedString(-1));
   private static final int MAX_DECIMAL_DIGITS = 65;
 
   /** Each parameter has the type of its value, as a literal does. */
@@ -82,7 +83,7 @@ record Parameters(Object[] values, ParameterType[] types) {
     if (digits.isEmpty()) {
       set(index, 0L, ParameterContext.COUNT);
     } else if (digits.length() > MAX_COUNT_DIGITS || count.group(1).equals("-")) {
-      set(index, Values.unsigned(-1), ParameterContext.UNSIGNED);
+      set(index, ALL_ROWS, ParameterContext.DECIMAL);
     } else {
       set(index, Long.parseLong(digits), ParameterContext.COUNT);
     }

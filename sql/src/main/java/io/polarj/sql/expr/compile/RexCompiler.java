@@ -253,10 +253,12 @@ public final class RexCompiler {
     return MySqlTypes.columnType(type).kind() == TypeKind.JSON;
   }
 
-  /** Folds an expression of literals to a constant, unless it fails or needs the session. */
+  /**
+   * Folds an expression of literals to a constant, unless it fails, is slow or needs the session.
+   */
   private static Expr folded(Expr expr) {
     try {
-      Object value = expr.eval(new Object[0], new EvalContext(new Object[0], null));
+      Object value = expr.eval(new Object[0], new FoldingContext());
       return (row, context) -> value;
     } catch (RuntimeException e) {
       // Defer the error until the expression is evaluated, which may never happen.
