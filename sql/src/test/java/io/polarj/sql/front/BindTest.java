@@ -49,7 +49,7 @@ class BindTest {
           (Statement.CreateTable)
               MySqlParser.parse("CREATE TABLE sbtest1 (id INT PRIMARY KEY, extra INT)"),
           "other",
-          null);
+          TestSessions.open());
 
   static final TableLookup TABLES =
       new TableLookup() {
@@ -72,7 +72,8 @@ class BindTest {
       };
 
   private static TableDef define(String sql) {
-    return TableDefinition.of((Statement.CreateTable) MySqlParser.parse(sql), "test", null);
+    return TableDefinition.of(
+        (Statement.CreateTable) MySqlParser.parse(sql), "test", TestSessions.open());
   }
 
   static BoundStatement bind(String sql) {
