@@ -9,6 +9,7 @@
 
   <modules>
     <module>platform</module>
+    <module>reference</module>
     <module>storage</module>
     <module>logstore</module>
     <module>polarctrl</module>
@@ -23,6 +24,7 @@
     <module>bench</module>
     <module>server</module>
     <module>tools</module>
+    <module>dist</module>
     <module>example</module>
   </modules>
 
@@ -94,6 +96,7 @@
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-platform</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.polarj</groupId><artifactId>polarj-reference</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-storage</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-logstore</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-polarctrl</artifactId><version>${project.version}</version></dependency>
@@ -108,7 +111,8 @@
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-sim</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-bench</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-server</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>io.polarj</groupId><artifactId>polarj-server</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.polarj</groupId><artifactId>polarj-server</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.polarj</groupId><artifactId>polarj-tools</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>${agrona.version}</version></dependency>
       <dependency>
         <groupId>com.ibm.disni</groupId><artifactId>disni</artifactId><version>${disni.version}</version>

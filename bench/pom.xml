@@ -15,6 +15,7 @@
     <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-sql</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-sql</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.polarj</groupId><artifactId>polarj-reference</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-binlog</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency>

@@ -15,6 +15,7 @@
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-backup</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-sql</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-sql</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.polarj</groupId><artifactId>polarj-reference</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-binlog</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-proxy</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

@@ -4,18 +4,13 @@
   <parent><groupId>io.polarj</groupId><artifactId>polarj-parent</artifactId><version>0.4.0</version></parent>
   <artifactId>polarj-tools</artifactId>
   <name>PolarJ tools</name>
-  <properties>
-    <assembly.skipAssembly>false</assembly.skipAssembly>
-    <!-- Receives the jars and the package. Scripts and the manual name this directory. -->
-    <polarj.output>${project.basedir}/../server/target</polarj.output>
-  </properties>
   <dependencies>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-server</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-sim</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-bench</artifactId></dependency>
+    <dependency><groupId>io.polarj</groupId><artifactId>polarj-reference</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
-    <!-- Overrides the parent's test scope, which would leave the package without logging. -->
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-server</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><scope>test</scope></dependency>
@@ -23,83 +18,6 @@
   </dependencies>
   <build>
     <plugins>
-      <plugin>
-        <!-- Jars of an earlier build would stay on the class path beside their new versions. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-clean-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>remove-old-jars</id>
-            <phase>prepare-package</phase>
-            <goals><goal>clean</goal></goals>
-            <configuration>
-              <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets><fileset><directory>${polarj.output}/lib</directory></fileset></filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>license-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>third-party</id>
-            <phase>prepare-package</phase>
-            <goals><goal>add-third-party</goal></goals>
-            <configuration>
-              <skipAddThirdParty>${assembly.skipAssembly}</skipAddThirdParty>
-              <outputDirectory>${project.build.directory}</outputDirectory>
-              <includedScopes>compile,runtime</includedScopes>
-              <excludedGroups>io\.polarj</excludedGroups>
-              <sortArtifactByName>true</sortArtifactByName>
-              <failOnMissing>true</failOnMissing>
-              <force>true</force>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <!-- The class path of ./polarj: this module and everything it needs, as jars in one folder. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>collect</id>
-            <phase>package</phase>
-            <goals><goal>copy-dependencies</goal></goals>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <outputDirectory>${polarj.output}/lib</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration><outputDirectory>${polarj.output}/lib</outputDirectory></configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-assembly-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>distribution</id>
-            <phase>package</phase>
-            <goals><goal>single</goal></goals>
-            <configuration>
-              <descriptors><descriptor>src/assembly/distribution.xml</descriptor></descriptors>
-              <outputDirectory>${polarj.output}</outputDirectory>
-              <finalName>polarj-${project.version}</finalName>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-              <tarLongFileMode>posix</tarLongFileMode>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
@@ -123,31 +41,4 @@
       </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <id>system</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- Tests named *IT run the package, so they follow its assembly. -->
-                <id>package-tests</id>
-                <phase>integration-test</phase>
-                <goals><goal>test</goal></goals>
-                <configuration>
-                  <includes><include>**/*IT.java</include></includes>
-                  <systemPropertyVariables>
-                    <polarj.package>${polarj.output}/polarj-${project.version}.tar.gz</polarj.package>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -2,12 +2,12 @@ package io.polarj.binlog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.reference.PrivateMysql;
 import io.polarj.sql.corpus.Answers;
 import io.polarj.sql.corpus.Corpus;
 import io.polarj.sql.corpus.Example;
 import io.polarj.sql.corpus.ReferenceRules;
 import io.polarj.sql.protocol.ServerFixture;
-import io.polarj.sql.reference.PrivateMysql;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.polarj.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -28,7 +28,9 @@ final class AlertRules {
   static List<String> missingIn(String scrape) throws IOException {
     List<String> selectors =
         Pattern.compile("polarj_\\w+(\\{\\w+=)?")
-            .matcher(Files.readString(Path.of("src/assembly/prometheus/alerts.yml")))
+            .matcher(
+                Files.readString(
+                    Repository.root().resolve("dist/src/assembly/prometheus/alerts.yml")))
             .results()
             .map(MatchResult::group)
             .toList();

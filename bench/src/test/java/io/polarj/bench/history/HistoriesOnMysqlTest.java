@@ -7,7 +7,7 @@ import io.polarj.bench.TestServer;
 import io.polarj.bench.history.Campaign.History;
 import io.polarj.bench.history.Campaign.Totals;
 import io.polarj.engine.schema.IndexStructure;
-import io.polarj.sql.reference.PrivateMysql;
+import io.polarj.reference.PrivateMysql;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.bench.TestServer;
 import io.polarj.engine.schema.IndexStructure;
-import io.polarj.sql.reference.PrivateMysql;
+import io.polarj.reference.PrivateMysql;
 import io.polarj.sql.session.binlog.GtidSet;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -9,7 +9,7 @@ import static io.polarj.server.migrate.Servers.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
-import io.polarj.sql.reference.PrivateMysql;
+import io.polarj.reference.PrivateMysql;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -10,9 +10,9 @@ import static io.polarj.server.migrate.Servers.status;
 import static io.polarj.server.migrate.Servers.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.reference.PrivateMysql;
 import io.polarj.server.PolarJ;
 import io.polarj.server.cluster.JavaCommand;
-import io.polarj.sql.reference.PrivateMysql;
 import io.polarj.sql.reference.PrivateReplica;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -9,8 +9,8 @@ import static io.polarj.server.migrate.Servers.value;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.reference.PrivateMysql;
 import io.polarj.server.config.StartException;
-import io.polarj.sql.reference.PrivateMysql;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;

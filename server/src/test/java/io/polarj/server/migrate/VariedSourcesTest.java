@@ -10,7 +10,7 @@ import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
 import io.polarj.bench.history.TableWorkload;
 import io.polarj.bench.history.Variant;
-import io.polarj.sql.reference.PrivateMysql;
+import io.polarj.reference.PrivateMysql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

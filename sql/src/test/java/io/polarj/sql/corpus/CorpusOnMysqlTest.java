@@ -2,7 +2,7 @@ package io.polarj.sql.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.polarj.sql.reference.PrivateMysql;
+import io.polarj.reference.PrivateMysql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.polarj.sql.corpus;
 
-import io.polarj.sql.reference.PrivateMysql;
+import io.polarj.reference.PrivateMysql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.polarj.sql.exec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.reference.PrivateMysql;
 import io.polarj.sql.protocol.ServerFixture;
-import io.polarj.sql.reference.PrivateMysql;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.polarj.sql.reference;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.polarj.reference.PrivateMysql;
 import io.polarj.sql.lex.Identifiers;
 import java.io.IOException;
 import java.nio.file.Files;

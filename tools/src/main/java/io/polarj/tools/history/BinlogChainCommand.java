@@ -1,6 +1,7 @@
 package io.polarj.tools.history;
 
 import io.polarj.platform.disk.Directories;
+import io.polarj.reference.PrivateMysql;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.TopologyConnection;
@@ -9,7 +10,6 @@ import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.migrate.MigrateCommand;
 import io.polarj.server.role.Networks;
-import io.polarj.sql.reference.PrivateMysql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.polarj.sql.plan.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.engine.schema.Collation;
+import io.polarj.reference.PrivateMysql;
 import io.polarj.sql.protocol.ServerFixture;
-import io.polarj.sql.reference.PrivateMysql;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

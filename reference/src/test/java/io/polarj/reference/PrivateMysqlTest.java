@@ -1,4 +1,4 @@
-package io.polarj.sql.reference;
+package io.polarj.reference;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

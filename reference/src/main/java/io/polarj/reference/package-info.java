@@ -1,2 +1,2 @@
 /** Starts a real MySQL server, the reference for differential tests and the statement corpus. */
-package io.polarj.sql.reference;
+package io.polarj.reference;

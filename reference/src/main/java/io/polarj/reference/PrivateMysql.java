@@ -1,4 +1,4 @@
-package io.polarj.sql.reference;
+package io.polarj.reference;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 

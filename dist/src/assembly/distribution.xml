@@ -27,13 +27,13 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>${project.basedir}/../server/src/assembly/systemd</directory>
+      <directory>${project.basedir}/src/assembly/systemd</directory>
       <outputDirectory>systemd</outputDirectory>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>${project.basedir}/../server/src/assembly/prometheus</directory>
+      <directory>${project.basedir}/src/assembly/prometheus</directory>
       <outputDirectory>prometheus</outputDirectory>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
@@ -49,6 +49,7 @@
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
       <scope>runtime</scope>
+      <useProjectArtifact>false</useProjectArtifact>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </dependencySet>
