@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** MySQL 8.4, its client programs, Debezium and ZongJi consume the binary log of a cluster. */
 @Tag("system")
+@Tag("nightly")
 class ChangeCaptureTest {
   @TempDir static Path root;
   private static ProxiedCluster cluster;

@@ -29,6 +29,7 @@ import org.openqa.selenium.chrome.ChromeOptions;
 
 /** Operates the console of a cluster of processes in headless Chromium. */
 @Tag("system")
+@Tag("nightly")
 class ConsoleBrowserTest {
   private static final String TOKEN = "0123456789abcdef";
   private static final String MARKUP = "<img src=x onerror=alert(1)>";

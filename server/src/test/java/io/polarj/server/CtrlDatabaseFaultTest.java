@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** PolarCtrl on a PostgreSQL server that becomes read-only or stops committing. */
 @Tag("system")
+@Tag("nightly")
 final class CtrlDatabaseFaultTest {
   private static final String HOST = "127.0.0.1";
   private static final StoredNode NODE = new StoredNode(1, new Address("h", 1), "r");

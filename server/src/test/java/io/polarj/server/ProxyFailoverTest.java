@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Proxied sessions while the primary changes. Campaigns also kill and freeze real processes. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("exclusive")
+@Tag("nightly")
 final class ProxyFailoverTest {
   private static final String PRIMARY = "/* FORCE_PRIMARY */ SELECT @@server_id";
   private static final String PATIENT = "drain.timeout = 5m\n";

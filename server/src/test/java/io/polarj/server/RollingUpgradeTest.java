@@ -2,6 +2,7 @@ package io.polarj.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.disk.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,13 +15,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Upgrades three hosts from release 0.3 under verified load. {@code .ci/rolling-upgrade} builds
- * that release and runs this test.
+ * Upgrades three hosts from an earlier release under verified load. {@code .ci/rolling-upgrade}
+ * builds that release and runs this test.
  */
 @Tag("upgrade")
 @Tag("exclusive")
 final class RollingUpgradeTest implements Sandbox.Scenario {
   private static final String PREVIOUS = "previous";
+  private static final String PREVIOUS_LEVEL = "previous-level";
   private static final int PROXY_PORT = TestSite.PORT + 99;
 
   private final List<String> schemas = new ArrayList<>();
@@ -28,13 +30,15 @@ final class RollingUpgradeTest implements Sandbox.Scenario {
   private TransferLoad load;
   private PostgresServer postgres;
   private Path previous;
+  private String previousLevel;
   private Path topology;
 
   @Test
   void hostsAreUpgradedOneByOneAndCanGoBackUntilTheEnd(@TempDir Path root) throws Exception {
     String unpacked = System.getProperty("polarj.previous", "");
-    assertThat(unpacked).as("-Dpolarj.previous, the package of release 0.3").isNotEmpty();
+    assertThat(unpacked).as("-Dpolarj.previous, the package of a release").isNotEmpty();
     Files.createSymbolicLink(root.resolve(PREVIOUS), Path.of(unpacked).toAbsolutePath());
+    Files.writeString(root.resolve(PREVIOUS_LEVEL), System.getProperty("polarj.previous.level"));
     Sandbox.run(RollingUpgradeTest.class, root);
   }
 
@@ -42,6 +46,7 @@ final class RollingUpgradeTest implements Sandbox.Scenario {
   public void run(Path root) throws Exception {
     site = new TestSite(root);
     previous = root.resolve(PREVIOUS);
+    previousLevel = Files.readString(root.resolve(PREVIOUS_LEVEL));
     topology = root.resolve("topology.conf");
     try {
       startPreviousRelease();
@@ -87,7 +92,7 @@ final class RollingUpgradeTest implements Sandbox.Scenario {
       host.awaitReady();
     }
     site.awaitHealthy(site.hosts.getFirst());
-    site.log("release 0.3 runs on all hosts");
+    site.log("release " + previousLevel + " runs on all hosts");
   }
 
   private void installCertificate(TestHost host) throws IOException, InterruptedException {
@@ -120,16 +125,18 @@ final class RollingUpgradeTest implements Sandbox.Scenario {
         "every role reports",
         () -> upgraded.tool("upgrade", "status").out().matches("(?s)(.*\\bproxy +release){3}.*"));
     assertThat(upgraded.tool("upgrade", "status").done().out())
-        .containsPattern("10.0.0.1:\\d+ +polarctrl +release 0.4")
-        .containsPattern("10.0.0.2:\\d+ +polarctrl +release 0.3")
-        .containsPattern("chunkserver-101 .* release 0.4")
-        .containsPattern("chunkserver-301 .* release 0.3")
-        .containsPattern("node-1 .* release 0.4")
-        .containsPattern("node-2 .* release 0.3")
-        .contains("the format level is 0.3");
-    assertThat(upgraded.tool("upgrade", "finalize").err())
-        .contains("chunkserver-201", "node-3")
-        .doesNotContain("node-1");
+        .containsPattern("10.0.0.1:\\d+ +polarctrl +release " + FormatLevel.NEWEST)
+        .containsPattern("10.0.0.2:\\d+ +polarctrl +release " + previousLevel)
+        .containsPattern("chunkserver-101 .* release " + FormatLevel.NEWEST)
+        .containsPattern("chunkserver-301 .* release " + previousLevel)
+        .containsPattern("node-1 .* release " + FormatLevel.NEWEST)
+        .containsPattern("node-2 .* release " + previousLevel)
+        .contains("the format level is " + previousLevel);
+    if (!previousLevel.equals(FormatLevel.NEWEST.toString())) {
+      assertThat(upgraded.tool("upgrade", "finalize").err())
+          .contains("chunkserver-201", "node-3")
+          .doesNotContain("node-1");
+    }
     useSql("old_primary");
     site.makePrimary(upgraded);
     useSql("new_primary");
@@ -142,7 +149,10 @@ final class RollingUpgradeTest implements Sandbox.Scenario {
     TestSite.await("the upgrade is finalized", () -> via.tool("upgrade", "finalize").code() == 0);
     TestSite.await(
         "the level has risen",
-        () -> via.tool("upgrade", "status").out().contains("the format level is 0.4"));
+        () ->
+            via.tool("upgrade", "status")
+                .out()
+                .contains("the format level is " + FormatLevel.NEWEST));
     TestSite.await("the store has moved", () -> via.tool("ctl", "store", "migrate").code() == 0);
     postgres.stop();
     verify("finalized and migrated", startNanos);

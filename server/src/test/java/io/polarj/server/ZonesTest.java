@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Hosts in three zones, which run in this process on loopback addresses. */
 @Tag("exclusive")
+@Tag("nightly")
 final class ZonesTest {
   @TempDir Path root;
   private final SortedMap<Integer, Cluster> running = new ConcurrentSkipListMap<>();

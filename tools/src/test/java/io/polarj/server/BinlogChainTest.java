@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @Tag("exclusive")
 @ExtendWith(JvmCaches.class)
+@Tag("nightly")
 class BinlogChainTest {
   @Test
   void killsAndSwitchoversLoseAndRepeatNothing(@TempDir Path directory) throws Exception {

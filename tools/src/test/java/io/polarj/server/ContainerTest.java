@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("exclusive")
 @Tag("system")
 @ExtendWith(JvmCaches.class)
+@Tag("nightly")
 final class ContainerTest {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final String PASSWORD = "it's \\ #\"$x;";

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @Tag("exclusive")
 @ExtendWith(JvmCaches.class)
+@Tag("nightly")
 @NullMarked
 final class DeploymentTest implements Sandbox.Scenario {
   private static final String SETTINGS = Tool.SMALL + TestSite.SHARED_MACHINE;

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** One round each of kill, freeze and switchover on real processes; 100 rounds in a campaign. */
 @Tag("exclusive")
 @ExtendWith(JvmCaches.class)
+@Tag("nightly")
 final class FailoverHistoryTest {
   /** Full disks need root. The commit limit is wide, because a test must not depend on timing. */
   @Test

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @Tag("exclusive")
 @ExtendWith(JvmCaches.class)
+@Tag("nightly")
 final class HostLossTest implements Sandbox.Scenario {
   private static final String CHECKSUM =
       "SELECT CONCAT(COUNT(*), ' ', SUM(CRC32(CONCAT(id, '/', account)))) FROM bank.ledger";

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @Tag("exclusive")
 @ExtendWith(JvmCaches.class)
+@Tag("nightly")
 final class HostMaintenanceTest implements Sandbox.Scenario {
   private TestSite site;
   private TransferLoad load;

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("exclusive")
 @ExtendWith(JvmCaches.class)
+@Tag("nightly")
 final class PlannedRestartTest {
   private static final String PATIENT =
       "drain.timeout = 5m\nproxy.primary.wait = 5m\nfailover.timeout = 0\nreplica.buffer.pool.size = 16M\n";

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 @Tag("heavy")
+@Tag("nightly")
 class CompareTest {
   private final StringWriter errors = new StringWriter();
   @TempDir private Path directory;

@@ -28,6 +28,7 @@ import picocli.CommandLine;
  * Tests the tester. PolarJ is its own reference, and a session variable makes the subject wrong.
  */
 @Tag("heavy")
+@Tag("nightly")
 class CampaignTest {
   private static final String ORPHAN =
       """

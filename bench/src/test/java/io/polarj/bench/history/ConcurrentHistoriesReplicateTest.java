@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * with the same contents. {@code -Dpolarj.seed=N} selects other ones.
  */
 @Tag("system")
+@Tag("nightly")
 class ConcurrentHistoriesReplicateTest {
   private static final long FIRST_SEED = Long.getLong("polarj.seed", 1);
   private static final boolean CAMPAIGN = Boolean.getBoolean("polarj.campaign");

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares histories of every kind with MySQL. {@code -Dpolarj.seed=N} selects other ones. */
 @Tag("system")
+@Tag("nightly")
 class HistoriesOnMysqlTest {
   private static final long FIRST_SEED = Long.getLong("polarj.seed", 1);
   private static final int HISTORIES = 200;

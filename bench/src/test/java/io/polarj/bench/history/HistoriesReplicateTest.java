@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * LSM trees. {@code -Dpolarj.seed=N} selects others.
  */
 @Tag("system")
+@Tag("nightly")
 class HistoriesReplicateTest {
   private static final long FIRST_SEED = Long.getLong("polarj.seed", 1);
 

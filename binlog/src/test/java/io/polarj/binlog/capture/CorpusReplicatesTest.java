@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * contents. A campaign runs all files.
  */
 @Tag("system")
+@Tag("nightly")
 class CorpusReplicatesTest {
   private static final String SLICE =
       "(foreign-keys|load-data|partial-dates|partitions-alter|partitions-rows|temporary-tables|triggers)\\.sql";

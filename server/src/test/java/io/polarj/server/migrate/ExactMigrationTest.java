@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A migration is exact, or the check, the copy or {@code verify} names what is not. */
 @Tag("system")
+@Tag("nightly")
 class ExactMigrationTest {
   enum Product {
     MYSQL,

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The replication statements and the applier, with a real MySQL behind a {@link Relay}. */
 @Tag("system")
+@Tag("nightly")
 class FollowMysqlTest {
   private static final int WRITE_ROWS = 30;
   private static final int XID = 16;

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dpolarj.histories=N} and {@code -Dpolarj.seed=N} select the generated histories.
  */
 @Tag("system")
+@Tag("nightly")
 class VariedSourcesTest {
   private static final long FIRST_SEED = Long.getLong("polarj.seed", 1);
   private static final int HISTORIES =

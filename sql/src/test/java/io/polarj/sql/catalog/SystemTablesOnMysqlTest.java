@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the declarations of the system tables with those of MySQL 8.4. */
 @Tag("system")
+@Tag("nightly")
 class SystemTablesOnMysqlTest {
   private static final String MYSQL_TABLES =
       """

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.TestFactory;
  * MySQL answers it differently.
  */
 @Tag("system")
+@Tag("nightly")
 class CorpusOnMysqlTest {
   private static PrivateMysql mysql;
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("exclusive")
 @ExtendWith(JvmCaches.class)
+@Tag("nightly")
 final class ClusterCrashTest {
   private static final int WRITERS = 8;
   private static final int ACKED_BEFORE_KILL = 40;

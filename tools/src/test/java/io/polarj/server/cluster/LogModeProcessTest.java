@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIfSystemProperty(named = "polarj.campaign", matches = "true")
 @Tag("exclusive")
 @ExtendWith(JvmCaches.class)
+@Tag("nightly")
 class LogModeProcessTest {
   private static final List<String> ZONE = List.of("lognode-1", "lognode-2", "pageserver-1");
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("exclusive")
 @ExtendWith(JvmCaches.class)
+@Tag("nightly")
 final class SwitchDaemonCrashTest {
   private static final int FILES = 10;
 

@@ -16,6 +16,7 @@ import picocli.CommandLine;
 
 @Tag("exclusive")
 @ExtendWith(JvmCaches.class)
+@Tag("nightly")
 class ScaleCommandTest {
   @Test
   void aSmallRunMeasuresEveryOperationAndRemovesItsCluster(@TempDir Path directory)

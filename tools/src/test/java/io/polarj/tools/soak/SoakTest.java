@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 @Tag("exclusive")
+@Tag("nightly")
 class SoakTest {
   @Test
   void aShortRunSamplesEveryMetricAndRemovesItsCluster(@TempDir Path directory) throws IOException {

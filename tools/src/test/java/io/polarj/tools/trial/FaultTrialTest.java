@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs a slice of {@code polarj bench faults}, and tests that its checker detects corruption. */
 @Tag("exclusive")
 @ExtendWith(JvmCaches.class)
+@Tag("nightly")
 final class FaultTrialTest {
   private static final long ADDRESS = 48 << 10;
   @TempDir Path data;

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * or with {@code -Dpolarj.campaign=true} all of them.
  */
 @Tag("system")
+@Tag("nightly")
 class KeyHashOnMysqlTest {
   private static final long SEED = Long.getLong("polarj.seed", 1);
   private static final int COLLATION_STEP = Boolean.getBoolean("polarj.campaign") ? 1 : 10;
