@@ -104,6 +104,8 @@
                 <replace file="${parser.work}/templates/Parser.jj" token="&#10;void LimitClause(Span s, SqlNode[] offsetFetch) :" value="&#10;void CalciteLimitClause(Span s, SqlNode[] offsetFetch) :" failOnNoReplacements="true"/>
                 <replace file="${parser.work}/templates/Parser.jj" token="&#10;SqlNode StringLiteral() :" value="&#10;SqlNode CalciteStringLiteral() :" failOnNoReplacements="true"/>
                 <replace file="${parser.work}/templates/Parser.jj" token="&#10;SqlNode IntervalLiteralOrExpression() :" value="&#10;SqlNode CalciteIntervalLiteralOrExpression() :" failOnNoReplacements="true"/>
+                <!-- Each WHEN would add to the span of the whole CASE, and sum up that span again. -->
+                <replace file="${parser.work}/templates/Parser.jj" token="whenSpan.add(this); }&#10;        e = ExpressionCommaList(s," value="whenSpan.add(this); }&#10;        e = ExpressionCommaList(span()," failOnNoReplacements="true"/>
                 <taskdef name="fmpp" classname="fmpp.tools.AntTask"/>
                 <fmpp configuration="${parser.work}/config.fmpp" sourceRoot="${parser.work}/templates" outputRoot="${parser.work}/generated"
                     data="tdd(${parser.work}/config.fmpp), default: tdd(${parser.work}/default_config.fmpp)"/>
