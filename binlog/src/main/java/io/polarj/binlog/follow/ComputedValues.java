@@ -204,7 +204,8 @@ final class ComputedValues {
     if (!MySqlTypes.isNumeric(column.type())) {
       return _ -> true;
     }
-    Expr value = new RexCompiler(null).toStore(TableExpressions.bind(sql, table, session));
+    Expr value =
+        new RexCompiler(null).toStore(TableExpressions.bind(sql, table, session.bindInputs()));
     return row -> {
       long own = session.variable(Variables.DIV_PRECISION_INCREMENT);
       Set<Object> results = new HashSet<>();

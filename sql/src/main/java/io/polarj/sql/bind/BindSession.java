@@ -5,7 +5,7 @@ import io.polarj.sql.bind.validate.MySqlValidator;
 import io.polarj.sql.bind.validate.PartitionNames;
 import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.bind.validate.TableLookup;
-import io.polarj.sql.session.Session;
+import io.polarj.sql.session.BindInputs;
 import io.polarj.sql.value.type.MySqlTypeFactory;
 import io.polarj.sql.value.type.MySqlTypes;
 import io.polarj.sql.value.type.ParameterType;
@@ -35,7 +35,7 @@ final class BindSession {
   final MySqlTypeFactory types = new MySqlTypeFactory();
   final MySqlRexBuilder rex = new MySqlRexBuilder(types);
   final RelOptCluster cluster;
-  final Session session;
+  final BindInputs session;
   private long nodes;
   final MySqlValidator validator;
 
@@ -55,7 +55,7 @@ final class BindSession {
   private final AsOfBinder times = new AsOfBinder(this);
   private boolean cacheable = true;
 
-  BindSession(TableLookup lookup, Session session, List<ParameterType> parameterTypes) {
+  BindSession(TableLookup lookup, BindInputs session, List<ParameterType> parameterTypes) {
     this.validator = new MySqlValidator(lookup, session, types, parameterTypes);
     this.session = session;
     // RelOptCluster requires a planner, but this one is unused: planning creates its own.
@@ -74,7 +74,7 @@ final class BindSession {
 
   /** Throws after KILL or the statement's deadline. */
   void step() {
-    session.statement().step();
+    session.step();
   }
 
   ColumnType typeOf(SqlNode expression) {
@@ -116,6 +116,6 @@ final class BindSession {
   /** Counts the memory of bound nodes, whose number WITH clauses can multiply. */
   void countNodes(int count) {
     nodes += count;
-    session.statement().plansWith(nodes * NODE_BYTES);
+    session.plansWith(nodes * NODE_BYTES);
   }
 }

@@ -13,7 +13,7 @@ import io.polarj.sql.parse.ast.MySqlInsert;
 import io.polarj.sql.parse.ast.MySqlOperators;
 import io.polarj.sql.parse.ast.MySqlUpdate;
 import io.polarj.sql.parse.ast.Statement;
-import io.polarj.sql.session.Session;
+import io.polarj.sql.session.BindInputs;
 import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.value.type.MySqlTypes;
 import io.polarj.sql.value.type.ParameterContext;
@@ -48,7 +48,7 @@ public final class Binder {
    * parameter value, or is empty if the types are unknown.
    */
   public BoundStatement bind(
-      Statement statement, Session session, List<ParameterType> parameterTypes) {
+      Statement statement, BindInputs session, List<ParameterType> parameterTypes) {
     BindSession bind = new BindSession(tables, session, parameterTypes);
     BoundStatement bound = bind(statement, bind);
     Set<String> assigned = bind.assignedVariables;
@@ -67,7 +67,7 @@ public final class Binder {
       List<ResultColumn> columns, List<ParameterContext> contexts, boolean cacheable) {}
 
   /** Checks a statement whose parameters have no values yet. */
-  public Description describe(Statement statement, Session session, int parameterCount) {
+  public Description describe(Statement statement, BindInputs session, int parameterCount) {
     BindSession bind = new BindSession(tables, session, Collections.nCopies(parameterCount, null));
     BoundStatement bound = bind(statement, bind);
     WritePrivileges.check(bound, session.privileges());
@@ -100,7 +100,7 @@ public final class Binder {
   }
 
   /** Checks the query of a view and derives its columns. */
-  public ViewQuery bindView(SqlNode query, Session session) {
+  public ViewQuery bindView(SqlNode query, BindInputs session) {
     BindSession bind = new BindSession(tables, session, List.of());
     SqlNode validated = bind.validator.viewQuery(query);
     return new ViewQuery(
@@ -111,12 +111,12 @@ public final class Binder {
   }
 
   /** Binds an expression over no table, as in SET and in column defaults. */
-  public RexNode bindScalar(SqlNode expression, Session session) {
+  public RexNode bindScalar(SqlNode expression, BindInputs session) {
     return new BindSession(tables, session, List.of()).scalar(expression);
   }
 
   /** Binds a condition over a row of the table, which need not exist. */
-  public RexNode bindCondition(SqlNode condition, TableDef table, Session session) {
+  public RexNode bindCondition(SqlNode condition, TableDef table, BindInputs session) {
     return TableExpressions.bind(condition, table, session, ExpressionBinder::condition);
   }
 

@@ -267,7 +267,7 @@ final class ExpressionBinder {
   /** Binds a call to the named library function. */
   RexNode function(String name, SqlCall e) {
     if (UserLocks.FUNCTIONS.contains(name)) {
-      bind.session.placement().requirePrimary();
+      bind.session.requirePrimary();
     }
     return bind.rex.makeCall(
         bind.validator.typeOf(e), FunctionLibrary.find(name), bindAll(e.getOperandList()));

@@ -6,7 +6,7 @@ import io.polarj.sql.bind.validate.TableLookup;
 import io.polarj.sql.bind.validate.TableNames;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ast.CastType;
-import io.polarj.sql.session.Session;
+import io.polarj.sql.session.BindInputs;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.apache.calcite.rex.RexNode;
@@ -33,16 +33,15 @@ public final class TableExpressions {
   }
 
   /** Binds with default variables, so that the types do not depend on the writer's session. */
-  public static RexNode bind(String sql, TableDef table, Session session) {
-    return session
-        .variables()
-        .withBuiltInDefaults(() -> bind(parse(sql), table, session, ExpressionBinder::bind));
+  public static RexNode bind(String sql, TableDef table, BindInputs session) {
+    return session.withBuiltInDefaults(
+        () -> bind(parse(sql), table, session, ExpressionBinder::bind));
   }
 
   static RexNode bind(
       SqlNode expression,
       TableDef table,
-      Session session,
+      BindInputs session,
       BiFunction<ExpressionBinder, SqlNode, RexNode> binding) {
     BindSession bind = new BindSession(TableLookup.of(table), session, List.of());
     QueryBinder queries = new QueryBinder(bind);
@@ -56,14 +55,12 @@ public final class TableExpressions {
   }
 
   /** The syntax tree with its names resolved. */
-  public static SqlNode validate(String sql, TableDef table, Session session) {
-    return session
-        .variables()
-        .withBuiltInDefaults(() ->
-            new BindSession(TableLookup.of(table), session, List.of())
-                .validator
-                .expressions(List.of(parse(sql)), name(table))
-                .getFirst());
+  public static SqlNode validate(String sql, TableDef table, BindInputs session) {
+    return session.withBuiltInDefaults(() ->
+        new BindSession(TableLookup.of(table), session, List.of())
+            .validator
+            .expressions(List.of(parse(sql)), name(table))
+            .getFirst());
   }
 
   private static SqlIdentifier name(TableDef table) {

@@ -10,7 +10,7 @@ import io.polarj.sql.metadata.program.RoutineKind;
 import io.polarj.sql.metadata.view.ViewDefinition;
 import io.polarj.sql.parse.Programs;
 import io.polarj.sql.parse.ast.Program;
-import io.polarj.sql.session.Session;
+import io.polarj.sql.session.BindInputs;
 
 /** Looks tables up by name, first in information_schema and then in the engine. Thread-safe. */
 public final class CatalogTables implements TableLookup {
@@ -50,14 +50,14 @@ public final class CatalogTables implements TableLookup {
   }
 
   @Override
-  public TableDef resolve(Session session, String schema, String name) {
+  public TableDef resolve(BindInputs session, String schema, String name) {
     if (newTable != null && name.equals(NEW_TABLE)) {
       return newTable;
     }
     if (virtual(schema)) {
-      session.placement().preferPrimary(); // These tables describe the node.
+      session.preferPrimary(); // These tables describe the node.
     }
-    TableDef temporary = session.temporaryTables().table(schema, name);
+    TableDef temporary = session.temporaryTable(schema, name);
     return temporary == null || temporary.equals(newTable) ? table(schema, name) : temporary;
   }
 

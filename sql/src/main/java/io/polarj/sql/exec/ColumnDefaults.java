@@ -95,7 +95,9 @@ final class ColumnDefaults implements Defaults {
     }
     Expr expr =
         new RexCompiler(null)
-            .toStore(binder.bindScalar(MySqlParser.parseExpression(column.defaultSql()), session));
+            .toStore(
+                binder.bindScalar(
+                    MySqlParser.parseExpression(column.defaultSql()), session.bindInputs()));
     Execution execution = new Execution(null, session, null, null);
     return () ->
         StoreConversion.toColumn(expr.eval(Execution.NO_ROW, execution), column, session, 1, false);
@@ -111,7 +113,8 @@ final class ColumnDefaults implements Defaults {
   @Override
   public List<Integer> columnsOf(CheckConstraint check, TableDef table, Session session) {
     RexNode condition =
-        binder.bindCondition(MySqlParser.parseExpression(check.condition()), table, session);
+        binder.bindCondition(
+            MySqlParser.parseExpression(check.condition()), table, session.bindInputs());
     return RelOptUtil.InputFinder.bits(condition).toList();
   }
 }

@@ -156,7 +156,7 @@ public final class DdlRunner {
         new TableFromQuery(
             create,
             bound.columns(),
-            (database, name) -> catalogTables.resolve(session, database, name));
+            (database, name) -> catalogTables.resolve(session.bindInputs(), database, name));
     TableStore store = Store.declared(create.temporary()).tables(session);
     boolean exists =
         schema != null
@@ -182,7 +182,10 @@ public final class DdlRunner {
           sink,
           (_, _) ->
               plans.create(
-                  session, rows, () -> filling.bind(rows, session, List.of()), NO_PARAMETERS));
+                  session,
+                  rows,
+                  () -> filling.bind(rows, session.bindInputs(), List.of()),
+                  NO_PARAMETERS));
       commit.run();
     } catch (RuntimeException e) {
       commit.run();

@@ -51,7 +51,7 @@ final class PlanProvider {
 
   BoundStatement bind(Statement statement, Session session, List<ParameterType> types) {
     session.audit().binds(statement);
-    return onCurrentCatalog(session, () -> binder.bind(statement, session, types));
+    return onCurrentCatalog(session, () -> binder.bind(statement, session.bindInputs(), types));
   }
 
   /** Binds a statement whose parameters have no values yet. */
@@ -60,7 +60,8 @@ final class PlanProvider {
     session.audit().binds(statement);
     long version = engine.catalog().version();
     Binder.Description description =
-        onCurrentCatalog(session, () -> binder.describe(statement, session, parameterCount));
+        onCurrentCatalog(
+            session, () -> binder.describe(statement, session.bindInputs(), parameterCount));
     PreparedStatementPlan prepared =
         new PreparedStatementPlan(
             session.currentSchema(), outline, statement, parameterCount, description.columns());

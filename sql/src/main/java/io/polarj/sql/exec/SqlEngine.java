@@ -300,7 +300,7 @@ public final class SqlEngine {
 
   /** Checks the query of a new view with the privileges of the session. */
   public ViewQuery bindView(SqlNode query, Session session) {
-    return binder.bindView(query, session);
+    return binder.bindView(query, session.bindInputs());
   }
 
   public TableActivity tableActivity() {

@@ -82,7 +82,7 @@ class BindTest {
     return new Binder(TABLES)
         .bind(
             parsed.statement(),
-            TestSessions.open(),
+            TestSessions.open().bindInputs(),
             Stream.of(digest.parameters()).map(ParameterType::of).toList());
   }
 

@@ -42,7 +42,8 @@ class ExpressionTest {
     session.variables().set(Variables.TIME_ZONE, NamedZone.of("+00:00"));
     session.variables().set(Variables.TIMESTAMP, new BigDecimal("1709210096.789"));
     session.beginStatement(sql, false);
-    RexNode node = new Binder(NO_TABLES).bindScalar(MySqlParser.parseExpression(sql), session);
+    RexNode node =
+        new Binder(NO_TABLES).bindScalar(MySqlParser.parseExpression(sql), session.bindInputs());
     return new RexCompiler(null)
         .compile(node)
         .eval(new Object[0], new EvalContext(new Object[0], session));

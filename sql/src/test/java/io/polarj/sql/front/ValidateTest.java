@@ -113,9 +113,9 @@ class ValidateTest {
             "SELECT k x, COUNT(*) FROM (VALUES ROW(1)) v, sbtest1 GROUP BY x ORDER BY x LIMIT 3");
     String before = statement.toString();
     Binder binder = new Binder(BindTest.TABLES);
-    binder.bind(statement, TestSessions.open(), List.of());
+    binder.bind(statement, TestSessions.open().bindInputs(), List.of());
     assertThat(statement).hasToString(before);
-    assertThat(binder.bind(statement, TestSessions.open(), List.of())).isNotNull();
+    assertThat(binder.bind(statement, TestSessions.open().bindInputs(), List.of())).isNotNull();
   }
 
   @Test

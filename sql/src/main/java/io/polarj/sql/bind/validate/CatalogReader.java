@@ -4,7 +4,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.account.Resource;
-import io.polarj.sql.session.Session;
+import io.polarj.sql.session.BindInputs;
 import io.polarj.sql.session.Store;
 import io.polarj.sql.session.Store.Capability;
 import java.util.LinkedHashMap;
@@ -33,13 +33,13 @@ import org.apache.calcite.sql.validate.SqlValidatorCatalogReader;
 /** Exposes databases and tables to Calcite's validator. Serves one statement. */
 final class CatalogReader implements SqlValidatorCatalogReader {
   private final TableLookup lookup;
-  private final Session session;
+  private final BindInputs session;
   private final RelDataTypeFactory types;
   private final Map<List<String>, PolarTable> tables = new LinkedHashMap<>();
   private final CalciteSchema root;
   final ViewExpansion views;
 
-  CatalogReader(TableLookup lookup, Session session, RelDataTypeFactory types) {
+  CatalogReader(TableLookup lookup, BindInputs session, RelDataTypeFactory types) {
     this.lookup = lookup;
     this.views = new ViewExpansion(lookup, session);
     this.session = session;
@@ -223,7 +223,7 @@ final class CatalogReader implements SqlValidatorCatalogReader {
   }
 
   SqlCall storedFunction(SqlCall call) {
-    session.placement().preferPrimary(); // The function may write.
+    session.preferPrimary(); // The function may write.
     return StoredFunctions.resolve(call, lookup, session.currentSchema(), views);
   }
 }

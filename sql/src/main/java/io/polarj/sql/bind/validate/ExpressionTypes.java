@@ -13,8 +13,7 @@ import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.parse.ast.CastType;
 import io.polarj.sql.parse.ast.MySqlOperators;
 import io.polarj.sql.parse.ast.WindowCall;
-import io.polarj.sql.session.Session;
-import io.polarj.sql.session.variable.ReportedVariables;
+import io.polarj.sql.session.BindInputs;
 import io.polarj.sql.value.type.Collations;
 import io.polarj.sql.value.type.Derivation;
 import io.polarj.sql.value.type.MySqlType;
@@ -43,10 +42,10 @@ final class ExpressionTypes {
   private static final Collation DEFAULT = Collation.UTF8MB4_0900_AI_CI;
   private static final int GROUP_CONCAT_LENGTH = 1 << 20;
   private final MySqlValidator validator;
-  private final Session session;
+  private final BindInputs session;
   private final StringTypes strings;
 
-  ExpressionTypes(MySqlValidator validator, Session session) {
+  ExpressionTypes(MySqlValidator validator, BindInputs session) {
     this.validator = validator;
     this.session = session;
     this.strings = new StringTypes(session);
@@ -129,8 +128,7 @@ final class ExpressionTypes {
       case "@" -> computed(userVariable(Expressions.text(call.operand(0))));
       case "@:=" -> computed(local(column(call.operand(1))));
       case "@@" ->
-          computed(
-              strings.systemConstant(valueType(ReportedVariables.value(session, variable(call)))));
+          computed(strings.systemConstant(valueType(session.systemVariable(variable(call)))));
       case "INTERVAL" -> throw SqlError.WRONG_USAGE.with("INTERVAL", "expression");
       default -> {
         if (call.getOperator() == MySqlOperators.INSERTED_VALUE
@@ -165,8 +163,7 @@ final class ExpressionTypes {
 
   private ColumnType userVariable(String name) {
     return strings.userVariable(
-        valueType(session.variables().user(name).value()),
-        session.variables().user(name).collation());
+        valueType(session.userVariable(name).value()), session.userVariable(name).collation());
   }
 
   private static ColumnType valueType(Object value) {

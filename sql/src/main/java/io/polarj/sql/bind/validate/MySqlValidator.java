@@ -11,7 +11,7 @@ import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.metadata.view.ViewDefinition;
 import io.polarj.sql.parse.ast.LateralAlias;
 import io.polarj.sql.parse.ast.TableName;
-import io.polarj.sql.session.Session;
+import io.polarj.sql.session.BindInputs;
 import io.polarj.sql.value.type.Collations;
 import io.polarj.sql.value.type.Derivation;
 import io.polarj.sql.value.type.MySqlTypeFactory;
@@ -72,7 +72,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
           .withConformance(SqlConformanceEnum.LENIENT);
   private final IdentityHashMap<SqlCall, DefaultSource> defaultSources = new IdentityHashMap<>();
   private final CatalogReader catalog;
-  private final Session session;
+  private final BindInputs session;
   private final List<ParameterType> parameterTypes;
   private final ParameterInference parameters;
   private final QueryExtensions extensions = new QueryExtensions();
@@ -92,7 +92,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
   /** {@code parameterTypes}: as many as are known. */
   public MySqlValidator(
       TableLookup tables,
-      Session session,
+      BindInputs session,
       MySqlTypeFactory types,
       List<ParameterType> parameterTypes) {
     this(new CatalogReader(tables, session, types), session, types, parameterTypes);
@@ -100,7 +100,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
 
   private MySqlValidator(
       CatalogReader catalog,
-      Session session,
+      BindInputs session,
       MySqlTypeFactory types,
       List<ParameterType> parameterTypes) {
     super(FunctionTable.INSTANCE, catalog, types, CONFIG);
@@ -196,7 +196,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
 
   /** Throws after KILL or the statement's deadline. */
   void step() {
-    session.statement().step();
+    session.step();
   }
 
   /** Makes the WITH clause of UPDATE or DELETE visible to its feed. */

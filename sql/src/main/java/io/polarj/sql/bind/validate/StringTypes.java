@@ -5,7 +5,7 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.expr.function.FunctionDef;
 import io.polarj.sql.metadata.variable.CharsetVariables;
-import io.polarj.sql.session.Session;
+import io.polarj.sql.session.BindInputs;
 import io.polarj.sql.value.type.Collations;
 import io.polarj.sql.value.type.Derivation;
 import io.polarj.sql.value.type.MySqlTypes;
@@ -28,7 +28,7 @@ final class StringTypes {
 
   private final Collation connection;
 
-  StringTypes(Session session) {
+  StringTypes(BindInputs session) {
     Collation given = session.variable(CharsetVariables.COLLATION_CONNECTION);
     // On a binary connection, literals and parameters arrive as bytes already.
     connection = given == Collation.BINARY ? Collation.DEFAULT : given;

@@ -5,8 +5,7 @@ import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.program.ProgramOperator;
 import io.polarj.sql.metadata.view.ViewDefinition;
-import io.polarj.sql.session.Session;
-import io.polarj.sql.session.TimeChoosers;
+import io.polarj.sql.session.BindInputs;
 import java.util.List;
 
 /** Resolves tables for the binder. Virtual tables take precedence over the engine's catalog. */
@@ -17,7 +16,7 @@ public interface TableLookup {
   TableDef table(String schema, String name);
 
   /** Like {@link #table}, but includes the session's temporary tables. */
-  default TableDef resolve(Session session, String schema, String name) {
+  default TableDef resolve(BindInputs session, String schema, String name) {
     return table(schema, name);
   }
 
@@ -30,19 +29,18 @@ public interface TableLookup {
   }
 
   /** The privileges under which a statement uses these tables. */
-  default Privileges privileges(Session session) {
+  default Privileges privileges(BindInputs session) {
     return session.privileges();
   }
 
   /** The privileges under which a view with SQL SECURITY DEFINER uses its tables. */
-  default Privileges privilegesOf(AccountName definer, Session session) {
-    return session.security().privilegesOf(definer);
+  default Privileges privilegesOf(AccountName definer, BindInputs session) {
+    return session.privilegesOf(definer);
   }
 
   /** The accounts that chose a past time through the session: for AS OF, or for other tables. */
-  default List<Privileges> timeChoosers(Session session, boolean hasClause) {
-    TimeChoosers choosers = new TimeChoosers(session);
-    return hasClause ? choosers.ofClock() : choosers.ofVariable();
+  default List<Privileges> timeChoosers(BindInputs session, boolean hasClause) {
+    return session.timeChoosers(hasClause);
   }
 
   /** The view's definition, or null. */
@@ -55,7 +53,7 @@ public interface TableLookup {
     return new TableLookup() {
       // The expressions in a table's definition may read all of its columns.
       @Override
-      public Privileges privileges(Session session) {
+      public Privileges privileges(BindInputs session) {
         return Privileges.SYSTEM;
       }
 

@@ -21,7 +21,7 @@ import io.polarj.sql.parse.ast.TableModifiers;
 import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.parse.ast.TableReference;
 import io.polarj.sql.parse.ast.Trees;
-import io.polarj.sql.session.Session;
+import io.polarj.sql.session.BindInputs;
 import io.polarj.sql.session.Store;
 import io.polarj.sql.session.TimeChoosers;
 import java.util.ArrayList;
@@ -62,13 +62,13 @@ public final class ViewExpansion {
           .collect(Collectors.toUnmodifiableSet());
 
   private final TableLookup lookup;
-  private final Session session;
+  private final BindInputs session;
   private long expandedBytes;
   private final List<ViewAlias> open = new ArrayList<>(0);
   private final List<ViewDefinition> used = new ArrayList<>(0);
   private final IdentityHashMap<TableReference, List<Privilege>> changed = new IdentityHashMap<>(2);
 
-  ViewExpansion(TableLookup lookup, Session session) {
+  ViewExpansion(TableLookup lookup, BindInputs session) {
     this.lookup = lookup;
     this.session = session;
   }
@@ -180,7 +180,7 @@ public final class ViewExpansion {
         });
     used.add(view);
     expandedBytes += StatementSize.of(view.query(), LexerOptions.DEFAULT).planningBytes();
-    session.statement().plansWith(expandedBytes);
+    session.plansWith(expandedBytes);
     if (used.size() > StatementLimits.MAX_QUERY_BLOCKS) {
       throw SqlError.STATEMENT_TOO_LARGE.with(StatementLimits.MAX_QUERY_BLOCKS, "query blocks");
     }

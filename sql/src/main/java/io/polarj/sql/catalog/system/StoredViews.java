@@ -19,6 +19,7 @@ import io.polarj.sql.metadata.view.ViewDefinition;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.parse.ast.TableName;
+import io.polarj.sql.session.BindInputs;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Store;
 import io.polarj.sql.session.Store.Capability;
@@ -69,17 +70,17 @@ public final class StoredViews {
     }
 
     @Override
-    public Privileges privileges(Session session) {
+    public Privileges privileges(BindInputs session) {
       return Privileges.SYSTEM;
     }
 
     @Override
-    public List<Privileges> timeChoosers(Session session, boolean hasClause) {
+    public List<Privileges> timeChoosers(BindInputs session, boolean hasClause) {
       return List.of();
     }
 
     @Override
-    public Privileges privilegesOf(AccountName definer, Session session) {
+    public Privileges privilegesOf(AccountName definer, BindInputs session) {
       return Privileges.SYSTEM;
     }
   }
@@ -99,7 +100,7 @@ public final class StoredViews {
 
   private static Optional<ViewQuery> tryBind(ViewDefinition view, Session session, Binder binder) {
     try {
-      return Optional.of(binder.bindView(ViewExpansion.parse(view), session));
+      return Optional.of(binder.bindView(ViewExpansion.parse(view), session.bindInputs()));
     } catch (SqlException invalid) {
       session.checkInterrupted();
       return Optional.empty();
@@ -122,7 +123,7 @@ public final class StoredViews {
         (Statement.Query)
             MySqlParser.parse(
                 "TABLE " + Identifiers.quote(view.schema()) + "." + Identifiers.quote(view.name()));
-    new Binder(tables).bindView(read.node(), session);
+    new Binder(tables).bindView(read.node(), session.bindInputs());
   }
 
   /** The view's columns in the form of a table. */

@@ -18,10 +18,11 @@ public final class CanonicalText {
       String printed =
           "("
               + QueryText.ofRowExpression(
-                  TableExpressions.validate(sql, table, session), TableExpressions.elementType(sql))
+                  TableExpressions.validate(sql, table, session.bindInputs()),
+                  TableExpressions.elementType(sql))
               + ")";
-      return TableExpressions.bind(printed, table, session)
-              .equals(TableExpressions.bind(sql, table, session))
+      return TableExpressions.bind(printed, table, session.bindInputs())
+              .equals(TableExpressions.bind(sql, table, session.bindInputs()))
           ? printed
           : sql;
     } catch (SqlException unprintable) {

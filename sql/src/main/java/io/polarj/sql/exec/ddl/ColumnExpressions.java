@@ -106,7 +106,7 @@ record ColumnExpressions(TableDef table, Session session) {
 
   private RexNode bind(String sql, Use use) {
     try {
-      return TableExpressions.bind(sql, table, session);
+      return TableExpressions.bind(sql, table, session.bindInputs());
     } catch (SqlException e) {
       throw e.error() == SqlError.BAD_FIELD
           ? new SqlException(
@@ -143,7 +143,8 @@ record ColumnExpressions(TableDef table, Session session) {
   List<ColumnDef> inputs(ColumnDef column) {
     return expressionOf(column) == null
         ? List.of()
-        : RelOptUtil.InputFinder.bits(TableExpressions.bind(expressionOf(column), table, session))
+        : RelOptUtil.InputFinder.bits(
+                TableExpressions.bind(expressionOf(column), table, session.bindInputs()))
             .toList()
             .stream()
             .map(table.columns()::get)

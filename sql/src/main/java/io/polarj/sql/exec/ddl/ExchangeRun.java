@@ -120,7 +120,7 @@ record ExchangeRun(DdlEngine engine, Session session, TableDef table, TableDef o
   }
 
   private void requireRowsIn(int leaf, TableChange.Contents rows) {
-    Partitioner partitioner = Partitioner.of(table, session);
+    Partitioner partitioner = Partitioner.of(table, session.bindInputs());
     EvalContext context = new EvalContext(null, session);
     rows.forEachRow(row -> {
       session.checkInterrupted();

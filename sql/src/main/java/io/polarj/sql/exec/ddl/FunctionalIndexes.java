@@ -74,7 +74,8 @@ final class FunctionalIndexes {
               ? ColumnType.of(TypeKind.LONGBLOB)
               : keyType(
                   MySqlTypes.columnType(
-                      TableExpressions.bind(sql, rules.table(), rules.session()).getType()));
+                      TableExpressions.bind(sql, rules.table(), rules.session().bindInputs())
+                          .getType()));
       hidden.add(
           ColumnDef.of("!hidden!" + hidden.size(), type, true)
               .withGeneration(new Generation(sql, Generation.Kind.KEY_PART)));

@@ -203,7 +203,8 @@ final class MysqlLimits {
         "a second CHECK named '" + check.name() + "' in one database");
     refuseIf(
         readsSession(check.condition())
-            || !RexUtil.isDeterministic(TableExpressions.bind(check.condition(), table, session)),
+            || !RexUtil.isDeterministic(
+                TableExpressions.bind(check.condition(), table, session.bindInputs())),
         "the CHECK '" + check.name() + "', which is not deterministic");
   }
 

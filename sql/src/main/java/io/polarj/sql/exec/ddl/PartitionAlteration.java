@@ -34,7 +34,7 @@ record PartitionAlteration(TableDef definition, boolean movesRows) {
     Set<String> named = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     Stream.concat(Stream.of(partitioning.method()), Stream.ofNullable(partitioning.submethod()))
         .filter(method -> method.expression() != null || !method.columns().isEmpty())
-        .flatMap(method -> new PartitionKeys(old, method, session).columns().stream())
+        .flatMap(method -> new PartitionKeys(old, method, session.bindInputs()).columns().stream())
         .forEach(column -> named.add(old.columns().get(column).name()));
     for (Statement.AlterAction action : actions) {
       String lost =
@@ -84,11 +84,11 @@ record PartitionAlteration(TableDef definition, boolean movesRows) {
 
   private static boolean keepsPlacement(ColumnMapping columns, TableDef table, Session session) {
     TableDef old = columns.before();
-    List<Integer> read = inputs(new Partitioner(table, session));
+    List<Integer> read = inputs(new Partitioner(table, session.bindInputs()));
     return read.stream()
             .map(columns.sources()::get)
             .toList()
-            .equals(inputs(Partitioner.of(old, session)))
+            .equals(inputs(Partitioner.of(old, session.bindInputs())))
         && read.stream().allMatch(columns::keepsHashedValues);
   }
 
@@ -107,7 +107,7 @@ record PartitionAlteration(TableDef definition, boolean movesRows) {
     if (Partitioning.of(table) == null) {
       return PartitionChange.moving(_ -> 0);
     }
-    Partitioner partitioner = new Partitioner(table, session);
+    Partitioner partitioner = new Partitioner(table, session.bindInputs());
     List<Long> tableIds = Partitioning.tableIds(table);
     EvalContext context = new EvalContext(null, session);
     return PartitionChange.moving(row -> {

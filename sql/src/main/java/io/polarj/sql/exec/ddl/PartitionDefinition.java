@@ -170,7 +170,8 @@ record PartitionDefinition(TableDef table, Session session) {
       throw SqlError.CHECK_NOT_IMPLEMENTED.with("GEOMETRY");
     }
     List<Integer> columns =
-        new Partitioner(table.withExtension(Partitioning.class, partitioning), session).columns();
+        new Partitioner(table.withExtension(Partitioning.class, partitioning), session.bindInputs())
+            .columns();
     for (IndexDef index : table.indexes()) {
       if (index.kind() == IndexKind.FULLTEXT) {
         throw SqlError.TABLE_CANT_HANDLE_FT.with();

@@ -117,7 +117,7 @@ record PartitionFunctions(TableDef table, Session session) {
 
   RexNode bind(String sql) {
     try {
-      return TableExpressions.bind(sql, table, session);
+      return TableExpressions.bind(sql, table, session.bindInputs());
     } catch (SqlException e) {
       throw e.error() == SqlError.BAD_FIELD
           ? new SqlException(

@@ -178,7 +178,7 @@ final class PartitionRestore {
   /** Since the drop, the successor may have received rows of the dropped range. */
   private void requireRowsStay(String successor, TableDef complete) {
     Partitioning partitioning = Partitioning.of(complete);
-    Partitioner partitioner = new Partitioner(complete, steps.session());
+    Partitioner partitioner = new Partitioner(complete, steps.session().bindInputs());
     EvalContext context = new EvalContext(null, steps.session());
     int index = indexInRangeOrder();
     for (int leaf : PartitionNames.leaves(complete, List.of(successor)).stream().toArray()) {

@@ -60,7 +60,7 @@ final class PartitionValues {
     this.table = table;
     this.method = method;
     this.session = session;
-    keys = new PartitionKeys(table, method, session);
+    keys = new PartitionKeys(table, method, session.bindInputs());
   }
 
   /** Requires the form of VALUES that the method needs. */

@@ -112,7 +112,8 @@ final class RowConversion implements TableChange.OrderedConversion {
       return row -> row[ordinal] = array.value(row, context, rowNumber);
     }
     String sql = column.generated() ? column.generation().sql() : column.defaultSql();
-    Expr value = new RexCompiler(null).toStore(TableExpressions.bind(sql, target, session));
+    Expr value =
+        new RexCompiler(null).toStore(TableExpressions.bind(sql, target, session.bindInputs()));
     boolean adjusts = column.virtual() && !validatesAll && !columns.isIndexed(ordinal);
     EvalContext context = new EvalContext(null, session);
     context.strict(!adjusts);

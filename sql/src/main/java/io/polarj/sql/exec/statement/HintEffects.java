@@ -23,7 +23,8 @@ public record HintEffects(List<StatementHints.Warning> warnings, long maxExecuti
     for (StatementHints.IndexNames hinted : hints.indexHints()) {
       List<String> names = hinted.table().names;
       String schema = names.size() > 1 ? names.getFirst() : session.currentSchema();
-      TableDef table = schema == null ? null : tables.resolve(session, schema, names.getLast());
+      TableDef table =
+          schema == null ? null : tables.resolve(session.bindInputs(), schema, names.getLast());
       if (table == null) {
         warnings.add(unresolved(hinted, ""));
         continue;

@@ -428,7 +428,8 @@ public final class StatementPlanner {
       return false;
     }
     TableDef def = change.table();
-    List<Integer> read = new ArrayList<>(Partitioner.columnsOf(def, context.peek().session()));
+    List<Integer> read =
+        new ArrayList<>(Partitioner.columnsOf(def, context.peek().session().bindInputs()));
     def.primary().columns().stream().map(IndexColumn::column).forEach(read::add);
     for (TableAccess access : accesses(source)) {
       access.indexes().stream()

@@ -22,7 +22,7 @@ public final class ArrayColumn {
 
   public ArrayColumn(TableDef table, int ordinal, Session session) {
     String sql = table.columns().get(ordinal).generation().sql();
-    RexNode expression = TableExpressions.bind(sql, table, session);
+    RexNode expression = TableExpressions.bind(sql, table, session.bindInputs());
     IndexDef index =
         table.indexes().stream()
             .filter(each -> each.columns().stream().anyMatch(part -> part.column() == ordinal))

@@ -29,7 +29,8 @@ public final class GeneratedColumns {
     for (int i = 0; i < table.columns().size(); i++) {
       ColumnDef column = table.columns().get(i);
       if (column.generated()) {
-        RexNode expression = TableExpressions.bind(column.generation().sql(), table, session);
+        RexNode expression =
+            TableExpressions.bind(column.generation().sql(), table, session.bindInputs());
         columns.add(
             new Column(
                 i,

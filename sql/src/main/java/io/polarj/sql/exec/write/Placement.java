@@ -17,7 +17,7 @@ import java.util.BitSet;
  */
 record Placement(Partitioner partitioner, BitSet named, Execution execution) {
   static Placement of(TableDef table, BitSet named, Execution execution) {
-    return new Placement(Partitioner.of(table, execution.session()), named, execution);
+    return new Placement(Partitioner.of(table, execution.session().bindInputs()), named, execution);
   }
 
   /** The table in the form that accepts new rows. */

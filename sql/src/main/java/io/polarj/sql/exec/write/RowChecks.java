@@ -36,7 +36,7 @@ public record RowChecks(List<Check> checks) {
                             binder.bindCondition(
                                 MySqlParser.parseExpression(check.condition() + " IS NOT FALSE"),
                                 table,
-                                session))))
+                                session.bindInputs()))))
             .toList());
   }
 

@@ -28,7 +28,7 @@ final class PartitionPlanner {
   static PartitionPlan plan(
       PolarTable table, AccessPath path, PlanContext context, Compilation compilation) {
     TableDef def = table.def();
-    Partitioner partitioner = Partitioner.of(def, context.peek().session());
+    Partitioner partitioner = Partitioner.of(def, context.peek().session().bindInputs());
     if (partitioner == null) {
       return null;
     }

@@ -239,7 +239,9 @@ public final class PlanContext {
         new ColumnOf(table.id(), column),
         _ ->
             TableExpressions.bind(
-                table.columns().get(column).generation().sql(), table, peek.session()));
+                table.columns().get(column).generation().sql(),
+                table,
+                peek.session().bindInputs()));
   }
 
   /** Whether the plan is also correct for other parameter values. */

@@ -9,7 +9,7 @@ import io.polarj.engine.schema.Partitioning.Method;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.ValueText;
-import io.polarj.sql.session.Session;
+import io.polarj.sql.session.BindInputs;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -34,7 +34,7 @@ public final class PartitionFunction {
   /** The partition of each of those. */
   private final int[] owners;
 
-  PartitionFunction(TableDef table, Method method, List<Partition> partitions, Session session) {
+  PartitionFunction(TableDef table, Method method, List<Partition> partitions, BindInputs session) {
     this.method = method;
     count = partitions.size();
     keys = new PartitionKeys(table, method, session);

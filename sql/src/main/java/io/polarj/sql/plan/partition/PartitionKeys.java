@@ -14,7 +14,7 @@ import io.polarj.sql.bind.TableExpressions;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.compile.RexCompiler;
-import io.polarj.sql.session.Session;
+import io.polarj.sql.session.BindInputs;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.Arrays;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class PartitionKeys {
   private final KeyCodec codec;
 
   /** The method's columns must exist, and its expression must have an integer type. */
-  public PartitionKeys(TableDef table, Method method, Session session) {
+  public PartitionKeys(TableDef table, Method method, BindInputs session) {
     if (method.expression() == null) {
       expression = null;
       List<Integer> named = columnsOf(table, method);

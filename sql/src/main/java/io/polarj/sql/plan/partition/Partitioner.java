@@ -8,7 +8,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.TrialContext;
-import io.polarj.sql.session.Session;
+import io.polarj.sql.session.BindInputs;
 import java.util.Comparator;
 import java.util.List;
 
@@ -23,7 +23,7 @@ public final class Partitioner {
   private final int width;
 
   /** For a definition that may not be stored yet. */
-  public Partitioner(TableDef table, Session session) {
+  public Partitioner(TableDef table, BindInputs session) {
     Partitioning partitioning = Partitioning.of(table);
     width = table.columns().size();
     function =
@@ -46,7 +46,7 @@ public final class Partitioner {
   }
 
   /** For a table of the catalog. Returns null if it is not partitioned. */
-  public static Partitioner of(TableDef table, Session session) {
+  public static Partitioner of(TableDef table, BindInputs session) {
     Partitioning partitioning = Partitioning.of(table);
     return partitioning == null
         ? null
@@ -54,7 +54,7 @@ public final class Partitioner {
   }
 
   /** The columns that decide a row's leaf; none if the table is not partitioned. */
-  public static List<Integer> columnsOf(TableDef table, Session session) {
+  public static List<Integer> columnsOf(TableDef table, BindInputs session) {
     Partitioner partitioner = of(table, session);
     return partitioner == null ? List.of() : partitioner.columns();
   }

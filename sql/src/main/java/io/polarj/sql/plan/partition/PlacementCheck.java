@@ -18,7 +18,7 @@ public final class PlacementCheck {
 
   /** Returns one finding for each leaf with such rows; none if the table is not partitioned. */
   public static List<String> run(Table table, Transaction transaction, Session session) {
-    Partitioner partitioner = Partitioner.of(table.def(), session);
+    Partitioner partitioner = Partitioner.of(table.def(), session.bindInputs());
     List<String> findings = new ArrayList<>();
     Partitioning partitioning = Partitioning.of(table.def());
     EvalContext context = new EvalContext(null, session);

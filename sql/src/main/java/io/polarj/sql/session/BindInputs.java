@@ -1,0 +1,90 @@
+package io.polarj.sql.session;
+
+import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.metadata.account.AccountName;
+import io.polarj.sql.metadata.account.Privileges;
+import io.polarj.sql.metadata.variable.SqlMode;
+import io.polarj.sql.metadata.variable.SystemVariable;
+import io.polarj.sql.session.variable.ReportedVariables;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that the binder may use of a session. A plan can depend on each of these values, so a new one
+ * also belongs in {@link SessionPlanKey}, or must keep its statement out of the plan cache. Used by
+ * the connection's thread only.
+ */
+@NullMarked
+public final class BindInputs {
+  private final Session session;
+
+  BindInputs(Session session) {
+    this.session = session;
+  }
+
+  public <T> T variable(SystemVariable<T> variable) {
+    return session.variable(variable);
+  }
+
+  public boolean sqlMode(SqlMode flag) {
+    return session.sqlMode(flag);
+  }
+
+  /** Runs {@code binding} with every system variable at its built-in default. */
+  public <T> T withBuiltInDefaults(Supplier<T> binding) {
+    return session.variables().withBuiltInDefaults(binding);
+  }
+
+  /** The value of {@code @@name}. */
+  public @Nullable Object systemVariable(String name) {
+    return ReportedVariables.value(session, name);
+  }
+
+  public UserVariable userVariable(String name) {
+    return session.variables().user(name);
+  }
+
+  public @Nullable String currentSchema() {
+    return session.currentSchema();
+  }
+
+  public @Nullable TableDef temporaryTable(String schema, String name) {
+    return session.temporaryTables().table(schema, name);
+  }
+
+  public Privileges privileges() {
+    return session.privileges();
+  }
+
+  public Privileges privilegesOf(AccountName definer) {
+    return session.security().privilegesOf(definer);
+  }
+
+  /** The accounts that chose a past time through the session: for AS OF, or for other tables. */
+  public List<Privileges> timeChoosers(boolean hasClause) {
+    TimeChoosers choosers = new TimeChoosers(session);
+    return hasClause ? choosers.ofClock() : choosers.ofVariable();
+  }
+
+  /** See {@link SessionPlacement#requirePrimary}. */
+  public void requirePrimary() {
+    session.placement().requirePrimary();
+  }
+
+  /** See {@link SessionPlacement#preferPrimary}. */
+  public void preferPrimary() {
+    session.placement().preferPrimary();
+  }
+
+  /** See {@link CurrentStatement#plansWith}. */
+  public void plansWith(long bytes) {
+    session.statement().plansWith(bytes);
+  }
+
+  /** Counts a step of the work, and throws after KILL or the statement's deadline. */
+  public void step() {
+    session.statement().step();
+  }
+}
