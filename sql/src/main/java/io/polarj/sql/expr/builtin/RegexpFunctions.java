@@ -74,10 +74,13 @@ final class RegexpFunctions {
     if (afterMatch != 0 && afterMatch != 1) {
       throw SqlError.WRONG_ARGUMENTS.with("regexp_instr: return_option must be 1 or 0");
     }
-    Matcher matcher =
-        matcher(a, 5, a.integer(2, 1)).useAnchoringBounds(true).useTransparentBounds(false);
+    // As in MySQL, anchors and lookbehinds do not see the text before the position.
+    Pattern pattern = pattern(a, 5);
+    int start = offset(a.string(0), a.integer(2, 1));
+    Matcher matcher = matcher(pattern, a.string(0).substring(start), a);
     return find(matcher, a.integer(3, 1))
-        ? a.string(0).codePointCount(0, afterMatch == 1 ? matcher.end() : matcher.start()) + 1L
+        ? a.string(0).codePointCount(0, start + (afterMatch == 1 ? matcher.end() : matcher.start()))
+            + 1L
         : 0;
   }
 
@@ -120,17 +123,28 @@ final class RegexpFunctions {
   }
 
   private static Matcher matcher(StringArguments a, int matchTypeIndex, long position) {
-    LargeValues.expect(PATTERNS, PATTERN_GROWTH * a.string(1).length(), a.context());
-    Pattern pattern = PATTERNS.get(new Source(a.string(1), flags(a, a.string(matchTypeIndex, ""))));
     String text = a.string(0);
+    return matcher(pattern(a, matchTypeIndex), text, a)
+        .region(offset(text, position), text.length());
+  }
+
+  private static Matcher matcher(Pattern pattern, String text, StringArguments a) {
+    return pattern
+        .matcher(new BoundedText(text, a.context()::checkInterrupted))
+        .useAnchoringBounds(false)
+        .useTransparentBounds(true);
+  }
+
+  private static Pattern pattern(StringArguments a, int matchTypeIndex) {
+    LargeValues.expect(PATTERNS, PATTERN_GROWTH * a.string(1).length(), a.context());
+    return PATTERNS.get(new Source(a.string(1), flags(a, a.string(matchTypeIndex, ""))));
+  }
+
+  private static int offset(String text, long position) {
     if (position < 1 || position > StringFunctions.count(text) + 1L) {
       throw SqlError.REGEXP_INDEX_OUT_OF_BOUNDS.with();
     }
-    return pattern
-        .matcher(new BoundedText(text, a.context()::checkInterrupted))
-        .region(text.offsetByCodePoints(0, (int) position - 1), text.length())
-        .useAnchoringBounds(false)
-        .useTransparentBounds(true);
+    return text.offsetByCodePoints(0, (int) position - 1);
   }
 
   private static int flags(StringArguments a, String matchType) {
@@ -164,8 +178,10 @@ final class RegexpFunctions {
             ? "(?:)"
             : "";
     try {
-      return Pattern.compile(
-          lead + POSIX_CLASS.matcher(source.text()).replaceAll("\\\\p{Is$1}"), source.flags());
+      String text = POSIX_CLASS.matcher(source.text()).replaceAll("\\\\p{Is$1}");
+      Pattern written = Pattern.compile(lead + text, source.flags()); // Errors refer to this one.
+      String probed = RegexpProbes.insertInto(text);
+      return probed.equals(text) ? written : Pattern.compile(lead + probed, source.flags());
     } catch (PatternSyntaxException e) {
       throw switch (e.getDescription()) {
         case "Unclosed group", "Unmatched closing ')'" -> SqlError.REGEXP_MISMATCHED_PAREN.with();
@@ -194,17 +210,23 @@ final class RegexpFunctions {
 
     @Override
     public char charAt(int index) {
+      countRead();
+      return text.charAt(index);
+    }
+
+    private void countRead() {
       if (--readsLeft < 0) {
         throw SqlError.REGEXP_TIME_OUT.with();
       }
       if (readsLeft % READS_PER_CHECK == 0) {
         check.run();
       }
-      return text.charAt(index);
     }
 
+    /** Counts too, for the sake of {@link RegexpProbes}. */
     @Override
     public int length() {
+      countRead();
       return text.length();
     }
 
