@@ -22,6 +22,9 @@ public final class LargeValues {
   /** A value has up to two bytes per character, and is copied when it is stored or sent. */
   private static final int BYTES_PER_CHARACTER = 3;
 
+  /** Building or reading a value of this length takes about a millisecond. */
+  private static final int LONG_STEP_LENGTH = 1 << 18;
+
   private record Slot(Object place, Reservation reservation) {}
 
   private final StatementMemory memory;
@@ -59,6 +62,9 @@ public final class LargeValues {
 
   /** Counts a string of that length before it is built. Throws if there is no memory for it. */
   public static void expect(Object place, long length, EvalContext context) {
+    if (length >= LONG_STEP_LENGTH && context.settings() != null) {
+      context.settings().beforeLongStep();
+    }
     if (length >= MIN_LENGTH) {
       context.largeValues().hold(place, BYTES_PER_CHARACTER * length);
     }

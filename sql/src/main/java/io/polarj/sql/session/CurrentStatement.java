@@ -164,6 +164,13 @@ public final class CurrentStatement {
     }
   }
 
+  void beforeLongStep() {
+    if (Thread.currentThread() == runner) {
+      processor.forfeitFreeTime();
+    }
+    checkInterrupted();
+  }
+
   private void waitingForProcessor() {
     waitsForProcessor = true;
     checkKilled();

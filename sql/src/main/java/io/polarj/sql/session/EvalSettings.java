@@ -24,6 +24,11 @@ public interface EvalSettings {
    */
   void checkInterrupted();
 
+  /** Like {@link #checkInterrupted}, before a single step that computes for milliseconds. */
+  default void beforeLongStep() {
+    checkInterrupted();
+  }
+
   default ZoneId timeZone() {
     return variable(Variables.TIME_ZONE).zone();
   }

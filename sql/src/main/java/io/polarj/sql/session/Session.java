@@ -250,6 +250,11 @@ public final class Session implements EvalSettings {
     statement.checkInterrupted();
   }
 
+  @Override
+  public void beforeLongStep() {
+    statement.beforeLongStep();
+  }
+
   /** A key of everything in the session that a cached plan depends on. */
   public String planKey() {
     return planKey.current(this);

@@ -50,6 +50,16 @@ public final class ProcessorShare {
     statementStartCpuNanos = UNKNOWN;
   }
 
+  /** Makes the statement queue at its next check, unless it has a slice. */
+  public void forfeitFreeTime() {
+    if (slice == null) {
+      long cpu = cpuNanos.getAsLong();
+      statementStartCpuNanos = statementStartCpuNanos == UNKNOWN ? cpu : statementStartCpuNanos;
+      freeSinceCpuNanos = cpu - FREE_NANOS;
+      nextCheckNanos = clock.nanoTime();
+    }
+  }
+
   /** Whether the statement must call {@link #awaitSlice} before it continues. */
   public boolean needsSlice() {
     long now = clock.nanoTime();

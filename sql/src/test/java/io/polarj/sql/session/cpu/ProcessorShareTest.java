@@ -158,5 +158,7 @@ class ProcessorShareTest {
     share.statementStarted();
     nowNanos.addAndGet(FREE_NANOS);
     assertThat(share.needsSlice()).as("the previous statement's time does not count").isFalse();
+    share.forfeitFreeTime();
+    assertThat(share.needsSlice()).as("before a long step").isTrue();
   }
 }
