@@ -8,6 +8,7 @@ import static io.polarj.engine.page.PageLayout.PREVIOUS;
 import static io.polarj.engine.page.PageLayout.TYPE;
 import static io.polarj.engine.page.PageLayout.TYPE_HEADER;
 
+import io.polarj.engine.api.LongReads;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
@@ -176,7 +177,8 @@ final class OverflowChain {
       throw tree.corrupt(tree.page(pageNo), "overflow chain of " + length + " bytes");
     }
     byte[] value =
-        new byte[Math.min(length, Math.ceilDiv(Math.min(bytes, length), PAGE_DATA) * PAGE_DATA)];
+        LongReads.allocate(
+            Math.min(length, Math.ceilDiv(Math.min(bytes, length), PAGE_DATA) * PAGE_DATA));
     int position = 0;
     for (int at = 0; at < value.length; position++) {
       long pageId = tree.page(pageNo);

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  */
 public final class TreeCursor implements IndexCursor {
   /** Long values are read with their leaf's copy, up to about this many bytes at once. */
-  private static final int LONG_VALUE_BYTES = 1 << 20;
+  private static final int LONG_VALUE_BYTES = 128 << 10;
 
   /** Up to this many records of the first leaf are copied one by one. */
   private static final int SHORT_RANGE = 48;

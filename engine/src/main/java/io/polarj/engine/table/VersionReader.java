@@ -1,5 +1,6 @@
 package io.polarj.engine.table;
 
+import io.polarj.engine.api.LongReads;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.btree.IndexLeaf;
 import io.polarj.engine.btree.IndexStore;
@@ -97,9 +98,18 @@ final class VersionReader {
   }
 
   private ClusteredRow row(byte[] key, byte[] version, long snapshot, ReadMode mode) {
-    return isCut(version, mode)
-        ? new PartialRow(table, key, version, bytes -> readAgain(key, version, bytes, snapshot))
-        : new VersionedRow(table, key, version);
+    if (!isCut(version, mode)) {
+      LongReads.hold(mode, version.length);
+      return new VersionedRow(table, key, version);
+    }
+    return new PartialRow(
+        table,
+        key,
+        version,
+        bytes -> {
+          LongReads.hold(mode, Math.min(bytes, table.length(version)));
+          return readAgain(key, version, bytes, snapshot);
+        });
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.polarj.engine.trx;
 
+import io.polarj.engine.api.LongReads;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
@@ -79,7 +80,9 @@ final class LongUndoBodies {
       throw new EngineException.Corruption("undo body of " + total + " bytes");
     }
     long pages = Math.ceilDiv(bytes, UndoLayout.LONG_CAPACITY);
-    ByteBuffer body = ByteBuffer.allocate((int) Math.min(total, pages * UndoLayout.LONG_CAPACITY));
+    ByteBuffer body =
+        ByteBuffer.wrap(
+            LongReads.allocate((int) Math.min(total, pages * UndoLayout.LONG_CAPACITY)));
     while (body.hasRemaining()) {
       if (next == PageLayout.NO_PAGE) {
         return null;

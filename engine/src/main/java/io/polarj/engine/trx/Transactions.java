@@ -1,6 +1,7 @@
 package io.polarj.engine.trx;
 
 import io.polarj.engine.api.IsolationLevel;
+import io.polarj.engine.api.LongReads;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.kernel.RedoLog;
@@ -360,7 +361,7 @@ public final class Transactions {
     long begin = System.nanoTime();
     while (true) {
       try {
-        rowChanges.undo(changes, inserts, this::beforeUndoStep);
+        LongReads.uncounted(() -> rowChanges.undo(changes, inserts, this::beforeUndoStep));
         return;
       } catch (EngineException.NoSpace e) {
         if (System.nanoTime() - begin >= MIN_SPACE_WAIT_NANOS && mayAbort.getAsBoolean()) {

@@ -15,6 +15,7 @@ import io.polarj.sql.exec.statement.StatementPlan;
 import io.polarj.sql.exec.statement.StatementTables;
 import io.polarj.sql.exec.statement.UpdatePlan;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.memory.StoredRowMemory;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.plan.estimate.ValueEstimates;
@@ -136,7 +137,7 @@ final class PlanRunner {
       for (Expr conversion : plan.basis().narrowedConstants()) {
         conversion.eval(Execution.NO_ROW, execution);
       }
-      plan.run(execution, sink);
+      StoredRowMemory.run(session.memory(), () -> plan.run(execution, sink));
     } finally {
       if (programs != null) {
         programs.leavePlan();
@@ -153,7 +154,11 @@ final class PlanRunner {
       Execution execution = new Execution(null, session, transaction, null);
       execution.memory(kept);
       execution.countRowsIn(activity);
-      work.accept(execution);
+      if (session.writes().replicating()) {
+        work.accept(execution); // A refusal would stop replication.
+      } else {
+        StoredRowMemory.run(session.memory(), () -> work.accept(execution));
+      }
     } catch (RuntimeException e) {
       undo(transaction, before);
       throw e;

@@ -2,6 +2,8 @@ package io.polarj.sql.operator;
 
 import io.polarj.engine.api.RowCursor;
 import io.polarj.platform.loop.Uninterruptible;
+import io.polarj.sql.memory.ConnectionMemory;
+import io.polarj.sql.memory.StoredRowMemory;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Executor;
@@ -56,6 +58,7 @@ final class PartQueue {
 
   private final int degree;
   private final Execution execution;
+  private final ConnectionMemory memory;
   private final BiFunction<RowCursor, Execution, ParallelScan.Result> reduce;
   private final Deque<Part> parts = new ArrayDeque<>();
   private int poolTasks;
@@ -67,6 +70,7 @@ final class PartQueue {
       BiFunction<RowCursor, Execution, ParallelScan.Result> reduce) {
     this.degree = degree;
     this.execution = execution;
+    this.memory = execution.session().memory();
     this.reduce = reduce;
     execution.transaction().beginParallelReads();
   }
@@ -141,7 +145,7 @@ final class PartQueue {
   private void run(Part part) {
     ParallelScan.Result result = null;
     try {
-      result = reduce.apply(part.open(), part.worker);
+      result = StoredRowMemory.reading(memory, () -> reduce.apply(part.open(), part.worker));
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       // A real error recurs when the session's thread repeats the part, and is reported there.
       LOG.debug("a worker gave up a part of a scan", e);

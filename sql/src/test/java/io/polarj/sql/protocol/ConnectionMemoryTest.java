@@ -6,6 +6,9 @@ import io.polarj.platform.spill.SpillSpace;
 import io.polarj.sql.memory.MemoryPool;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each structure of a connection is counted, refused at the limit, and released in full. */
 @NullMarked
@@ -87,6 +91,45 @@ final class ConnectionMemoryTest {
     assertThat(counted("CONTROLLED_MEMORY")).isPositive();
     client.run(releasing);
     assertThat(counted("CONTROLLED_MEMORY")).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT 1 FROM documents WHERE body = ''",
+        "SELECT 1 FROM archive WHERE id = 3",
+        "SELECT 1 FROM documents WHERE id = 3 AND body = '' FOR SHARE",
+        "UPDATE documents SET body = ''",
+        "DELETE FROM documents",
+        "DELETE FROM archive",
+        "REPLACE INTO documents VALUES (3, '')",
+        "INSERT IGNORE INTO documents VALUES (3, '')",
+        "INSERT INTO documents VALUES (3, '') ON DUPLICATE KEY UPDATE id = 9",
+        "CHECK TABLE documents"
+      })
+  void aStoredRowWithoutMemoryIsRefusedAndStaysUnchanged(String sql) throws IOException {
+    String contents =
+        "SELECT SUM(LENGTH(body)) FROM %s WHERE id < 3"
+            .formatted(sql.contains("archive") ? "archive" : "documents");
+    List<String> before = root.run(contents).values();
+    assertThat(client.query(sql).error()).isEqualTo(4082);
+    assertThat(counted("CONTROLLED_MEMORY")).isZero();
+    assertThat(root.run(contents).values()).isEqualTo(before);
+  }
+
+  @Test
+  void anOldVersionIsCountedAndARollbackIsNeverRefused() throws IOException {
+    root.run("CREATE TABLE versions (body LONGBLOB)");
+    root.run("INSERT INTO versions VALUES (SPACE(720000))");
+    try (RawClient writer = RawClient.connect(server.port)) {
+      writer.run("SET connection_memory_limit = 1 << 30");
+      writer.run("BEGIN");
+      writer.run("UPDATE versions SET body = 'short'");
+      assertThat(client.query("SELECT 1 FROM versions WHERE body = ''").error()).isEqualTo(4082);
+      writer.run("SET connection_memory_limit = " + LIMIT);
+      writer.run("ROLLBACK");
+    }
+    assertThat(root.run("SELECT LENGTH(body) FROM versions").values()).containsExactly("720000");
   }
 
   @Test

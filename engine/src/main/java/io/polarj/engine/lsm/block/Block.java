@@ -1,5 +1,6 @@
 package io.polarj.engine.lsm.block;
 
+import io.polarj.engine.api.LongReads;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -144,7 +145,7 @@ public final class Block {
   }
 
   public byte[] value() {
-    byte[] value = new byte[valueLength];
+    byte[] value = LongReads.allocate(valueLength);
     bytes.getBytes(valueOffset, value);
     return value;
   }

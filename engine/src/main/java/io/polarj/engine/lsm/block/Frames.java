@@ -4,6 +4,7 @@ import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdCompressCtx;
 import com.github.luben.zstd.ZstdDecompressCtx;
 import com.github.luben.zstd.ZstdException;
+import io.polarj.engine.api.LongReads;
 import io.polarj.engine.btree.BTree;
 import java.util.Objects;
 import java.util.Queue;
@@ -36,10 +37,12 @@ final class Frames {
     if (size <= 0 || size > MAX_CONTENT_BYTES) {
       throw new IllegalArgumentException("it is not a zstd frame of a block");
     }
+    byte[] content = LongReads.allocate((int) size);
     ZstdDecompressCtx context =
         Objects.requireNonNullElseGet(DECOMPRESSORS.poll(), ZstdDecompressCtx::new);
     try {
-      return context.decompress(frame, (int) size);
+      context.decompress(content, frame); // It checks the size that the frame states.
+      return content;
     } catch (ZstdException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     } finally {

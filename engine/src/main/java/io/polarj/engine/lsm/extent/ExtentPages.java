@@ -1,5 +1,6 @@
 package io.polarj.engine.lsm.extent;
 
+import io.polarj.engine.api.LongReads;
 import io.polarj.engine.lsm.block.BlockSource;
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
@@ -52,7 +53,7 @@ final class ExtentPages implements BlockSource {
 
   @Override
   public byte[] read(int offset, int length) {
-    byte[] bytes = new byte[length];
+    byte[] bytes = LongReads.allocate(length);
     Mtr mtr = tree.mtrs().read();
     try {
       for (int done = 0; done < length; ) {

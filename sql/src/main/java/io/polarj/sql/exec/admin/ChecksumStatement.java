@@ -12,6 +12,7 @@ import io.polarj.sql.catalog.SystemTables;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.memory.StoredRowMemory;
 import io.polarj.sql.metadata.variable.QueryVariables;
 import io.polarj.sql.operator.PastTables;
 import io.polarj.sql.parse.ast.SessionCommand;
@@ -43,7 +44,9 @@ final class ChecksumStatement {
       // QUICK asks for a stored checksum, which only MyISAM keeps.
       result.row(
           name.schema() + "." + name.name(),
-          table == null || command.quick() ? null : checksum(table));
+          table == null || command.quick()
+              ? null
+              : StoredRowMemory.reading(session.memory(), () -> checksum(table)));
     }
     result.send(sink);
   }

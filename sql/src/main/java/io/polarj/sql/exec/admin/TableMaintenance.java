@@ -23,6 +23,7 @@ import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.memory.StoredRowMemory;
 import io.polarj.sql.metadata.view.ViewDefinition;
 import io.polarj.sql.parse.ast.SessionCommand;
 import io.polarj.sql.parse.ast.TableName;
@@ -126,7 +127,7 @@ final class TableMaintenance {
       ShowTable result) {
     String problem = null;
     if (operation.equals("CHECK") || operation.equals("REPAIR")) {
-      problem = check(table);
+      problem = StoredRowMemory.reading(session.memory(), () -> check(table));
       for (IndexDef index : KeyVersions.outdatedIndexes(table)) {
         result.row(
             full,
