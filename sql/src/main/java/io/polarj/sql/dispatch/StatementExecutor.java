@@ -13,6 +13,7 @@ import io.polarj.sql.exec.PreparedPlan;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.exec.admin.AccountStatements;
 import io.polarj.sql.exec.admin.BinlogStatements;
+import io.polarj.sql.exec.admin.CatalogLimit;
 import io.polarj.sql.exec.admin.ProgramStatements;
 import io.polarj.sql.exec.admin.SessionStatements;
 import io.polarj.sql.exec.admin.ShowStatement;

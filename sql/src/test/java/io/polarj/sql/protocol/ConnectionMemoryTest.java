@@ -133,6 +133,36 @@ final class ConnectionMemoryTest {
   }
 
   @Test
+  void aFullCatalogRefusesGrantsButLetsAccessBeWithdrawn() throws IOException {
+    root.run("CREATE USER other");
+    root.run("CREATE ROLE helper");
+    root.run("GRANT helper TO other");
+    root.run("GRANT SELECT ON test.* TO other");
+    root.run("CREATE EVENT yearly ON SCHEDULE EVERY 1 YEAR DISABLE DO DO 1");
+    root.run("SET GLOBAL polarj_catalog_memory_limit = 1");
+    try {
+      for (String sql :
+          List.of(
+              "GRANT SELECT ON anything.* TO other",
+              "GRANT helper TO app",
+              "SET DEFAULT ROLE ALL TO other",
+              "ALTER USER other DEFAULT ROLE helper",
+              "ALTER EVENT yearly DO DO 2",
+              "ALTER EVENT yearly COMMENT 'more'",
+              "INSERT INTO mysql.db (Host, Db, User, Select_priv) VALUES ('%', 'more', 'other', 'Y')")) {
+        assertThat(root.query(sql).error()).as(sql).isEqualTo(1041);
+      }
+      root.run("ALTER USER other IDENTIFIED BY 'new' ACCOUNT LOCK");
+      root.run("SET DEFAULT ROLE NONE TO other");
+      root.run("REVOKE helper FROM other");
+      root.run("REVOKE SELECT ON test.* FROM other");
+      root.run("ALTER EVENT yearly DISABLE");
+    } finally {
+      root.run("SET GLOBAL polarj_catalog_memory_limit = DEFAULT");
+    }
+  }
+
+  @Test
   void aRefusedSetChangesNothing() throws IOException {
     String sql = "SET @a = 1, @b = SPACE(400000), @c = @d, @e = SPACE(400000), @f = SPACE(400000)";
     assertThat(client.query(sql).error()).isEqualTo(4082);

@@ -97,7 +97,9 @@ final class GrantTableWrites {
   /** Returns the number of affected rows. */
   long change(GrantTable table, boolean inserts, Consumer<ResultSink> statement) {
     begin();
-    if (!inserts) {
+    if (inserts) {
+      CatalogLimit.requireRoom(session);
+    } else {
       Stream.of(GrantTable.values()).forEach(other -> drop(other, RELOADED));
     }
     List<Object[]> reloaded = stored(table, RELOADED);

@@ -1,4 +1,4 @@
-package io.polarj.sql.dispatch;
+package io.polarj.sql.exec.admin;
 
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.variable.MemoryVariables;
@@ -10,17 +10,25 @@ import io.polarj.sql.parse.ast.ViewCommand;
 import io.polarj.sql.session.Session;
 import org.jspecify.annotations.NullMarked;
 
-/** Enforces polarj_catalog_memory_limit. Statements that only remove or rename always pass. */
+/**
+ * Enforces polarj_catalog_memory_limit. Statements that remove or rename always pass. So do those
+ * that only set fields of a fixed size, so that an administrator can still lock an account, change
+ * a password or disable an event.
+ */
 @NullMarked
-final class CatalogLimit {
+public final class CatalogLimit {
   private CatalogLimit() {}
 
-  static void check(Statement statement, Session session) {
+  public static void check(Statement statement, Session session) {
     if (grows(statement)) {
-      long bytes = session.services().engine().catalog().heapBytes();
-      if (bytes >= session.variable(MemoryVariables.CATALOG_LIMIT)) {
-        throw SqlError.CATALOG_MEMORY_LIMIT.with(bytes);
-      }
+      requireRoom(session);
+    }
+  }
+
+  static void requireRoom(Session session) {
+    long bytes = session.services().engine().catalog().heapBytes();
+    if (bytes >= session.variable(MemoryVariables.CATALOG_LIMIT)) {
+      throw SqlError.CATALOG_MEMORY_LIMIT.with(bytes);
     }
   }
 
@@ -29,6 +37,11 @@ final class CatalogLimit {
       case Statement.CreateTable create -> !create.temporary();
       case Statement.CreateTableLike create -> !create.temporary();
       case Statement.AlterTable alter -> alter.actions().stream().anyMatch(CatalogLimit::grows);
+      case AccountCommand.ChangePrivileges change -> !change.revoke();
+      case AccountCommand.ChangeRoles change -> !change.revoke();
+      case AccountCommand.SetDefaultRole set ->
+          set.roles().allExcept() || !set.roles().names().isEmpty();
+      case ProgramDdl.AlterEvent alter -> alter.body() != null || alter.options().comment() != null;
       case Statement.CreateDatabase _,
           Statement.CreateIndex _,
           ViewCommand.Define _,
