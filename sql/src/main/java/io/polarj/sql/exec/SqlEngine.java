@@ -30,7 +30,6 @@ import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.parse.ast.LoadData;
 import io.polarj.sql.parse.ast.Outline;
 import io.polarj.sql.parse.ast.Statement;
-import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.monitor.TableActivity;
 import io.polarj.sql.session.result.ResultColumn;
@@ -75,7 +74,7 @@ public final class SqlEngine {
         new InformationSchema(
             engine,
             tableActivity,
-            () -> server.processes().stream().map(ProcessInfo::toRow).toList(),
+            () -> server.processes().stream().map(process -> process.shortened().toRow()),
             this::status,
             this::replicaStatus);
     CatalogTables catalogTables = new CatalogTables(engine.catalog());

@@ -2,6 +2,7 @@ package io.polarj.sql.operator;
 
 import io.polarj.sql.session.Session;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The source of a table that the SQL layer computes, such as those of information_schema. */
 public interface VirtualRows {
@@ -18,5 +19,5 @@ public interface VirtualRows {
   double estimatedRows();
 
   /** All rows that satisfy the conditions, and possibly others. */
-  List<Object[]> rows(Session session, List<NameCondition> conditions);
+  Stream<Object[]> rows(Session session, List<NameCondition> conditions);
 }

@@ -219,7 +219,7 @@ public final class CurrentStatement {
         running == null ? "Sleep" : "Query",
         Math.max(0, (clock.wallMillis() - sinceMillis) / 1000),
         running == null ? "" : state(),
-        running == null ? null : Passwords.redact(running),
+        running == null ? null : Passwords.redact(running, ProcessInfo.SHORT_TEXT_LENGTH),
         memory.usedBytes(),
         memory.maxBytes());
   }

@@ -16,7 +16,7 @@ record SessionClient(Session session) implements Client {
 
   @Override
   public @Nullable String currentStatement() {
-    return session.process().statement();
+    return session.process().shortened().statement();
   }
 
   @Override

@@ -132,6 +132,36 @@ final class ConnectionMemoryTest {
     assertThat(root.run("SELECT LENGTH(body) FROM versions").values()).containsExactly("720000");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT 1 FROM information_schema.COLUMNS LIMIT 1",
+        "SELECT 1 FROM numbers n LEFT JOIN information_schema.COLUMNS c ON c.TABLE_NAME = IF(n.id, '', 'choices') LIMIT 1",
+        "SHOW COLUMNS FROM choices"
+      })
+  void theRowsOfSystemTablesAreCounted(String sql) throws IOException {
+    String members =
+        IntStream.range(0, 1000).mapToObj("'%0200d'"::formatted).collect(Collectors.joining(","));
+    root.run("CREATE TABLE choices (c ENUM(" + members + "))");
+    try {
+      client.run(sql);
+      assertThat(counted("MAX_CONTROLLED_MEMORY")).isGreaterThan(members.length());
+      assertThat(counted("CONTROLLED_MEMORY")).isZero();
+    } finally {
+      root.run("DROP TABLE choices");
+    }
+  }
+
+  @Test
+  void systemTablesCutALongStatement() throws IOException {
+    String sql =
+        "SELECT LENGTH(INFO) FROM %s.PROCESSLIST WHERE ID = CONNECTION_ID() -- "
+            + "x".repeat(70_000);
+    for (String schema : List.of("information_schema", "performance_schema")) {
+      assertThat(root.run(sql.formatted(schema)).values()).containsExactly("65535");
+    }
+  }
+
   @Test
   void aFullCatalogRefusesGrantsButLetsAccessBeWithdrawn() throws IOException {
     root.run("CREATE USER other");

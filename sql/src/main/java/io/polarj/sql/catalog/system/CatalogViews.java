@@ -19,6 +19,8 @@ import io.polarj.sql.value.temporal.TimestampDefaults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The information_schema tables that describe schemas, tables, columns and keys. */
 final class CatalogViews {
@@ -47,38 +49,30 @@ final class CatalogViews {
     return tables;
   }
 
-  private List<Object[]> schemata() {
+  private Stream<Object[]> schemata() {
     TreeSet<String> names = new TreeSet<>(SystemSchemas.names());
     names.addAll(catalog.schemas());
-    List<Object[]> rows = new ArrayList<>();
-    for (String name : names) {
-      // Connector/J applies the collation of information_schema to the columns of its tables.
-      Collation collation = SystemSchemas.collation(name, catalog);
-      rows.add(
-          new Object[] {
+    return names.stream()
+        .map(name -> {
+          // Connector/J applies the collation of information_schema to the columns of its tables.
+          Collation collation = SystemSchemas.collation(name, catalog);
+          return new Object[] {
             CATALOG, name, collation.characterSet().sqlName(), collation.sqlName(), null, "NO"
-          });
-    }
-    return rows;
+          };
+        });
   }
 
-  private static List<TableDef> allTables(CatalogSelection selection) {
-    List<TableDef> tables = new ArrayList<>(selection.systemTables());
-    tables.addAll(selection.tables());
-    return tables;
+  private static Stream<TableDef> allTables(CatalogSelection selection) {
+    return Stream.concat(selection.systemTables().stream(), selection.tables().stream());
   }
 
-  private List<Object[]> columnRows(Session session, CatalogSelection selection) {
-    List<Object[]> rows = new ArrayList<>();
-    List<TableDef> tables = allTables(selection);
-    views.asTables(session, selection).forEach(tables::add);
-    tables.forEach(table -> {
-      TableDef shown = TimestampDefaults.inZone(table, session.timeZone());
-      for (int i = 0; i < table.columns().size() && !table.columns().get(i).hidden(); i++) {
-        rows.add(columnRow(shown, i, session.privileges()));
-      }
-    });
-    return rows;
+  private Stream<Object[]> columnRows(Session session, CatalogSelection selection) {
+    return Stream.concat(allTables(selection), views.asTables(session, selection))
+        .map(table -> TimestampDefaults.inZone(table, session.timeZone()))
+        .flatMap(table ->
+            IntStream.range(0, table.columns().size())
+                .takeWhile(i -> !table.columns().get(i).hidden())
+                .mapToObj(i -> columnRow(table, i, session.privileges())));
   }
 
   private static Object[] columnRow(TableDef table, int ordinal, Privileges privileges) {
@@ -101,53 +95,41 @@ final class CatalogViews {
         GeometryType.srid(type));
   }
 
-  private interface IndexPart {
-    void accept(TableDef table, IndexDef index, int position);
-  }
-
-  private void eachIndexPart(CatalogSelection selection, IndexPart consumer) {
-    for (TableDef table : allTables(selection)) {
-      for (IndexDef index : table.indexes()) {
-        for (int i = 0; i < index.columns().size(); i++) {
-          consumer.accept(table, index, i);
-        }
-      }
-    }
-  }
-
   private static String name(IndexDef index) {
     return index.primary() ? "PRIMARY" : index.name();
   }
 
-  private List<Object[]> statistics(CatalogSelection selection) {
-    List<Object[]> rows = new ArrayList<>();
-    eachIndexPart(
-        selection,
-        (table, index, position) -> {
-          IndexColumn part = index.columns().get(position);
-          ColumnDef column = table.columns().get(part.column());
-          rows.add(
-              new Object[] {
-                CATALOG,
-                table.schema(),
-                table.name(),
-                index.unique() ? 0L : 1L,
-                table.schema(),
-                name(index),
-                position + 1L,
-                column.hidden() ? null : column.name(),
-                index.kind() == IndexKind.FULLTEXT ? null : part.descending() ? "D" : "A",
-                new ReportedStatistics(engine.statistics(), table).cardinality(index, position),
-                part.prefixLength() > 0 ? (Long) (long) part.prefixLength() : null,
-                null,
-                column.nullable() ? "YES" : "",
-                index.kind().sqlName(),
-                "",
-                index.options().comment(),
-                index.options().visible() ? "YES" : "NO",
-                column.hidden() ? TableDescription.expression(column) : null
-              });
-        });
-    return rows;
+  private Stream<Object[]> statistics(CatalogSelection selection) {
+    return allTables(selection)
+        .flatMap(table ->
+            table.indexes().stream()
+                .flatMap(index ->
+                    IntStream.range(0, index.columns().size())
+                        .mapToObj(position -> indexPartRow(table, index, position))));
+  }
+
+  private Object[] indexPartRow(TableDef table, IndexDef index, int position) {
+    IndexColumn part = index.columns().get(position);
+    ColumnDef column = table.columns().get(part.column());
+    return new Object[] {
+      CATALOG,
+      table.schema(),
+      table.name(),
+      index.unique() ? 0L : 1L,
+      table.schema(),
+      name(index),
+      position + 1L,
+      column.hidden() ? null : column.name(),
+      index.kind() == IndexKind.FULLTEXT ? null : part.descending() ? "D" : "A",
+      new ReportedStatistics(engine.statistics(), table).cardinality(index, position),
+      part.prefixLength() > 0 ? (Long) (long) part.prefixLength() : null,
+      null,
+      column.nullable() ? "YES" : "",
+      index.kind().sqlName(),
+      "",
+      index.options().comment(),
+      index.options().visible() ? "YES" : "NO",
+      column.hidden() ? TableDescription.expression(column) : null
+    };
   }
 }

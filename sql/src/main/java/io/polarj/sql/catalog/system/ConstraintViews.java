@@ -9,7 +9,6 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.catalog.text.CanonicalText;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Store;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -41,18 +40,17 @@ record ConstraintViews(Catalog catalog) {
     return VirtualTable.named(name).name("CONSTRAINT_NAME", constraints);
   }
 
-  private static List<Object[]> collect(
+  private static Stream<Object[]> collect(
       CatalogSelection selection, BiConsumer<TableDef, Rows> producer) {
-    List<Object[]> result = new ArrayList<>();
-    for (TableDef table : selection.tables()) {
-      Rows rows =
-          (name, others) ->
-              result.add(
-                  Stream.concat(Stream.of(CATALOG, table.schema(), name), Arrays.stream(others))
-                      .toArray());
-      producer.accept(table, rows);
-    }
-    return result;
+    return selection.tables().stream()
+        .mapMulti((table, result) -> {
+          Rows rows =
+              (name, others) ->
+                  result.accept(
+                      Stream.concat(Stream.of(CATALOG, table.schema(), name), Arrays.stream(others))
+                          .toArray());
+          producer.accept(table, rows);
+        });
   }
 
   private static List<IndexDef> uniqueKeys(TableDef table) {

@@ -30,8 +30,7 @@ record GrantViews(Catalog catalog) {
     for (GrantTable table : GrantTable.values()) {
       tables.add(
           VirtualTable.in(SystemSchemas.MYSQL, table.name())
-              .rows(session ->
-                  accounts(session).flatMap(account -> table.rows(account).stream()).toList()));
+              .rows(session -> accounts(session).flatMap(account -> table.rows(account).stream())));
     }
     return tables;
   }
@@ -57,8 +56,7 @@ record GrantViews(Catalog catalog) {
                     (level == Level.GLOBAL
                             ? Stream.of(Resource.GLOBAL)
                             : GrantRows.resources(account, level))
-                        .flatMap(on -> privilegeRows(account, on)))
-                .toList());
+                        .flatMap(on -> privilegeRows(account, on))));
   }
 
   private static Stream<Object[]> privilegeRows(Account account, Resource on) {

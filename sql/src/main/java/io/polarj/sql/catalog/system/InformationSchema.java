@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Supplies the rows of information_schema and the other system schemas. Thread-safe. */
 public final class InformationSchema {
@@ -28,7 +29,7 @@ public final class InformationSchema {
   public InformationSchema(
       EngineAdmin engine,
       TableActivity activity,
-      Supplier<List<Object[]>> processes,
+      Supplier<Stream<Object[]>> processes,
       Supplier<Map<String, Long>> sqlStatus,
       Supplier<Map<String, Object>> replicaStatus) {
     catalog = engine.catalog();
@@ -65,19 +66,19 @@ public final class InformationSchema {
   public VirtualRows source(TableDef table) {
     VirtualTable supplied = tables.get(SystemTables.key(table.schema(), table.name()));
     return new Source(
-        supplied == null ? new VirtualTable(table, Map.of(), (_, _) -> List.of()) : supplied,
+        supplied == null ? new VirtualTable(table, Map.of(), (_, _) -> Stream.empty()) : supplied,
         catalog);
   }
 
   /** The rows of TABLES for the selected objects that the session may see. */
-  public List<Object[]> tableStatus(Session session, CatalogSelection selection) {
+  public Stream<Object[]> tableStatus(Session session, CatalogSelection selection) {
     return tables
         .get(SystemTables.key(SystemSchemas.INFORMATION_SCHEMA, "TABLES"))
         .visibleRows(session, selection);
   }
 
   /** All rows of a table of information_schema that the session may see. */
-  public List<Object[]> rows(String name, Session session) {
+  public Stream<Object[]> rows(String name, Session session) {
     return source(SystemTables.queried(SystemSchemas.INFORMATION_SCHEMA, name))
         .rows(session, List.of());
   }
@@ -101,7 +102,7 @@ public final class InformationSchema {
     }
 
     @Override
-    public List<Object[]> rows(Session session, List<NameCondition> conditions) {
+    public Stream<Object[]> rows(Session session, List<NameCondition> conditions) {
       CatalogSelection selection = new CatalogSelection(catalog);
       conditions.forEach(each -> selection.where(table.names().get(each.column()), each));
       return table.visibleRows(session, selection);

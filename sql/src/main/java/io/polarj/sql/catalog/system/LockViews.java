@@ -48,8 +48,7 @@ final class LockViews {
           rowWaiters(session)
               .forEach(waiter -> waiters.put(waiter.owner().transactionId(), waiter));
           return session.services().activeTransactions().values().stream()
-              .map(trx -> transactionRow(trx, waiters.get(trx.owner().transactionId())))
-              .toList();
+              .map(trx -> transactionRow(trx, waiters.get(trx.owner().transactionId())));
         });
   }
 
@@ -87,7 +86,7 @@ final class LockViews {
     return VirtualTable.in("performance_schema", "data_locks").rows(LockViews::lockRows);
   }
 
-  private static List<Object[]> lockRows(Session session) {
+  private static Stream<Object[]> lockRows(Session session) {
     List<LockReport.OwnedLock> granted =
         session.services().engine().lockMonitor().grantedRowLocks(MAX_LISTED_LOCKS);
     if (granted.size() == MAX_LISTED_LOCKS) {
@@ -96,9 +95,8 @@ final class LockViews {
           .warn(SqlError.UNKNOWN, "Only " + MAX_LISTED_LOCKS + " granted row locks are listed");
     }
     return Stream.concat(
-            granted.stream().map(held -> lockRow(held.owner(), held.lock(), "GRANTED")),
-            rowWaiters(session).map(waiter -> lockRow(waiter.owner(), waiter.lock(), "WAITING")))
-        .toList();
+        granted.stream().map(held -> lockRow(held.owner(), held.lock(), "GRANTED")),
+        rowWaiters(session).map(waiter -> lockRow(waiter.owner(), waiter.lock(), "WAITING")));
   }
 
   private static Object[] lockRow(LockReport.Owner owner, LockReport.Lock lock, String status) {
@@ -124,9 +122,7 @@ final class LockViews {
   private static VirtualTable metadataLocks() {
     return VirtualTable.in("performance_schema", "metadata_locks")
         .rows(session ->
-            session.services().engine().metadataLocks().stream()
-                .map(LockViews::metadataRow)
-                .toList());
+            session.services().engine().metadataLocks().stream().map(LockViews::metadataRow));
   }
 
   private static Object[] metadataRow(MetadataLockInfo lock) {
@@ -262,15 +258,14 @@ final class LockViews {
         .and("sql_kill_blocking_connection", "KILL " + held.connectionId());
   }
 
-  private static List<Object[]> edges(
+  private static Stream<Object[]> edges(
       Session session, BiFunction<LockReport.Waiter, LockReport.OwnedLock, Object[]> row) {
     return rowWaiters(session)
         .flatMap(waiter ->
             waiter.blockers().stream()
                 .filter(blocker -> blocker.lock() != null)
                 .map(blocker -> row.apply(waiter, blocker)))
-        .filter(Objects::nonNull)
-        .toList();
+        .filter(Objects::nonNull);
   }
 
   private static Stream<LockReport.Waiter> rowWaiters(Session session) {

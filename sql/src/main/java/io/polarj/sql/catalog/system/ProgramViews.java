@@ -30,11 +30,10 @@ final class ProgramViews {
   List<VirtualTable> tables() {
     return List.of(
         VirtualTable.named("ROUTINES")
-            .selectedRows(
-                (_, selection) -> routines(selection).map(ProgramViews::routineRow).toList()),
+            .selectedRows((_, selection) -> routines(selection).map(ProgramViews::routineRow)),
         VirtualTable.named("PARAMETERS")
-            .selectedRows((_, selection) ->
-                routines(selection).flatMap(ProgramViews::parameterRows).toList()),
+            .selectedRows(
+                (_, selection) -> routines(selection).flatMap(ProgramViews::parameterRows)),
         VirtualTable.named("EVENTS").namedRows(this::eventRows),
         VirtualTable.named("TRIGGERS").selectedRows((_, selection) -> triggerRows(selection)));
   }
@@ -109,11 +108,10 @@ final class ProgramViews {
     return rows.stream();
   }
 
-  private static List<Object[]> triggerRows(CatalogSelection selection) {
+  private static Stream<Object[]> triggerRows(CatalogSelection selection) {
     return selection.tables().stream()
         .flatMap(table ->
-            TableTriggers.of(table).all().stream().map(trigger -> triggerRow(table, trigger)))
-        .toList();
+            TableTriggers.of(table).all().stream().map(trigger -> triggerRow(table, trigger)));
   }
 
   private static Object[] triggerRow(TableDef table, Trigger trigger) {

@@ -5,7 +5,6 @@ import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.account.Resource;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -23,7 +22,7 @@ final class RowVisibility {
     this.privileges = privileges;
   }
 
-  static List<Object[]> filter(TableDef table, List<Object[]> rows, Privileges privileges) {
+  static Stream<Object[]> filter(TableDef table, Stream<Object[]> rows, Privileges privileges) {
     if (privileges.unrestricted() || !table.schema().equals(SystemSchemas.INFORMATION_SCHEMA)) {
       return rows;
     }
@@ -31,7 +30,7 @@ final class RowVisibility {
       privileges.requireGlobal(Privilege.PROCESS);
     }
     RowVisibility visibility = new RowVisibility(table, privileges);
-    return rows.stream().filter(visibility::visible).map(visibility::withoutHiddenSource).toList();
+    return rows.filter(visibility::visible).map(visibility::withoutHiddenSource);
   }
 
   /** The value of the first of these columns that the table has, or null. */

@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 final class ServerViews {
   private ServerViews() {}
 
-  static List<VirtualTable> tables(Supplier<List<Object[]>> processes) {
+  static List<VirtualTable> tables(Supplier<Stream<Object[]>> processes) {
     return List.of(
-        VirtualTable.named("ENGINES").rows(StorageEngines::rows),
-        VirtualTable.named("CHARACTER_SETS").rows(s -> CharsetListing.characterSets()),
-        VirtualTable.named("COLLATIONS").rows(s -> CharsetListing.collations()),
+        VirtualTable.named("ENGINES").fixedRows(StorageEngines::rows),
+        VirtualTable.named("CHARACTER_SETS").fixedRows(s -> CharsetListing.characterSets()),
+        VirtualTable.named("COLLATIONS").fixedRows(s -> CharsetListing.collations()),
         VirtualTable.named("COLLATION_CHARACTER_SET_APPLICABILITY")
-            .rows(s ->
+            .fixedRows(s ->
                 CharsetListing.collations().stream()
                     .map(row -> new Object[] {row[0], row[1]})
                     .toList()),
@@ -29,7 +29,7 @@ final class ServerViews {
                     plugin("caching_sha2_password", "AUTHENTICATION"),
                     plugin("mysql_native_password", "AUTHENTICATION"))),
         VirtualTable.named("KEYWORDS")
-            .rows(s ->
+            .fixedRows(s ->
                 Keywords.all().stream()
                     .map(word -> new Object[] {word, Keywords.reserved(word) ? 1L : 0L})
                     .toList()));

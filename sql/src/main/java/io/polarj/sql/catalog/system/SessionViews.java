@@ -48,7 +48,8 @@ final class SessionViews {
 
   static Stream<ProcessInfo> visible(Session session) {
     return session.services().sessions().processes().stream()
-        .filter(process -> session.privileges().seesSessionsOf(process.user()));
+        .filter(process -> session.privileges().seesSessionsOf(process.user()))
+        .map(ProcessInfo::shortened);
   }
 
   private static VirtualTable perSession(String name, Function<ProcessInfo, Row> row) {

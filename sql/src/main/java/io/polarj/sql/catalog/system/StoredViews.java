@@ -173,8 +173,8 @@ public final class StoredViews {
   /** information_schema.VIEWS. */
   VirtualTable table() {
     return VirtualTable.named("VIEWS")
-        .selectedRows((session, selection) ->
-            selection.views().stream().map(view -> row(view, session)).toList());
+        .selectedRows(
+            (session, selection) -> selection.views().stream().map(view -> row(view, session)));
   }
 
   private Object[] row(ViewDefinition view, Session session) {

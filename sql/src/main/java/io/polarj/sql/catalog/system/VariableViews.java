@@ -41,7 +41,6 @@ final class VariableViews {
         .rows(session ->
             values.apply(session).entrySet().stream()
                 .map(entry ->
-                    new Object[] {entry.getKey(), Objects.toString(entry.getValue(), null)})
-                .toList());
+                    new Object[] {entry.getKey(), Objects.toString(entry.getValue(), null)}));
   }
 }

@@ -15,14 +15,15 @@ import java.util.stream.Stream;
 
 /**
  * Computes the rows of a table that {@link SystemTables} declares. A row is an array with a value
- * for each declared column, or a {@link Row}, which names the columns that it fills.
+ * for each declared column, or a {@link Row}, which names the columns that it fills. Rows are
+ * streamed, so that their consumer can count each before the next is built.
  *
  * @param names by column, the kinds of names whose conditions reach {@code rows} as a selection
  */
 record VirtualTable(
     TableDef def,
     Map<Integer, NameKind> names,
-    BiFunction<Session, CatalogSelection, List<Object[]>> rows) {
+    BiFunction<Session, CatalogSelection, Stream<Object[]>> rows) {
 
   /** A table of information_schema. */
   static Builder named(String name) {
@@ -34,7 +35,7 @@ record VirtualTable(
         Objects.requireNonNull(SystemTables.declared(schema, name), name + " is not declared"));
   }
 
-  List<Object[]> visibleRows(Session session, CatalogSelection selection) {
+  Stream<Object[]> visibleRows(Session session, CatalogSelection selection) {
     return RowVisibility.filter(def, rows.apply(session, selection), session.privileges());
   }
 
@@ -60,7 +61,12 @@ record VirtualTable(
       return name(schemaColumn, NameKind.SCHEMA).name(objectColumn, NameKind.OBJECT);
     }
 
-    VirtualTable rows(Function<Session, List<Object[]>> rows) {
+    /** Completes a table whose size no client can increase. */
+    VirtualTable fixedRows(Function<Session, List<Object[]>> rows) {
+      return rows(session -> rows.apply(session).stream());
+    }
+
+    VirtualTable rows(Function<Session, Stream<Object[]>> rows) {
       return new VirtualTable(def, Map.of(), (session, _) -> checked(rows.apply(session)));
     }
 
@@ -69,7 +75,7 @@ record VirtualTable(
     }
 
     /** Completes a table that describes the selected objects of the catalog. */
-    VirtualTable selectedRows(BiFunction<Session, CatalogSelection, List<Object[]>> rows) {
+    VirtualTable selectedRows(BiFunction<Session, CatalogSelection, Stream<Object[]>> rows) {
       for (int i = 0; standardNames && i < def.columns().size(); i++) {
         names.computeIfAbsent(i, column -> NameKind.ofColumn(def.columns().get(column).name()));
       }
@@ -89,17 +95,17 @@ record VirtualTable(
               .flatMap(rows));
     }
 
-    private List<Object[]> arrays(Stream<Row> rows) {
-      return rows.map(row -> row.in(def)).toList();
+    private Stream<Object[]> arrays(Stream<Row> rows) {
+      return rows.map(row -> row.in(def));
     }
 
-    private List<Object[]> checked(List<Object[]> rows) {
-      for (Object[] row : rows) {
+    private Stream<Object[]> checked(Stream<Object[]> rows) {
+      return rows.map(row -> {
         if (row.length != def.columns().size()) {
           throw new IllegalStateException(row.length + " values in a row of " + def.name());
         }
-      }
-      return rows;
+        return row;
+      });
     }
   }
 }

@@ -4,6 +4,7 @@ import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.catalog.text.ProgramText;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.event.Event;
 import io.polarj.sql.metadata.event.Schedule;
@@ -26,15 +27,17 @@ final class ShowPrograms {
 
   private final Session session;
   private final Catalog catalog;
+  private final Allocation memory;
 
-  ShowPrograms(Session session, Catalog catalog) {
+  ShowPrograms(Session session, Catalog catalog, Allocation memory) {
+    this.memory = memory;
     this.session = session;
     this.catalog = catalog;
   }
 
   ShowTable status(RoutineKind kind) {
     ShowTable table =
-        new ShowTable()
+        ShowTable.counted(memory)
             .text("Db", "Name")
             .matchesPattern()
             .text("Type", "Definer")
@@ -85,7 +88,7 @@ final class ShowPrograms {
 
   ShowTable triggers(List<TableDef> tables) {
     ShowTable shown =
-        new ShowTable()
+        ShowTable.counted(memory)
             .text("Trigger", "Event", "Table")
             .matchesPattern()
             .longText("Statement")
@@ -145,7 +148,7 @@ final class ShowPrograms {
 
   ShowTable events(String schema) {
     ShowTable table =
-        new ShowTable()
+        ShowTable.counted(memory)
             .text("Db", "Name")
             .matchesPattern()
             .text("Definer", "Time zone", "Type")

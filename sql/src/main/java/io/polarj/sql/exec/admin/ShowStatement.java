@@ -14,6 +14,7 @@ import io.polarj.sql.catalog.text.TableDescription;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.expr.Temporals;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.program.RoutineKind;
 import io.polarj.sql.metadata.variable.VariableScope;
@@ -39,19 +40,23 @@ public final class ShowStatement {
   private final Session session;
   private final SqlEngine engine;
   private final Catalog catalog;
+  private final Allocation memory;
 
   public ShowStatement(Show show, Session session, SqlEngine engine) {
     this.show = show;
     this.session = session;
     this.engine = engine;
     this.catalog = engine.engine().catalog();
+    this.memory = session.memory().allocate();
   }
 
   public void run(ResultSink sink) {
-    ShowTable table = table();
-    table.rows().removeIf(ShowFilter.of(show, table, engine, session).negate());
-    table.send(sink);
-    session.counters().foundRows(table.rows().size());
+    try (memory) {
+      ShowTable table = table();
+      table.rows().removeIf(ShowFilter.of(show, table, engine, session).negate());
+      table.send(sink);
+      session.counters().foundRows(table.rows().size());
+    }
   }
 
   private ShowTable table() {
@@ -148,7 +153,7 @@ public final class ShowStatement {
   private ShowTable databases() {
     TreeSet<String> names = new TreeSet<>(catalog.schemas());
     names.addAll(SystemSchemas.names());
-    ShowTable table = new ShowTable().text("Database").withPatternInHeader();
+    ShowTable table = ShowTable.counted(memory).text("Database").withPatternInHeader();
     names.stream().filter(session.privileges()::seesDatabaseName).forEach(table::row);
     return table;
   }
@@ -185,19 +190,26 @@ public final class ShowStatement {
   }
 
   private ShowTable tables(boolean full) {
-    ShowTable table = new ShowTable().text("Tables_in_" + schemaClause()).withPatternInHeader();
+    ShowTable table =
+        ShowTable.counted(memory).text("Tables_in_" + schemaClause()).withPatternInHeader();
     if (full) {
       table.text("Table_type");
     }
     tableRows().forEach(row -> table.row(Arrays.copyOf(row, table.columns().size())));
-    return table;
+    return inNameOrder(table);
   }
 
-  /** The selected rows of information_schema.TABLES from TABLE_NAME on, in name order. */
+  /** The selected rows of information_schema.TABLES from TABLE_NAME on. */
   private Stream<Object[]> tableRows() {
-    return engine.informationSchema().tableStatus(session, selection()).stream()
-        .map(row -> Arrays.copyOfRange(row, 2, row.length))
-        .sorted(Comparator.comparing(row -> (String) row[0]));
+    return engine
+        .informationSchema()
+        .tableStatus(session, selection())
+        .map(row -> Arrays.copyOfRange(row, 2, row.length));
+  }
+
+  private static ShowTable inNameOrder(ShowTable table) {
+    table.rows().sort(Comparator.comparing(row -> (String) row[0]));
+    return table;
   }
 
   /**
@@ -213,7 +225,7 @@ public final class ShowStatement {
 
   private ShowTable tableStatus() {
     ShowTable table =
-        new ShowTable()
+        ShowTable.counted(memory)
             .text("Name", "Engine")
             .number("Version")
             .text("Row_format")
@@ -236,7 +248,7 @@ public final class ShowStatement {
           row[1] = row[0]; // The name takes the place of TABLE_TYPE.
           table.row(Stream.of(row).skip(1).map(this::inSessionZone).toArray());
         });
-    return table;
+    return inNameOrder(table);
   }
 
   private Object inSessionZone(Object value) {
@@ -249,7 +261,7 @@ public final class ShowStatement {
 
   private ShowTable columns(boolean full) {
     TableDef definition = tableOrView();
-    ShowTable table = new ShowTable().text("Field").longText("Type");
+    ShowTable table = ShowTable.counted(memory).text("Field").longText("Type");
     if (full) {
       table.text("Collation");
     }
@@ -271,7 +283,7 @@ public final class ShowStatement {
 
     TableDef definition = tableOrView();
     ShowTable table =
-        new ShowTable()
+        ShowTable.counted(memory)
             .text("Table")
             .number("Non_unique")
             .text("Key_name")
@@ -295,7 +307,7 @@ public final class ShowStatement {
 
   private ShowTable processes(boolean full) {
     ShowTable table =
-        new ShowTable()
+        ShowTable.counted(memory)
             .number("Id")
             .text("User", "Host", "db", "Command")
             .number("Time")
@@ -358,6 +370,6 @@ public final class ShowStatement {
   }
 
   private ShowPrograms programs() {
-    return new ShowPrograms(session, catalog);
+    return new ShowPrograms(session, catalog, memory);
   }
 }

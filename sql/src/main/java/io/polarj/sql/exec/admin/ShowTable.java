@@ -3,6 +3,8 @@ package io.polarj.sql.exec.admin;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.memory.Allocation;
+import io.polarj.sql.memory.HeapSize;
 import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.value.type.MySqlTypes;
@@ -15,6 +17,14 @@ final class ShowTable {
   private final List<Object[]> rows = new ArrayList<>();
   private boolean withPatternInHeader;
   private int patternColumn;
+  private Allocation memory;
+
+  /** A table whose rows are counted in {@code memory}, because clients decide their number. */
+  static ShowTable counted(Allocation memory) {
+    ShowTable table = new ShowTable();
+    table.memory = memory;
+    return table;
+  }
 
   ShowTable text(String... names) {
     for (String name : names) {
@@ -61,6 +71,9 @@ final class ShowTable {
   ShowTable row(Object... values) {
     if (values.length != columns.size()) {
       throw new IllegalArgumentException(values.length + " values for " + columns.size());
+    }
+    if (memory != null) {
+      memory.add(HeapSize.of(values));
     }
     rows.add(values);
     return this;

@@ -1,6 +1,5 @@
 package io.polarj.sql.metadata.account;
 
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,12 +13,31 @@ public final class Passwords {
 
   /** Cuts a statement off where a password may begin. */
   public static String redact(String sql) {
-    // The pattern is slow, and few statements have one of its words.
-    String upper = sql.toUpperCase(Locale.ROOT);
-    if (!upper.contains("IDENTIFIED") && !upper.contains("PASSWORD")) {
+    return redact(sql, Integer.MAX_VALUE);
+  }
+
+  /** Copies at most {@code maxLength} characters. A statement without a password is not copied. */
+  public static String redact(String sql, int maxLength) {
+    if (!mentionsPassword(sql)) {
       return sql;
     }
     Matcher found = INTRODUCER.matcher(sql);
-    return found.find() ? sql.substring(0, found.end()) + " <secret>" : sql;
+    return found.find() ? sql.substring(0, Math.min(found.end(), maxLength)) + " <secret>" : sql;
+  }
+
+  /** The pattern is slow, and few statements have one of its words. */
+  private static boolean mentionsPassword(String sql) {
+    for (int i = 0; i < sql.length(); i++) {
+      String word =
+          switch (sql.charAt(i)) {
+            case 'I', 'i' -> "IDENTIFIED";
+            case 'P', 'p' -> "PASSWORD";
+            default -> null;
+          };
+      if (word != null && sql.regionMatches(true, i, word, 0, word.length())) {
+        return true;
+      }
+    }
+    return false;
   }
 }

@@ -13,7 +13,8 @@ public record VirtualJoinNode(
 
   @Override
   public RowSource open(Execution execution) {
-    return new NestedLoop(input.open(execution), table.newLookup(execution), kind);
+    VirtualScanNode.Lookup lookup = table.newLookup(execution);
+    return lookup.closedWith(new NestedLoop(input.open(execution), lookup::rows, kind));
   }
 
   @Override
