@@ -18,6 +18,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -38,7 +39,7 @@ final class GreedyClientsTest {
   private static final boolean CAMPAIGN = Boolean.getBoolean("polarj.campaign");
   private static final int ROUNDS = Integer.getInteger("polarj.rounds", CAMPAIGN ? 100 : 3);
   private static final int MAX_CONNECTIONS = CAMPAIGN ? 48 : 16;
-  private static final List<Integer> REFUSALS = List.of(1038, 1114, 1153, 1461, 3170, 4081);
+  private static final List<Integer> REFUSALS = List.of(1038, 1114, 1153, 1461, 3170, 3688, 4081);
   private static final int PROXY_PORT_OFFSET = 99;
 
   private final Random random = new Random(SEED);
@@ -97,11 +98,15 @@ final class GreedyClientsTest {
             () -> {
               work(direct, 1, 100_000);
               work(proxied, 2, 100_000);
-              neighbour.run("UPDATE notes SET body = 'short' WHERE id = 1");
+              neighbour.run("REPLACE INTO notes VALUES (3, 'short')");
               return null;
             };
         for (int round = 0; round < ROUNDS; round++) {
           round(threads, modestWork);
+          ProxiedCluster.await().until(() -> usedBytes(root) == 0);
+        }
+        for (Crowd crowd : Crowd.values()) {
+          crowd(crowd, root, threads, modestWork);
           ProxiedCluster.await().until(() -> usedBytes(root) == 0);
         }
       }
@@ -109,7 +114,11 @@ final class GreedyClientsTest {
   }
 
   private RawClient connect(String user, boolean proxied) throws IOException {
-    return RawClient.connect(port + (proxied ? PROXY_PORT_OFFSET : 0), user, "test");
+    return connect(user, proxied, false);
+  }
+
+  private RawClient connect(String user, boolean proxied, boolean compressed) throws IOException {
+    return RawClient.connect(port + (proxied ? PROXY_PORT_OFFSET : 0), user, "test", compressed);
   }
 
   private static long usedBytes(RawClient root) throws IOException {
@@ -142,34 +151,71 @@ final class GreedyClientsTest {
       for (int left = random.nextInt(CAMPAIGN ? 1 : 6, MAX_CONNECTIONS); left > 0; left--) {
         boolean proxied = random.nextBoolean();
         int size = 50_000 << random.nextInt(6);
-        RawClient client = connect("greedy", proxied);
+        boolean compressed = random.nextInt(3) == 0;
+        RawClient client = connect("greedy", proxied, compressed);
         clients.add(client);
         Greed own = greed;
         greedy.add(
             threads.submit(() ->
                 assertThat(own.untilRefused(client, size))
-                    .as("%s of size %d, proxied: %s", own, size, proxied)
+                    .as(
+                        "%s of size %d, proxied: %s, compressed: %s",
+                        own, size, proxied, compressed)
                     .isIn(REFUSALS)));
         greed = alike || left == 1 ? greed : nextGreed();
       }
       for (boolean proxied : List.of(false, true)) {
-        RawClient client = connect("greedy", proxied);
+        RawClient client = connect("greedy", proxied, random.nextBoolean());
         clients.add(client);
         int size = 1000 << random.nextInt(12);
         var _ = threads.submit(() -> neverRead(client, size));
       }
-      do {
-        modestWork.call();
-      } while (!greedy.stream().allMatch(Future::isDone));
-      for (Future<?> client : greedy) {
-        client.get();
-      }
-      modestWork.call();
+      beside(greedy, modestWork);
     } finally {
       for (RawClient client : clients) {
         client.close();
       }
     }
+  }
+
+  private void crowd(
+      Crowd crowd, RawClient root, ExecutorService threads, Callable<Void> modestWork)
+      throws Exception {
+    List<RawClient> clients = new ArrayList<>();
+    try {
+      for (int i = 0; i < Crowd.SIZE; i++) {
+        clients.add(connect("greedy", random.nextInt(4) == 0));
+      }
+      crowd.prepare(root, clients);
+      List<Future<?>> running = new ArrayList<>();
+      for (RawClient client : clients) {
+        running.add(
+            threads.submit(() -> {
+              RawClient.Reply reply = client.query(crowd.statement());
+              if (reply.error() != 0) {
+                assertThat(reply.error()).as("%s: %s", crowd, reply.message()).isIn(REFUSALS);
+              }
+              return null;
+            }));
+      }
+      beside(running, modestWork);
+    } catch (IOException | ExecutionException e) {
+      throw new AssertionError("in the crowd of " + crowd, e);
+    } finally {
+      for (RawClient client : clients) {
+        client.close();
+      }
+    }
+  }
+
+  private static void beside(List<Future<?>> greedy, Callable<Void> modestWork) throws Exception {
+    do {
+      modestWork.call();
+    } while (!greedy.stream().allMatch(Future::isDone));
+    for (Future<?> client : greedy) {
+      client.get();
+    }
+    modestWork.call();
   }
 
   /** Every kind has its turn before any has another. */

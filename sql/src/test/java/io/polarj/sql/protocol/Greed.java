@@ -1,5 +1,7 @@
 package io.polarj.sql.protocol;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -52,13 +54,30 @@ public enum Greed {
       firstError(c, "SET @v = SPACE(" + size + ")", "SELECT " + list(doubling(n), "@v"))),
   JSON_TREE((c, n, _) ->
       c.query("SELECT JSON_LENGTH(CONCAT('[', REPEAT('{},', %d), '1]'))".formatted(grown(1000, n)))
-          .error());
+          .error()),
+  LOADED_FIELDS((c, n, size) ->
+      c.load(
+              "LOAD DATA LOCAL INFILE 'f' IGNORE INTO TABLE numbers (%s) SET id = 0"
+                  .formatted(list(doubling(n), "@f#")),
+              "x".repeat(size) + "\t",
+              doubling(n))
+          .error()),
+  STORED_ROWS((c, n, _) -> c.query(joinDocuments("documents", n)).error()),
+  STORED_LSM_ROWS((c, n, _) -> c.query(joinDocuments("archive", n)).error());
+
+  private static final int DOCUMENTS = 4;
+  private static final String DOCUMENT_ROWS =
+      "SELECT id, SPACE(80000 * POW(3, id)) FROM numbers WHERE id < " + DOCUMENTS;
 
   /** What the clients use. */
   public static final List<String> SCHEMA =
       List.of(
           "CREATE TABLE numbers (id INT PRIMARY KEY)",
           "INSERT INTO numbers VALUES " + list(32, "(#)"),
+          "CREATE TABLE documents (id INT PRIMARY KEY, body LONGBLOB)",
+          "INSERT INTO documents " + DOCUMENT_ROWS,
+          "CREATE TABLE archive (id INT PRIMARY KEY, body LONGBLOB) ENGINE = XENGINE",
+          "INSERT INTO archive " + DOCUMENT_ROWS,
           """
           CREATE PROCEDURE descend(depth INT, size INT) BEGIN
             DECLARE v LONGTEXT DEFAULT SPACE(size);
@@ -158,6 +177,15 @@ public enum Greed {
       client.skipDefinitions(1);
     }
     return error;
+  }
+
+  /** The comparisons compute no value, so only the stored rows need memory. */
+  private static String joinDocuments(String table, int number) {
+    assertThat(number).as("the longest document was not refused").isLessThan(DOCUMENTS);
+    return "SELECT STRAIGHT_JOIN 1 FROM %s WHERE %s"
+        .formatted(
+            list(40, table + " d#"),
+            list(40, "d#.id = " + number + " AND d#.body <> ''").replace(",", " AND"));
   }
 
   /** Each common table uses the previous one twice. */

@@ -9,6 +9,8 @@ import io.netty.buffer.Unpooled;
 import io.polarj.sql.protocol.packet.Capabilities;
 import io.polarj.sql.protocol.packet.PacketReader;
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +18,8 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
 
 /** A minimal MySQL client for tests that need control over single packets. */
 public final class RawClient implements AutoCloseable {
@@ -24,6 +28,7 @@ public final class RawClient implements AutoCloseable {
   static final int PREPARE = 0x16;
   static final int EXECUTE = 0x17;
   static final int LONG_DATA = 0x18;
+  private static final int COMPRESS = 1 << 5;
   private static final int MAX_PAYLOAD = 0xffffff;
   private static final int TIMEOUT_MILLIS = 120_000;
 
@@ -31,7 +36,9 @@ public final class RawClient implements AutoCloseable {
   public record Reply(int error, String message, int status, List<String> values) {}
 
   private final Socket socket;
-  private final InputStream in;
+  private InputStream in;
+  private boolean compressed;
+  private int frameSequence;
 
   RawClient(Socket socket) throws IOException {
     this.socket = socket;
@@ -47,10 +54,20 @@ public final class RawClient implements AutoCloseable {
 
   /** Logs in without a password. */
   public static RawClient connect(int port, String user, String schema) throws IOException {
+    return connect(port, user, schema, false);
+  }
+
+  /** Like {@link #connect(int, String, String)}, with zlib if {@code compressed}. */
+  public static RawClient connect(int port, String user, String schema, boolean compressed)
+      throws IOException {
     RawClient client = new RawClient(new Socket(InetAddress.getLoopbackAddress(), port));
     client.read();
-    client.send(1, login(0, user, schema));
+    client.send(1, login(Capabilities.LOCAL_FILES | (compressed ? COMPRESS : 0), user, schema));
     assertThat(client.reply().error()).isZero();
+    if (compressed) {
+      client.compressed = true;
+      client.in = client.inflated(client.in);
+    }
     return client;
   }
 
@@ -83,6 +100,7 @@ public final class RawClient implements AutoCloseable {
   }
 
   public void send(int firstSequence, ByteBuf payload) throws IOException {
+    frameSequence = firstSequence == 0 ? 0 : frameSequence;
     int length = MAX_PAYLOAD;
     for (int sequence = firstSequence; length == MAX_PAYLOAD; sequence++) {
       length = Math.min(MAX_PAYLOAD, payload.readableBytes());
@@ -91,7 +109,55 @@ public final class RawClient implements AutoCloseable {
   }
 
   public void write(byte[] bytes) throws IOException {
-    socket.getOutputStream().write(bytes);
+    if (!compressed) {
+      socket.getOutputStream().write(bytes);
+      return;
+    }
+    for (int at = 0; at < bytes.length; at += MAX_PAYLOAD) {
+      int length = Math.min(MAX_PAYLOAD, bytes.length - at);
+      ByteArrayOutputStream packed = new ByteArrayOutputStream();
+      try (DeflaterOutputStream out = new DeflaterOutputStream(packed)) {
+        out.write(bytes, at, length);
+      }
+      ByteBuf frame = Unpooled.buffer().writeMediumLE(packed.size()).writeByte(frameSequence++);
+      socket
+          .getOutputStream()
+          .write(
+              ByteBufUtil.getBytes(frame.writeMediumLE(length).writeBytes(packed.toByteArray())));
+    }
+  }
+
+  private InputStream inflated(InputStream frames) {
+    return new InputStream() {
+      private InputStream frame = InputStream.nullInputStream();
+
+      @Override
+      public int read() throws IOException {
+        return hasData() ? frame.read() : -1;
+      }
+
+      @Override
+      public int read(byte[] target, int offset, int length) throws IOException {
+        return length == 0 ? 0 : hasData() ? frame.read(target, offset, length) : -1;
+      }
+
+      private boolean hasData() throws IOException {
+        if (frame.available() == 0) {
+          ByteBuf header = Unpooled.wrappedBuffer(frames.readNBytes(7));
+          if (header.readableBytes() < 7) {
+            return false;
+          }
+          frame = new ByteArrayInputStream(frames.readNBytes(header.readUnsignedMediumLE()));
+          frameSequence = header.readUnsignedByte() + 1;
+          if (header.readUnsignedMediumLE() > 0) {
+            try (InputStream plain = new InflaterInputStream(frame)) {
+              frame = new ByteArrayInputStream(plain.readAllBytes());
+            }
+          }
+        }
+        return true;
+      }
+    };
   }
 
   public ByteBuf read() throws IOException {
@@ -136,9 +202,27 @@ public final class RawClient implements AutoCloseable {
     }
   }
 
+  /** Runs LOAD DATA LOCAL, and sends the file as that many packets of the same text. */
+  Reply load(String sql, String text, int packets) throws IOException {
+    send(0, command(QUERY).writeBytes(sql.getBytes(UTF_8)));
+    ByteBuf request = read();
+    if (request.getUnsignedByte(0) != 0xfb) {
+      return reply(request);
+    }
+    for (int i = 0; i < packets; i++) {
+      write(frame(2 + i, Unpooled.copiedBuffer(text, UTF_8)));
+    }
+    write(frame(2 + packets, Unpooled.EMPTY_BUFFER));
+    return reply();
+  }
+
   /** Reads one OK packet, error or result set. */
   Reply reply() throws IOException {
-    ByteBuf packet = read();
+    return reply(read());
+  }
+
+  private Reply reply(ByteBuf first) throws IOException {
+    ByteBuf packet = first;
     if (packet.getByte(0) == 0) {
       PacketReader ok = new PacketReader(packet.skipBytes(1));
       ok.readLengthEncoded();

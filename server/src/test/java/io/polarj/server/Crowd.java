@@ -1,0 +1,69 @@
+package io.polarj.server;
+
+import io.polarj.sql.protocol.RawClient;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Statements that fit into the heap alone, but not when many clients run them at once. The crowds
+ * run in this order, and each finds the tables of the earlier ones.
+ */
+@NullMarked
+enum Crowd {
+  READERS("SELECT body FROM huge WHERE id = 1") {
+    @Override
+    void prepare(RawClient root, List<RawClient> clients) throws IOException {
+      root.run("CREATE TABLE huge (id INT PRIMARY KEY, n INT, body LONGTEXT)");
+      root.run("INSERT INTO huge VALUES (1, 0, CONCAT('€', SPACE(8000000)))");
+    }
+  },
+  /** The long row lies behind those that a scan reads without workers. */
+  PARALLEL_SCANS("SELECT COUNT(*) FROM huge WHERE body = 'none'") {
+    @Override
+    void prepare(RawClient root, List<RawClient> clients) throws IOException {
+      root.run(
+          "INSERT INTO huge SELECT -1024 * a.id - 32 * b.id - c.id, 0, '' FROM numbers a, numbers b, numbers c WHERE a.id < 10");
+    }
+  },
+  OLD_VERSIONS("SELECT 1 FROM huge WHERE id = 1 AND body = ''") {
+    @Override
+    void prepare(RawClient root, List<RawClient> clients) throws IOException {
+      for (RawClient client : clients) {
+        client.run("START TRANSACTION WITH CONSISTENT SNAPSHOT");
+      }
+      root.run("UPDATE huge SET body = 'short' WHERE id = 1");
+    }
+  },
+  SYSTEM_TABLES(
+      "SELECT STRAIGHT_JOIN 1 FROM information_schema.COLUMNS c0 %s WHERE c0.TABLE_NAME = 'choices' LIMIT 1"
+          .formatted(
+              IntStream.range(1, 8)
+                  .mapToObj(
+                      "JOIN information_schema.COLUMNS c%1$d ON c%1$d.TABLE_NAME = c0.TABLE_NAME"
+                          ::formatted)
+                  .collect(Collectors.joining(" ")))) {
+    @Override
+    void prepare(RawClient root, List<RawClient> clients) throws IOException {
+      String members =
+          IntStream.range(0, 4000).mapToObj("'%0250d'"::formatted).collect(Collectors.joining(","));
+      root.run("CREATE TABLE choices (c ENUM(" + members + "))");
+    }
+  };
+
+  static final int SIZE = 40;
+
+  private final String statement;
+
+  Crowd(String statement) {
+    this.statement = statement;
+  }
+
+  String statement() {
+    return statement;
+  }
+
+  abstract void prepare(RawClient root, List<RawClient> clients) throws IOException;
+}
