@@ -12,10 +12,12 @@ import java.util.Set;
 import java.util.function.LongUnaryOperator;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The entries that one removal has put into the recycle bin. They are purged together.
+ * The entries that one removal has put into the recycle bin. They are purged together, unless they
+ * are {@linkplain #byTable split}.
  *
  * @param fileBytes the sizes of their files, by table id
  */
@@ -38,6 +40,23 @@ record Deletion(List<BinEntry> entries, Map<Long, Long> fileBytes) {
 
   Recycled origin() {
     return entries.getFirst().origin();
+  }
+
+  /**
+   * One deletion for each table. Each includes the entry of a dropped schema, because a restore of
+   * that entry would silently lack the purged table.
+   */
+  Stream<Deletion> byTable() {
+    List<BinEntry> schema = entries.stream().filter(entry -> entry.table() == null).toList();
+    if (schema.size() == entries.size()) {
+      return Stream.of(this);
+    }
+    return entries.stream()
+        .filter(entry -> entry.table() != null)
+        .map(table ->
+            of(
+                Stream.concat(Stream.of(table), schema.stream()).toList(),
+                id -> fileBytes.getOrDefault(id, 0L)));
   }
 
   private int files() {

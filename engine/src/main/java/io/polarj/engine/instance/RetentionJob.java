@@ -10,6 +10,7 @@ import io.polarj.engine.lock.MetadataMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Purges the recycle bin's expired and surplus entries. When {@link SpareSpace} runs out, it also
- * purges the oldest entries or shortens the flashback window, whichever holds more. A small newest
- * entry stays until writes are refused. Thread-safe.
+ * purges the oldest entries or shortens the flashback window, whichever holds more. The latest
+ * statement's small entries stay until writes are refused. Thread-safe.
  */
 @NullMarked
 public final class RetentionJob implements AutoCloseable {
@@ -158,16 +159,33 @@ public final class RetentionJob implements AutoCloseable {
         .collect(Collectors.toSet());
   }
 
-  /** Oldest first. It omits those of the latest statement if purging them would gain little. */
+  /**
+   * Oldest first. The tables of the latest statement are equally new, so the largest comes first,
+   * and the smallest are omitted if purging them would gain little.
+   */
   private List<Deletion> evictable(SpareSpace.Reading space) {
-    if (deletions.isEmpty() || space.refusesWrites()) {
+    if (deletions.isEmpty()) {
       return deletions;
     }
     long latest = Math.min(bin.latestStatementMicros(), deletions.getLast().origin().micros());
-    List<Deletion> older =
-        deletions.stream().filter(each -> each.origin().micros() < latest).toList();
-    long latestBytes = binBytes() - older.stream().mapToLong(Deletion::bytes).sum();
-    return latestBytes <= Math.max(SMALL_BYTES, space.usedBytes() / 100) ? older : deletions;
+    List<Deletion> order =
+        new ArrayList<>(
+            deletions.stream().filter(each -> each.origin().micros() < latest).toList());
+    List<Deletion> newest =
+        deletions.stream()
+            .skip(order.size())
+            .flatMap(Deletion::byTable)
+            .sorted(Comparator.comparingLong(Deletion::bytes).reversed())
+            .toList();
+    long allowance = Math.max(SMALL_BYTES, space.usedBytes() / 100);
+    long left = newest.stream().mapToLong(Deletion::bytes).sum();
+    for (Deletion each : newest) {
+      if (left > allowance || space.refusesWrites()) {
+        order.add(each);
+        left -= each.bytes();
+      }
+    }
+    return order;
   }
 
   private boolean evict(List<Deletion> candidates, long bytes) {
@@ -176,9 +194,9 @@ public final class RetentionJob implements AutoCloseable {
       LOG.warn(
           "storage is almost full: purged {} from the recycle bin",
           new ObjectName(each.origin().schema(), each.origin().table()));
-      evictions.addAndGet(each.entries().size());
       each.fileBytes().forEach(pending::fileDropped);
     }
+    evictions.addAndGet(entriesOf(purged).size());
     return !purged.isEmpty();
   }
 
@@ -216,10 +234,14 @@ public final class RetentionJob implements AutoCloseable {
                 }
               }
               if (!locked.isEmpty()) {
-                bin.purge(locked.stream().flatMap(each -> each.entries().stream()).toList(), 0);
+                bin.purge(entriesOf(locked), 0);
               }
             }));
     return locked;
+  }
+
+  private static List<BinEntry> entriesOf(List<Deletion> deletions) {
+    return deletions.stream().flatMap(each -> each.entries().stream()).distinct().toList();
   }
 
   /** A restore or FLUSH TABLES WITH READ LOCK postpones the work to a later round. */

@@ -168,15 +168,44 @@ final class RetentionJobTest {
   @Test
   void largeNewestEntryGivesWayOnlyAfterTheOthers() {
     createAndDrop("a");
-    while (engine.tableFiles().stream()
-        .noneMatch(file -> file.table().table().equals(TABLE) && file.bytes() > 2 << 20)) {
-      insertRows(1000);
-    }
+    growPastTheAllowance();
     assertThat(drop(TABLE)).isEqualTo(RecycleBin.Outcome.KEPT);
     spareOnDisks(-1);
     assertThat(binAfterRound(now)).containsExactly(TABLE);
     spareOnDisks(-1L << 40);
     assertThat(binAfterRound(now)).isEmpty();
+  }
+
+  @Test
+  void largestTableOfTheNewestStatementGivesWayFirst() {
+    growPastTheAllowance();
+    List.of("a", "b").forEach(name -> engine.createTable(Fixture.table(name)));
+    drop("a", TABLE, "b");
+    spareOnDisks(-1);
+    assertThat(binAfterRound(now)).containsExactly("a", "b");
+    spareOnDisks(-1L << 40);
+    assertThat(binAfterRound(now)).containsExactly("a", "b");
+  }
+
+  @Test
+  void smallTablesOfADroppedSchemaStayWithinTheAllowance() {
+    growPastTheAllowance();
+    IntStream.range(0, 40).forEach(i -> engine.createTable(Fixture.table("s" + i)));
+    engine.dropSchema(SCHEMA, 1);
+    spareOnDisks(-1L << 40);
+    List<String> kept = binAfterRound(now);
+    assertThat(kept).as("neither the large table nor the schema").allMatch(t -> t.startsWith("s"));
+    long bytes = engine.recycleBin().bytes(BinEntry.all(engine.catalog()).getFirst());
+    assertThat(kept).hasSize((int) ((1 << 20) / bytes));
+    assertThat(engine.status().counters())
+        .containsEntry("Polarj_recycle_evictions", 42L - kept.size());
+  }
+
+  private void growPastTheAllowance() {
+    while (engine.tableFiles().stream()
+        .noneMatch(file -> file.table().table().equals(TABLE) && file.bytes() > 2 << 20)) {
+      insertRows(1000);
+    }
   }
 
   private RecycleBin.Outcome drop(String... names) {
