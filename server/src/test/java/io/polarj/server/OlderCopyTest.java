@@ -48,10 +48,15 @@ class OlderCopyTest {
     assertThat(tool(root.resolve("plain"), "restore", "--from", older).done().out())
         .contains("the target reaches", "has no record");
 
+    Path never = root.resolve("never");
+    assertThat(tool(never, "restore", "--from", older, "--until", "1").err())
+        .contains("Nothing was restored into " + never, "would start an empty database");
+    assertThat(never).doesNotExist();
+
     Path restored = Files.createDirectory(root.resolve("restored"));
     copy(data.resolve(ClusterRecord.DIRECTORY), restored.resolve(ClusterRecord.DIRECTORY));
     String refusal = tool(restored, "restore", "--from", older).err();
-    assertThat(refusal).contains("ends early");
+    assertThat(refusal).contains("ends early", "Nothing was restored");
     String end = refusal.replaceFirst("(?s).*--until (\\d+).*", "$1");
     assertThat(tool(restored, "restore", "--from", older, "--until", end).done().out())
         .contains("restored to LSN " + end, "warning: the target ends early");

@@ -162,6 +162,16 @@ public final class RestoredDatabase {
     }
   }
 
+  /** What a failed restore has left in the directory. */
+  public String describeFailure() {
+    if (files.unfinished()) {
+      return "The restore into %s did not finish, and `polarj up` refuses that directory until one has."
+          .formatted(data);
+    }
+    return "Nothing was restored into %s.".formatted(data)
+        + (Files.notExists(data) ? " `polarj up` would start an empty database there." : "");
+  }
+
   /** Whether files await their import. Refuses a failed restore, which would start out empty. */
   public boolean pending() {
     if (files.unfinished()) {

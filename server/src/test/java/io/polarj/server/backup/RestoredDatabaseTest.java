@@ -24,6 +24,7 @@ class RestoredDatabaseTest {
       StoredDatabase.create(files, EngineConfig.small()).close();
     }
     assertThatThrownBy(restored::pending).hasMessageContaining("did not finish");
+    assertThat(restored.describeFailure()).contains("`polarj up` refuses");
 
     new RestoredFiles(data).finish();
     assertThat(restored.pending()).isTrue();

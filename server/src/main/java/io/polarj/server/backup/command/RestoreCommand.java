@@ -6,6 +6,7 @@ import io.polarj.backup.restore.RestorePlan;
 import io.polarj.backup.restore.RestorePoint;
 import io.polarj.engine.replay.LogSummary;
 import io.polarj.server.backup.RestoredDatabase;
+import io.polarj.server.config.ConfigurationException;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
@@ -62,9 +63,19 @@ public final class RestoreCommand implements Runnable {
 
   @Override
   public void run() {
+    RestoredDatabase database = new RestoredDatabase(target.data());
+    try {
+      restore(database);
+    } catch (StartException e) {
+      throw e instanceof ConfigurationException
+          ? e
+          : new StartException(e.getMessage() + "\n" + database.describeFailure(), e);
+    }
+  }
+
+  private void restore(RestoredDatabase database) {
     RestorePoint point = until == null ? new RestorePoint.Latest() : parse(until);
     target.run(repository -> {
-      RestoredDatabase database = new RestoredDatabase(target.data());
       database.requireUnused();
       Reach reach = Reach.read(repository, new ClusterRecord(target.data()), System.out::println);
       boolean backupAlone = backup != null && until == null && timeline == null;
