@@ -144,11 +144,13 @@ public final class BackupWriter {
               contentsBlock,
               coldObjects);
       lock.renew();
+      Catalog catalog = new Catalog(repository);
+      catalog.update(); // A manifest without a catalog would show an incomplete target.
       repository.write(manifest, level);
       if (options.init()) {
-        new Catalog(repository).rebuild();
+        catalog.rebuild();
       } else {
-        new Catalog(repository).update();
+        catalog.update();
       }
       return manifest;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.polarj.backup.archive.Inventory;
 import io.polarj.backup.archive.Reach;
 import io.polarj.backup.archive.RedoArchive;
@@ -235,23 +236,52 @@ class BackupTest {
   }
 
   @Test
-  void aTargetWithoutACatalogWarnsAndStillNeedsAHeadForItsRedo() throws IOException {
+  void aLostCatalogIsAnErrorUntilTheNextBackup() throws IOException {
+    database.backUp(repository);
+    database.insert(1, 1);
+    database.archive(repository, AMPLE).catchUp();
+    Directories.delete(target.resolve("redo"));
+    Directories.delete(target.resolve("timelines"));
+    Files.delete(target.resolve(TargetFiles.CATALOG));
+    Files.delete(target.resolve(TargetFiles.CATALOG_FLAG));
+    assertRefused(TargetFiles.CATALOG);
+    assertThat(findings()).singleElement().asString().contains("0.4", "`polarj backup create`");
+
+    database.backUp(repository);
+    assertThat(findings()).isEmpty();
+    assertThat(description()).anyMatch(line -> line.endsWith("is intact"));
+  }
+
+  @Test
+  void theParserOfOlderReleasesIgnoresTheMarkOfAManifest() throws IOException {
+    Manifest backup = database.backUp(repository);
+    assertThat(repository.hasCatalogMark(backup.key())).isTrue();
+    assertThat(new ObjectMapper().readValue(repository.read(backup.key()), Manifest.class))
+        .isEqualTo(backup);
+  }
+
+  @Test
+  void aTargetOfAnOlderReleaseIsNotCalledIntactAndStillNeedsAHeadForItsRedo() throws IOException {
     database.archive(repository, AMPLE).catchUp();
     Manifest backup = database.backUp(repository);
     database.insert(1, 1);
     database.archive(repository, AMPLE).catchUp();
     Files.delete(target.resolve(TargetFiles.CATALOG));
     Files.delete(target.resolve(TargetFiles.CATALOG_FLAG));
+    repository.writeJson(backup.key(), backup); // Without the mark.
     assertThat(findings()).isEmpty();
     assertThat(ids(LATEST)).containsExactly(1L);
-    assertThat(description()).anyMatch(line -> line.matches("warning: .* no complete catalog.*"));
+    assertThat(String.join("\n", description()))
+        .contains("present are undamaged", "complete cannot be known", "the target reaches")
+        .doesNotContain("intact");
 
     Directories.delete(target.resolve("timelines"));
     for (Segment segment : Segment.list(repository).reversed()) {
       assertRefused("timelines/");
       repository.store().delete(segment.key());
     }
-    assertThat(description().getFirst()).contains("LSN " + backup.endLsn(), "no redo after");
+    assertThat(String.join("\n", description()))
+        .contains("(LSN " + backup.endLsn() + "), and has no redo after");
   }
 
   @Test
@@ -291,8 +321,7 @@ class BackupTest {
   }
 
   private List<String> description() throws IOException {
-    Inventory inventory = new Inventory(repository);
-    return new Reach(inventory, List.of()).describe(inventory.leaves().getLast());
+    return new Reach(new Inventory(repository), List.of()).describeVerified();
   }
 
   @Test

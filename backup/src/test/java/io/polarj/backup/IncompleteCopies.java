@@ -1,6 +1,7 @@
 package io.polarj.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.polarj.backup.archive.ClusterRecord;
 import io.polarj.backup.archive.Inventory;
@@ -60,11 +61,16 @@ final class IncompleteCopies {
   void checkOne() throws IOException {
     String name = files.anyName(random);
     TargetFiles.Order order = anyOrder();
-    switch (random.nextInt(6)) {
+    switch (random.nextInt(7)) {
       case 0, 1 -> check("deleted " + TargetFiles.kindOf(name), name, files.without(name));
       case 2 ->
           check("truncated " + TargetFiles.kindOf(name), name, files.withTruncated(name, random));
       case 3 -> check("deleted directory", name, files.without(name.replaceFirst("/[^/]*$", "/")));
+      case 4 ->
+          check(
+              "deleted with the catalog",
+              name,
+              files.without(name).without(TargetFiles.CATALOG).without(TargetFiles.CATALOG_FLAG));
       default ->
           check("copy " + order, name, files.copiedOver(TargetFiles.none(), order, name, random));
     }
@@ -76,23 +82,24 @@ final class IncompleteCopies {
     Path directory = write(copy);
     Repository repository = mounts.repository(directory.toString());
     TargetFiles lost = files.notIn(copy);
-    boolean knowsCatalog = copy.has(TargetFiles.CATALOG) || copy.has(TargetFiles.CATALOG_FLAG);
     if (verifies(repository)) {
-      if (knowsCatalog) {
-        assertThat(lost.kinds()).doesNotContainAnyElementsOf(ESSENTIAL_KINDS);
-        if (lost.kinds().contains("blocks") || lost.kinds().contains("redo")) {
-          checkEverythingRestores(new Inventory(repository));
-        }
-      } else {
-        assertThat(warnings(new Reach(new Inventory(repository), List.of()))).isNotEmpty();
+      assertThat(lost.kinds()).doesNotContainAnyElementsOf(ESSENTIAL_KINDS);
+      if (lost.kinds().contains("blocks") || lost.kinds().contains("redo")) {
+        checkEverythingRestores(new Inventory(repository));
       }
+      assertThat(new Reach(new Inventory(repository), List.of()).describeVerified())
+          .filteredOn(line -> line.contains("intact"))
+          .hasSize(copy.has(TargetFiles.CATALOG_FLAG) ? original.backups().size() : 0);
     } else if (verifies(original.repository())) {
       assertThat(lost.kinds())
           .as("the reason for a refusal")
           .anyMatch(kind -> !kind.equals("stray"));
     }
     checkLatest(repository, List.of());
-    if (knowsCatalog && prunes(repository)) {
+    if (!copy.has(TargetFiles.CATALOG)) {
+      assertThatIOException().isThrownBy(() -> planLatest(new Inventory(repository)));
+    }
+    if (prunes(repository)) {
       count.accept("prune of an incomplete copy");
       lost.writeTo(directory);
       assertThat(keptByPrune().notIn(TargetFiles.read(directory)).kinds())

@@ -20,10 +20,12 @@ import org.slf4j.LoggerFactory;
  * Without it, a target that has lost one of them looks like a complete, smaller target.
  *
  * <p>An object is listed after it is written, and unlisted before it is deleted. A <i>flag</i>
- * object, written once, shows that the target has a catalog, so a lost catalog is detected too.
+ * object, written once, and a mark in each manifest show that the target has a catalog, so a lost
+ * catalog is detected too.
  *
- * <p>Both are stored under the names of blocks. A prune of a release up to 0.4, which does not
- * update the catalog, therefore deletes them as unused instead of leaving a stale list.
+ * <p>The catalog and the flag are stored under the names of blocks. A prune of a release up to 0.4,
+ * which does not update the catalog, therefore deletes them as unused instead of leaving a stale
+ * list.
  *
  * <p>The archiver updates the catalog without the target's lock. An entry that such a race loses
  * returns with the next update.
@@ -81,8 +83,9 @@ public final class Catalog {
   Comparison compare() throws IOException {
     try {
       boolean flagged = repository.find(FLAG_KEY).isPresent();
+      boolean expected = flagged || hasMarkedManifest();
       Optional<NavigableSet<String>> listed = read();
-      if (listed.isEmpty() && flagged) {
+      if (listed.isEmpty() && expected) {
         throw new DamagedObjectException(repository, KEY, "is missing");
       }
       NavigableSet<String> lost = listed.orElseGet(TreeSet::new);
@@ -93,9 +96,20 @@ public final class Catalog {
       return new Comparison(flagged, Optional.empty(), List.copyOf(lost));
     } catch (DamagedObjectException e) {
       String damage =
-          e.getMessage() + "; it is part of the target's catalog, which the next backup rewrites";
+          e.getMessage()
+              + "; it is part of the target's catalog, so other objects may be missing too. Copy the target again."
+              + " If release 0.4 or older has pruned it after a rollback, run `polarj backup create`, which rewrites the catalog";
       return new Comparison(false, Optional.of(damage), List.of());
     }
+  }
+
+  private boolean hasMarkedManifest() throws IOException {
+    for (String key : Manifest.keys(repository).reversed()) {
+      if (repository.hasCatalogMark(key)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private NavigableSet<String> present() throws IOException {

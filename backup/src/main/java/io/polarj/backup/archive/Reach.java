@@ -37,6 +37,20 @@ public record Reach(Inventory inventory, List<ClusterRecord.Entry> recorded) {
         .toList();
   }
 
+  /** The report on a target in which a verification has found no damage. */
+  public List<String> describeVerified() throws IOException {
+    List<String> lines = new ArrayList<>();
+    if (inventory.hasCatalog()) {
+      inventory.backups().forEach(backup -> lines.add("backup " + backup.id() + " is intact"));
+    } else {
+      inventory.backups().forEach(backup -> lines.add("backup " + backup.id() + " is undamaged"));
+      lines.add("the objects that are present are undamaged");
+    }
+    lines.addAll(describe(inventory.leaves().getLast()));
+    shortfalls().forEach(shortfall -> lines.add("warning: " + shortfall));
+    return lines;
+  }
+
   /** States where a history ends, and whether that is known to be its true end. */
   public List<String> describe(TimelineHead history) throws IOException {
     List<String> lines = new ArrayList<>();
@@ -58,7 +72,7 @@ public record Reach(Inventory inventory, List<ClusterRecord.Entry> recorded) {
     }
     if (!inventory.hasCatalog()) {
       lines.add(
-          "warning: the target has no complete catalog, so a missing backup or timeline may go unnoticed. It was written by a release up to 0.4, or is an incomplete copy");
+          "warning: the target has no complete catalog, so whether it is complete cannot be known: a backup or a timeline may be missing. It was written by a release up to 0.4, or is an incomplete copy");
     }
     if (inventory.hasRedoPastHead(history)) {
       lines.add(

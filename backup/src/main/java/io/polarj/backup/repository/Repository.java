@@ -1,5 +1,7 @@
 package io.polarj.backup.repository;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.luben.zstd.Zstd;
@@ -30,6 +32,12 @@ public final class Repository {
    * would prune its blocks, and refuse this format.
    */
   private static final byte[] MANIFEST_MAGIC = {'P', 'J', 'B', 2};
+
+  /**
+   * Follows the JSON of a manifest whose target had a catalog. Releases up to 0.4 refuse an unknown
+   * field, but do not read past the first value.
+   */
+  private static final String CATALOG_MARK = "\n{\"catalog\":true}";
 
   private static final Pattern BLOCK_KEY = Pattern.compile(BLOCKS + "(..)/(?=\\1)([0-9a-f]{64})");
 
@@ -137,8 +145,21 @@ public final class Repository {
     return write(key, MAGIC, content);
   }
 
+  /** The target must already have a catalog. */
   public void write(Manifest backup, FormatLevel level) throws IOException {
-    write(backup.key(), level.atLeast(FormatLevel.V0_4) ? MANIFEST_MAGIC : MAGIC, toJson(backup));
+    write(
+        backup.key(),
+        level.atLeast(FormatLevel.V0_4) ? MANIFEST_MAGIC : MAGIC,
+        (JSON.writeValueAsString(backup) + CATALOG_MARK).getBytes(UTF_8));
+  }
+
+  /** Whether a manifest shows that the target had a catalog. False if it is missing or damaged. */
+  public boolean hasCatalogMark(String manifestKey) throws IOException {
+    try {
+      return new String(read(manifestKey), UTF_8).endsWith(CATALOG_MARK);
+    } catch (DamagedObjectException _) {
+      return false;
+    }
   }
 
   private int write(String key, byte[] magic, byte[] content) throws IOException {

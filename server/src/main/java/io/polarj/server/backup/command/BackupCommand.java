@@ -205,11 +205,7 @@ public final class BackupCommand {
       }
       printWindows(inventory);
       requireNone(findings);
-      inventory
-          .backups()
-          .forEach(backup -> System.out.println("backup " + backup.id() + " is intact"));
-      reach.describe(inventory.leaves().getLast()).forEach(System.out::println);
-      reach.shortfalls().forEach(shortfall -> System.out.println("warning: " + shortfall));
+      reach.describeVerified().forEach(System.out::println);
     });
   }
 
