@@ -1,5 +1,6 @@
 package io.polarj.sql.audit;
 
+import io.polarj.sql.audit.Footprint.SecretColumns;
 import io.polarj.sql.audit.Redaction.Mask;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
@@ -8,7 +9,6 @@ import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.metadata.program.Routine;
 import io.polarj.sql.metadata.program.RoutineKind;
 import io.polarj.sql.parse.ast.AccountCommand;
-import io.polarj.sql.parse.ast.MySqlInsert;
 import io.polarj.sql.parse.ast.NamedCommand;
 import io.polarj.sql.parse.ast.Outline;
 import io.polarj.sql.parse.ast.ProgramCommand;
@@ -53,8 +53,8 @@ public final class AuditedStatement {
 
   private @Nullable String action;
   private @Nullable Routine procedure;
-  private boolean builtIn;
-  private boolean storesSecrets;
+  private @Nullable List<String> builtInArguments;
+  private SecretColumns secretColumns = SecretColumns.NONE;
   private boolean secret;
 
   /** A statement of the class QUERY that has no syntax tree. */
@@ -118,7 +118,9 @@ public final class AuditedStatement {
       action = footprint.action();
     }
     resolved.addAll(footprint.objects());
-    storesSecrets |= footprint.storesSecrets();
+    if (footprint.secretColumns().compareTo(secretColumns) > 0) {
+      secretColumns = footprint.secretColumns();
+    }
   }
 
   public void calls(Routine routine) {
@@ -129,10 +131,9 @@ public final class AuditedStatement {
     }
   }
 
-  /** The arguments of a built-in procedure name objects. */
+  /** The arguments of a built-in procedure name objects, if it accepts them. */
   public void callsBuiltIn(List<String> arguments) {
-    builtIn = true;
-    arguments.forEach(argument -> resolved.add(Footprint.object("name", argument)));
+    builtInArguments = arguments;
   }
 
   /** Any of its values may be a password. */
@@ -143,6 +144,9 @@ public final class AuditedStatement {
   /** Adds the action, the objects and, if {@code withText}, the text and the parameters. */
   public void describe(
       JsonLine line, AccountName self, @Nullable SqlException error, boolean withText) {
+    if (builtInArguments != null && error == null) {
+      builtInArguments.forEach(argument -> resolved.add(Footprint.object("name", argument)));
+    }
     Set<String> objects = objects(self);
     line.put("action", action == null ? "UNKNOWN" : action);
     if (!objects.isEmpty()) {
@@ -187,31 +191,36 @@ public final class AuditedStatement {
     if (secret || (inserts && objects.contains(USER_TABLE)) || passesSecrets(failed)) {
       return Mask.ALL;
     }
-    if (inserts && (storesSecrets || fillsUnknownColumns())) {
-      return Mask.ROWS;
+    if (tree instanceof ProgramDdl
+        || (tree instanceof ProgramCommand.Call && builtInArguments == null)) {
+      return Mask.STRINGS;
     }
-    if (!Secrets.mayOccurIn(sql, database)) {
+    if (secretColumns(failed) == SecretColumns.NONE && !Secrets.mayOccurIn(sql, lexer, database)) {
       return null;
     }
     return switch (tree) {
       case AccountCommand _ -> failed ? Mask.STRINGS : Mask.PASSWORDS;
-      case ProgramDdl _ -> Mask.STRINGS;
       case Statement.Ddl _ -> Mask.SECRET_STRINGS;
       case null, default -> Mask.SECRETS;
     };
   }
 
-  private boolean fillsUnknownColumns() {
-    return binding instanceof Statement.Dml dml
-        && dml.node() instanceof MySqlInsert insert
-        && insert.getTargetColumnList() == null;
+  /** If it has failed without a plan, any of its columns may stand for a secret one. */
+  private SecretColumns secretColumns(boolean failed) {
+    boolean unplanned =
+        binding instanceof Statement.Query
+            || binding instanceof Statement.Dml
+            || binding instanceof Statement.Explain;
+    return failed && unplanned ? SecretColumns.UNNAMED : secretColumns;
   }
 
-  /** Its values are kept only if the code that receives them is known, and has no use for one. */
+  /** Whether even its numbers may be secrets of the code that receives them. */
   private boolean passesSecrets(boolean failed) {
     return switch (tree) {
       case ProgramCommand.Call _ ->
-          !builtIn && (failed || procedure == null || Secrets.mayBePassedTo(procedure));
+          failed
+              || (builtInArguments == null
+                  && (procedure == null || Secrets.mayBePassedTo(procedure)));
       case NamedCommand.Prepare prepare ->
           failed
               || prepare.source().contains("'")
@@ -225,7 +234,8 @@ public final class AuditedStatement {
     Redaction redaction =
         mask == null && sql.length() <= Redaction.MAX_LENGTH
             ? null
-            : new Redaction(sql, lexer, mask == null ? Mask.SECRETS : mask, failed);
+            : new Redaction(
+                sql, lexer, mask == null ? Mask.SECRETS : mask, secretColumns(failed), failed);
     line.put("statement", redaction == null ? sql.strip() : redaction.text());
     boolean redacted = redaction != null && redaction.redacted();
     boolean truncated = redaction != null && redaction.truncated();

@@ -16,17 +16,25 @@ import org.jspecify.annotations.Nullable;
  * executions have no syntax tree.
  *
  * @param objects each with its kind, as {@code table shop.orders}
- * @param storesSecrets whether it inserts into a secret column that its text does not name
  */
 @NullMarked
-public record Footprint(String action, List<String> objects, boolean storesSecrets) {
+public record Footprint(String action, List<String> objects, SecretColumns secretColumns) {
+  /** How a statement can reach columns with a secret name, in ascending order of risk. */
+  public enum SecretColumns {
+    NONE,
+    /** By their names, or with {@code *}. */
+    NAMED,
+    /** By their position, or by other names. */
+    UNNAMED
+  }
+
   /** Longer than the name of any object that can exist. */
   private static final int MAX_NAME_LENGTH = 320;
 
   private static final Pattern PLAIN_NAME = Pattern.compile("[\\w$]+");
 
   public static Footprint of(String action, String... objects) {
-    return new Footprint(action, List.of(objects), false);
+    return new Footprint(action, List.of(objects), SecretColumns.NONE);
   }
 
   /**
@@ -40,22 +48,38 @@ public record Footprint(String action, List<String> objects, boolean storesSecre
       List<TableName> views,
       List<TableDef> tables,
       @Nullable TableDef target) {
+    List<TableDef> all = Stream.concat(Stream.ofNullable(target), tables.stream()).toList();
     Stream<TableName> names =
-        Stream.concat(Stream.ofNullable(target), tables.stream())
-            .map(table -> new TableName(table.schema(), table.name()));
+        all.stream().map(table -> new TableName(table.schema(), table.name()));
+    SecretColumns secrets =
+        all.stream().anyMatch(Footprint::hasSecretColumn)
+            ? SecretColumns.NAMED
+            : SecretColumns.NONE;
+    if ((secrets == SecretColumns.NAMED && !views.isEmpty())
+        || (target != null && fillsSecrets(statement, target))) {
+      secrets = SecretColumns.UNNAMED;
+    }
     return new Footprint(
         Actions.of(statement),
         Stream.concat(names, views.stream())
             .map(name -> object("table", name.schema(), name.name()))
             .distinct()
             .toList(),
-        target != null
-            && statement instanceof Statement.Dml dml
-            && dml.node() instanceof MySqlInsert insert
-            && (Secrets.mentionedIn(target.name())
-                || (insert.getTargetColumnList() == null
-                    && target.columns().stream()
-                        .anyMatch(column -> Secrets.mentionedIn(column.name())))));
+        secrets);
+  }
+
+  private static boolean fillsSecrets(Statement statement, TableDef target) {
+    if (statement instanceof Statement.Explain explain) {
+      return fillsSecrets(explain.statement(), target);
+    }
+    return statement instanceof Statement.Dml dml
+        && dml.node() instanceof MySqlInsert insert
+        && (Secrets.mentionedIn(target.name())
+            || (insert.getTargetColumnList() == null && hasSecretColumn(target)));
+  }
+
+  private static boolean hasSecretColumn(TableDef table) {
+    return table.columns().stream().anyMatch(column -> Secrets.mentionedIn(column.name()));
   }
 
   /** An object with a qualified name. Null parts are left out. */

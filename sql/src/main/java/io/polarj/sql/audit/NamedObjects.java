@@ -1,5 +1,7 @@
 package io.polarj.sql.audit;
 
+import io.polarj.engine.schema.Constraint;
+import io.polarj.engine.schema.ForeignKey;
 import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.metadata.account.Resource;
 import io.polarj.sql.metadata.program.RoutineKind;
@@ -82,7 +84,10 @@ final class NamedObjects {
       case Statement.CreateDatabase create -> database(create.name());
       case Statement.AlterDatabase alter -> database(alter.name());
       case Statement.DropDatabase drop -> database(drop.name());
-      case Statement.CreateTable create -> table(create.name());
+      case Statement.CreateTable create -> {
+        table(create.name());
+        create.constraints().forEach(constraint -> parent(create.name(), constraint));
+      }
       case Statement.CreateTableLike create -> tables(List.of(create.name(), create.like()));
       case Statement.DropTable drop -> tables(drop.names());
       case Statement.Truncate truncate -> table(truncate.table());
@@ -98,13 +103,13 @@ final class NamedObjects {
           rename.renames().forEach(step -> tables(List.of(step.from(), step.to())));
       case Statement.AlterTable alter -> {
         table(alter.table());
-        alter.actions().forEach(this::alteration);
+        alter.actions().forEach(action -> alteration(alter.table(), action));
       }
     }
   }
 
   /** Other tables, and the parts that the table gains, changes or loses. */
-  private void alteration(Statement.AlterAction action) {
+  private void alteration(TableName table, Statement.AlterAction action) {
     switch (action) {
       case Statement.AlterAction.RenameTo rename -> table(rename.name());
       case Statement.AlterAction.PutColumn put -> {
@@ -113,6 +118,15 @@ final class NamedObjects {
       }
       case Statement.AlterAction.DropColumn drop -> part("column", drop.name());
       case Statement.AlterAction.RenameColumn rename -> part("column", rename.from());
+      case Statement.AlterAction.SetDefault set -> part("column", set.column());
+      case Statement.AlterAction.ColumnVisibility set -> part("column", set.column());
+      case Statement.AlterAction.RenameIndex rename -> part("index", rename.from());
+      case Statement.AlterAction.IndexVisibility set -> part("index", set.name());
+      case Statement.AlterAction.EnforceCheck set -> part("constraint", set.name());
+      case Statement.AlterAction.AddConstraint add -> {
+        part("constraint", add.constraint().name());
+        parent(table, add.constraint());
+      }
       case Statement.AlterAction.AddIndex add -> part("index", add.index().name());
       case Statement.AlterAction.DropIndex drop -> part("index", drop.name());
       case Statement.AlterAction.DropConstraint drop -> part("constraint", drop.name());
@@ -122,6 +136,13 @@ final class NamedObjects {
       case Statement.AlterAction.Partitions(PartitionAction.Truncate truncate) ->
           partitions(truncate.names());
       default -> {}
+    }
+  }
+
+  private void parent(TableName child, Constraint constraint) {
+    if (constraint instanceof ForeignKey key) {
+      String schema = key.parentSchema() == null ? child.schema() : key.parentSchema();
+      table(new TableName(schema, key.parentTable()));
     }
   }
 

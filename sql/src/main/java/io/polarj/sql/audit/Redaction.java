@@ -1,5 +1,6 @@
 package io.polarj.sql.audit;
 
+import io.polarj.sql.audit.Footprint.SecretColumns;
 import io.polarj.sql.lex.Keywords;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
@@ -29,12 +30,10 @@ final class Redaction {
   enum Mask {
     /** For a valid account statement, whose other strings are names. */
     PASSWORDS,
-    /** Those of the secret {@link Terms}. */
+    /** Those of the secret {@link Terms}, and all strings if those may not suffice. */
     SECRETS,
     /** The same, but no numbers, which are lengths in DDL. */
     SECRET_STRINGS,
-    /** As SECRETS, and the strings in the rows of an INSERT. */
-    ROWS,
     STRINGS,
     ALL
   }
@@ -44,25 +43,31 @@ final class Redaction {
 
   private final Mask mask;
   private final List<Token> parameters = new ArrayList<>();
+  private final boolean indirect;
   private final String text;
   private boolean redacted;
   private boolean truncated;
 
   /** In a statement that has {@code failed}, a name in a value's place may be a misquoted value. */
-  Redaction(String sql, LexerOptions options, Mask mask, boolean failed) {
+  Redaction(String sql, LexerOptions options, Mask mask, SecretColumns columns, boolean failed) {
     this.mask = mask;
+    Terms terms = new Terms(sql);
+    List<Token> tokens = scan(sql, new Lexer(sql, options), terms, columns);
+    indirect = columns == SecretColumns.UNNAMED || terms.indirect();
     StringBuilder kept = new StringBuilder();
     boolean inValues = false;
-    for (Token token : scan(sql, new Lexer(sql, options))) {
+    boolean afterEquals = false;
+    for (Token token : tokens) {
       boolean hidden =
           switch (token.kind) {
-            case STRING, BYTES -> hides(token, false);
-            case INTEGER, DECIMAL, DOUBLE -> hides(token, true);
+            case STRING, BYTES -> hidesValue(token, false);
+            case INTEGER, DECIMAL, DOUBLE -> hidesValue(token, true);
             case WORD, QUOTED_IDENTIFIER ->
-                failed && inValues && isName(token) && hides(token, false);
+                failed && inValues && isName(token) && hidesName(token, afterEquals);
             default -> false;
           };
-      inValues |= token.text.equals("(") || token.text.endsWith("=");
+      afterEquals = token.text.endsWith("=");
+      inValues |= afterEquals || token.text.equals("(");
       if (token.kind == TokenKind.PARAMETER) {
         parameters.add(token);
       }
@@ -72,9 +77,8 @@ final class Redaction {
     text = kept.toString();
   }
 
-  private List<Token> scan(String sql, Lexer lexer) {
+  private List<Token> scan(String sql, Lexer lexer, Terms terms, SecretColumns columns) {
     int maxTokenLength = sql.length() > MAX_LENGTH ? MAX_TOKEN_LENGTH : MAX_LENGTH;
-    Terms terms = new Terms(sql, mask == Mask.ROWS);
     List<Token> tokens = new ArrayList<>();
     String previous = "";
     int previousEnd = 0;
@@ -93,9 +97,9 @@ final class Redaction {
     truncated |= more;
     boolean secretFollows = false;
     for (; more && !secretFollows; more = advance(lexer)) {
-      secretFollows = Secrets.mentionedIn(sql, lexer.start(), lexer.end());
+      secretFollows = terms.skip(lexer);
     }
-    terms.finish(secretFollows);
+    terms.finish(secretFollows, columns != SecretColumns.NONE);
     return tokens;
   }
 
@@ -103,12 +107,20 @@ final class Redaction {
     return !Keywords.reserved(word.text.toUpperCase(Locale.ROOT));
   }
 
+  private boolean hidesValue(Token value, boolean number) {
+    return hides(value, number) || (!number && indirect && mask != Mask.PASSWORDS);
+  }
+
+  private boolean hidesName(Token name, boolean afterEquals) {
+    return (afterEquals || name.term.inRow()) ? hidesValue(name, false) : hides(name, false);
+  }
+
   private boolean hides(Token value, boolean number) {
     Terms.Term term = value.term;
     return switch (mask) {
       case PASSWORDS -> !number && value.afterPasswordWord;
       case SECRETS -> term.secret() || (!number && term.assignsVariable());
-      case SECRET_STRINGS, ROWS -> !number && (term.secret() || term.assignsVariable());
+      case SECRET_STRINGS -> !number && (term.secret() || term.assignsVariable());
       case STRINGS -> !number;
       case ALL -> true;
     };
@@ -116,7 +128,7 @@ final class Redaction {
 
   /** A parameter beyond the cut is hidden, since nothing is known about its place. */
   boolean hidesParameter(int index, @Nullable Object value) {
-    return index >= parameters.size() || hides(parameters.get(index), value instanceof Number);
+    return index >= parameters.size() || hidesValue(parameters.get(index), value instanceof Number);
   }
 
   String text() {
@@ -159,7 +171,7 @@ final class Redaction {
   }
 
   /** An unterminated string or comment ends the text. */
-  private static boolean advance(Lexer lexer) {
+  static boolean advance(Lexer lexer) {
     try {
       return lexer.advance() != TokenKind.END;
     } catch (UnterminatedException _) {

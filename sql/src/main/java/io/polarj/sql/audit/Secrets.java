@@ -1,5 +1,6 @@
 package io.polarj.sql.audit;
 
+import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.StatementKind;
 import io.polarj.sql.metadata.program.Routine;
@@ -20,6 +21,8 @@ public final class Secrets {
 
   private static final Pattern ESCAPE_FROM_ROUTINE =
       Pattern.compile("(?i)@|\\b(call|prepare|execute|mysql)\\b");
+
+  private static final Pattern INTO = Pattern.compile("(?i)into");
 
   private Secrets() {}
 
@@ -45,6 +48,28 @@ public final class Secrets {
 
   /** False only if a valid statement can be logged as it is. */
   public static boolean mayOccurIn(String sql, @Nullable String database) {
+    return mayOccurIn(sql, LexerOptions.DEFAULT, database);
+  }
+
+  static boolean mayOccurIn(String sql, LexerOptions options, @Nullable String database) {
+    return isSuggestedBy(sql, database) || passesValuesOn(sql, options);
+  }
+
+  /** Whether it has SELECT ... INTO, or calls a stored function. */
+  private static boolean passesValuesOn(String sql, LexerOptions options) {
+    if (sql.indexOf('(') < 0 && !INTO.matcher(sql).find()) {
+      return false;
+    }
+    StoredCalls calls = new StoredCalls(sql);
+    for (Lexer lexer = new Lexer(sql, options); Redaction.advance(lexer); ) {
+      if (calls.add(lexer) || (calls.inExpressions() && lexer.isWord("INTO"))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean isSuggestedBy(String sql, @Nullable String database) {
     return switch (StatementKind.of(sql, LexerOptions.DEFAULT)) {
       case CALL, SET, PREPARE -> true;
       case SELECT, UPDATE, DELETE -> mentionedIn(sql) || sql.contains(":=");
@@ -52,7 +77,7 @@ public final class Secrets {
     };
   }
 
-  /** Whether an argument may become a secret, on any path through the routine. */
+  /** Whether the routine's own text suggests that even a number may become a secret. */
   static boolean mayBePassedTo(Routine routine) {
     Routine.Source source = routine.source();
     return mentionedIn(routine.name())

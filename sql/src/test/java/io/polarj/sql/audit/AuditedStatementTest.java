@@ -3,6 +3,7 @@ package io.polarj.sql.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.polarj.sql.bind.validate.BuiltInFunctions;
 import io.polarj.sql.corpus.Corpus;
 import io.polarj.sql.corpus.Example;
 import io.polarj.sql.error.SqlException;
@@ -12,7 +13,9 @@ import io.polarj.sql.parse.ParserOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +48,14 @@ final class AuditedStatementTest {
       }
     }
     assertThat(valid).isPositive();
+  }
+
+  @Test
+  void theBuiltInNamesAreThoseOfTheFunctionLibrary() {
+    Set<String> names = new HashSet<>(BuiltInFunctions.scalar());
+    names.addAll(BuiltInFunctions.aggregate());
+    names.addAll(BuiltInFunctions.window());
+    assertThat(BuiltInNames.FUNCTIONS).containsExactlyInAnyOrderElementsOf(names);
   }
 
   private static List<MySqlParser.Parsed> parse(String sql) {

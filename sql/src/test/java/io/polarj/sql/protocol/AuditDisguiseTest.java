@@ -83,9 +83,36 @@ final class AuditDisguiseTest {
               "account app@%",
               "table test.pay",
               "privilege DELETE"),
+          new Meaning("SELECT 70707 , 'qzx' INTO @a , @b", "SELECT"),
+          new Meaning(
+              "ALTER TABLE ~users ALTER COLUMN ~password SET DEFAULT 'qzx'",
+              "ALTER TABLE",
+              "table test.users",
+              "column password"),
+          new Meaning(
+              "ALTER TABLE ~a ADD FOREIGN KEY ( id ) REFERENCES ~users ( id )",
+              "ALTER TABLE",
+              "table test.a",
+              "table test.users"),
+          new Meaning(
+              "UPDATE ~users JOIN ( SELECT 70707 id , 'qzx' p ) d USING ( id ) SET password = d . p",
+              "UPDATE",
+              "table test.users"),
+          new Meaning(
+              "UPDATE ~renamed SET p = 'qzx' WHERE id = 70707",
+              "UPDATE",
+              "table test.users",
+              "table test.renamed"),
+          new Meaning("SELECT ~login ( 'qzx' ) , 70707", "SELECT", "function test.login"),
+          new Meaning("CALL ~store ( 70707 , 'qzx' )", "CALL", "procedure test.store"),
+          new Meaning("CALL ~relay ( 'qzx' )", "CALL", "procedure test.relay"),
+          new Meaning(
+              "CALL ~dbms_recycle . ~restore_table ( 'qzx' , 1 )",
+              "CALL",
+              "procedure dbms_recycle.restore_table"),
           new Meaning("CALL ~keep ( 70707 )", "CALL", "procedure test.keep"),
           new Meaning("CALL ~enrol ( 0 , 'qzx' )", "CALL", "procedure test.enrol"),
-          new Meaning("CALL ~enrol ( 1 , 'table qzx' )", "CALL", "procedure test.enrol"),
+          new Meaning("CALL ~enrol ( 1 , 'table\tqzx' )", "CALL", "procedure test.enrol"),
           new Meaning("CALL ~enrol ( 'qzx' )", "CALL", "procedure test.enrol"),
           new Meaning("CALL ~missing ( 'qzx' )", "CALL", "procedure test.missing"));
 
@@ -126,9 +153,15 @@ final class AuditDisguiseTest {
     fixture = ServerFixture.start(directory);
     try (RawClient root = RawClient.connect(fixture.port())) {
       root.run("CREATE TABLE pay (id INT PRIMARY KEY)");
-      root.run("CREATE TABLE users (id INT PRIMARY KEY, password TEXT)");
+      root.run("CREATE TABLE users (id INT PRIMARY KEY, password VARCHAR(99))");
       root.run("CREATE VIEW paid AS TABLE pay");
+      root.run("CREATE VIEW renamed AS SELECT id, password p FROM users");
+      root.run("CREATE TABLE staff (name TEXT, password TEXT)");
       root.run("CREATE USER app");
+      root.run(
+          "CREATE FUNCTION login(x TEXT) RETURNS INT RETURN EXISTS (SELECT 1 FROM staff WHERE password = x)");
+      root.run("CREATE PROCEDURE store(n INT, x TEXT) REPLACE users VALUES (n, x)");
+      root.run("CREATE PROCEDURE relay(x TEXT) DO login(x)");
       root.run("CREATE FUNCTION f() RETURNS INT RETURN 1");
       root.run("CREATE PROCEDURE keep(n INT) BEGIN END");
       root.run(
@@ -163,10 +196,6 @@ final class AuditDisguiseTest {
     send(node.root, sql, route);
 
     List<JsonNode> records = node.audit.flush();
-    // A definition does not resolve its body, and so cannot know the columns that an INSERT fills.
-    records.removeIf(record ->
-        meaning.action.equals("INSERT")
-            && record.get("action").asText().equals("CREATE PROCEDURE"));
     String context = "seed %d, %s, %s: %s".formatted(SEED, route, mode, brief(sql + records));
     assertThat(records.toString().contains("qzx")).as(context).isFalse();
     List<JsonNode> own =
@@ -191,7 +220,7 @@ final class AuditDisguiseTest {
 
   private String disguise(String template, String quote) {
     List<String> words = new ArrayList<>();
-    for (String word : template.split(" ")) {
+    for (String word : template.split(" ", -1)) {
       if (word.startsWith("~")) {
         String mark = pick(List.of("", "`", quote));
         words.add(mark + word.substring(1) + mark);
@@ -265,6 +294,99 @@ final class AuditDisguiseTest {
       node.root.run("WITH w AS (" + padding + ") DELETE FROM pay WHERE id = 7");
       assertThat(TestAudit.show(node.audit.flush(), "action", "objects", "truncated"))
           .containsExactly("DELETE [\"table test.pay\"] true");
+    }
+  }
+
+  @Test
+  void noIndirectionRevealsASecret() throws IOException {
+    List<String> sources =
+        List.of(
+            "(SELECT %s v) d",
+            "(SELECT %s) d (v)", "(VALUES ROW(%s)) d (v)", "(SELECT CONCAT(%s) AS v) d");
+    List<String> uses =
+        List.of(
+            "UPDATE staff, %s SET password = v",
+            "SELECT 7 FROM staff JOIN %s ON v = password",
+            "INSERT staff (password) SELECT v FROM %s",
+            "SELECT login(v) FROM %s",
+            "SELECT @x := v FROM %s",
+            "SELECT v FROM %s INTO @x",
+            "SELECT v FROM %s INTERSECT SELECT password FROM staff");
+    List<String> forms =
+        new ArrayList<>(
+            List.of(
+                "SELECT %s INTO @x",
+                "UPDATE staff SET name = %s, password = name",
+                "INSERT staff (name, password) VALUES (%s, name)",
+                "INSERT renamed (id, p) VALUES (9, %s)",
+                "EXPLAIN INSERT staff (name, password) VALUES ('', %s)",
+                "EXPLAIN INSERT staff VALUES ('', %s)",
+                "SELECT password p FROM staff HAVING p = %s",
+                "WITH c (n, p) AS (TABLE staff) SELECT 7 FROM c WHERE p = %s",
+                "SELECT ('ann', %s) IN (SELECT * FROM staff)",
+                "SELECT 7 FROM renamed WHERE p = %s",
+                "UPDATE renamed SET p = %s, missing = 1",
+                "SELECT test.login(%s) FROM pay WHERE 0",
+                "SELECT logn(%s)",
+                "SELECT test.concat(%s)",
+                "DO login(%s)",
+                "SHOW TABLES WHERE login(%s)",
+                "CREATE TABLE IF NOT EXISTS copied SELECT login(%s) n",
+                "CALL store(7, %s)",
+                "CALL relay(%s)",
+                "CALL dbms_recycle.purge_table(%s)"));
+    uses.forEach(use -> sources.forEach(source -> forms.add(use.formatted(source))));
+    try (AuditedNode node = new AuditedNode(fixture, "all", OnFailure.DROP, "SET @v = 'qzx'")) {
+      for (String form : forms) {
+        node.root.query(form.formatted("'qzx'"));
+        node.root.query(form.formatted("'qzx'"));
+        node.root.query("PREPARE s FROM \"" + form.formatted("?") + "\"");
+        node.root.query("EXECUTE s USING @v");
+        executeBinary(node.root, form.formatted("?"));
+        assertThat(node.audit.flush()).as(form).asString().doesNotContain("qzx", "UNKNOWN");
+      }
+    }
+  }
+
+  private static void executeBinary(RawClient client, String sql) throws IOException {
+    if (client.query("PREPARE s FROM \"" + sql + "\"").error() == 0) {
+      client.call(
+          RawClient.command(RawClient.EXECUTE)
+              .writeIntLE(client.prepare(sql))
+              .writeZero(6)
+              .writeByte(1)
+              .writeShortLE(253) // VAR_STRING
+              .writeBytes("\3qzx".getBytes(UTF_8)));
+    }
+  }
+
+  @Test
+  void stringsThatCannotReachASecretAreKept() throws IOException {
+    List<String> forms =
+        List.of(
+            "DELETE FROM staff WHERE name = 'ann' /* aes_ */",
+            "DELETE FROM staff WHERE name = 'ann' AND staff.password = SHA2('qzx', 256)",
+            "SELECT password FROM staff WHERE name = LOWER(TRIM('ann'))",
+            "SELECT * FROM staff WHERE name IN ('ann') ORDER BY 1",
+            "SELECT login('qzx'), COALESCE(CAST('ann' AS CHAR))",
+            "INSERT staff (name, password) VALUES ('ann', 'qzx')",
+            "DELETE FROM pay WHERE id IN (SELECT 1 FROM staff WHERE name = 'ann')",
+            "SELECT 'ann' FROM paid",
+            "CREATE TABLE kinds (k ENUM('a') CHARACTER SET ascii COMMENT 'ann')");
+    try (AuditedNode node = new AuditedNode(fixture, "all", OnFailure.DROP)) {
+      for (String form : forms) {
+        assertThat(node.after(form).getLast()).contains("'ann'").doesNotContain("qzx");
+      }
+    }
+  }
+
+  @Test
+  void aDroppedTriggerBringsItsTable() throws IOException {
+    String create = "CREATE TRIGGER g AFTER DELETE ON pay FOR EACH ROW DO 1";
+    try (AuditedNode node = new AuditedNode(fixture, "ddl", OnFailure.DROP, create)) {
+      node.root.run("DROP TRIGGER g");
+      assertThat(node.records("objects"))
+          .containsExactly("[\"trigger test.g\",\"table test.pay\"]");
     }
   }
 

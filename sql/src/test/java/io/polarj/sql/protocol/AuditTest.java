@@ -193,7 +193,7 @@ final class AuditTest {
               "account DELETE FROM mysql.user WHERE user = 'b' 0");
       assertThat(
               node.after("CALL dbms_recycle.purge_table('x')", "CALL dbms_recycle.show_tables()"))
-          .containsExactly("ddl CALL dbms_recycle.purge_table('x') 1146");
+          .containsExactly("ddl CALL dbms_recycle.purge_table(?) 1146");
     }
   }
 

@@ -5,6 +5,7 @@ import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableChange;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.audit.Footprint;
 import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlError;
@@ -226,6 +227,8 @@ public final class ProgramStatements {
       report(drop.ifExists(), SqlError.TRG_DOES_NOT_EXIST);
       return;
     }
+    String table = Footprint.object("table", owner.schema(), owner.name());
+    session.audit().uses(Footprint.of("DROP TRIGGER", table));
     session.privileges().require(Privilege.TRIGGER, Store.resourceOf(owner));
     changeTriggers(
         name,
