@@ -31,6 +31,13 @@ import java.util.function.LongSupplier;
  */
 public final class ProxySession {
   static final long OPEN_TIMEOUT_NANOS = 5_000_000_000L;
+
+  /** A node gets one more second for every 4 MB of state that it must restore. */
+  static final long OPEN_NANOS_PER_BYTE = 250;
+
+  /** A bulky session that the primary has not accepted after this many attempts is closed. */
+  static final int MAX_BULKY_OPENS = 3;
+
   static final long IDLE_REPLICA_LINK_NANOS = 60_000_000_000L;
 
   /** A read on a replica appears in the primary's process list after this time. */
@@ -58,6 +65,7 @@ public final class ProxySession {
   private final ArrayDeque<Packet> queue = new ArrayDeque<>();
   private long connectionId;
   private long reads;
+  private int failedBulkyOpens;
   private boolean greeted;
   private boolean draining;
   private boolean closed;
@@ -195,7 +203,8 @@ public final class ProxySession {
 
   private void inspect(Leg leg, long now) {
     boolean gone = leg.backend.state == Backend.State.GONE;
-    boolean stuck = !leg.ready && leg != running && now - leg.usedNanos > OPEN_TIMEOUT_NANOS;
+    long openNanos = OPEN_TIMEOUT_NANOS + store.bytes() * OPEN_NANOS_PER_BYTE;
+    boolean stuck = !leg.ready && leg != running && now - leg.usedNanos > openNanos;
     if (stuck || (gone && leg.home())) {
       lost(leg);
     } else if (leg.home()) {
@@ -337,6 +346,7 @@ public final class ProxySession {
   private void reported(Leg leg, Report report) {
     if (!leg.ready && status != null) {
       leg.ready = true; // The node only confirms the state that it was sent.
+      failedBulkyOpens = 0;
       return;
     }
     leg.state.report(report.changes());
@@ -449,9 +459,18 @@ public final class ProxySession {
           "The connection to node "
               + leg.backend.member().name()
               + " was lost. The outcome of the statement is unknown; check it before you retry.");
+    } else if (refusedBulk(leg) && ++failedBulkyOpens >= MAX_BULKY_OPENS) {
+      fail(
+          SqlError.PROXY_MEMORY_LIMIT,
+          "Connection closed. The primary did not accept the variables and statements of this"
+              + " session, and nothing was executed. Reconnect, and keep fewer.");
     } else {
       release(leg, false);
     }
+  }
+
+  private boolean refusedBulk(Leg leg) {
+    return !leg.ready && leg.backend.state == Backend.State.SERVING && store.bulky();
   }
 
   private boolean mayRunAgain(Leg leg) {

@@ -112,7 +112,16 @@ final class SessionStore {
   }
 
   boolean pinnedToPrimary() {
-    return pinningEntries > 0 || bytes > MAX_OFFLOADED_BYTES;
+    return pinningEntries > 0 || bulky();
+  }
+
+  /** Whether sending the state to a node takes long enough to delay other sessions. */
+  boolean bulky() {
+    return bytes > MAX_OFFLOADED_BYTES;
+  }
+
+  long bytes() {
+    return bytes;
   }
 
   /** The text of a prepared statement; empty if there is no such statement. */

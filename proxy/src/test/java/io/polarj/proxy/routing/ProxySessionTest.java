@@ -71,6 +71,7 @@ final class ProxySessionTest {
                 new ConnectionMemory(memory)));
     FakeLink running;
     boolean closed;
+    boolean acceptsLinks = true;
 
     final class FakeLink implements Link {
       final String node;
@@ -134,7 +135,7 @@ final class ProxySessionTest {
 
     void acceptLinks() {
       for (FakeLink link : List.copyOf(links)) {
-        if (link.opening) {
+        if (link.opening && acceptsLinks) {
           link.opening = false;
           link.report(Outcome.DONE, IDLE);
         }
@@ -258,6 +259,25 @@ final class ProxySessionTest {
     assertThat(client.run("SELECT", IDLE).node).isEqualTo("b");
     client.run("SET", IDLE, new StateChange(X, new byte[15 << 20]));
     assertThat(client.received).contains("The proxy has no memory");
+    assertThat(client.closed).isTrue();
+  }
+
+  @Test
+  void aBulkySessionGetsTimeToMoveButOnlyAFewAttempts() {
+    client.run("SET", IDLE, new StateChange(X, new byte[8_000_000]));
+    client.acceptsLinks = false;
+    promote("b", "a");
+    Client.FakeLink first = client.links.getLast();
+    elapse(ProxySession.OPEN_TIMEOUT_NANOS + TimeUnit.SECONDS.toNanos(1));
+    assertThat(client.links).containsExactly(first);
+
+    client.query("SELECT");
+    for (int i = 0; i < ProxySession.MAX_BULKY_OPENS; i++) {
+      assertThat(client.closed).isFalse();
+      client.links.getLast().breaks();
+      elapse(TimeUnit.SECONDS.toNanos(1));
+    }
+    assertThat(client.received).contains("The primary did not accept");
     assertThat(client.closed).isTrue();
   }
 

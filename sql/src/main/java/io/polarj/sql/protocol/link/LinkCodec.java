@@ -113,7 +113,12 @@ public final class LinkCodec extends ByteToMessageDecoder {
   }
 
   private static void writeChanges(ByteBuf out, List<StateChange> changes) {
-    out.writeInt(changes.size());
+    long valueBytes = 0;
+    for (StateChange change : changes) {
+      valueBytes += change.value() == null ? 0 : change.value().length;
+    }
+    // Netty grows a large buffer by 4 MiB at a time, which would copy it quadratically.
+    out.ensureWritable(Math.toIntExact(valueBytes)).writeInt(changes.size());
     for (StateChange change : changes) {
       writeText(out.writeByte(change.key().kind().ordinal()), change.key().name());
       writeBytes(out, change.value());
@@ -144,8 +149,11 @@ public final class LinkCodec extends ByteToMessageDecoder {
       in.skipBytes(in.readableBytes());
       throw new CorruptedFrameException("the peer does not speak the proxy link protocol");
     }
-    if (in.readableBytes() - Integer.BYTES >= length) {
+    int missing = length - (in.readableBytes() - Integer.BYTES);
+    if (missing <= 0) {
       out.add(read(type, in.skipBytes(Integer.BYTES + 1).readSlice(length - 1)));
+    } else if (in.refCnt() == 1) { // Otherwise another thread may be reading an earlier frame.
+      in.ensureWritable(missing, false);
     }
   }
 
