@@ -425,6 +425,17 @@ class JdbcTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"mysql", "mariadb"})
+  void theLabelOfALongExpressionIsCutAsInMysql(String driver) throws SQLException {
+    String expression = "COALESCE(" + "NULL, ".repeat(12_000) + "NULL)";
+    try (Connection connection = connect(driver, "");
+        Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery("SELECT " + expression)) {
+      assertThat(row.getMetaData().getColumnLabel(1)).isEqualTo(expression.substring(0, 255));
+    }
+  }
+
   private static void awaitRunning(Statement statement, String id, String text) {
     Awaitility.await()
         .atMost(1, MINUTES)

@@ -13,6 +13,8 @@ import java.util.List;
 
 /** OK, EOF, ERR and column definition packets. Owned by the connection's thread. */
 public final class ReplyWriter {
+  private static final int MAX_LABEL = 256;
+
   private static final int IN_TRANSACTION = 1;
   private static final int AUTOCOMMIT = 2;
   public static final int MORE_RESULTS = 8;
@@ -113,6 +115,15 @@ public final class ReplyWriter {
     column(session, column, false);
   }
 
+  /** As in MySQL, a long expression's label is cut. Drivers misread one of 64 KiB or more. */
+  private static String label(String name) {
+    boolean fits =
+        name == null
+            || name.length() <= MAX_LABEL
+            || name.codePointCount(0, name.length()) <= MAX_LABEL;
+    return fits ? name : name.substring(0, name.offsetByCodePoints(0, MAX_LABEL - 1));
+  }
+
   /** {@code withDefault} adds the default value field that COM_FIELD_LIST requires. */
   public void column(Session session, ResultColumn column, boolean withDefault) {
     ColumnType type = column.type();
@@ -122,8 +133,8 @@ public final class ReplyWriter {
     out.writeLengthEncoded(encoding.metadata(column.schema()))
         .writeLengthEncoded(encoding.metadata(column.table()));
     out.writeLengthEncoded(encoding.metadata(column.originalTable()))
-        .writeLengthEncoded(encoding.metadata(column.name()));
-    out.writeLengthEncoded(encoding.metadata(column.originalName()));
+        .writeLengthEncoded(encoding.metadata(label(column.name())));
+    out.writeLengthEncoded(encoding.metadata(label(column.originalName())));
     out.writeByte(0x0c).writeShort(collation.id());
     out.writeInt((int) FieldType.displayBytes(type, collation.characterSet().maxBytes()));
     out.writeByte(FieldType.of(type.kind())).writeShort(FieldType.flags(column));
