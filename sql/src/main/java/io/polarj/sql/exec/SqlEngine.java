@@ -92,8 +92,10 @@ public final class SqlEngine {
 
   /** Prepares a statement with {@code ?} parameters. */
   public PreparedPlan prepare(Session session, String sql) {
+    TimeLimit.beforeParsing(session, sql);
     countPlanning(session, sql);
     MySqlParser.Parsed parsed = MySqlParser.parse(sql, session.interruptibleParsing());
+    TimeLimit.beforePlanning(session, parsed.statement());
     if (parsed.parameterCount() > StatementLimits.MAX_PLACEHOLDERS) {
       throw SqlError.PS_MANY_PARAM.with();
     }

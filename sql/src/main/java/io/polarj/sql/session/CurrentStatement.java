@@ -132,7 +132,7 @@ public final class CurrentStatement {
    * statement sets one.
    */
   public void limitTime(long millis) {
-    if (!enclosing.isEmpty()) {
+    if (runner == null || !enclosing.isEmpty()) {
       return;
     }
     hasDeadline = millis > 0;

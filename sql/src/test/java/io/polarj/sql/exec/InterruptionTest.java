@@ -114,6 +114,7 @@ class InterruptionTest {
     db.run("SET max_execution_time = 1");
     assertFails(TIMEOUT, () -> db.run("SELECT " + ITEMS + "FROM FROM"));
     assertFails(TIMEOUT, () -> db.execute(prepared, 1L));
+    assertFails(TIMEOUT, () -> db.prepare("SELECT " + ITEMS + "? FROM t"));
   }
 
   @Test
