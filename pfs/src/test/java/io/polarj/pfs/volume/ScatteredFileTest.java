@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests a file with more extents than one journal transaction can free. */
 @Tag("heavy")
+@Tag("nightly")
 final class ScatteredFileTest {
   private static final int BLOCK = 16384;
   private static final long VOLUME = 64 << 20;

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
  * other seeds.
  */
 @Tag("heavy")
+@Tag("nightly")
 final class VolumeModelTest {
   private static final MkfsOptions SMALL = new MkfsOptions(16384, 64 << 10, 512, false);
   private static final int OPERATIONS = 400;

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The contract on the installed MariaDB. Skipped, with a message, if there is none. */
 @Tag("heavy")
+@Tag("nightly")
 final class MariadbCtrlStoreTest extends JdbcCtrlStoreContract {
   @TempDir static Path directory;
   private static MariadbServer server;

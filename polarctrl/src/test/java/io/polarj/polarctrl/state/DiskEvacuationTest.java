@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Full, failing and slow disks are evacuated, and no replica moves back. */
 @Tag("heavy")
+@Tag("nightly")
 final class DiskEvacuationTest {
   private static final int CHUNKS = 20;
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * throughout, and every chunk must be healthy once the faults end.
  */
 @Tag("heavy")
+@Tag("nightly")
 final class MoveSimulationTest {
   private static final int NODES = 7;
   private static final int CHUNKS = 10;

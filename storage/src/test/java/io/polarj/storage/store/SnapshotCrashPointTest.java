@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
  * the model, and no block may leak (INV-VER-1 to 3).
  */
 @Tag("heavy")
+@Tag("nightly")
 class SnapshotCrashPointTest {
   private static final long DEVICE_BYTES = 6 << 20;
   private static final int ENTRIES = 90;

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs {@link DaemonDeviceTest} with three rings, and tests how the rings are used. */
 @Tag("heavy")
+@Tag("nightly")
 final class MultipleRingsTest extends DaemonDeviceTest {
   private static final int RINGS = 3;
 

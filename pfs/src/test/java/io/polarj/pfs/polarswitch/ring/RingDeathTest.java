@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kills the daemon and the client at every step. */
 @Tag("heavy")
+@Tag("nightly")
 final class RingDeathTest {
   private static final int EDGE = FakeChunkServers.CHUNK_BYTES;
   private static final int VERSIONS = 3;
