@@ -12,6 +12,7 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.bind.TableExpressions;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.catalog.text.TypeText;
 import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.exec.write.GeneratedColumns;
@@ -205,7 +206,7 @@ final class ComputedValues {
       return _ -> true;
     }
     Expr value =
-        new RexCompiler(null).toStore(TableExpressions.bind(sql, table, session.bindInputs()));
+        new RexCompiler(null).toStore(TableExpressions.bind(sql, table, BindInputs.of(session)));
     return row -> {
       long own = session.variable(Variables.DIV_PRECISION_INCREMENT);
       Set<Object> results = new HashSet<>();

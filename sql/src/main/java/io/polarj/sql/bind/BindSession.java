@@ -1,11 +1,11 @@
 package io.polarj.sql.bind;
 
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.bind.validate.MySqlValidator;
 import io.polarj.sql.bind.validate.PartitionNames;
 import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.bind.validate.TableLookup;
-import io.polarj.sql.session.BindInputs;
 import io.polarj.sql.value.type.MySqlTypeFactory;
 import io.polarj.sql.value.type.MySqlTypes;
 import io.polarj.sql.value.type.ParameterType;

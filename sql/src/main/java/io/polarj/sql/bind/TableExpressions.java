@@ -2,11 +2,11 @@ package io.polarj.sql.bind;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.bind.validate.TableLookup;
 import io.polarj.sql.bind.validate.TableNames;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ast.CastType;
-import io.polarj.sql.session.BindInputs;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.apache.calcite.rex.RexNode;

@@ -3,6 +3,7 @@ package io.polarj.sql.catalog;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.Coercibility;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.bind.validate.TableLookup;
 import io.polarj.sql.metadata.program.ProgramOperator;
 import io.polarj.sql.metadata.program.Routine;
@@ -10,7 +11,6 @@ import io.polarj.sql.metadata.program.RoutineKind;
 import io.polarj.sql.metadata.view.ViewDefinition;
 import io.polarj.sql.parse.Programs;
 import io.polarj.sql.parse.ast.Program;
-import io.polarj.sql.session.BindInputs;
 
 /** Looks tables up by name, first in information_schema and then in the engine. Thread-safe. */
 public final class CatalogTables implements TableLookup {
@@ -57,7 +57,7 @@ public final class CatalogTables implements TableLookup {
     if (virtual(schema)) {
       session.preferPrimary(); // These tables describe the node.
     }
-    TableDef temporary = session.temporaryTable(schema, name);
+    TableDef temporary = session.temporaryTables().table(schema, name);
     return temporary == null || temporary.equals(newTable) ? table(schema, name) : temporary;
   }
 

@@ -5,6 +5,7 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.Binder;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.catalog.text.TypeText;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
@@ -97,7 +98,7 @@ final class ColumnDefaults implements Defaults {
         new RexCompiler(null)
             .toStore(
                 binder.bindScalar(
-                    MySqlParser.parseExpression(column.defaultSql()), session.bindInputs()));
+                    MySqlParser.parseExpression(column.defaultSql()), BindInputs.of(session)));
     Execution execution = new Execution(null, session, null, null);
     return () ->
         StoreConversion.toColumn(expr.eval(Execution.NO_ROW, execution), column, session, 1, false);
@@ -114,7 +115,7 @@ final class ColumnDefaults implements Defaults {
   public List<Integer> columnsOf(CheckConstraint check, TableDef table, Session session) {
     RexNode condition =
         binder.bindCondition(
-            MySqlParser.parseExpression(check.condition()), table, session.bindInputs());
+            MySqlParser.parseExpression(check.condition()), table, BindInputs.of(session));
     return RelOptUtil.InputFinder.bits(condition).toList();
   }
 }

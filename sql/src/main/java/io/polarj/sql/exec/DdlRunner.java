@@ -10,6 +10,7 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.Binder;
 import io.polarj.sql.bind.BoundQuery;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.catalog.CatalogTables;
 import io.polarj.sql.catalog.system.StoredViews;
 import io.polarj.sql.error.EngineErrors;
@@ -156,7 +157,7 @@ public final class DdlRunner {
         new TableFromQuery(
             create,
             bound.columns(),
-            (database, name) -> catalogTables.resolve(session.bindInputs(), database, name));
+            (database, name) -> catalogTables.resolve(BindInputs.of(session), database, name));
     TableStore store = Store.declared(create.temporary()).tables(session);
     boolean exists =
         schema != null
@@ -184,7 +185,7 @@ public final class DdlRunner {
               plans.create(
                   session,
                   rows,
-                  () -> filling.bind(rows, session.bindInputs(), List.of()),
+                  () -> filling.bind(rows, BindInputs.of(session), List.of()),
                   NO_PARAMETERS));
       commit.run();
     } catch (RuntimeException e) {

@@ -6,6 +6,7 @@ import io.polarj.sql.audit.Footprint;
 import io.polarj.sql.bind.Binder;
 import io.polarj.sql.bind.BoundInsert;
 import io.polarj.sql.bind.BoundStatement;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.catalog.CatalogTables;
 import io.polarj.sql.catalog.system.InformationSchema;
@@ -51,7 +52,7 @@ final class PlanProvider {
 
   BoundStatement bind(Statement statement, Session session, List<ParameterType> types) {
     session.audit().binds(statement);
-    return onCurrentCatalog(session, () -> binder.bind(statement, session.bindInputs(), types));
+    return onCurrentCatalog(session, () -> binder.bind(statement, BindInputs.of(session), types));
   }
 
   /** Binds a statement whose parameters have no values yet. */
@@ -61,7 +62,7 @@ final class PlanProvider {
     long version = engine.catalog().version();
     Binder.Description description =
         onCurrentCatalog(
-            session, () -> binder.describe(statement, session.bindInputs(), parameterCount));
+            session, () -> binder.describe(statement, BindInputs.of(session), parameterCount));
     PreparedStatementPlan prepared =
         new PreparedStatementPlan(
             session.currentSchema(), outline, statement, parameterCount, description.columns());

@@ -7,6 +7,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.platform.spill.SpillSpace;
 import io.polarj.sql.bind.Binder;
 import io.polarj.sql.bind.ViewQuery;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.catalog.CatalogTables;
 import io.polarj.sql.catalog.system.InformationSchema;
 import io.polarj.sql.catalog.system.StoredViews;
@@ -301,7 +302,7 @@ public final class SqlEngine {
 
   /** Checks the query of a new view with the privileges of the session. */
   public ViewQuery bindView(SqlNode query, Session session) {
-    return binder.bindView(query, session.bindInputs());
+    return binder.bindView(query, BindInputs.of(session));
   }
 
   public TableActivity tableActivity() {

@@ -49,7 +49,6 @@ public final class Session implements EvalSettings {
   private final SessionAudit audit;
   private final SessionStatistics statistics = new SessionStatistics();
   private final Client client = new SessionClient(this);
-  private final BindInputs bindInputs = new BindInputs(this);
   private final SessionPlanKey planKey = new SessionPlanKey();
   private Consumer<StateKey> changes = _ -> {};
   private int stateCopies = 1;
@@ -202,10 +201,6 @@ public final class Session implements EvalSettings {
 
   public SessionAudit audit() {
     return audit;
-  }
-
-  public BindInputs bindInputs() {
-    return bindInputs;
   }
 
   Client client() {

@@ -10,6 +10,7 @@ import io.polarj.sql.bind.BoundInsert;
 import io.polarj.sql.bind.BoundQuery;
 import io.polarj.sql.bind.BoundStatement;
 import io.polarj.sql.bind.BoundUpdate;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.bind.validate.TableLookup;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.ddl.TableDefinition;
@@ -82,7 +83,7 @@ class BindTest {
     return new Binder(TABLES)
         .bind(
             parsed.statement(),
-            TestSessions.open().bindInputs(),
+            BindInputs.of(TestSessions.open()),
             Stream.of(digest.parameters()).map(ParameterType::of).toList());
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.Binder;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.bind.validate.TableLookup;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.compile.RexCompiler;
@@ -43,7 +44,7 @@ class ExpressionTest {
     session.variables().set(Variables.TIMESTAMP, new BigDecimal("1709210096.789"));
     session.beginStatement(sql, false);
     RexNode node =
-        new Binder(NO_TABLES).bindScalar(MySqlParser.parseExpression(sql), session.bindInputs());
+        new Binder(NO_TABLES).bindScalar(MySqlParser.parseExpression(sql), BindInputs.of(session));
     return new RexCompiler(null)
         .compile(node)
         .eval(new Object[0], new EvalContext(new Object[0], session));

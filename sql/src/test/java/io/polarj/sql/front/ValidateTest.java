@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.polarj.sql.bind.Binder;
 import io.polarj.sql.bind.BoundQuery;
 import io.polarj.sql.bind.BoundUpdate;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ast.Statement;
@@ -113,9 +114,9 @@ class ValidateTest {
             "SELECT k x, COUNT(*) FROM (VALUES ROW(1)) v, sbtest1 GROUP BY x ORDER BY x LIMIT 3");
     String before = statement.toString();
     Binder binder = new Binder(BindTest.TABLES);
-    binder.bind(statement, TestSessions.open().bindInputs(), List.of());
+    binder.bind(statement, BindInputs.of(TestSessions.open()), List.of());
     assertThat(statement).hasToString(before);
-    assertThat(binder.bind(statement, TestSessions.open().bindInputs(), List.of())).isNotNull();
+    assertThat(binder.bind(statement, BindInputs.of(TestSessions.open()), List.of())).isNotNull();
   }
 
   @Test

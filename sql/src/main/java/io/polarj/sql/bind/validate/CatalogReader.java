@@ -4,7 +4,6 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.account.Resource;
-import io.polarj.sql.session.BindInputs;
 import io.polarj.sql.session.Store;
 import io.polarj.sql.session.Store.Capability;
 import java.util.LinkedHashMap;

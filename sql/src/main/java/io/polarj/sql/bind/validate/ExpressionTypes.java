@@ -13,7 +13,6 @@ import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.parse.ast.CastType;
 import io.polarj.sql.parse.ast.MySqlOperators;
 import io.polarj.sql.parse.ast.WindowCall;
-import io.polarj.sql.session.BindInputs;
 import io.polarj.sql.value.type.Collations;
 import io.polarj.sql.value.type.Derivation;
 import io.polarj.sql.value.type.MySqlType;

@@ -11,7 +11,6 @@ import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.metadata.view.ViewDefinition;
 import io.polarj.sql.parse.ast.LateralAlias;
 import io.polarj.sql.parse.ast.TableName;
-import io.polarj.sql.session.BindInputs;
 import io.polarj.sql.value.type.Collations;
 import io.polarj.sql.value.type.Derivation;
 import io.polarj.sql.value.type.MySqlTypeFactory;

@@ -5,7 +5,6 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.expr.function.FunctionDef;
 import io.polarj.sql.metadata.variable.CharsetVariables;
-import io.polarj.sql.session.BindInputs;
 import io.polarj.sql.value.type.Collations;
 import io.polarj.sql.value.type.Derivation;
 import io.polarj.sql.value.type.MySqlTypes;

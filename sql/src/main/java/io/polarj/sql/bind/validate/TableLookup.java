@@ -5,7 +5,6 @@ import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.program.ProgramOperator;
 import io.polarj.sql.metadata.view.ViewDefinition;
-import io.polarj.sql.session.BindInputs;
 import java.util.List;
 
 /** Resolves tables for the binder. Virtual tables take precedence over the engine's catalog. */

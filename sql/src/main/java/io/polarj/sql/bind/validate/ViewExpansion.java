@@ -21,7 +21,6 @@ import io.polarj.sql.parse.ast.TableModifiers;
 import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.parse.ast.TableReference;
 import io.polarj.sql.parse.ast.Trees;
-import io.polarj.sql.session.BindInputs;
 import io.polarj.sql.session.Store;
 import io.polarj.sql.session.TimeChoosers;
 import java.util.ArrayList;

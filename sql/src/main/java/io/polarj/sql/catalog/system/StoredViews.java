@@ -5,6 +5,7 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.Binder;
 import io.polarj.sql.bind.ViewQuery;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.bind.validate.TableLookup;
 import io.polarj.sql.bind.validate.ViewExpansion;
 import io.polarj.sql.catalog.ResultDefinitions;
@@ -19,7 +20,6 @@ import io.polarj.sql.metadata.view.ViewDefinition;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.parse.ast.TableName;
-import io.polarj.sql.session.BindInputs;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Store;
 import io.polarj.sql.session.Store.Capability;
@@ -100,7 +100,7 @@ public final class StoredViews {
 
   private static Optional<ViewQuery> tryBind(ViewDefinition view, Session session, Binder binder) {
     try {
-      return Optional.of(binder.bindView(ViewExpansion.parse(view), session.bindInputs()));
+      return Optional.of(binder.bindView(ViewExpansion.parse(view), BindInputs.of(session)));
     } catch (SqlException invalid) {
       session.checkInterrupted();
       return Optional.empty();
@@ -123,7 +123,7 @@ public final class StoredViews {
         (Statement.Query)
             MySqlParser.parse(
                 "TABLE " + Identifiers.quote(view.schema()) + "." + Identifiers.quote(view.name()));
-    new Binder(tables).bindView(read.node(), session.bindInputs());
+    new Binder(tables).bindView(read.node(), BindInputs.of(session));
   }
 
   /** The view's columns in the form of a table. */

@@ -2,6 +2,7 @@ package io.polarj.sql.catalog.text;
 
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.TableExpressions;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.session.Session;
 
@@ -18,11 +19,11 @@ public final class CanonicalText {
       String printed =
           "("
               + QueryText.ofRowExpression(
-                  TableExpressions.validate(sql, table, session.bindInputs()),
+                  TableExpressions.validate(sql, table, BindInputs.of(session)),
                   TableExpressions.elementType(sql))
               + ")";
-      return TableExpressions.bind(printed, table, session.bindInputs())
-              .equals(TableExpressions.bind(sql, table, session.bindInputs()))
+      return TableExpressions.bind(printed, table, BindInputs.of(session))
+              .equals(TableExpressions.bind(sql, table, BindInputs.of(session)))
           ? printed
           : sql;
     } catch (SqlException unprintable) {

@@ -5,6 +5,7 @@ import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.Generation;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.TableExpressions;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.catalog.text.CanonicalText;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
@@ -106,7 +107,7 @@ record ColumnExpressions(TableDef table, Session session) {
 
   private RexNode bind(String sql, Use use) {
     try {
-      return TableExpressions.bind(sql, table, session.bindInputs());
+      return TableExpressions.bind(sql, table, BindInputs.of(session));
     } catch (SqlException e) {
       throw e.error() == SqlError.BAD_FIELD
           ? new SqlException(
@@ -144,7 +145,7 @@ record ColumnExpressions(TableDef table, Session session) {
     return expressionOf(column) == null
         ? List.of()
         : RelOptUtil.InputFinder.bits(
-                TableExpressions.bind(expressionOf(column), table, session.bindInputs()))
+                TableExpressions.bind(expressionOf(column), table, BindInputs.of(session)))
             .toList()
             .stream()
             .map(table.columns()::get)

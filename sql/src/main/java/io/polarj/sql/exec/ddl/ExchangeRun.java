@@ -12,6 +12,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TableExtension;
 import io.polarj.engine.schema.TableStorage;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.bind.validate.PartitionNames;
 import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.PartitionError;
@@ -120,7 +121,7 @@ record ExchangeRun(DdlEngine engine, Session session, TableDef table, TableDef o
   }
 
   private void requireRowsIn(int leaf, TableChange.Contents rows) {
-    Partitioner partitioner = Partitioner.of(table, session.bindInputs());
+    Partitioner partitioner = Partitioner.of(table, BindInputs.of(session));
     EvalContext context = new EvalContext(null, session);
     rows.forEachRow(row -> {
       session.checkInterrupted();

@@ -8,6 +8,7 @@ import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.IndexOptions;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.bind.TableExpressions;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.parse.ast.Statement.IndexPart;
 import io.polarj.sql.parse.ast.Statement.IndexSpec;
@@ -74,7 +75,7 @@ final class FunctionalIndexes {
               ? ColumnType.of(TypeKind.LONGBLOB)
               : keyType(
                   MySqlTypes.columnType(
-                      TableExpressions.bind(sql, rules.table(), rules.session().bindInputs())
+                      TableExpressions.bind(sql, rules.table(), BindInputs.of(rules.session()))
                           .getType()));
       hidden.add(
           ColumnDef.of("!hidden!" + hidden.size(), type, true)

@@ -13,6 +13,7 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.bind.TableExpressions;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.lex.ExpressionCalls;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
@@ -204,7 +205,7 @@ final class MysqlLimits {
     refuseIf(
         readsSession(check.condition())
             || !RexUtil.isDeterministic(
-                TableExpressions.bind(check.condition(), table, session.bindInputs())),
+                TableExpressions.bind(check.condition(), table, BindInputs.of(session))),
         "the CHECK '" + check.name() + "', which is not deterministic");
   }
 

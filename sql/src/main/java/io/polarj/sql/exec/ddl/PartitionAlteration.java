@@ -3,6 +3,7 @@ package io.polarj.sql.exec.ddl;
 import io.polarj.engine.api.PartitionChange;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.parse.ast.PartitionAction;
@@ -34,7 +35,8 @@ record PartitionAlteration(TableDef definition, boolean movesRows) {
     Set<String> named = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     Stream.concat(Stream.of(partitioning.method()), Stream.ofNullable(partitioning.submethod()))
         .filter(method -> method.expression() != null || !method.columns().isEmpty())
-        .flatMap(method -> new PartitionKeys(old, method, session.bindInputs()).columns().stream())
+        .flatMap(
+            method -> new PartitionKeys(old, method, BindInputs.of(session)).columns().stream())
         .forEach(column -> named.add(old.columns().get(column).name()));
     for (Statement.AlterAction action : actions) {
       String lost =
@@ -84,11 +86,11 @@ record PartitionAlteration(TableDef definition, boolean movesRows) {
 
   private static boolean keepsPlacement(ColumnMapping columns, TableDef table, Session session) {
     TableDef old = columns.before();
-    List<Integer> read = inputs(new Partitioner(table, session.bindInputs()));
+    List<Integer> read = inputs(new Partitioner(table, BindInputs.of(session)));
     return read.stream()
             .map(columns.sources()::get)
             .toList()
-            .equals(inputs(Partitioner.of(old, session.bindInputs())))
+            .equals(inputs(Partitioner.of(old, BindInputs.of(session))))
         && read.stream().allMatch(columns::keepsHashedValues);
   }
 
@@ -107,7 +109,7 @@ record PartitionAlteration(TableDef definition, boolean movesRows) {
     if (Partitioning.of(table) == null) {
       return PartitionChange.moving(_ -> 0);
     }
-    Partitioner partitioner = new Partitioner(table, session.bindInputs());
+    Partitioner partitioner = new Partitioner(table, BindInputs.of(session));
     List<Long> tableIds = Partitioning.tableIds(table);
     EvalContext context = new EvalContext(null, session);
     return PartitionChange.moving(row -> {

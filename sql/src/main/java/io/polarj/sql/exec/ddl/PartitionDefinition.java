@@ -10,6 +10,7 @@ import io.polarj.engine.schema.Partitioning.Method;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TableStorage;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.parse.ast.PartitionClause;
@@ -170,7 +171,8 @@ record PartitionDefinition(TableDef table, Session session) {
       throw SqlError.CHECK_NOT_IMPLEMENTED.with("GEOMETRY");
     }
     List<Integer> columns =
-        new Partitioner(table.withExtension(Partitioning.class, partitioning), session.bindInputs())
+        new Partitioner(
+                table.withExtension(Partitioning.class, partitioning), BindInputs.of(session))
             .columns();
     for (IndexDef index : table.indexes()) {
       if (index.kind() == IndexKind.FULLTEXT) {

@@ -7,6 +7,7 @@ import io.polarj.engine.schema.Partitioning.Method;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.bind.TableExpressions;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
@@ -117,7 +118,7 @@ record PartitionFunctions(TableDef table, Session session) {
 
   RexNode bind(String sql) {
     try {
-      return TableExpressions.bind(sql, table, session.bindInputs());
+      return TableExpressions.bind(sql, table, BindInputs.of(session));
     } catch (SqlException e) {
       throw e.error() == SqlError.BAD_FIELD
           ? new SqlException(

@@ -5,6 +5,7 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.Partition;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.bind.validate.PartitionNames;
 import io.polarj.sql.catalog.text.PartitionText;
 import io.polarj.sql.error.SqlException;
@@ -178,7 +179,7 @@ final class PartitionRestore {
   /** Since the drop, the successor may have received rows of the dropped range. */
   private void requireRowsStay(String successor, TableDef complete) {
     Partitioning partitioning = Partitioning.of(complete);
-    Partitioner partitioner = new Partitioner(complete, steps.session().bindInputs());
+    Partitioner partitioner = new Partitioner(complete, BindInputs.of(steps.session()));
     EvalContext context = new EvalContext(null, steps.session());
     int index = indexInRangeOrder();
     for (int leaf : PartitionNames.leaves(complete, List.of(successor)).stream().toArray()) {

@@ -10,6 +10,7 @@ import io.polarj.engine.schema.Partitioning.Method;
 import io.polarj.engine.schema.Partitioning.Value;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.catalog.text.TypeText;
 import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
@@ -60,7 +61,7 @@ final class PartitionValues {
     this.table = table;
     this.method = method;
     this.session = session;
-    keys = new PartitionKeys(table, method, session.bindInputs());
+    keys = new PartitionKeys(table, method, BindInputs.of(session));
   }
 
   /** Requires the form of VALUES that the method needs. */

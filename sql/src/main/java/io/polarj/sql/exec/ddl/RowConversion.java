@@ -6,6 +6,7 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.bind.TableExpressions;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.write.ArrayColumn;
 import io.polarj.sql.exec.write.GeneratedIds;
@@ -113,7 +114,7 @@ final class RowConversion implements TableChange.OrderedConversion {
     }
     String sql = column.generated() ? column.generation().sql() : column.defaultSql();
     Expr value =
-        new RexCompiler(null).toStore(TableExpressions.bind(sql, target, session.bindInputs()));
+        new RexCompiler(null).toStore(TableExpressions.bind(sql, target, BindInputs.of(session)));
     boolean adjusts = column.virtual() && !validatesAll && !columns.isIndexed(ordinal);
     EvalContext context = new EvalContext(null, session);
     context.strict(!adjusts);

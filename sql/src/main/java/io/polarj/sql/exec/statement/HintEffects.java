@@ -1,6 +1,7 @@
 package io.polarj.sql.exec.statement;
 
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.bind.validate.TableLookup;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.parse.ast.Statement;
@@ -24,7 +25,7 @@ public record HintEffects(List<StatementHints.Warning> warnings, long maxExecuti
       List<String> names = hinted.table().names;
       String schema = names.size() > 1 ? names.getFirst() : session.currentSchema();
       TableDef table =
-          schema == null ? null : tables.resolve(session.bindInputs(), schema, names.getLast());
+          schema == null ? null : tables.resolve(BindInputs.of(session), schema, names.getLast());
       if (table == null) {
         warnings.add(unresolved(hinted, ""));
         continue;

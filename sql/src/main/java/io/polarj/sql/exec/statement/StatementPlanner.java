@@ -17,6 +17,7 @@ import io.polarj.sql.bind.BoundStatement;
 import io.polarj.sql.bind.BoundUpdate;
 import io.polarj.sql.bind.rel.BufferedResult;
 import io.polarj.sql.bind.rel.StoredCalls;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.bind.validate.ViewAccess;
 import io.polarj.sql.catalog.system.InformationSchema;
@@ -429,7 +430,7 @@ public final class StatementPlanner {
     }
     TableDef def = change.table();
     List<Integer> read =
-        new ArrayList<>(Partitioner.columnsOf(def, context.peek().session().bindInputs()));
+        new ArrayList<>(Partitioner.columnsOf(def, BindInputs.of(context.peek().session())));
     def.primary().columns().stream().map(IndexColumn::column).forEach(read::add);
     for (TableAccess access : accesses(source)) {
       access.indexes().stream()

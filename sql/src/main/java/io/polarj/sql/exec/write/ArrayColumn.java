@@ -4,6 +4,7 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.TableExpressions;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.compile.RexCompiler;
@@ -22,7 +23,7 @@ public final class ArrayColumn {
 
   public ArrayColumn(TableDef table, int ordinal, Session session) {
     String sql = table.columns().get(ordinal).generation().sql();
-    RexNode expression = TableExpressions.bind(sql, table, session.bindInputs());
+    RexNode expression = TableExpressions.bind(sql, table, BindInputs.of(session));
     IndexDef index =
         table.indexes().stream()
             .filter(each -> each.columns().stream().anyMatch(part -> part.column() == ordinal))

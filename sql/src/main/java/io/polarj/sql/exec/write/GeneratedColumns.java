@@ -4,6 +4,7 @@ import io.polarj.engine.api.Row;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.TableExpressions;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.compile.RexCompiler;
@@ -30,7 +31,7 @@ public final class GeneratedColumns {
       ColumnDef column = table.columns().get(i);
       if (column.generated()) {
         RexNode expression =
-            TableExpressions.bind(column.generation().sql(), table, session.bindInputs());
+            TableExpressions.bind(column.generation().sql(), table, BindInputs.of(session));
         columns.add(
             new Column(
                 i,

@@ -3,6 +3,7 @@ package io.polarj.sql.exec.write;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.plan.partition.PartitionFunction;
@@ -17,7 +18,8 @@ import java.util.BitSet;
  */
 record Placement(Partitioner partitioner, BitSet named, Execution execution) {
   static Placement of(TableDef table, BitSet named, Execution execution) {
-    return new Placement(Partitioner.of(table, execution.session().bindInputs()), named, execution);
+    return new Placement(
+        Partitioner.of(table, BindInputs.of(execution.session())), named, execution);
   }
 
   /** The table in the form that accepts new rows. */

@@ -3,6 +3,7 @@ package io.polarj.sql.exec.write;
 import io.polarj.engine.schema.CheckConstraint;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.Binder;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.compile.RexCompiler;
@@ -36,7 +37,7 @@ public record RowChecks(List<Check> checks) {
                             binder.bindCondition(
                                 MySqlParser.parseExpression(check.condition() + " IS NOT FALSE"),
                                 table,
-                                session.bindInputs()))))
+                                BindInputs.of(session)))))
             .toList());
   }
 

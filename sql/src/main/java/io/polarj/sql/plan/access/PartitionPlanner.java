@@ -1,6 +1,7 @@
 package io.polarj.sql.plan.access;
 
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.KeyPlan;
@@ -28,7 +29,7 @@ final class PartitionPlanner {
   static PartitionPlan plan(
       PolarTable table, AccessPath path, PlanContext context, Compilation compilation) {
     TableDef def = table.def();
-    Partitioner partitioner = Partitioner.of(def, context.peek().session().bindInputs());
+    Partitioner partitioner = Partitioner.of(def, BindInputs.of(context.peek().session()));
     if (partitioner == null) {
       return null;
     }

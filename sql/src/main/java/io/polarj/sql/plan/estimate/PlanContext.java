@@ -9,6 +9,7 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.TableExpressions;
 import io.polarj.sql.bind.validate.AsOf;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.Execution;
@@ -241,7 +242,7 @@ public final class PlanContext {
             TableExpressions.bind(
                 table.columns().get(column).generation().sql(),
                 table,
-                peek.session().bindInputs()));
+                BindInputs.of(peek.session())));
   }
 
   /** Whether the plan is also correct for other parameter values. */

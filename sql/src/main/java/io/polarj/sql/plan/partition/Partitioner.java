@@ -5,10 +5,10 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.TrialContext;
-import io.polarj.sql.session.BindInputs;
 import java.util.Comparator;
 import java.util.List;
 

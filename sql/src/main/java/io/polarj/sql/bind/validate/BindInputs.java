@@ -1,10 +1,15 @@
-package io.polarj.sql.session;
+package io.polarj.sql.bind.validate;
 
-import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.temporary.TemporaryTables;
 import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.metadata.variable.SystemVariable;
+import io.polarj.sql.session.CurrentStatement;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.session.SessionPlacement;
+import io.polarj.sql.session.TimeChoosers;
+import io.polarj.sql.session.UserVariable;
 import io.polarj.sql.session.variable.ReportedVariables;
 import java.util.List;
 import java.util.function.Supplier;
@@ -13,15 +18,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All that the binder may use of a session. A plan can depend on each of these values, so a new one
- * also belongs in {@link SessionPlanKey}, or must keep its statement out of the plan cache. Used by
- * the connection's thread only.
+ * also belongs in {@link Session#planKey}, or must keep its statement out of the plan cache. Used
+ * by the connection's thread only.
  */
 @NullMarked
 public final class BindInputs {
   private final Session session;
 
-  BindInputs(Session session) {
+  private BindInputs(Session session) {
     this.session = session;
+  }
+
+  public static BindInputs of(Session session) {
+    return new BindInputs(session);
   }
 
   public <T> T variable(SystemVariable<T> variable) {
@@ -50,8 +59,8 @@ public final class BindInputs {
     return session.currentSchema();
   }
 
-  public @Nullable TableDef temporaryTable(String schema, String name) {
-    return session.temporaryTables().table(schema, name);
+  public TemporaryTables temporaryTables() {
+    return session.temporaryTables();
   }
 
   public Privileges privileges() {
