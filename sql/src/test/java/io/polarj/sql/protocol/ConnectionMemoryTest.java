@@ -50,7 +50,7 @@ final class ConnectionMemoryTest {
 
   @BeforeEach
   void connect() throws IOException {
-    client = RawClient.connect(server.port, "app", "test");
+    client = RawClient.connect(server.port, "app", "test", false);
     id = client.run("SELECT CONNECTION_ID()").values().getFirst();
   }
 

@@ -54,17 +54,22 @@ public final class RawClient implements AutoCloseable {
 
   /** Logs in without a password. */
   public static RawClient connect(int port, String user, String schema) throws IOException {
-    return connect(port, user, schema, false);
+    return connect(port, user, schema, 0);
   }
 
-  /** Like {@link #connect(int, String, String)}, with zlib if {@code compressed}. */
+  /** A client that may send local files, and uses zlib if {@code compressed}. */
   public static RawClient connect(int port, String user, String schema, boolean compressed)
+      throws IOException {
+    return connect(port, user, schema, Capabilities.LOCAL_FILES | (compressed ? COMPRESS : 0));
+  }
+
+  private static RawClient connect(int port, String user, String schema, int capabilities)
       throws IOException {
     RawClient client = new RawClient(new Socket(InetAddress.getLoopbackAddress(), port));
     client.read();
-    client.send(1, login(Capabilities.LOCAL_FILES | (compressed ? COMPRESS : 0), user, schema));
+    client.send(1, login(capabilities, user, schema));
     assertThat(client.reply().error()).isZero();
-    if (compressed) {
+    if ((capabilities & COMPRESS) != 0) {
       client.compressed = true;
       client.in = client.inflated(client.in);
     }
