@@ -46,7 +46,8 @@ final class ProcessCrashTest {
     for (String server : majority) {
       cluster.stop(server);
     }
-    assertThat(cluster.fail("pfs", "ls")).contains("check that a majority");
+    assertThat(cluster.fail("pfs", "ls"))
+        .contains("has not completed the request", "`polarj status` shows");
     for (String server : majority) {
       cluster.resume(server);
     }
