@@ -49,15 +49,12 @@ jobs:
           init-shell: none
       - uses: actions/cache@v4
         with:
-          # Java takes the home directory from the user's account, and the scripts from HOME.
-          path: |
-            /root/.m2/repository
-            ~/.cache/polarj
+          path: ~/.cache/polarj
           key: dependencies-${{ hashFiles('**/pom.xml', '.ci/**') }}
       - name: Run the script
         env:
           SCRIPT: ${{ inputs.script }}
-        run: '"$SCRIPT"'
+        run: MAVEN_OPTS="-Dmaven.repo.local=$HOME/.cache/polarj/maven" "$SCRIPT"
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
