@@ -11,9 +11,10 @@ public enum FormatLevel {
   /** The formats of release 0.2, which include those of 0.1. */
   V0_2(0, "0.2"),
   V0_3(3, "0.3"),
-  V0_4(4, "0.4");
+  V0_4(4, "0.4"),
+  V0_5(5, "0.5");
 
-  public static final FormatLevel NEWEST = V0_4;
+  public static final FormatLevel NEWEST = V0_5;
 
   private final int code;
   private final String release;

@@ -132,11 +132,9 @@ final class RollingUpgradeTest implements Sandbox.Scenario {
         .containsPattern("node-1 .* release " + FormatLevel.NEWEST)
         .containsPattern("node-2 .* release " + previousLevel)
         .contains("the format level is " + previousLevel);
-    if (!previousLevel.equals(FormatLevel.NEWEST.toString())) {
-      assertThat(upgraded.tool("upgrade", "finalize").err())
-          .contains("chunkserver-201", "node-3")
-          .doesNotContain("node-1");
-    }
+    assertThat(upgraded.tool("upgrade", "finalize").err())
+        .contains("chunkserver-201", "node-3")
+        .doesNotContain("node-1");
     useSql("old_primary");
     site.makePrimary(upgraded);
     useSql("new_primary");
