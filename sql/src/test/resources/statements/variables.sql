@@ -125,3 +125,28 @@ CREATE TABLE of_a_fork (n INT) ENGINE = TokuDB;
 differs: the engines of MySQL's forks are accepted with a warning
 = rows 0
 = warning 1266: Using storage engine InnoDB for table 'of_a_fork'
+
+# Variables without effect are validated, stored, and reported once they leave their default.
+SET max_error_count = DEFAULT, lc_messages = 'en_US', unique_checks = 0, eq_range_index_dive_limit = 200;
+= rows 0
+SET lc_messages = 'xx';
+= error 1649 HY000: Unknown locale: 'xx'
+SET lc_messages = 'en_gb';
+differs: a variable without effect gives a warning
+= rows 0
+= warning 1618: <lc_messages> option ignored: the variable has no effect in PolarJ
+SET optimizer_trace_features = 'dynamic_range=OFF';
+differs: a variable without effect gives a warning
+= rows 0
+= warning 1618: <optimizer_trace_features> option ignored: the variable has no effect in PolarJ
+SET optimizer_trace_features = 'greedy_search=off';
+differs: a variable without effect gives a warning
+= rows 0
+= warning 1618: <optimizer_trace_features> option ignored: the variable has no effect in PolarJ
+SELECT @@lc_messages a, @@optimizer_trace_features b;
+= a | b
+= en_GB | greedy_search=off,range_optimizer=on,dynamic_range=off,repeated_subselect=on
+SET optimizer_trace_features = 'greedy_search=default,default';
+= rows 0
+SET optimizer_switch = 'mrr=off,mrr=on';
+= error 1231 42000: Variable 'optimizer_switch' can't be set to the value of 'mrr=on'

@@ -11,6 +11,9 @@ import io.polarj.server.config.Setting;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.Subject;
 import io.polarj.sql.bind.validate.BuiltInFunctions;
+import io.polarj.sql.metadata.variable.SystemVariable;
+import io.polarj.sql.metadata.variable.SystemVariable.Support;
+import io.polarj.sql.metadata.variable.VariableCatalog;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -97,6 +101,33 @@ class GeneratedPagesTest {
             paragraph(BuiltInFunctions.aggregate()),
             "## Window functions\n",
             paragraph(BuiltInFunctions.window())));
+  }
+
+  @Test
+  void theListOfVariablesIsCurrent() throws IOException {
+    check(
+        "docs/reference/VARIABLES.md",
+        String.join(
+            "\n",
+            variables("In effect", variable -> variable.support() == Support.IMPLEMENTED),
+            variables("Advisory", variable -> variable.support() == Support.ADVISORY),
+            variables("Without effect", variable -> variable.support() == Support.HARMLESS),
+            variables("Default only", variable -> variable.support() == Support.DEFAULT_ONLY),
+            variables("Read-only", variable -> variable.support() == Support.READ_ONLY),
+            variables("Accepted by SET_VAR", SystemVariable::isHintable),
+            variables("Restricted", SystemVariable::isRestricted)));
+  }
+
+  private static String variables(String title, Predicate<SystemVariable<?>> listed) {
+    return "## "
+        + title
+        + "\n\n"
+        + paragraph(
+            VariableCatalog.all().stream()
+                .filter(listed)
+                .map(SystemVariable::name)
+                .sorted()
+                .toList());
   }
 
   @Test

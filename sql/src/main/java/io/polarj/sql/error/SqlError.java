@@ -403,6 +403,27 @@ public enum SqlError implements ErrorCode {
   TOO_BIG_DISPLAYWIDTH(1439, "42000", "Display width out of range for column '%s' (max = %d)"),
   DATETIME_FUNCTION_OVERFLOW(1441, "22008", "Datetime function: %s field overflow"),
   WRONG_TEMPORAL_VALUE(1525, "HY000", "Incorrect %s value: '%s'"),
+  ARGUMENT_IGNORED(1618, "HY000", "<%s> option ignored"),
+  AES_INVALID_IV(
+      1882,
+      "HY000",
+      "The initialization vector supplied to %s is too short. Must be at least %d bytes long"),
+  AES_INVALID_KDF_NAME(
+      3235, "HY000", "KDF method name is not valid. Please use hkdf or pbkdf2_hmac method name"),
+  AES_INVALID_KDF_ITERATIONS(
+      3236,
+      "HY000",
+      "For KDF method pbkdf2_hmac iterations value less than 1000 or more than 65535 is not allowed"
+          + " due to security reasons. Please provide iterations >= 1000 and iterations < 65535"),
+  AES_KEY_SIZE(
+      3237,
+      "HY000",
+      "AES key size should be %d bytes length or secure KDF methods hkdf or pbkdf2_hmac should be"
+          + " used, please provide exact AES key size or use KDF methods for better security."),
+  AES_INVALID_KDF_OPTION_SIZE(
+      3238,
+      "HY000",
+      "KDF option size is invalid, please provide valid size < %d bytes and not NULL"),
   UNKNOWN_LOCALE(1649, "HY000", "Unknown locale: '%s'"),
   INVALID_ARGUMENT_FOR_LOGARITHM(3020, "2201E", "Invalid argument for logarithm"),
   INVALID_BITWISE_OPERANDS_SIZE(

@@ -37,6 +37,7 @@ public final class CurrentStatement {
   private volatile boolean connectionKilled;
   private Instant time = Instant.EPOCH;
   private boolean timeIsSet;
+  private long id;
   private long steps;
   private boolean timed;
   private long timedSinceNanos;
@@ -58,6 +59,7 @@ public final class CurrentStatement {
       statementKilled = false;
       processor.statementStarted();
       steps = 0;
+      id++;
     }
     text = sql;
   }
@@ -116,6 +118,11 @@ public final class CurrentStatement {
   /** Empty between statements. */
   Optional<StatementDigest> digest() {
     return Optional.ofNullable(text).map(StatementDigest::inUnknownMode);
+  }
+
+  /** The number of the outermost statement among those that the session has run on this node. */
+  public long id() {
+    return id;
   }
 
   Instant time() {

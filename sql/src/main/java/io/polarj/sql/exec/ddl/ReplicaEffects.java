@@ -140,6 +140,10 @@ record ReplicaEffects(Catalog catalog, Session session) {
     if (uses(evaluated, "WEEK") && isChanged(Variables.DEFAULT_WEEK_FORMAT)) {
       obstacles.add("the log cannot carry default_week_format");
     }
+    if (uses(evaluated, "AES_ENCRYPT", "AES_DECRYPT")
+        && isChanged(Variables.BLOCK_ENCRYPTION_MODE)) {
+      obstacles.add("the log cannot carry block_encryption_mode");
+    }
     if (columns.addsExpressionDefault() && uses(evaluated, "AES_ENCRYPT", "AES_DECRYPT")) {
       obstacles.add("MySQL refuses to fill a new column with AES functions; use UPDATE");
     }
@@ -154,7 +158,7 @@ record ReplicaEffects(Catalog catalog, Session session) {
     return obstacles;
   }
 
-  private boolean isChanged(SystemVariable<Long> variable) {
+  private boolean isChanged(SystemVariable<?> variable) {
     return !session.variable(variable).equals(variable.initial());
   }
 

@@ -4,27 +4,23 @@ import static io.polarj.sql.expr.function.FunctionRegistry.always;
 import static io.polarj.sql.expr.function.FunctionRegistry.dynamic;
 import static io.polarj.sql.expr.function.StringFunction.Parameter.BYTES;
 import static io.polarj.sql.expr.function.StringFunction.define;
+import static io.polarj.sql.expr.function.StringFunction.defineLenient;
 import static io.polarj.sql.expr.function.Volatility.VOLATILE;
 
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Values;
-import io.polarj.sql.expr.function.StringArguments;
 import io.polarj.sql.expr.function.StringFunction;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
-import javax.crypto.Cipher;
-import javax.crypto.spec.SecretKeySpec;
 
-/** Functions that encrypt and compress; AES in MySQL's default mode, aes-128-ecb. */
+/** Functions that encrypt and compress. */
 public final class EncryptionFunctions {
-  private static final int KEY_BYTES = 16;
   private static final int MAX_UNCOMPRESSED = 64 << 20;
   private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -32,8 +28,8 @@ public final class EncryptionFunctions {
 
   public static void register() {
     StringFunction.Result binary = StringFunction.Result.binary(65535);
-    define("AES_ENCRYPT", binary, List.of(BYTES, BYTES), a -> aes(a, true));
-    define("AES_DECRYPT", binary, List.of(BYTES, BYTES), a -> aes(a, false));
+    defineLenient("AES_ENCRYPT", 2, 6, binary, List.of(BYTES), AesCall::encrypt);
+    defineLenient("AES_DECRYPT", 2, 6, binary, List.of(BYTES), AesCall::decrypt);
     define("COMPRESS", binary, List.of(BYTES), a -> deflated(a.bytes(0)));
     define("UNCOMPRESS", binary, List.of(BYTES), a -> inflated(a.bytes(0)));
     define(
@@ -56,25 +52,6 @@ public final class EncryptionFunctions {
           RANDOM.nextBytes(bytes);
           return bytes;
         });
-  }
-
-  /** A key that is too long is folded onto itself with XOR. */
-  private static Object aes(StringArguments a, boolean encrypt) {
-    byte[] given = a.bytes(1);
-    byte[] key = new byte[KEY_BYTES];
-    for (int i = 0; i < given.length; i++) {
-      key[i % KEY_BYTES] ^= given[i];
-    }
-    try {
-      // ECB is weak, but it is MySQL's default, and stored values depend on it.
-      Cipher cipher = Cipher.getInstance("AES/ECB/PKCS5Padding");
-      cipher.init(
-          encrypt ? Cipher.ENCRYPT_MODE : Cipher.DECRYPT_MODE, new SecretKeySpec(key, "AES"));
-      return cipher.doFinal(a.bytes(0));
-    } catch (GeneralSecurityException e) {
-      // A wrong key or invalid ciphertext yields NULL, as in MySQL.
-      return null;
-    }
   }
 
   /** Produces a four-byte little-endian length, followed by a zlib stream. */

@@ -50,13 +50,8 @@ public final class BinlogVariables {
       declare(readOnly("gtid_purged", GLOBAL, TEXT, ""));
 
   static {
-    declare(
-        defaultOnly("binlog_row_image", BOTH, oneOf(List.of("MINIMAL", "NOBLOB", "FULL")), "FULL"));
     declare(defaultOnly("binlog_row_metadata", GLOBAL, oneOf(List.of("MINIMAL", "FULL")), "FULL"));
     declare(defaultOnly("binlog_checksum", GLOBAL, oneOf(List.of("NONE", "CRC32")), "CRC32"));
-    declare(defaultOnly("binlog_row_value_options", BOTH, TEXT, ""));
-    declare(defaultOnly("binlog_rows_query_log_events", BOTH, BOOLEAN, false));
-    declare(defaultOnly("binlog_transaction_compression", BOTH, BOOLEAN, false));
     declare(readOnly("enforce_gtid_consistency", GLOBAL, TEXT, "ON"));
     declare(readOnly("log_replica_updates", GLOBAL, BOOLEAN, true));
     declare(readOnly("log_slave_updates", GLOBAL, BOOLEAN, true));

@@ -31,16 +31,7 @@ public final class MemoryVariables {
           VariableTypes.UNSIGNED,
           Runtime.getRuntime().maxMemory() / 2);
 
-  static final List<SystemVariable<?>> ALL =
-      List.of(
-          CONNECTION_LIMIT,
-          GLOBAL_LIMIT,
-          CATALOG_LIMIT,
-          SystemVariable.defaultOnly(
-              "global_connection_memory_tracking",
-              VariableScope.BOTH,
-              VariableTypes.BOOLEAN,
-              true));
+  static final List<SystemVariable<?>> ALL = List.of(CONNECTION_LIMIT, GLOBAL_LIMIT, CATALOG_LIMIT);
 
   private MemoryVariables() {}
 }

@@ -2,9 +2,7 @@ package io.polarj.sql.metadata.variable;
 
 import static io.polarj.sql.metadata.variable.SystemVariable.implemented;
 
-import io.polarj.sql.error.SqlError;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.List;
 
 /** The system variables of the slow query log. */
@@ -17,7 +15,7 @@ public final class SlowLogVariables {
       implemented(
           "long_query_time",
           VariableScope.BOTH,
-          SlowLogVariables::seconds,
+          VariableTypes.decimal(MAX_SECONDS),
           new BigDecimal("10.000000"));
   public static final SystemVariable<Long> MIN_EXAMINED_ROWS =
       implemented("min_examined_row_limit", VariableScope.BOTH, VariableTypes.UNSIGNED, 0L);
@@ -36,16 +34,4 @@ public final class SlowLogVariables {
           SystemVariable.readOnly("log_output", VariableScope.GLOBAL, VariableTypes.TEXT, "FILE"));
 
   private SlowLogVariables() {}
-
-  private static BigDecimal seconds(String variable, Object given, Runnable onClamp) {
-    if (!(given instanceof Number)) {
-      throw SqlError.WRONG_TYPE_FOR_VAR.with(variable);
-    }
-    BigDecimal value = new BigDecimal(given.toString());
-    BigDecimal clamped = value.max(BigDecimal.ZERO).min(MAX_SECONDS);
-    if (clamped.compareTo(value) != 0) {
-      onClamp.run();
-    }
-    return clamped.setScale(6, RoundingMode.HALF_UP);
-  }
 }

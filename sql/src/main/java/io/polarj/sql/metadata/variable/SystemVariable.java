@@ -1,8 +1,11 @@
 package io.polarj.sql.metadata.variable;
 
 import io.polarj.sql.error.SqlError;
+import java.util.EnumSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /**
  * The declaration of a system variable. Immutable; compared by identity.
@@ -14,7 +17,9 @@ public final class SystemVariable<T> {
   public enum Support {
     /** The server reads the value and acts on it. */
     IMPLEMENTED,
-    /** The value is only stored. It tunes something that PolarJ lacks and changes no result. */
+    /** The value permits a shortcut without requiring it, and PolarJ takes none. */
+    ADVISORY,
+    /** The value tunes something that PolarJ lacks. SET stores it and warns. */
     HARMLESS,
     /** Any value other than the default is refused. */
     DEFAULT_ONLY,
@@ -22,44 +27,53 @@ public final class SystemVariable<T> {
     READ_ONLY
   }
 
+  enum Trait {
+    IN_PLAN_KEY,
+    HINTABLE,
+    RESTRICTED,
+    /** Release 0.4 does not know the name. */
+    NEW_IN_0_5
+  }
+
   private final String name;
   private final VariableScope scope;
   private final Support support;
   private final VariableType<T> type;
   private final T initial;
-  private final boolean affectsPlans;
+  private final Set<Trait> traits;
+  private final Predicate<T> newValues;
   private final BiFunction<VariableValues, T, VariableValues> linked;
 
   private SystemVariable(
-      String name,
-      VariableScope scope,
-      Support support,
-      VariableType<T> type,
-      T initial,
-      boolean affectsPlans,
+      SystemVariable<T> base,
+      Set<Trait> traits,
+      Predicate<T> newValues,
       BiFunction<VariableValues, T, VariableValues> linked) {
+    this.name = base.name;
+    this.scope = base.scope;
+    this.support = base.support;
+    this.type = base.type;
+    this.initial = base.initial;
+    this.traits = traits;
+    this.newValues = newValues;
+    this.linked = linked;
+  }
+
+  SystemVariable(
+      String name, VariableScope scope, Support support, VariableType<T> type, T initial) {
     this.name = name;
     this.scope = scope;
     this.support = support;
     this.type = type;
     this.initial = initial;
-    this.affectsPlans = affectsPlans;
-    this.linked = linked;
-  }
-
-  private SystemVariable(
-      String name, VariableScope scope, Support support, VariableType<T> type, T initial) {
-    this(name, scope, support, type, initial, false, (values, value) -> values);
+    this.traits = Set.of();
+    this.newValues = _ -> false;
+    this.linked = (values, _) -> values;
   }
 
   static <T> SystemVariable<T> implemented(
       String name, VariableScope scope, VariableType<T> type, T initial) {
     return new SystemVariable<>(name, scope, Support.IMPLEMENTED, type, initial);
-  }
-
-  static <T> SystemVariable<T> harmless(
-      String name, VariableScope scope, VariableType<T> type, T initial) {
-    return new SystemVariable<>(name, scope, Support.HARMLESS, type, initial);
   }
 
   static <T> SystemVariable<T> defaultOnly(
@@ -72,14 +86,45 @@ public final class SystemVariable<T> {
     return new SystemVariable<>(name, scope, Support.READ_ONLY, type, initial);
   }
 
+  private SystemVariable<T> with(Trait trait) {
+    Set<Trait> more = EnumSet.of(trait);
+    more.addAll(traits);
+    return new SystemVariable<>(this, more, newValues, linked);
+  }
+
   /** Declares that parsing, binding or planning reads the variable, so it keys cached plans. */
   SystemVariable<T> inPlanKey() {
-    return new SystemVariable<>(name, scope, support, type, initial, true, linked);
+    return with(Trait.IN_PLAN_KEY);
+  }
+
+  /** Declares that the SET_VAR hint may set the variable. */
+  SystemVariable<T> hintable() {
+    return with(Trait.HINTABLE);
+  }
+
+  /** Declares that a session needs SESSION_VARIABLES_ADMIN to change its value. */
+  SystemVariable<T> restricted() {
+    return with(Trait.RESTRICTED);
+  }
+
+  /** Declares that release 0.4 does not have the variable. */
+  SystemVariable<T> newName() {
+    return with(Trait.NEW_IN_0_5);
+  }
+
+  /** Declares that release 0.4 accepts only the default. */
+  SystemVariable<T> newValues() {
+    return newValues(value -> !Objects.equals(value, initial));
+  }
+
+  /** Declares the values that release 0.4 refuses. */
+  SystemVariable<T> newValues(Predicate<T> refused) {
+    return new SystemVariable<>(this, traits, refused, linked);
   }
 
   /** Declares the changes to other variables that accompany an assignment to this one. */
   SystemVariable<T> alsoSets(BiFunction<VariableValues, T, VariableValues> changes) {
-    return new SystemVariable<>(name, scope, support, type, initial, affectsPlans, changes);
+    return new SystemVariable<>(this, traits, newValues, changes);
   }
 
   public String name() {
@@ -103,7 +148,25 @@ public final class SystemVariable<T> {
   }
 
   boolean affectsPlans() {
-    return affectsPlans;
+    return traits.contains(Trait.IN_PLAN_KEY);
+  }
+
+  public boolean isHintable() {
+    return traits.contains(Trait.HINTABLE);
+  }
+
+  public boolean isRestricted() {
+    return traits.contains(Trait.RESTRICTED);
+  }
+
+  /** Whether only the releases from 0.5 on know the name. */
+  public boolean isNew() {
+    return traits.contains(Trait.NEW_IN_0_5);
+  }
+
+  /** Whether only the releases from 0.5 on accept the value. */
+  public boolean isNew(T value) {
+    return isNew() || newValues.test(value);
   }
 
   /**

@@ -31,11 +31,12 @@ public final class VariableCatalog {
               SlowLogVariables.ALL,
               TableVariables.ALL,
               ServerFacts.ALL,
-              CompatibilityVariables.DEFAULT_ONLY,
-              CompatibilityVariables.HARMLESS,
-              CompatibilityVariables.FACTS)
+              CompatibilityVariables.FACTS,
+              UnusedVariables.ALL)
           .flatMap(List::stream)
-          .collect(Collectors.toUnmodifiableMap(SystemVariable::name, variable -> variable));
+          .collect(
+              Collectors.toUnmodifiableMap(
+                  SystemVariable::name, variable -> variable, (declared, _) -> declared));
 
   private VariableCatalog() {}
 

@@ -10,6 +10,14 @@ public interface VariableType<T> {
    */
   T parse(String variable, Object given, Runnable onClamp);
 
+  /**
+   * Completes a value that describes a change, such as one flag of several, before it is parsed.
+   * {@code defaults} is the value that the keyword DEFAULT stands for.
+   */
+  default Object resolve(String variable, Object given, T current, T defaults) {
+    return given;
+  }
+
   /** The value of {@code @@name}: a Long, BigDecimal, String or null. */
   default Object toSql(T value) {
     return switch (value) {

@@ -3,7 +3,9 @@ package io.polarj.sql.metadata.variable;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.value.temporal.TimeNames;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +15,11 @@ final class VariableTypes {
   static final VariableType<Boolean> BOOLEAN =
       (variable, given, onClamp) -> toBoolean(variable, given);
   static final VariableType<String> TEXT = (variable, given, onClamp) -> toText(variable, given);
+  static final VariableType<String> TEXT_OR_NULL =
+      (variable, given, onClamp) -> given == null ? null : toText(variable, given);
+  static final VariableType<String> LOCALE =
+      (variable, given, onClamp) ->
+          TimeNames.of(given instanceof Long ? given : toText(variable, given)).locale();
   static final VariableType<Long> UNSIGNED = atLeast(0);
 
   /** A timeout of up to a year. */
@@ -33,12 +40,34 @@ final class VariableTypes {
   }
 
   static VariableType<Long> integer(long min, long max) {
+    return integer(min, max, 1);
+  }
+
+  /** An integer that is rounded down to a multiple of {@code block}. */
+  static VariableType<Long> integer(long min, long max, long block) {
     return (variable, given, onClamp) -> {
       long value = toLong(variable, given);
-      if (value < min || value > max) {
+      long clamped = Math.clamp(value, min, max);
+      long rounded = Math.max(min, clamped - clamped % block);
+      if (rounded != value) {
         onClamp.run();
       }
-      return Math.clamp(value, min, max);
+      return rounded;
+    };
+  }
+
+  /** A number from zero to {@code max}, with six decimals. */
+  static VariableType<BigDecimal> decimal(BigDecimal max) {
+    return (variable, given, onClamp) -> {
+      if (!(given instanceof Number)) {
+        throw SqlError.WRONG_TYPE_FOR_VAR.with(variable);
+      }
+      BigDecimal value = new BigDecimal(given.toString());
+      BigDecimal clamped = value.max(BigDecimal.ZERO).min(max);
+      if (clamped.compareTo(value) != 0) {
+        onClamp.run();
+      }
+      return clamped.setScale(6, RoundingMode.HALF_UP);
     };
   }
 

@@ -14,7 +14,6 @@ import static io.polarj.sql.metadata.variable.VariableTypes.integer;
 import static io.polarj.sql.metadata.variable.VariableTypes.oneOf;
 
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.value.temporal.TimeNames;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -47,7 +46,7 @@ public final class Variables {
   public static final SystemVariable<Long> INNODB_LOCK_WAIT_TIMEOUT =
       declare(implemented("innodb_lock_wait_timeout", BOTH, integer(1, 1 << 30), 50L));
   public static final SystemVariable<Long> LOCK_WAIT_TIMEOUT =
-      declare(implemented("lock_wait_timeout", BOTH, SECONDS, 31_536_000L));
+      declare(implemented("lock_wait_timeout", BOTH, SECONDS, 31_536_000L).hintable());
 
   // Tables
   /** Like the ENGINE option, this accepts other engines, whose tables are InnoDB's. */
@@ -56,28 +55,35 @@ public final class Variables {
 
   // Expressions
   public static final SystemVariable<SqlModes> SQL_MODE =
-      declare(implemented("sql_mode", BOTH, SqlModes.TYPE, SqlModes.DEFAULT).inPlanKey());
+      declare(
+          implemented("sql_mode", BOTH, SqlModes.TYPE, SqlModes.DEFAULT).hintable().inPlanKey());
   public static final SystemVariable<NamedZone> TIME_ZONE =
-      declare(implemented("time_zone", BOTH, NamedZone.TYPE, NamedZone.SYSTEM));
+      declare(implemented("time_zone", BOTH, NamedZone.TYPE, NamedZone.SYSTEM).hintable());
   public static final SystemVariable<BigDecimal> TIMESTAMP =
       declare(
           implemented(
-              "timestamp",
-              SESSION,
-              (variable, given, onClamp) -> epochSeconds(variable, given),
-              BigDecimal.ZERO));
+                  "timestamp",
+                  SESSION,
+                  (variable, given, onClamp) -> epochSeconds(variable, given),
+                  BigDecimal.ZERO)
+              .hintable());
   public static final SystemVariable<Long> DIV_PRECISION_INCREMENT =
-      declare(implemented("div_precision_increment", BOTH, integer(0, 30), 4L).inPlanKey());
+      declare(
+          implemented("div_precision_increment", BOTH, integer(0, 30), 4L).hintable().inPlanKey());
   public static final SystemVariable<Long> DEFAULT_WEEK_FORMAT =
       declare(implemented("default_week_format", BOTH, integer(0, 7), 0L).inPlanKey());
   public static final SystemVariable<String> LC_TIME_NAMES =
+      declare(implemented("lc_time_names", BOTH, VariableTypes.LOCALE, "en_US").inPlanKey());
+  public static final SystemVariable<AesMode> BLOCK_ENCRYPTION_MODE =
       declare(
-          implemented("lc_time_names", BOTH, (_, given, _) -> TimeNames.of(given).locale(), "en_US")
-              .inPlanKey());
+          implemented("block_encryption_mode", BOTH, oneOf(AesMode.ALL), AesMode.ALL.getFirst())
+              .inPlanKey()
+              .newValues());
   public static final SystemVariable<Long> GROUP_CONCAT_MAX_LEN =
-      declare(implemented("group_concat_max_len", BOTH, atLeast(4), 1024L));
+      declare(implemented("group_concat_max_len", BOTH, atLeast(4), 1024L).hintable());
   public static final SystemVariable<Long> CTE_MAX_RECURSION_DEPTH =
-      declare(implemented("cte_max_recursion_depth", BOTH, integer(0, 0xffff_ffffL), 1000L));
+      declare(
+          implemented("cte_max_recursion_depth", BOTH, integer(0, 0xffff_ffffL), 1000L).hintable());
   public static final SystemVariable<Boolean> REQUIRE_SECURE_TRANSPORT =
       declare(implemented("require_secure_transport", GLOBAL, BOOLEAN, false));
   public static final SystemVariable<Long> PSEUDO_THREAD_ID =
@@ -85,33 +91,34 @@ public final class Variables {
 
   // Queries
   public static final SystemVariable<Long> SQL_SELECT_LIMIT =
-      declare(implemented("sql_select_limit", BOTH, UNSIGNED, Long.MAX_VALUE));
+      declare(implemented("sql_select_limit", BOTH, UNSIGNED, Long.MAX_VALUE).hintable());
   public static final SystemVariable<Long> MAX_EXECUTION_TIME =
-      declare(implemented("max_execution_time", BOTH, integer(0, 0xffff_ffffL), 0L));
+      declare(implemented("max_execution_time", BOTH, integer(0, 0xffff_ffffL), 0L).hintable());
   public static final SystemVariable<Boolean> SQL_BIG_SELECTS =
-      declare(implemented("sql_big_selects", BOTH, BOOLEAN, true));
+      declare(implemented("sql_big_selects", BOTH, BOOLEAN, true).hintable());
   public static final SystemVariable<Long> MAX_JOIN_SIZE =
       declare(
           implemented("max_join_size", BOTH, atLeast(1), Long.MAX_VALUE)
+              .hintable()
               .alsoSets((values, rows) -> values.with(SQL_BIG_SELECTS, rows == Long.MAX_VALUE)));
   public static final SystemVariable<Boolean> SQL_QUOTE_SHOW_CREATE =
       declare(implemented("sql_quote_show_create", BOTH, BOOLEAN, true));
 
   // Writes
   public static final SystemVariable<Boolean> SQL_SAFE_UPDATES =
-      declare(implemented("sql_safe_updates", BOTH, BOOLEAN, false).inPlanKey());
+      declare(implemented("sql_safe_updates", BOTH, BOOLEAN, false).hintable().inPlanKey());
   public static final SystemVariable<Boolean> SQL_BUFFER_RESULT =
-      declare(implemented("sql_buffer_result", BOTH, BOOLEAN, false).inPlanKey());
+      declare(implemented("sql_buffer_result", BOTH, BOOLEAN, false).hintable().inPlanKey());
   public static final SystemVariable<Long> AUTO_INCREMENT_INCREMENT =
-      declare(implemented("auto_increment_increment", BOTH, integer(1, 65_535), 1L));
+      declare(implemented("auto_increment_increment", BOTH, integer(1, 65_535), 1L).hintable());
   public static final SystemVariable<Long> AUTO_INCREMENT_OFFSET =
-      declare(implemented("auto_increment_offset", BOTH, integer(1, 65_535), 1L));
+      declare(implemented("auto_increment_offset", BOTH, integer(1, 65_535), 1L).hintable());
   public static final SystemVariable<Long> LAST_INSERT_ID =
       declare(implemented("last_insert_id", SESSION, UNSIGNED, 0L));
   public static final SystemVariable<Long> INSERT_ID =
-      declare(implemented("insert_id", SESSION, UNSIGNED, 0L));
+      declare(implemented("insert_id", SESSION, UNSIGNED, 0L).hintable());
   public static final SystemVariable<Boolean> FOREIGN_KEY_CHECKS =
-      declare(implemented("foreign_key_checks", BOTH, BOOLEAN, true));
+      declare(implemented("foreign_key_checks", BOTH, BOOLEAN, true).hintable());
   public static final SystemVariable<Boolean> RESTRICT_FK_ON_NON_STANDARD_KEY =
       declare(implemented("restrict_fk_on_non_standard_key", BOTH, BOOLEAN, true));
   private static final SystemVariable<Boolean> INNODB_STATS_AUTO_RECALC =
@@ -136,9 +143,11 @@ public final class Variables {
   public static final SystemVariable<Boolean> SQL_NOTES =
       declare(implemented("sql_notes", BOTH, BOOLEAN, true));
   public static final SystemVariable<Long> MAX_ERROR_COUNT =
-      declare(implemented("max_error_count", BOTH, integer(0, 65_535), 1024L));
+      declare(implemented("max_error_count", BOTH, integer(0, 65_535), 1024L).hintable());
   public static final SystemVariable<Long> WARNING_COUNT =
       declare(readOnly("warning_count", SESSION, UNSIGNED, 0L));
+  public static final SystemVariable<Long> STATEMENT_ID =
+      declare(readOnly("statement_id", SESSION, UNSIGNED, 0L).newName());
   public static final SystemVariable<Long> ERROR_COUNT =
       declare(readOnly("error_count", SESSION, UNSIGNED, 0L));
 

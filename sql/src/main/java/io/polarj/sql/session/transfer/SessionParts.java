@@ -3,6 +3,7 @@ package io.polarj.sql.session.transfer;
 import io.polarj.engine.dictionary.TemporaryTableCodec;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.temporary.TemporaryTables;
+import io.polarj.platform.FormatLevel;
 import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.variable.SystemVariable;
@@ -33,6 +34,8 @@ public final class SessionParts {
           .filter(variable -> variable.scope() != VariableScope.GLOBAL)
           .toList();
 
+  private static final List<SystemVariable<?>> VARIABLES_OF_0_4 =
+      SESSION_VARIABLES.stream().filter(variable -> !variable.isNew()).toList();
   private static final List<SystemVariable<?>> CHARACTERISTICS =
       List.of(Variables.TRANSACTION_ISOLATION, Variables.TRANSACTION_READ_ONLY);
 
@@ -40,7 +43,7 @@ public final class SessionParts {
 
   static Map<Kind, Part> of(Session session) {
     return Map.of(
-        Kind.VARIABLES, new SystemVariables(session.variables()),
+        Kind.VARIABLES, new SystemVariables(session),
         Kind.CONTEXT, new Context(session),
         Kind.DIAGNOSTICS, new Diagnostics(session),
         Kind.USER_VARIABLE, new UserVariables(session.variables()),
@@ -49,11 +52,13 @@ public final class SessionParts {
   }
 
   private static final class SystemVariables implements Part {
+    private final Session session;
     private final SessionVariables variables;
     private VariableValues polled;
 
-    SystemVariables(SessionVariables variables) {
-      this.variables = variables;
+    SystemVariables(Session session) {
+      this.session = session;
+      this.variables = session.variables();
     }
 
     @Override
@@ -65,7 +70,11 @@ public final class SessionParts {
 
     @Override
     public byte[] encode(String name) {
-      return new StateWriter().variables(variables.values(), SESSION_VARIABLES).toBytes();
+      // A node of release 0.4 fails on unknown names. SET has accepted only harmless ones of them.
+      boolean upgraded = session.services().engine().formatLevel().atLeast(FormatLevel.V0_5);
+      return new StateWriter()
+          .variables(variables.values(), upgraded ? SESSION_VARIABLES : VARIABLES_OF_0_4)
+          .toBytes();
     }
 
     @Override

@@ -59,6 +59,9 @@ public final class GlobalAssignments {
 
   <T> void persist(SystemVariable<T> variable, T value, boolean atStartOnly) {
     requireFormat(variable, value);
+    if (variable.isNew(value)) {
+      session.services().engine().requireFormat(FormatLevel.V0_5, "SET PERSIST of " + variable);
+    }
     persisted.add(stored -> stored.with(variable, value, atStartOnly));
   }
 

@@ -23,6 +23,9 @@ public final class ReportedVariables {
     VariableReference reference = VariableReference.parse(name);
     session.placement().readsVariable(reference);
     SystemVariable<?> variable = reference.variable();
+    if (variable == Variables.MAX_USER_CONNECTIONS && reference.scope() == VariableScope.SESSION) {
+      return session.variable(Variables.MAX_USER_CONNECTIONS);
+    }
     reference.requireScope();
     return source(session, variable, reference.scope(), true).toSql(variable);
   }
@@ -34,6 +37,9 @@ public final class ReportedVariables {
       if (scope != VariableScope.GLOBAL || variable.scope() != VariableScope.SESSION) {
         rows.put(variable.name(), source(session, variable, scope, false).show(variable));
       }
+    }
+    if (scope != VariableScope.GLOBAL) {
+      rows.put("identity", rows.get(Variables.LAST_INSERT_ID.name()));
     }
     return rows;
   }
@@ -63,6 +69,7 @@ public final class ReportedVariables {
           global
               ? stored
               : stored.with(ReplicationVariables.READ_CONSISTENCY, session.consistency().level());
+      case "statement_id" -> stored.with(Variables.STATEMENT_ID, session.statement().id());
       case "warning_count" ->
           stored.with(Variables.WARNING_COUNT, session.warnings().previousCount());
       case "error_count" -> stored.with(Variables.ERROR_COUNT, session.warnings().previousErrors());

@@ -3,20 +3,15 @@ package io.polarj.sql.session.variable;
 import io.polarj.engine.api.LogPosition;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.memory.Allocation;
-import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.variable.BinlogVariables;
 import io.polarj.sql.metadata.variable.MemoryVariables;
-import io.polarj.sql.metadata.variable.QueryVariables;
 import io.polarj.sql.metadata.variable.ReplicationVariables;
-import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.metadata.variable.SystemVariable;
 import io.polarj.sql.metadata.variable.VariableScope;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionVariables;
 import io.polarj.sql.session.UserVariable;
-import io.polarj.sql.value.temporal.PointInTime;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,9 +21,6 @@ import java.util.List;
  * the old values.
  */
 public final class VariableAssignments implements AutoCloseable {
-  /** Bounds the text that a session keeps in a system variable. */
-  private static final int MAX_TEXT_LENGTH = 16_384;
-
   /** The value that stands for the keyword DEFAULT. */
   public static final Object DEFAULT = new Object();
 
@@ -36,10 +28,12 @@ public final class VariableAssignments implements AutoCloseable {
   private final List<Runnable> changes = new ArrayList<>();
   private final List<Allocation> unassigned = new ArrayList<>();
   private final GlobalAssignments globals;
+  private final AssignedValues values;
   private boolean commits;
 
   public VariableAssignments(Session session) {
     this.session = session;
+    this.values = new AssignedValues(session);
     this.globals = new GlobalAssignments(session);
   }
 
@@ -102,7 +96,7 @@ public final class VariableAssignments implements AutoCloseable {
       throw SqlError.LOCAL_VARIABLE.with(variable);
     }
     session.placement().requirePrimary();
-    T value = DEFAULT.equals(given) ? variable.initial() : parse(variable, given);
+    T value = values.forGlobal(variable, given);
     if (variable == BinlogVariables.FORMAT && !value.equals("ROW")) {
       throw SqlError.NOT_SUPPORTED_YET.with("a global binlog_format other than ROW");
     }
@@ -115,7 +109,7 @@ public final class VariableAssignments implements AutoCloseable {
   }
 
   private <T> void nextTransaction(SystemVariable<T> variable, Object given) {
-    T value = sessionValue(variable, given);
+    T value = values.forSession(variable, given);
     if (session.transactions().open()) {
       throw SqlError.CANT_CHANGE_TX_CHARACTERISTICS.with();
     }
@@ -123,22 +117,19 @@ public final class VariableAssignments implements AutoCloseable {
   }
 
   private <T> void session(SystemVariable<T> variable, Object given) {
+    if (variable == Variables.MAX_ALLOWED_PACKET || variable == Variables.MAX_USER_CONNECTIONS) {
+      throw SqlError.VARIABLE_IS_READONLY.with(variable);
+    }
     if (variable.scope() == VariableScope.GLOBAL) {
       throw SqlError.GLOBAL_VARIABLE.with(variable);
     }
-    if (variable == Variables.MAX_ALLOWED_PACKET) {
-      throw SqlError.VARIABLE_IS_READONLY.with(variable);
-    }
-    T value = sessionValue(variable, given);
+    T value = values.forSession(variable, given);
     if (variable == Variables.AUTOCOMMIT) {
       commits |= (Boolean) value && !session.variable(Variables.AUTOCOMMIT);
     } else if (variable == BinlogVariables.SQL_LOG_BIN) {
       session.binlog().requireSwitchable();
     } else if (variable == MemoryVariables.CONNECTION_LIMIT) {
-      session
-          .privileges()
-          .requireGlobal(
-              Privilege.SUPER, Privilege.SYSTEM_VARIABLES_ADMIN, Privilege.SESSION_VARIABLES_ADMIN);
+      values.requireAdministrator();
     } else if (variable == Variables.LAST_INSERT_ID) {
       changes.add(() -> session.counters().lastInsertId((Long) value));
     } else if (variable == ReplicationVariables.COMMIT_POSITION) {
@@ -149,36 +140,5 @@ public final class VariableAssignments implements AutoCloseable {
       session.variables().set(variable, value);
       session.transactions().sessionValueChanged(variable, value);
     });
-  }
-
-  private <T> T sessionValue(SystemVariable<T> variable, Object given) {
-    int length =
-        given instanceof String text
-            ? text.length()
-            : given instanceof byte[] bytes ? bytes.length : 0;
-    if (length > MAX_TEXT_LENGTH) {
-      throw SqlError.WRONG_VALUE_FOR_VAR.with(
-          variable, "a text of more than " + MAX_TEXT_LENGTH + " characters");
-    }
-    return DEFAULT.equals(given)
-        ? session.variables().defaults().get(variable)
-        : parse(variable, variable == QueryVariables.AS_OF_TIMESTAMP ? withOffset(given) : given);
-  }
-
-  /** NULL is refused: an unset user variable would otherwise select the present. */
-  private String withOffset(Object time) {
-    ZoneId zone = session.timeZone();
-    return "".equals(time) ? "" : PointInTime.text(PointInTime.of(time, zone), zone);
-  }
-
-  private <T> T parse(SystemVariable<T> variable, Object given) {
-    return variable.parse(
-        given,
-        () -> {
-          if (session.sqlMode(SqlMode.STRICT_ALL_TABLES)) {
-            throw SqlError.WRONG_VALUE_FOR_VAR.with(variable, given);
-          }
-          session.warnings().warn(SqlError.TRUNCATED_WRONG_VALUE, variable, given);
-        });
   }
 }

@@ -54,7 +54,7 @@ class VariableAuditTest {
   }
 
   @Test
-  void everyOtherVariableAndFlagIsDocumented() throws IOException {
+  void everyUnreadFlagIsDocumented() throws IOException {
     String server = sources(false);
     String page = Files.readString(Path.of("../docs/users/COMPATIBILITY.md"));
     Stream<String> unreadFlags =
@@ -64,14 +64,13 @@ class VariableAuditTest {
                     && !SqlModes.of(flag).strict()
                     && !server.contains("SqlMode." + flag))
             .map(SqlMode::name);
-    assertThat(
-            Stream.of(
-                    names(SystemVariable.Support.HARMLESS),
-                    names(SystemVariable.Support.DEFAULT_ONLY),
-                    unreadFlags)
-                .flatMap(names -> names)
-                .filter(name -> !page.contains(name)))
-        .isEmpty();
+    assertThat(unreadFlags.filter(name -> !page.contains(name))).isEmpty();
+  }
+
+  @Test
+  void noDeclaredVariableIsAlsoListedAsUnused() {
+    assertThat(UnusedVariables.ALL)
+        .allSatisfy(unused -> assertThat(VariableCatalog.require(unused.name())).isSameAs(unused));
   }
 
   private static Stream<String> names(SystemVariable.Support support) {

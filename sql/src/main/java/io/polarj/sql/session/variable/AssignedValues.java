@@ -1,0 +1,94 @@
+package io.polarj.sql.session.variable;
+
+import io.polarj.platform.FormatLevel;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.metadata.account.Privilege;
+import io.polarj.sql.metadata.variable.QueryVariables;
+import io.polarj.sql.metadata.variable.SqlMode;
+import io.polarj.sql.metadata.variable.SystemVariable;
+import io.polarj.sql.metadata.variable.SystemVariable.Support;
+import io.polarj.sql.metadata.variable.VariableValues;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.value.temporal.PointInTime;
+import java.time.ZoneId;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+
+/** Validates and parses the values that a client gives to system variables. */
+@NullMarked
+record AssignedValues(Session session) {
+  /** Bounds the text that a session keeps in a system variable. */
+  private static final int MAX_TEXT_LENGTH = 16_384;
+
+  <T> T forGlobal(SystemVariable<T> variable, Object given) {
+    return value(variable, given, session.services().globals().values(), VariableValues.DEFAULTS);
+  }
+
+  <T> T forSession(SystemVariable<T> variable, Object given) {
+    int length =
+        given instanceof String text
+            ? text.length()
+            : given instanceof byte[] bytes ? bytes.length : 0;
+    if (length > MAX_TEXT_LENGTH) {
+      throw SqlError.WRONG_VALUE_FOR_VAR.with(
+          variable, "a text of more than " + MAX_TEXT_LENGTH + " characters");
+    }
+    T value = value(variable, given, session.variables().values(), session.variables().defaults());
+    if (variable.isRestricted() && !Objects.equals(value, session.variable(variable))) {
+      requireAdministrator();
+    }
+    return value;
+  }
+
+  void requireAdministrator() {
+    session
+        .privileges()
+        .requireGlobal(
+            Privilege.SUPER, Privilege.SYSTEM_VARIABLES_ADMIN, Privilege.SESSION_VARIABLES_ADMIN);
+  }
+
+  private <T> T value(
+      SystemVariable<T> variable, Object given, VariableValues current, VariableValues defaults) {
+    if (VariableAssignments.DEFAULT.equals(given)) {
+      return defaults.get(variable);
+    }
+    Object complete =
+        variable == QueryVariables.AS_OF_TIMESTAMP
+            ? withOffset(given)
+            : variable
+                .type()
+                .resolve(variable.name(), given, current.get(variable), defaults.get(variable));
+    T value = variable.parse(complete, () -> clamped(variable, given));
+    if (!Objects.equals(value, variable.initial())) {
+      checkEffect(variable, value);
+    }
+    return value;
+  }
+
+  /** The proxy could move the session to a node of release 0.4, which would ignore the value. */
+  private <T> void checkEffect(SystemVariable<T> variable, T value) {
+    if (variable.support() == Support.HARMLESS) {
+      session
+          .warnings()
+          .warn(SqlError.OPTION_IGNORED, variable, "the variable has no effect in PolarJ");
+    } else if (variable.support() == Support.IMPLEMENTED && variable.isNew(value)) {
+      session
+          .services()
+          .engine()
+          .requireFormat(FormatLevel.V0_5, variable + " = " + variable.type().show(value));
+    }
+  }
+
+  private void clamped(SystemVariable<?> variable, Object given) {
+    if (session.sqlMode(SqlMode.STRICT_ALL_TABLES)) {
+      throw SqlError.WRONG_VALUE_FOR_VAR.with(variable, given);
+    }
+    session.warnings().warn(SqlError.TRUNCATED_WRONG_VALUE, variable, given);
+  }
+
+  /** NULL is refused: an unset user variable would otherwise select the present. */
+  private String withOffset(Object time) {
+    ZoneId zone = session.timeZone();
+    return "".equals(time) ? "" : PointInTime.text(PointInTime.of(time, zone), zone);
+  }
+}

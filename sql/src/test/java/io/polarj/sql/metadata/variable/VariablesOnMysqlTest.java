@@ -1,0 +1,129 @@
+package io.polarj.sql.metadata.variable;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.reference.PrivateMysql;
+import io.polarj.sql.protocol.ServerFixture;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compares every system variable with MySQL 8.4: its scope, its values and its use in SET_VAR. */
+@Tag("system")
+@Tag("nightly")
+@NullMarked
+class VariablesOnMysqlTest {
+  private static final List<String> VALUES =
+      List.of("-1", "0", "1", "2", "3", "1000", "1048575", "1.5", "ON", "'nonsense'", "NULL");
+
+  /**
+   * The variables whose values are not compared. PolarJ has other character sets and engines, some
+   * values would disturb the driver, and of the rest MySQL checks more than a type and a range.
+   */
+  private static final Pattern OTHER_VALUES =
+      Pattern.compile(
+          "character_set_.*|.*collation_.*|default_.*storage_engine|timestamp|wait_timeout|gtid_next"
+              + "|innodb_tmpdir|max_allowed_packet|max_user_connections|net_buffer_length"
+              + "|max_(insert_)?delayed_threads");
+
+  private final List<String> differences = new ArrayList<>();
+
+  @Test
+  void everyVariableBehavesAsInMysql(@TempDir Path directory) throws IOException, SQLException {
+    try (PrivateMysql mysql = PrivateMysql.start();
+        ServerFixture server = ServerFixture.start(directory);
+        Connection reference = DriverManager.getConnection(mysql.url("mariadb"));
+        Connection own =
+            DriverManager.getConnection(
+                "jdbc:mariadb://127.0.0.1:" + server.port() + "/?user=root")) {
+      List<String> names = names(reference);
+      assertThat(names).hasSizeGreaterThan(600).isSubsetOf(names(own));
+      for (String name : names) {
+        compare(reference, own, name);
+      }
+    }
+    assertThat(differences).isEmpty();
+  }
+
+  private void compare(Connection reference, Connection own, String name) throws SQLException {
+    for (String scope : List.of("global", "session")) {
+      String read = "DO @@" + scope + "." + name;
+      expect(read, run(reference, read), run(own, read));
+    }
+    if (!run(reference, "DO @@session." + name).equals("ok")) {
+      return;
+    }
+    String reset = "SET SESSION " + name + " = DEFAULT";
+    for (String value : OTHER_VALUES.matcher(name).matches() ? List.<String>of() : VALUES) {
+      String set = "SET SESSION " + name + " = " + value;
+      String expected = assign(reference, set, name);
+      String actual = assign(own, set, name);
+      if (!actual.equals("error 1235")) {
+        expect(set, expected, actual);
+      }
+      run(reference, reset);
+      run(own, reset);
+    }
+    boolean hintable =
+        !run(reference, "SELECT /*+ SET_VAR(" + name + " = 1) */ 1").contains("3637");
+    expect("SET_VAR of " + name, hintable, VariableCatalog.require(name).isHintable());
+  }
+
+  private void expect(String subject, Object expected, Object actual) {
+    if (!expected.equals(actual)) {
+      differences.add(subject + ": " + actual + " instead of " + expected);
+    }
+  }
+
+  private static String assign(Connection connection, String set, String name) {
+    String outcome = run(connection, set);
+    if (outcome.startsWith("error")) {
+      return outcome;
+    }
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery("SELECT CONCAT('=', @@" + name + ") LIMIT 1")) {
+      return outcome + (rows.next() ? rows.getString(1) : "");
+    } catch (SQLException e) {
+      return outcome + ", then error " + e.getErrorCode();
+    }
+  }
+
+  /** Reports only the warnings about a value's range and about a hint's variable. */
+  private static String run(Connection connection, String sql) {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+      for (SQLWarning each = statement.getWarnings(); each != null; each = each.getNextWarning()) {
+        if (each.getErrorCode() == 1292 || each.getErrorCode() == 3637) {
+          return "warning " + each.getErrorCode();
+        }
+      }
+      return "ok";
+    } catch (SQLException e) {
+      assertThat(e.getErrorCode()).as("%s: %s", sql, e).isPositive();
+      return "error " + e.getErrorCode();
+    }
+  }
+
+  private static List<String> names(Connection connection) throws SQLException {
+    List<String> names = new ArrayList<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery("SHOW VARIABLES")) {
+      while (rows.next()) {
+        names.add(rows.getString(1));
+      }
+    }
+    return names;
+  }
+}
