@@ -13,6 +13,7 @@ import io.polarj.sql.protocol.link.LinkFrame.Outcome;
 import io.polarj.sql.protocol.link.LinkFrame.Purpose;
 import io.polarj.sql.protocol.link.LinkFrame.Report;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
+import io.polarj.sql.protocol.link.ProxiedTls;
 import io.polarj.sql.protocol.packet.Discard;
 import io.polarj.sql.protocol.packet.PacketFramer.Packet;
 import io.polarj.sql.session.transfer.StateChange;
@@ -253,7 +254,7 @@ public final class ProxySession {
     if (packetWanted && !queue.isEmpty()) {
       packetWanted = false;
       Packet packet = queue.remove();
-      send(running, packet, false, List.of());
+      send(running, packet, false, ProxiedTls.describe(io.tls()));
       packet.payload().release();
     }
   }

@@ -3,6 +3,7 @@ package io.polarj.proxy.routing;
 import io.netty.buffer.ByteBuf;
 import io.polarj.sql.protocol.link.LinkFrame;
 import io.polarj.sql.protocol.packet.Compression;
+import io.polarj.sql.session.ClientTls;
 
 /**
  * The effects of a {@link ProxySession}. No method calls back into the session before it returns.
@@ -22,6 +23,11 @@ public interface SessionIo {
   void sendToClient(ByteBuf bytes);
 
   void startTls();
+
+  /** The client's TLS session, once a packet has arrived through it. */
+  default ClientTls tls() {
+    return ClientTls.NONE;
+  }
 
   /** See {@link LinkFrame.StartCompression}. */
   default void startCompression(Compression compression) {

@@ -25,6 +25,8 @@ import io.polarj.sql.protocol.reply.ResultWriter;
 import io.polarj.sql.protocol.reply.TextRowWriter;
 import io.polarj.sql.protocol.statement.MeasuredStatements;
 import io.polarj.sql.protocol.statement.PreparedStatements;
+import io.polarj.sql.session.ClientTls;
+import io.polarj.sql.session.ConnectionAttributes;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.StateKey;
 import io.polarj.sql.session.StateReader;
@@ -163,6 +165,8 @@ public final class CommandPhase implements AutoCloseable {
       StateWriter out = new StateWriter().integer(capabilities);
       handshake.write(out.flag(multiStatements).integer(prepared.lastId()));
       out.text(session.statistics().compression()).integer(session.statistics().compressionLevel());
+      session.security().tls().write(out);
+      session.security().attributes().write(out);
       return out.toBytes();
     }
 
@@ -175,6 +179,10 @@ public final class CommandPhase implements AutoCloseable {
       handshake.restore(in);
       if (in.hasMore()) { // release 0.2 has no compression
         session.statistics().compression(in.text(), in.integer());
+      }
+      if (in.hasMore()) { // release 0.4 sends neither
+        session.security().tls(ClientTls.read(in));
+        session.security().attributes(ConnectionAttributes.read(in));
       }
     }
   }

@@ -21,6 +21,7 @@ import io.polarj.sql.protocol.packet.PacketFramer;
 import io.polarj.sql.protocol.packet.PacketReader;
 import io.polarj.sql.protocol.packet.PacketWriter;
 import io.polarj.sql.protocol.reply.ReplyWriter;
+import io.polarj.sql.session.ConnectionAttributes;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.StateReader;
 import io.polarj.sql.session.StateWriter;
@@ -48,6 +49,7 @@ public final class Handshake {
       byte[] answer,
       String schema,
       String plugin,
+      ConnectionAttributes attributes,
       Compression compression) {}
 
   private final PacketChannel channel;
@@ -87,6 +89,7 @@ public final class Handshake {
         named == server.defaultPlugin()
             || (response.capabilities() & Capabilities.PLUGIN_AUTH) == 0;
     logIn(response.user(), named, answered ? response.answer() : null);
+    session.security().attributes(response.attributes());
     return new Result(
         response.capabilities(), response.user(), response.schema(), response.compression());
   }
@@ -235,13 +238,22 @@ public final class Handshake {
     if ((capabilities & Capabilities.PLUGIN_AUTH) != 0 && in.remaining() > 0) {
       plugin = in.readNulTerminated();
     }
+    boolean described = (capabilities & Capabilities.CONNECT_ATTRS) != 0 && in.remaining() > 0;
     return new Response(
         capabilities,
         user,
         withoutTerminator(given),
         schema,
         plugin,
+        described ? readAttributes(in) : ConnectionAttributes.NONE,
         compression(in, capabilities));
+  }
+
+  private ConnectionAttributes readAttributes(PacketReader in) {
+    return AttributeBlock.decode(
+        in.readLengthEncodedBytes(),
+        TextCodec.of(
+            clientCollation == null ? CharacterSet.UTF8MB4 : clientCollation.characterSet()));
   }
 
   /** As in MySQL, zlib wins if the client allows both. The level of zstd ends the response. */
@@ -251,9 +263,6 @@ public final class Handshake {
     }
     if ((capabilities & Compression.Algorithm.ZSTD.capability()) == 0) {
       return null;
-    }
-    if ((capabilities & Capabilities.CONNECT_ATTRS) != 0) {
-      in.readLengthEncodedBytes();
     }
     return Compression.zstd(in.readByte());
   }
@@ -307,7 +316,10 @@ public final class Handshake {
       clientCollation = Collations.byId(in.readShort());
     }
     AuthPlugin named = in.remaining() > 0 ? AuthPlugin.named(in.readNulTerminated()) : null;
+    ConnectionAttributes attributes =
+        in.remaining() > 0 ? readAttributes(in) : session.security().attributes();
     logIn(user, named, null);
+    session.security().attributes(attributes);
     session.reset();
     applyClientCollation();
     session.database().clear();

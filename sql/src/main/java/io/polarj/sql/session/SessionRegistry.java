@@ -139,6 +139,16 @@ public final class SessionRegistry {
     return sessions.values().stream().map(entry -> entry.session().process()).toList();
   }
 
+  /** A session with what its client negotiated at login. */
+  public record Login(ProcessInfo process, ClientTls tls, ConnectionAttributes attributes) {}
+
+  public List<Login> logins() {
+    return sessions.values().stream()
+        .map(Entry::session)
+        .map(each -> new Login(each.process(), each.security().tls(), each.security().attributes()))
+        .toList();
+  }
+
   /** The consumers of the binary log that have registered. */
   public List<SessionBinlog.Replica> replicas() {
     return sessions.values().stream()

@@ -45,7 +45,8 @@ public final class SessionSecurity {
   private final Deque<Invoker> invokers = new ArrayDeque<>();
 
   private long loadedVersion;
-  private ClientTls tls = ClientTls.NONE;
+  private volatile ClientTls tls = ClientTls.NONE;
+  private volatile ConnectionAttributes attributes = ConnectionAttributes.NONE;
   private boolean tlsOffered;
   private Function<String, Credentials> configuredCredentials = _ -> Credentials.NONE;
 
@@ -95,12 +96,22 @@ public final class SessionSecurity {
     memory.user(value);
   }
 
+  /** Thread-safe. */
   public ClientTls tls() {
     return tls;
   }
 
   public void tls(ClientTls established) {
     tls = established;
+  }
+
+  /** Thread-safe. */
+  public ConnectionAttributes attributes() {
+    return attributes;
+  }
+
+  public void attributes(ConnectionAttributes sent) {
+    attributes = sent;
   }
 
   /** Whether clients of this node can use TLS. */

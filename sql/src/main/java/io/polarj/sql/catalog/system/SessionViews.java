@@ -5,8 +5,10 @@ import static io.polarj.sql.catalog.SystemSchemas.SYS;
 
 import io.polarj.engine.api.TransactionStatus;
 import io.polarj.sql.metadata.account.AccountName;
+import io.polarj.sql.session.ConnectionAttributes.Attribute;
 import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.SessionRegistry.Login;
 import io.polarj.sql.session.monitor.StatementDigest;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +17,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -29,8 +33,13 @@ final class SessionViews {
 
   static List<VirtualTable> tables() {
     List<VirtualTable> tables = new ArrayList<>();
-    tables.add(perSession("processlist", SessionViews::processRow));
+    tables.add(perSession("processlist", login -> processRow(login.process().shortened())));
     tables.add(perSession("threads", SessionViews::threadRow));
+    tables.add(attributes("session_connect_attrs", (_, _) -> true));
+    tables.add(
+        attributes(
+            "session_account_connect_attrs",
+            (own, other) -> own.user().equals(other.user()) && own.host().equals(other.host())));
     tables.add(
         VirtualTable.in(PERFORMANCE_SCHEMA, "events_statements_current")
             .namedRows(session ->
@@ -52,9 +61,37 @@ final class SessionViews {
         .map(ProcessInfo::shortened);
   }
 
-  private static VirtualTable perSession(String name, Function<ProcessInfo, Row> row) {
+  private static Stream<Login> visibleLogins(Session session) {
+    return session.services().sessions().logins().stream()
+        .filter(login -> session.privileges().seesSessionsOf(login.process().user()));
+  }
+
+  private static VirtualTable perSession(String name, Function<Login, Row> row) {
     return VirtualTable.in(PERFORMANCE_SCHEMA, name)
-        .namedRows(session -> visible(session).map(row));
+        .namedRows(session -> visibleLogins(session).map(row));
+  }
+
+  /** As in MySQL, these tables need no PROCESS. {@code shown} gets the reader's session first. */
+  private static VirtualTable attributes(String name, BiPredicate<ProcessInfo, ProcessInfo> shown) {
+    return VirtualTable.in(PERFORMANCE_SCHEMA, name)
+        .namedRows(session -> {
+          ProcessInfo own = session.process();
+          return session.services().sessions().logins().stream()
+              .filter(login -> shown.test(own, login.process()))
+              .flatMap(SessionViews::attributeRows);
+        });
+  }
+
+  private static Stream<Row> attributeRows(Login login) {
+    List<Attribute> attributes = login.attributes().list();
+    return IntStream.range(0, attributes.size())
+        .mapToObj(position -> {
+          Attribute attribute = attributes.get(position);
+          return Row.of("PROCESSLIST_ID", login.process().id())
+              .and("ATTR_NAME", attribute.name())
+              .and("ATTR_VALUE", attribute.value().isEmpty() ? null : attribute.value())
+              .and("ORDINAL_POSITION", (long) position);
+        });
   }
 
   private static Row process(String prefix, ProcessInfo process) {
@@ -73,7 +110,8 @@ final class SessionViews {
         .and("INFO", process.statement());
   }
 
-  private static Row threadRow(ProcessInfo process) {
+  private static Row threadRow(Login login) {
+    ProcessInfo process = login.process().shortened();
     return process("PROCESSLIST_", process)
         .and("THREAD_ID", process.id())
         .and("NAME", "thread/sql/one_connection")
@@ -85,6 +123,7 @@ final class SessionViews {
         .and("MAX_CONTROLLED_MEMORY", process.maxMemoryBytes())
         .and("TOTAL_MEMORY", process.memoryBytes())
         .and("MAX_TOTAL_MEMORY", process.maxMemoryBytes())
+        .and("CONNECTION_TYPE", login.tls().cipher().isEmpty() ? "TCP/IP" : "SSL/TLS")
         .and("INSTRUMENTED", true)
         .and("HISTORY", false)
         .and("TELEMETRY_ACTIVE", false);
@@ -109,15 +148,19 @@ final class SessionViews {
         .activeTransactions()
         .values()
         .forEach(trx -> transactions.put(trx.owner().connectionId(), trx));
-    return visible(session).map(process -> summary(process, transactions.get(process.id())));
+    return visibleLogins(session)
+        .map(login -> summary(login, transactions.get(login.process().id())));
   }
 
-  private static Row summary(ProcessInfo process, TransactionStatus transaction) {
+  private static Row summary(Login login, TransactionStatus transaction) {
+    ProcessInfo process = login.process().shortened();
     Row row =
         process("", process)
             .and("thd_id", process.id())
             .and("conn_id", process.id())
             .and("user", process.user() + "@" + process.host())
+            .and("pid", login.attributes().value("_pid"))
+            .and("program_name", login.attributes().value("program_name"))
             .and("current_memory", new Row.Bytes(process.memoryBytes()))
             .and("current_statement", process.statement());
     if (process.statement() != null) {

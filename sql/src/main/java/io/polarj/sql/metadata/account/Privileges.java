@@ -25,7 +25,12 @@ public record Privileges(
 
   /** The tables of performance_schema that every account can read. */
   private static final Set<String> PUBLIC_TABLES =
-      Set.of("global_status", "global_variables", "session_status", "session_variables");
+      Set.of(
+          "global_status",
+          "global_variables",
+          "session_account_connect_attrs",
+          "session_status",
+          "session_variables");
 
   public static Privileges all(AccountName account) {
     return new Privileges(account, true, List.of(), Set.of(), Set.of());

@@ -47,7 +47,7 @@ public interface PacketChannel {
     throw new UnsupportedOperationException("this channel offers no compression");
   }
 
-  /** The TLS session that ends at this node, once a packet has arrived through it. */
+  /** The client's TLS session, once a packet has arrived through it. */
   default ClientTls tls() {
     return ClientTls.NONE;
   }

@@ -3,10 +3,12 @@ package io.polarj.sql.protocol.proxied;
 import io.netty.buffer.ByteBuf;
 import io.polarj.sql.protocol.link.LinkFrame;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
+import io.polarj.sql.protocol.link.ProxiedTls;
 import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.packet.PacketFramer;
 import io.polarj.sql.protocol.packet.PacketWriter;
+import io.polarj.sql.session.ClientTls;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.monitor.SessionStatistics;
 import io.polarj.sql.session.monitor.StatusCounter;
@@ -26,6 +28,7 @@ final class LinkPackets implements PacketChannel {
   private final SessionStatistics statistics;
   private final PacketWriter writer;
   private LongSupplier writeTimeoutSeconds = () -> 60;
+  private ClientTls established = ClientTls.NONE;
 
   LinkPackets(LinkEnd io, LinkFrame.Open open, Session session) {
     this.io = io;
@@ -82,6 +85,7 @@ final class LinkPackets implements PacketChannel {
   public PacketFramer.Packet read(long idleSeconds, long stallSeconds) throws Closed {
     send(Signal.WANT_PACKET);
     if (io.read(idleSeconds, () -> false) instanceof LinkFrame.Command command) {
+      established = ProxiedTls.of(command);
       return unwrap(command);
     }
     throw new Closed("the client disconnected", null);
@@ -95,6 +99,11 @@ final class LinkPackets implements PacketChannel {
   @Override
   public void startTls() {
     send(Signal.START_TLS);
+  }
+
+  @Override
+  public ClientTls tls() {
+    return established;
   }
 
   @Override
