@@ -12,7 +12,7 @@ shift 3
 trap 'kill $(jobs -p) 2>/dev/null || true' EXIT
 
 sql() {
-  timeout 60 mariadb --no-defaults -h127.0.0.1 -P"$port" -uroot -Nse "$1"
+  timeout 60 mariadb --no-defaults --skip-ssl -h127.0.0.1 -P"$port" -uroot -Nse "$1"
 }
 
 await() { # SECONDS PAUSE CONDITION

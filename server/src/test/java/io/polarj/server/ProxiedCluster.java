@@ -45,7 +45,7 @@ final class ProxiedCluster implements Cluster {
   }
 
   static String url(String driver, int port, String options) {
-    return "jdbc:%s://127.0.0.1:%d/shop?user=root&useServerPrepStmts=true&maxAllowedPacket=67108864%s"
+    return "jdbc:%s://127.0.0.1:%d/shop?user=root&sslMode=DISABLED&useServerPrepStmts=true&maxAllowedPacket=67108864%s"
         .formatted(driver, port, options);
   }
 

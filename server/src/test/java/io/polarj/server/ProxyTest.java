@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.mysql.cj.jdbc.JdbcConnection;
-import io.polarj.server.security.CertificateAuthority;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.InputStream;
@@ -20,7 +19,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -52,16 +50,7 @@ final class ProxyTest {
 
   @BeforeAll
   static void start() throws Exception {
-    Path pem =
-        new CertificateAuthority(data.resolve("ca"))
-            .issue("localhost", List.of("127.0.0.1"), Duration.ofDays(1))
-            .resolve("host.pem");
-    cluster =
-        new ProxiedCluster(
-            data.resolve("cluster"),
-            2,
-            false,
-            "tls.certificate = " + pem + "\ntls.key = " + pem + "\n");
+    cluster = new ProxiedCluster(data.resolve("cluster"), 2, false, "");
     try (SqlSession direct = cluster.direct()) {
       primary = direct.run(NODE);
       direct.run(
@@ -381,6 +370,51 @@ final class ProxyTest {
       connection.changeUser("bob", "b");
       assertThat(session.run("SELECT CONCAT(CURRENT_USER(), @x IS NULL)")).isEqualTo("bob@%1");
       session.fails(1142, "SELECT COUNT(*) FROM shop.digits");
+    }
+  }
+
+  @Test
+  void everyPortOffersTheGeneratedCertificate() throws Exception {
+    String cipher = "SHOW STATUS LIKE 'Ssl_cipher'";
+    String verified = "&sslMode=verify-full&serverSslCert=" + data.resolve("cluster/tls/ca.pem");
+    for (int port : List.of(cluster.port(), cluster.replicaPort(1), cluster.proxyPort())) {
+      String url = "://127.0.0.1:" + port + "/?user=root";
+      try (SqlSession preferring = SqlSession.open("jdbc:mysql" + url);
+          SqlSession verifying = SqlSession.open("jdbc:mariadb" + url + verified);
+          SqlSession plain = SqlSession.open("jdbc:mariadb" + url)) {
+        assertThat(preferring.run(cipher)).startsWith("TLS_");
+        assertThat(verifying.run(cipher)).startsWith("TLS_");
+        assertThat(plain.run(cipher)).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void connectionAttributesFollowTheSessionAndAreHiddenFromOtherAccounts() throws Exception {
+    String url =
+        "jdbc:mysql://127.0.0.1:%d/?user=%s&sslMode=DISABLED&connectionAttributes=program_name:%s";
+    String programs =
+        "SELECT GROUP_CONCAT(ATTR_VALUE ORDER BY ATTR_VALUE) FROM performance_schema.%s WHERE ATTR_NAME = 'program_name'";
+    try (SqlSession root = cluster.direct()) {
+      root.run("CREATE USER cashier, picker");
+      try (SqlSession till =
+              SqlSession.open(url.formatted(cluster.proxyPort(), "cashier", "till"));
+          SqlSession scanner = SqlSession.open(url.formatted(cluster.port(), "picker", "scan"));
+          SqlSession replica =
+              SqlSession.open(ProxiedCluster.url("mariadb", cluster.replicaPort(1), ""))) {
+        assertThat(root.run(programs.formatted("session_connect_attrs"))).isEqualTo("scan,till");
+        assertThat(till.run(programs.formatted("session_account_connect_attrs"))).isEqualTo("till");
+        scanner.fails(1142, programs.formatted("session_connect_attrs"));
+        assertThat(root.run("SELECT program_name FROM sys.session WHERE user LIKE 'picker@%'"))
+            .isEqualTo("scan");
+
+        root.run("GRANT SELECT ON shop.digits TO cashier");
+        ProxiedCluster.await()
+            .until(() -> {
+              till.run("SELECT COUNT(*) FROM shop.digits");
+              return "till".equals(replica.run(programs.formatted("session_connect_attrs")));
+            });
+      }
     }
   }
 

@@ -9,6 +9,7 @@ import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.SupportedPlatform;
 import io.polarj.server.config.VolumeKeys;
+import io.polarj.server.security.GeneratedCertificate;
 import io.polarj.server.standby.StandbySetup;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -111,6 +112,7 @@ public record ClusterStart(
         standby.ifPresent(setup -> setup.checkSource(plan.settings()));
         directory.restrictIfDedicated();
       }
+      GeneratedCertificate.prepare(plan.settings(), previous == null);
       source.store(data);
       if (previous == null) {
         cluster.write(data);

@@ -17,6 +17,13 @@ import org.jspecify.annotations.NullMarked;
 public final class ClientKeys {
   static final Subject SUBJECT = new Subject("Clients");
 
+  /** The values of {@link #TLS_GENERATE}. */
+  public enum TlsGeneration {
+    NEW,
+    ALWAYS,
+    NEVER
+  }
+
   public static final Setting<String> MYSQL_HOST =
       SUBJECT.declare("mysql.host", host(), "127.0.0.1", "Address that the SQL listeners bind to.");
   public static final Setting<String> MYSQL_ADVERTISED_HOST =
@@ -72,9 +79,15 @@ public final class ClientKeys {
           "tls.certificate",
           inputFile(),
           "",
-          "PEM certificate chain. Together with tls.key it enables TLS for clients.");
+          "PEM certificate chain. Together with tls.key it replaces the certificate that SQL clients see.");
   public static final Setting<String> TLS_KEY =
       SUBJECT.declare("tls.key", inputFile(), "", "PEM private key of tls.certificate.");
+  public static final Setting<TlsGeneration> TLS_GENERATE =
+      SUBJECT.declare(
+          "tls.generate",
+          oneOf(TlsGeneration.class),
+          "new",
+          "Whether a cluster without a certificate generates one for its SQL ports. With new, only a cluster that is created with this value does, and it keeps using it.");
   public static final Setting<Boolean> REQUIRE_SECURE_TRANSPORT =
       SUBJECT.declare(
           "require.secure.transport",

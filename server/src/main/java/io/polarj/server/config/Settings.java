@@ -44,7 +44,11 @@ public final class Settings {
   private final List<String> warnings;
   private final Encryption encryption;
 
-  private Settings(SettingValues values, List<String> warnings) {
+  /** Empty for settings that were not read from a data directory. */
+  private final Optional<Path> dataDirectory;
+
+  private Settings(SettingValues values, List<String> warnings, Optional<Path> dataDirectory) {
+    this.dataDirectory = dataDirectory;
     this.values = values;
     this.warnings = Stream.concat(warnings.stream(), scheduleWarnings()).toList();
     // PolarCtrl rounds the size up to a larger default chunk size.
@@ -176,7 +180,7 @@ public final class Settings {
       warnIfReadableByOthers(security.get().resolve(SecurityDirectory.SECRETS_FILE), warnings);
       values = new SettingValues(SecurityDirectory.merge(security.get(), configured));
     }
-    return new Settings(values, warnings);
+    return new Settings(values, warnings, Optional.of(dataDirectory));
   }
 
   static void warnIfReadableByOthers(Path file, List<String> warnings) throws IOException {
@@ -195,7 +199,7 @@ public final class Settings {
   /** The defaults, overridden by these properties. {@code user.NAME.password} adds a user. */
   public static Settings of(Properties properties) {
     SettingValues values = new SettingValues(SettingsFile.assignments("settings", properties, ""));
-    return new Settings(values, values.warnings());
+    return new Settings(values, values.warnings(), Optional.empty());
   }
 
   public <T> T get(Setting<T> setting) {
@@ -225,6 +229,15 @@ public final class Settings {
   public String sqlHost() {
     String advertised = get(ClientKeys.MYSQL_ADVERTISED_HOST);
     return advertised.isEmpty() ? get(ClientKeys.MYSQL_HOST) : advertised;
+  }
+
+  /** Where the generated certificate belongs. Empty if another applies, or none is wanted. */
+  public Optional<Path> generatedTlsDirectory() {
+    boolean wanted =
+        get(ClientKeys.TLS_GENERATE) != ClientKeys.TlsGeneration.NEVER
+            && get(ClientKeys.TLS_CERTIFICATE).isEmpty()
+            && get(ProcessKeys.SECURITY_DIRECTORY).isEmpty();
+    return dataDirectory.filter(_ -> wanted).map(data -> data.resolve("tls"));
   }
 
   /** Whether PolarCtrl has an admin API. */

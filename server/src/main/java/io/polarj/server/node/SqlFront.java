@@ -107,7 +107,7 @@ final class SqlFront {
     } else if (settings.get(ClientKeys.REQUIRE_SECURE_TRANSPORT)) {
       throw new StartException(
           "require.secure.transport = on would refuse every client, because the cluster has no"
-              + " certificate; set tls.certificate and tls.key");
+              + " certificate; set tls.generate = always, or tls.certificate and tls.key");
     }
     globals.define("require_secure_transport", settings.get(ClientKeys.REQUIRE_SECURE_TRANSPORT));
   }

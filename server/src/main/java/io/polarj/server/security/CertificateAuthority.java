@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import javax.security.auth.x500.X500Principal;
 
 /**
  * A cluster's certificate authority: a directory with its key, the cluster's secrets, and one
@@ -34,7 +33,6 @@ public final class CertificateAuthority {
   private static final String HOSTS_FILE = "hosts.txt";
   private static final Set<String> OWN_FILES =
       Set.of(KEY_FILE, HOSTS_FILE, MutualTls.AUTHORITY_FILE, SecurityDirectory.SECRETS_FILE);
-  private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(30 * 365);
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private final Path directory;
@@ -47,12 +45,8 @@ public final class CertificateAuthority {
       if (!exists(directory)) {
         create();
       }
-      Pem own = Pem.read(directory.resolve(KEY_FILE));
-      X509Certificate certificate = own.certificates().getFirst();
-      signer =
-          new Certificates(
-              certificate.getSubjectX500Principal(),
-              new KeyPair(certificate.getPublicKey(), own.privateKey()));
+      signer = Certificates.read(directory.resolve(KEY_FILE));
+      X509Certificate certificate = Pem.read(directory.resolve(KEY_FILE)).certificates().getFirst();
       createIfMissing(
           MutualTls.AUTHORITY_FILE, Pem.block(Pem.CERTIFICATE, certificate.getEncoded()));
     } catch (IOException | GeneralSecurityException e) {
@@ -77,11 +71,7 @@ public final class CertificateAuthority {
         "# Settings that are the same on every host. polarj.conf overrides them.\n"
             + (CtrlKeys.CTRL_HTTP_TOKEN.name() + " = " + randomHex(24) + "\n")
             + ("user.root.password = " + randomHex(16) + "\n"));
-    KeyPair keys = Certificates.newKeys();
-    X500Principal name = new X500Principal("CN=PolarJ authority " + randomHex(4));
-    PrivateFiles.write(
-        directory.resolve(KEY_FILE),
-        withKey(keys, new Certificates(name, keys).forAuthority(AUTHORITY_VALIDITY)));
+    PrivateFiles.write(directory.resolve(KEY_FILE), Certificates.newAuthority("PolarJ authority"));
   }
 
   private void createIfMissing(String name, String text) throws IOException {
@@ -139,7 +129,8 @@ public final class CertificateAuthority {
       }
       KeyPair keys = Certificates.newKeys();
       PrivateFiles.write(
-          file, withKey(keys, signer.forHost(host, names, keys.getPublic(), validity)));
+          file,
+          Certificates.withKey(keys, signer.forHost(host, names, keys.getPublic(), validity)));
       return bundle;
     } catch (IOException | GeneralSecurityException e) {
       throw failure(e);
@@ -166,14 +157,14 @@ public final class CertificateAuthority {
           "'" + host + "' is not a host name: use up to 64 letters, digits, dots and dashes");
     }
     for (String address : addresses) {
-      if (!address.matches("\\w[\\w.-]{0,252}|\\p{XDigit}*:\\p{XDigit}*:[\\p{XDigit}:.]*")) {
+      if (!isAddress(address)) {
         throw new StartException("'" + address + "' is not a host name or an IP address");
       }
     }
   }
 
-  private static String withKey(KeyPair keys, String certificate) {
-    return Pem.block(Pem.PRIVATE_KEY, keys.getPrivate().getEncoded()) + certificate;
+  static boolean isAddress(String text) {
+    return text.matches("\\w[\\w.-]{0,252}|\\p{XDigit}*:\\p{XDigit}*:[\\p{XDigit}:.]*");
   }
 
   private static String randomHex(int bytes) {

@@ -3,11 +3,13 @@ package io.polarj.server.security;
 import io.polarj.platform.net.tls.Pem;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PublicKey;
 import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +34,7 @@ import org.bouncycastle.util.IPAddress;
 /** Signs X.509 certificates with an authority's ECDSA P-256 key, and returns them in PEM. */
 record Certificates(X500Principal authority, KeyPair authorityKeys) {
   private static final SecureRandom RANDOM = new SecureRandom();
+  private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(30 * 365);
 
   /** A certificate is valid at once on a host whose clock is behind by up to this much. */
   private static final Duration CLOCK_SKEW = Duration.ofDays(1);
@@ -40,6 +43,26 @@ record Certificates(X500Principal authority, KeyPair authorityKeys) {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
     generator.initialize(new ECGenParameterSpec("secp256r1"));
     return generator.generateKeyPair();
+  }
+
+  /** Returns the private key and the certificate of a new authority, with a unique name. */
+  static String newAuthority(String name) throws IOException, GeneralSecurityException {
+    KeyPair keys = newKeys();
+    X500Principal subject = new X500Principal("CN=%s %08x".formatted(name, RANDOM.nextInt()));
+    return withKey(keys, new Certificates(subject, keys).forAuthority(AUTHORITY_VALIDITY));
+  }
+
+  /** Opens a file with the result of {@link #newAuthority}. */
+  static Certificates read(Path file) throws IOException {
+    Pem pem = Pem.read(file);
+    X509Certificate certificate = pem.certificates().getFirst();
+    return new Certificates(
+        certificate.getSubjectX500Principal(),
+        new KeyPair(certificate.getPublicKey(), pem.privateKey()));
+  }
+
+  static String withKey(KeyPair keys, String certificate) {
+    return Pem.block(Pem.PRIVATE_KEY, keys.getPrivate().getEncoded()) + certificate;
   }
 
   String forAuthority(Duration validity) throws IOException, GeneralSecurityException {

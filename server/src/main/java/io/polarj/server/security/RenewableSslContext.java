@@ -1,9 +1,11 @@
 package io.polarj.server.security;
 
+import com.google.common.base.Suppliers;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.polarj.platform.net.tls.FileChanges;
+import io.polarj.platform.net.tls.Pem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -15,7 +17,9 @@ import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSessionContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,21 +31,34 @@ import org.slf4j.LoggerFactory;
 final class RenewableSslContext extends SslContext {
   private static final Logger LOG = LoggerFactory.getLogger(RenewableSslContext.class);
 
-  private record Version(SslContext context, Instant expiry) {}
+  private record Version(Supplier<SslContext> context, Instant expiry) {}
+
+  private interface Loader {
+    Version load() throws IOException;
+  }
 
   private final Path certificate;
-  private final Path key;
   private final FileChanges changes;
+  private final Loader loader;
   private Version version;
 
   RenewableSslContext(Path certificate, Path key) throws IOException {
-    this.certificate = certificate;
-    this.key = key;
-    changes = new FileChanges(certificate, key);
-    version = load();
+    this(certificate, key, () -> load(certificate, key));
   }
 
-  private Version load() throws IOException {
+  /** For the {@link GeneratedCertificate}. */
+  RenewableSslContext(Path keyAndCertificate) throws IOException {
+    this(keyAndCertificate, keyAndCertificate, () -> loadGenerated(keyAndCertificate));
+  }
+
+  private RenewableSslContext(Path certificate, Path key, Loader loader) throws IOException {
+    this.certificate = certificate;
+    this.loader = loader;
+    changes = new FileChanges(certificate, key);
+    version = loader.load();
+  }
+
+  private static Version load(Path certificate, Path key) throws IOException {
     try {
       X509Certificate[] chain = toX509Certificates(certificate.toFile());
       // Netty may return a key of Bouncy Castle, which the JDK's signatures refuse.
@@ -50,13 +67,28 @@ final class RenewableSslContext extends SslContext {
               .generatePrivate(
                   new PKCS8EncodedKeySpec(toPrivateKey(key.toFile(), null).getEncoded()));
       requireMatch(chain[0], privateKey);
-      return new Version(
-          SslContextBuilder.forServer(privateKey, chain).build(),
-          chain[0].getNotAfter().toInstant());
+      SslContext context = SslContextBuilder.forServer(privateKey, chain).build();
+      return new Version(() -> context, chain[0].getNotAfter().toInstant());
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw new IOException(
           "cannot use %s with %s: %s".formatted(certificate, key, e.getMessage()), e);
     }
+  }
+
+  /** Loading the JDK's TLS would delay every start, so it waits for a client that wants it. */
+  private static Version loadGenerated(Path file) throws IOException {
+    Pem pem = Pem.read(file);
+    X509Certificate certificate = pem.certificates().getFirst();
+    PrivateKey key = pem.privateKey();
+    return new Version(
+        Suppliers.memoize(() -> {
+          try {
+            return SslContextBuilder.forServer(key, certificate).build();
+          } catch (SSLException e) {
+            throw new IllegalStateException("cannot use " + file, e);
+          }
+        }),
+        certificate.getNotAfter().toInstant());
   }
 
   private static void requireMatch(X509Certificate certificate, PrivateKey key)
@@ -79,7 +111,7 @@ final class RenewableSslContext extends SslContext {
   private synchronized Version current() {
     if (changes.poll()) {
       try {
-        version = load();
+        version = loader.load();
         LOG.info(
             "loaded the renewed certificate {}; it expires at {}", certificate, version.expiry());
       } catch (IOException e) {
@@ -101,27 +133,27 @@ final class RenewableSslContext extends SslContext {
 
   @Override
   public List<String> cipherSuites() {
-    return current().context().cipherSuites();
+    return current().context().get().cipherSuites();
   }
 
   @Override
   @SuppressWarnings("deprecation") // SslContext still requires it.
   public io.netty.handler.ssl.ApplicationProtocolNegotiator applicationProtocolNegotiator() {
-    return current().context().applicationProtocolNegotiator();
+    return current().context().get().applicationProtocolNegotiator();
   }
 
   @Override
   public SSLEngine newEngine(ByteBufAllocator allocator) {
-    return current().context().newEngine(allocator);
+    return current().context().get().newEngine(allocator);
   }
 
   @Override
   public SSLEngine newEngine(ByteBufAllocator allocator, String peerHost, int peerPort) {
-    return current().context().newEngine(allocator, peerHost, peerPort);
+    return current().context().get().newEngine(allocator, peerHost, peerPort);
   }
 
   @Override
   public SSLSessionContext sessionContext() {
-    return current().context().sessionContext();
+    return current().context().get().sessionContext();
   }
 }

@@ -10,6 +10,7 @@ import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.sql.error.SqlError;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -36,8 +37,16 @@ public final class SqlTls {
     }
   }
 
-  /** Presents tls.certificate, or else the host's certificate. Null if there is neither. */
+  /** Presents tls.certificate, the host's certificate or the generated one. Null without any. */
   public static SslContext forClients(Settings settings) {
+    Optional<Path> generated =
+        settings
+            .generatedTlsDirectory()
+            .map(directory -> directory.resolve(GeneratedCertificate.SERVER_FILE))
+            .filter(Files::exists);
+    if (generated.isPresent()) {
+      return withGeneratedCertificate(generated.get());
+    }
     String certificate = settings.get(ClientKeys.TLS_CERTIFICATE);
     if (certificate.isEmpty()) {
       return withHostCertificate(settings, ClientAuth.NONE, "TLSv1.3", "TLSv1.2");
@@ -50,7 +59,18 @@ public final class SqlTls {
     }
   }
 
-  /** The expiry of tls.certificate, if the result of {@link #forClients} presents it. */
+  private static SslContext withGeneratedCertificate(Path file) {
+    try {
+      return new RenewableSslContext(file);
+    } catch (IOException e) {
+      throw new StartException(
+          "%s. Delete the files in %s and restart the cluster to get new ones"
+              .formatted(e.getMessage(), file.getParent()),
+          e);
+    }
+  }
+
+  /** The expiry of what {@link #forClients} presents, unless that is the host's certificate. */
   public static Optional<Instant> expiry(SslContext forClients) {
     return forClients instanceof RenewableSslContext own
         ? Optional.of(own.expiry())
