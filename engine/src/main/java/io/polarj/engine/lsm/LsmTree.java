@@ -78,6 +78,11 @@ public final class LsmTree implements IndexStore {
   }
 
   @Override
+  public byte[] getPrefix(byte[] key, int bytes) {
+    return levels.get(key, bytes);
+  }
+
+  @Override
   public void getAll(List<byte[]> ascendingKeys, ObjIntConsumer<byte[]> values) {
     for (int i = 0; i < ascendingKeys.size(); i++) {
       byte[] value = get(ascendingKeys.get(i));
@@ -89,7 +94,7 @@ public final class LsmTree implements IndexStore {
 
   @Override
   public byte[] ceilingKey(byte[] from) {
-    IndexCursor cursor = ascending(from, null);
+    IndexCursor cursor = levels.scan(from, null, false, Levels.KEYS_ONLY);
     return cursor.next() ? cursor.key() : null;
   }
 
@@ -100,7 +105,12 @@ public final class LsmTree implements IndexStore {
 
   @Override
   public IndexCursor scan(KeyBounds bounds, boolean reverse) {
-    return levels.scan(bounds.low(), bounds.high(), reverse);
+    return scanPrefixes(bounds, reverse, WHOLE);
+  }
+
+  @Override
+  public IndexCursor scanPrefixes(KeyBounds bounds, boolean reverse, int bytes) {
+    return levels.scan(bounds.low(), bounds.high(), reverse, bytes);
   }
 
   @Override
@@ -117,7 +127,7 @@ public final class LsmTree implements IndexStore {
   /** A scan is cheaper than creating a leaf. */
   @Override
   public boolean isKnownEmpty(KeyBounds range) {
-    return !scan(range, false).next();
+    return !scanPrefixes(range, false, Levels.KEYS_ONLY).next();
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.btree.BTree;
 import io.polarj.engine.btree.IndexCursor;
+import io.polarj.engine.btree.IndexStore;
 import io.polarj.engine.btree.KeyChange;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.fault.FaultyFileSystem;
@@ -239,7 +240,7 @@ class LsmModelTest {
         tree.levels()
             .read(shape -> {
               engine.diagnostics().compactLsmTrees();
-              return shape.get(key(1));
+              return shape.get(key(1), IndexStore.WHOLE);
             });
     assertThat(found).isEqualTo(model.get(key(1)));
   }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.zip.CRC32;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -99,6 +100,47 @@ class LongValuesTest {
         assertThat(pages(engine, db, sql)).as("%s in %s", sql, level).isLessThan(MAX_PAGES);
       }
     }
+  }
+
+  /** The values do not compress, so each has 61 pages. Its first part has 9. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void xengineScansSkipUnusedValues(boolean compacted) {
+    db.run("CREATE TABLE t (id INT PRIMARY KEY, b LONGBLOB, s VARCHAR(9), KEY (s)) ENGINE XENGINE");
+    Random random = new Random(1);
+    CRC32 first = new CRC32();
+    int rows = 6;
+    for (long id = rows; id > 0; id--) {
+      byte[] value = new byte[1_000_000];
+      random.nextBytes(value);
+      first.reset();
+      first.update(value);
+      db.execute(db.prepare("INSERT INTO t VALUES (?, ?, 's')"), id, value);
+    }
+    if (compacted) {
+      db.run("ALTER TABLE t FORCE");
+    }
+    assertThat(pages(engine, db, "SELECT MAX(b) FROM t")).isGreaterThan(60L * rows);
+    Map.of(
+            "SELECT MAX(s) FROM t FORCE INDEX (PRIMARY)", 25,
+            "SELECT s FROM t ORDER BY id DESC", 25,
+            "SELECT s FROM t WHERE id = 3", 5,
+            "SELECT MAX(s) FROM t FORCE INDEX (PRIMARY) FOR UPDATE", 59)
+        .forEach((sql, perRow) ->
+            assertThat(pages(engine, db, sql)).as(sql).isLessThan((long) perRow * rows));
+    assertThat(db.query("SELECT s, CRC32(b) FROM t WHERE id = 1"))
+        .isEqualTo("s|" + first.getValue());
+  }
+
+  @Test
+  void parallelScansSkipUnusedValues() {
+    load("");
+    db.run("SET polarj_parallel_degree = 4, cte_max_recursion_depth = 20000");
+    db.run(
+        "INSERT INTO t WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 12000) SELECT -i, '', 's', 0, 0 FROM n");
+    long few = pages(engine, db, "SELECT SUM(v) FROM t FORCE INDEX (PRIMARY) WHERE id < 0");
+    assertThat(pages(engine, db, "SELECT SUM(v) FROM t")).isLessThan(few + MAX_PAGES);
+    assertThat(db.query("SHOW STATUS LIKE 'Polarj_parallel_parts'")).doesNotEndWith("|0");
   }
 
   @ParameterizedTest

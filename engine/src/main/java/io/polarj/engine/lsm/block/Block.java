@@ -144,8 +144,9 @@ public final class Block {
     return Arrays.copyOf(key, keyLength);
   }
 
+  /** The value, or as much of it as a {@link BlockPrefix} has. */
   public byte[] value() {
-    byte[] value = LongReads.allocate(valueLength);
+    byte[] value = LongReads.allocate(Math.min(valueLength, bytes.capacity() - valueOffset));
     bytes.getBytes(valueOffset, value);
     return value;
   }

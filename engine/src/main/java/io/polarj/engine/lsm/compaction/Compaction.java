@@ -102,7 +102,7 @@ final class Compaction {
   }
 
   private static IndexCursor cursor(SortedRun run) {
-    return new RunCursor(run, KeyBounds.ALL, /* reverse= */ false, /* caches= */ false);
+    return new RunCursor(run, KeyBounds.ALL);
   }
 
   /** A small extent absorbs the new records on either side, so that fragments do not pile up. */

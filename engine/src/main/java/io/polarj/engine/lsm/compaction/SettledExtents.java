@@ -39,10 +39,7 @@ final class SettledExtents implements Predicate<Extent> {
     }
     IndexCursor records =
         new RunCursor(
-            new SortedRun(List.of(extent)),
-            new KeyBounds(firstUnsettled.get(extent), null),
-            /* reverse= */ false,
-            /* caches= */ false);
+            new SortedRun(List.of(extent)), new KeyBounds(firstUnsettled.get(extent), null));
     while (records.next()) {
       byte[] value = records.value();
       if (!Tombstone.is(value)

@@ -1,8 +1,10 @@
 package io.polarj.engine.lsm.extent;
 
+import io.polarj.engine.btree.IndexStore;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.lsm.block.Block;
 import io.polarj.engine.lsm.block.BlockCompression;
+import io.polarj.engine.lsm.block.BlockPrefix;
 import io.polarj.engine.lsm.block.BlockSource;
 import io.polarj.engine.lsm.block.ExtentIndex;
 import io.polarj.engine.lsm.block.ExtentInfo;
@@ -72,13 +74,13 @@ public final class Extent {
   }
 
   /** The value or tombstone of a key within the extent's range, or null. */
-  byte[] get(byte[] key, int hash) {
+  byte[] get(byte[] key, int hash, int valueBytes) {
     ExtentIndex known = index();
     if (!known.filter().mayContain(hash)) {
       return null;
     }
     int block = known.blockFrom(key);
-    return tree.cache().search(firstCacheKey + block, key, () -> readBlock(block));
+    return tree.cache().search(firstCacheKey + block, key, () -> readBlock(block, valueBytes));
   }
 
   /** The number of records below a key in the extent's range. For cold blocks it is a guess. */
@@ -87,22 +89,36 @@ public final class Extent {
     if (info.isCold()) {
       return (index().recordsBefore(block) + index().recordsBefore(block + 1)) / 2;
     }
-    return index().recordsBefore(block) + cachedBlock(block).lowerBound(key);
+    return index().recordsBefore(block) + cachedBlock(block, 0).lowerBound(key);
   }
 
-  Block cachedBlock(int block) {
-    return new Block(tree.cache().copy(firstCacheKey + block, () -> readBlock(block)));
+  /** A long value may be cut after {@code valueBytes}. */
+  Block cachedBlock(int block, int valueBytes) {
+    return new Block(tree.cache().copy(firstCacheKey + block, () -> readBlock(block, valueBytes)));
   }
 
   /** Reads and decompresses a block, past the cache. */
   public byte[] readBlock(int block) {
+    return readBlock(block, IndexStore.WHOLE);
+  }
+
+  private byte[] readBlock(int block, int valueBytes) {
     int offset = index().offset(block);
-    byte[] stored = blocks.read(offset, index().offset(block + 1) - offset);
+    int length = index().offset(block + 1) - offset;
     try {
-      return BlockCompression.decompress(stored);
+      return cuts(block, valueBytes)
+          ? BlockPrefix.read(blocks, offset, length, valueBytes)
+          : BlockCompression.decompress(blocks.read(offset, length));
     } catch (IllegalArgumentException e) {
       throw tree.corrupt("block " + block + " of extent " + id + " is damaged: " + e.getMessage());
     }
+  }
+
+  /** A long record has a block of its own. A cold block is read with a single request. */
+  private boolean cuts(int block, int valueBytes) {
+    return valueBytes <= BlockPrefix.MAX_VALUE_BYTES
+        && blocks.isLocal()
+        && index().recordsBefore(block + 1) - index().recordsBefore(block) == 1;
   }
 
   /** Whether a scan of the range, which meets this extent, needs no request to the cold store. */
@@ -118,11 +134,16 @@ public final class Extent {
   }
 
   /** Starts to load the blocks from {@code first} to {@code last}, unless they are cached. */
-  void prefetch(int first, int last) {
-    if (!tree.cache().contains(firstCacheKey + first)
-        || !tree.cache().contains(firstCacheKey + last)) {
-      int offset = index().offset(first);
-      blocks.prefetch(offset, index().offset(last + 1) - offset);
+  void prefetch(int first, int last, int valueBytes) {
+    int offset = index().offset(first);
+    int length = index().offset(last + 1) - offset;
+    boolean skipsMuch =
+        length > (last - first + 1L) * BlockPrefix.MAX_VALUE_BYTES
+            && IntStream.rangeClosed(first, last).anyMatch(block -> cuts(block, valueBytes));
+    if (!skipsMuch
+        && !(tree.cache().contains(firstCacheKey + first)
+            && tree.cache().contains(firstCacheKey + last))) {
+      blocks.prefetch(offset, length);
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.polarj.engine.lsm.extent;
 
 import io.polarj.engine.btree.IndexCursor;
+import io.polarj.engine.btree.IndexStore;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.lsm.block.Block;
 import io.polarj.engine.lsm.block.ExtentIndex;
@@ -22,6 +23,7 @@ public final class RunCursor implements IndexCursor {
   private final KeyBounds bounds;
   private final int step;
   private final boolean caches;
+  private final int valueBytes;
 
   private int extentNo;
   private int blockNo;
@@ -37,8 +39,19 @@ public final class RunCursor implements IndexCursor {
   /** Whether the current block may reach beyond the range. */
   private boolean lastBlock;
 
-  /** With {@code caches}, blocks are read through the block cache. */
-  public RunCursor(SortedRun run, KeyBounds bounds, boolean reverse, boolean caches) {
+  /** Reads whole values in ascending order, past the block cache. */
+  public RunCursor(SortedRun run, KeyBounds bounds) {
+    this(run, bounds, /* reverse= */ false, /* caches= */ false, IndexStore.WHOLE);
+  }
+
+  /** Reads through the block cache, and may cut long values after {@code valueBytes}. */
+  public RunCursor(SortedRun run, KeyBounds bounds, boolean reverse, int valueBytes) {
+    this(run, bounds, reverse, /* caches= */ true, valueBytes);
+  }
+
+  private RunCursor(
+      SortedRun run, KeyBounds bounds, boolean reverse, boolean caches, int valueBytes) {
+    this.valueBytes = valueBytes;
     this.run = run;
     this.bounds = bounds;
     this.step = reverse ? -1 : 1;
@@ -134,10 +147,11 @@ public final class RunCursor implements IndexCursor {
     ExtentIndex index = extent().index();
     if (blocksRead++ % (READ_AHEAD_BLOCKS / 2) == BLOCKS_BEFORE_READ_AHEAD) {
       int farthest = Math.clamp(number + (long) step * READ_AHEAD_BLOCKS, 0, index.blocks() - 1);
-      extent().prefetch(Math.min(number, farthest), Math.max(number, farthest));
+      extent().prefetch(Math.min(number, farthest), Math.max(number, farthest), valueBytes);
     }
     blockNo = number;
-    block = caches ? extent().cachedBlock(number) : new Block(extent().readBlock(number));
+    block =
+        caches ? extent().cachedBlock(number, valueBytes) : new Block(extent().readBlock(number));
     record = step > 0 ? 0 : block.count() - 1;
     if (step > 0) {
       lastBlock = !Keys.below(index.lastKey(number), bounds.high());

@@ -108,9 +108,9 @@ public final class SortedRun {
   }
 
   /** The key's value or tombstone, or null. */
-  public byte[] get(byte[] key, int hash) {
+  public byte[] get(byte[] key, int hash, int valueBytes) {
     Extent extent = covering(key);
-    return extent == null ? null : extent.get(key, hash);
+    return extent == null ? null : extent.get(key, hash, valueBytes);
   }
 
   /** Consults key ranges and filters, and reads no block. */

@@ -1,6 +1,7 @@
 package io.polarj.engine.lsm.level;
 
 import io.polarj.engine.btree.IndexCursor;
+import io.polarj.engine.btree.IndexStore;
 import io.polarj.engine.btree.KeyChange;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.error.EngineException;
@@ -23,6 +24,9 @@ import java.util.function.Function;
  * That protects locking reads, which have no snapshot, and readers on replicas alike.
  */
 public final class Levels {
+  /** The length of a value's prefix that tells a record from a tombstone. */
+  public static final int KEYS_ONLY = 1;
+
   private record Loaded(long changes, Shape shape) {}
 
   private final TreeLocation location;
@@ -99,17 +103,23 @@ public final class Levels {
   }
 
   public byte[] get(byte[] key) {
-    return read(shape -> shape.get(key));
+    return get(key, IndexStore.WHOLE);
   }
 
-  public IndexCursor scan(byte[] low, byte[] high, boolean reverse) {
-    return new LevelsCursor(this, new KeyBounds(low, high), reverse);
+  /** A long value may be cut after {@code valueBytes}. */
+  public byte[] get(byte[] key, int valueBytes) {
+    return read(shape -> shape.get(key, valueBytes));
+  }
+
+  /** Long values may be cut after {@code valueBytes}. */
+  public IndexCursor scan(byte[] low, byte[] high, boolean reverse, int valueBytes) {
+    return new LevelsCursor(this, new KeyBounds(low, high), reverse, valueBytes);
   }
 
   /** Brings the cold blocks of a short range into the caches. Its low key is not null. */
   public void fetch(KeyBounds range) {
     if (!read(shape -> shape.level2().isLocal(range))) {
-      IndexCursor records = scan(range.low(), range.high(), false);
+      IndexCursor records = scan(range.low(), range.high(), false, KEYS_ONLY);
       while (records.next()) {
         // Reading a record caches its block.
       }

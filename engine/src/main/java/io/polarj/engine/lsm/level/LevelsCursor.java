@@ -17,6 +17,7 @@ final class LevelsCursor implements IndexCursor {
 
   private final Levels levels;
   private final boolean reverse;
+  private final int valueBytes;
 
   /** The range, without the parts that were split off. */
   private KeyBounds bounds;
@@ -28,7 +29,8 @@ final class LevelsCursor implements IndexCursor {
   private byte[] key;
   private byte[] value;
 
-  LevelsCursor(Levels levels, KeyBounds bounds, boolean reverse) {
+  LevelsCursor(Levels levels, KeyBounds bounds, boolean reverse, int valueBytes) {
+    this.valueBytes = valueBytes;
     this.levels = levels;
     this.bounds = bounds;
     this.reverse = reverse;
@@ -41,7 +43,10 @@ final class LevelsCursor implements IndexCursor {
         shape = levels.shape();
         merged =
             new ShapeCursor(
-                shape, new ScanRange(remaining(), reverse), levels.location().tombstonesRead());
+                shape,
+                new ScanRange(remaining(), reverse),
+                valueBytes,
+                levels.location().tombstonesRead());
       }
       try {
         ended = !merged.next();
@@ -93,7 +98,7 @@ final class LevelsCursor implements IndexCursor {
     bounds = new KeyBounds(boundary, bounds.high());
     key = null;
     merged = null;
-    return () -> levels.scan(from, to, false);
+    return () -> levels.scan(from, to, false, valueBytes);
   }
 
   /** The nearest of the boundaries that the sources propose, or null if all end before theirs. */

@@ -2,6 +2,7 @@ package io.polarj.engine.lsm.level;
 
 import io.polarj.engine.btree.CheckListener;
 import io.polarj.engine.btree.IndexCursor;
+import io.polarj.engine.btree.IndexStore;
 import io.polarj.engine.btree.TreeCheck;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.lsm.block.Block;
@@ -45,7 +46,8 @@ public final class LsmCheck {
       shape.manifest().pageNos().forEach(this::claim);
       shape.manifest().entries().forEach(this::claimPages);
       shape.runs().forEach(this::checkRun);
-      for (IndexCursor all = levels.scan(null, null, false); findings.isEmpty() && all.next(); ) {
+      for (IndexCursor all = levels.scan(null, null, false, IndexStore.WHOLE);
+          findings.isEmpty() && all.next(); ) {
         records++;
         byte[] key = all.key();
         byte[] value = all.value();

@@ -2,6 +2,7 @@ package io.polarj.engine.lsm.level;
 
 import io.polarj.engine.btree.BTree;
 import io.polarj.engine.btree.IndexCursor;
+import io.polarj.engine.btree.IndexStore;
 import io.polarj.engine.btree.TreeSample;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.lsm.block.Block;
@@ -71,7 +72,8 @@ public final class LsmSample {
   private static TreeSample.Leaf read(Shape shape, byte[] low, byte[] high) {
     List<TreeSample.Entry> entries = new ArrayList<>();
     long bytes = 0;
-    for (IndexCursor cursor = shape.scan(new KeyBounds(low, high), false); cursor.next(); ) {
+    for (IndexCursor cursor = shape.scan(new KeyBounds(low, high), false, IndexStore.WHOLE);
+        cursor.next(); ) {
       byte[] value = cursor.value();
       if (Tombstone.is(value)) {
         continue;

@@ -19,11 +19,13 @@ final class MemtableCursor implements IndexCursor {
 
   private final BTree memtable;
   private final TombstoneRanges known;
+  private final int valueBytes;
   private final LongAdder tombstonesRead;
   private final ArrayDeque<Map.Entry<byte[], byte[]>> batch = new ArrayDeque<>();
   private ScanRange remaining;
 
-  MemtableCursor(Shape shape, ScanRange range, LongAdder tombstonesRead) {
+  MemtableCursor(Shape shape, ScanRange range, int valueBytes, LongAdder tombstonesRead) {
+    this.valueBytes = valueBytes;
     this.memtable = shape.active().tree();
     this.known = shape.tombstoneRanges();
     this.tombstonesRead = tombstonesRead;
@@ -57,7 +59,7 @@ final class MemtableCursor implements IndexCursor {
     for (long bytes = 0; passed < to - from && bytes < BATCH_BYTES; passed++) {
       int slot = remaining.reverse() ? to - 1 - passed : from + passed;
       if (!leaf.hasEmptyValue(slot)) {
-        batch.add(Map.entry(leaf.key(slot), leaf.value(slot)));
+        batch.add(Map.entry(leaf.key(slot), leaf.valuePrefix(slot, valueBytes)));
         bytes += batch.getLast().getKey().length + batch.getLast().getValue().length;
       }
     }

@@ -151,8 +151,8 @@ public final class Shape {
   }
 
   /** The key's value, or null if it is absent. */
-  public byte[] get(byte[] key) {
-    byte[] value = newest(key, runs);
+  public byte[] get(byte[] key, int valueBytes) {
+    byte[] value = newest(key, runs, valueBytes);
     return value == null || Tombstone.is(value) ? null : value;
   }
 
@@ -160,7 +160,7 @@ public final class Shape {
   public boolean needsColdStore(byte[] key) {
     return level2.hasColdExtents()
         && level2.mayContain(key, BloomFilter.hash(key))
-        && newest(key, warmRuns()) == null;
+        && newest(key, warmRuns(), Levels.KEYS_ONLY) == null;
   }
 
   /** The runs that are on the volume. */
@@ -197,12 +197,13 @@ public final class Shape {
   }
 
   private boolean hasWarmTombstone(byte[] key) {
-    byte[] value = newest(key, warmRuns());
+    byte[] value = newest(key, warmRuns(), Levels.KEYS_ONLY);
     return value != null && Tombstone.is(value);
   }
 
   private Optional<byte[]> firstWarmKey(KeyBounds bounds, boolean reverse) {
-    for (IndexCursor records = scan(warmRuns(), bounds, reverse); records.next(); ) {
+    for (IndexCursor records = scan(warmRuns(), bounds, reverse, Levels.KEYS_ONLY);
+        records.next(); ) {
       if (!Tombstone.is(records.value())) {
         return Optional.of(records.key());
       }
@@ -211,14 +212,14 @@ public final class Shape {
   }
 
   /** The key's value or tombstone in the memtables and those runs, or null. */
-  private byte[] newest(byte[] key, List<SortedRun> searched) {
+  private byte[] newest(byte[] key, List<SortedRun> searched, int valueBytes) {
     byte[] value = null;
     for (int i = 0; value == null && i < memtables.size(); i++) {
-      value = memtables.get(i).tree().get(key);
+      value = memtables.get(i).tree().getPrefix(key, valueBytes);
     }
     int hash = value == null ? BloomFilter.hash(key) : 0;
     for (int i = 0; value == null && i < searched.size(); i++) {
-      value = searched.get(i).get(key, hash);
+      value = searched.get(i).get(key, hash, valueBytes);
     }
     return value;
   }
@@ -231,14 +232,16 @@ public final class Shape {
   }
 
   /** The newest record of each key in the range, tombstones included. */
-  IndexCursor scan(KeyBounds bounds, boolean reverse) {
-    return scan(runs, bounds, reverse);
+  IndexCursor scan(KeyBounds bounds, boolean reverse, int valueBytes) {
+    return scan(runs, bounds, reverse, valueBytes);
   }
 
-  private IndexCursor scan(List<SortedRun> searched, KeyBounds bounds, boolean reverse) {
+  private IndexCursor scan(
+      List<SortedRun> searched, KeyBounds bounds, boolean reverse, int valueBytes) {
     List<IndexCursor> sources = new ArrayList<>(memtables.size() + searched.size());
-    memtables.forEach(memtable -> sources.add(memtable.tree().scan(bounds, reverse)));
-    searched.forEach(run -> sources.add(new RunCursor(run, bounds, reverse, /* caches= */ true)));
+    memtables.forEach(
+        memtable -> sources.add(memtable.tree().scanPrefixes(bounds, reverse, valueBytes)));
+    searched.forEach(run -> sources.add(new RunCursor(run, bounds, reverse, valueBytes)));
     return new MergeCursor(sources, reverse);
   }
 
@@ -252,7 +255,7 @@ public final class Shape {
       return rough;
     }
     long live = 0;
-    IndexCursor cursor = scan(new KeyBounds(low, high), false);
+    IndexCursor cursor = scan(new KeyBounds(low, high), false, Levels.KEYS_ONLY);
     for (int passed = 0; cursor.next(); passed++) {
       if (passed > MAX_COUNTED) {
         return Math.max(live, rough);

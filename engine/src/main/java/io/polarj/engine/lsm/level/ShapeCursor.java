@@ -16,6 +16,7 @@ final class ShapeCursor implements IndexCursor {
   private static final int MIN_RUN = 64;
 
   private final Shape shape;
+  private final int valueBytes;
   private final LongAdder tombstonesRead;
 
   /** The range from the start of the current segment on. */
@@ -32,7 +33,8 @@ final class ShapeCursor implements IndexCursor {
   /** Whether the scan has found no live record since it entered a shadowed range. */
   private boolean continuesShadow;
 
-  ShapeCursor(Shape shape, ScanRange range, LongAdder tombstonesRead) {
+  ShapeCursor(Shape shape, ScanRange range, int valueBytes, LongAdder tombstonesRead) {
+    this.valueBytes = valueBytes;
     this.shape = shape;
     this.remaining = range;
     this.tombstonesRead = tombstonesRead;
@@ -59,11 +61,11 @@ final class ShapeCursor implements IndexCursor {
     KeyBounds merged = shadowed == null ? remaining.bounds() : remaining.before(shadowed);
     if (merged.empty()) {
       segment = new ScanRange(shadowed, remaining.reverse());
-      records = new MemtableCursor(shape, segment, tombstonesRead);
+      records = new MemtableCursor(shape, segment, valueBytes, tombstonesRead);
       continuesShadow = true;
     } else {
       segment = new ScanRange(merged, remaining.reverse());
-      records = shape.scan(merged, remaining.reverse());
+      records = shape.scan(merged, remaining.reverse(), valueBytes);
     }
     key = null;
     return true;

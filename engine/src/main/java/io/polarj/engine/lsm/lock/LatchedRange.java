@@ -2,6 +2,7 @@ package io.polarj.engine.lsm.lock;
 
 import io.polarj.engine.btree.IndexCursor;
 import io.polarj.engine.btree.IndexLeaf;
+import io.polarj.engine.btree.IndexStore;
 import io.polarj.engine.btree.LeafListener;
 import io.polarj.engine.btree.Modifier;
 import io.polarj.engine.codec.KeyBounds;
@@ -33,12 +34,13 @@ public final class LatchedRange implements IndexLeaf {
   private LeafRecords load() {
     LeafRecords loaded = new LeafRecords();
     if (leaf.kind == LockLeaf.Kind.POINT) {
-      byte[] value = levels.get(leaf.low);
+      byte[] value = levels.get(leaf.low, LeafRecords.PREFIX_BYTES);
       if (value != null) {
         loaded.insert(0, leaf.low, value);
       }
     } else {
-      for (IndexCursor cursor = levels.scan(leaf.low, leaf.high, false); cursor.next(); ) {
+      for (IndexCursor cursor = levels.scan(leaf.low, leaf.high, false, LeafRecords.PREFIX_BYTES);
+          cursor.next(); ) {
         loaded.insert(loaded.count(), cursor.key(), cursor.value());
       }
     }
@@ -151,8 +153,13 @@ public final class LatchedRange implements IndexLeaf {
 
   @Override
   public byte[] value(int slot) {
+    return valuePrefix(slot, IndexStore.WHOLE);
+  }
+
+  @Override
+  public byte[] valuePrefix(int slot, int bytes) {
     byte[] kept = records.value(slot);
-    return kept != null ? kept.clone() : levels.get(key(slot));
+    return kept != null ? kept.clone() : levels.get(key(slot), bytes);
   }
 
   @Override

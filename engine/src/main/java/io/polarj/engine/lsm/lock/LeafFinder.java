@@ -144,7 +144,7 @@ public final class LeafFinder {
     int[] pastEnd = {0};
     byte[] record =
         advance(
-            levels.scan(null, key, true),
+            levels.scan(null, key, true, Levels.KEYS_ONLY),
             count,
             found -> end != null && Keys.below(found, end) && ++pastEnd[0] == 2);
     return record == null ? Keys.LOWEST : Keys.successor(record);
@@ -154,7 +154,11 @@ public final class LeafFinder {
    * Just after the record that is {@code count} records from the key on, or the first past the end.
    */
   private byte[] highFence(byte[] key, int count, byte[] end) {
-    byte[] record = advance(levels.scan(key, null, false), count, found -> !Keys.below(found, end));
+    byte[] record =
+        advance(
+            levels.scan(key, null, false, Levels.KEYS_ONLY),
+            count,
+            found -> !Keys.below(found, end));
     return record == null ? null : Keys.successor(record);
   }
 

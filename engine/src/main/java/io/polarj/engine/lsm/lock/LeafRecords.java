@@ -9,6 +9,9 @@ import java.util.List;
 public final class LeafRecords {
   private static final int MAX_VALUE_BYTES = 4096;
 
+  /** A prefix of this length shows whether a value is kept. */
+  static final int PREFIX_BYTES = MAX_VALUE_BYTES + 1;
+
   private final List<byte[]> keys = new ArrayList<>();
   private final List<byte[]> values = new ArrayList<>();
 
