@@ -198,11 +198,10 @@ public final class AuditedStatement {
     if (secretColumns(failed) == SecretColumns.NONE && !Secrets.mayOccurIn(sql, lexer, database)) {
       return null;
     }
-    return switch (tree) {
-      case AccountCommand _ -> failed ? Mask.STRINGS : Mask.PASSWORDS;
-      case Statement.Ddl _ -> Mask.SECRET_STRINGS;
-      case null, default -> Mask.SECRETS;
-    };
+    if (tree instanceof AccountCommand) {
+      return failed ? Mask.STRINGS : Mask.PASSWORDS;
+    }
+    return Mask.SECRETS;
   }
 
   /** If it has failed without a plan, any of its columns may stand for a secret one. */

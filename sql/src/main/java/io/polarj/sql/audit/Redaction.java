@@ -32,8 +32,6 @@ final class Redaction {
     PASSWORDS,
     /** Those of the secret {@link Terms}, and all strings if those may not suffice. */
     SECRETS,
-    /** The same, but no numbers, which are lengths in DDL. */
-    SECRET_STRINGS,
     STRINGS,
     ALL
   }
@@ -120,7 +118,6 @@ final class Redaction {
     return switch (mask) {
       case PASSWORDS -> !number && value.afterPasswordWord;
       case SECRETS -> term.secret() || (!number && term.assignsVariable());
-      case SECRET_STRINGS -> !number && (term.secret() || term.assignsVariable());
       case STRINGS -> !number;
       case ALL -> true;
     };

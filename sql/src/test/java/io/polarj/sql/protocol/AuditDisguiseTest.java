@@ -430,6 +430,12 @@ final class AuditDisguiseTest {
                   "CREATE EVENT missing.e ON SCHEDULE EVERY 1 DAY DO CALL enrol(1, 'qzx')"))
           .hasSize(6)
           .noneMatch(record -> record.contains("qzx"));
+      assertThat(
+              node.after(
+                  "CREATE TEMPORARY TABLE pins (password INT DEFAULT 80808)",
+                  "CREATE TEMPORARY TABLE copied SELECT 80808 password"))
+          .hasSize(2)
+          .noneMatch(record -> record.contains("80808"));
     }
   }
 }
