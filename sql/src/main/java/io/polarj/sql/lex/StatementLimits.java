@@ -25,6 +25,9 @@ public final class StatementLimits {
   /** Named windows of one SELECT, and windows that differ in PARTITION BY or ORDER BY. */
   public static final int MAX_WINDOWS = 127;
 
+  /** Common table expressions in scope at once. Calcite searches them all for each name. */
+  public static final int MAX_COMMON_TABLES = 4096;
+
   /** SELECTs and set operations, after common table expressions are expanded. */
   public static final int MAX_QUERY_BLOCKS = 50_000;
 

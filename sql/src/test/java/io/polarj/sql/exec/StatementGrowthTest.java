@@ -39,7 +39,10 @@ class StatementGrowthTest {
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private static final int MAX_GROWTH = 20;
 
-  /** Each level of these copies the levels below it, so only their limits bound their cost. */
+  /**
+   * Each level of these copies or searches the levels below it, so only their limits bound their
+   * cost.
+   */
   private static final List<String> BOUNDED =
       List.of(
           "joins",
@@ -47,12 +50,10 @@ class StatementGrowthTest {
           "using",
           "derived joins",
           "windows",
+          "ctes",
           "nested subqueries",
           "nested in",
           "nested derived");
-
-  /** Calcite searches the earlier common table expressions for each name. */
-  private static final String QUADRATIC = "ctes";
 
   private record Cost(long bytes, long cpuMillis) {}
 
@@ -72,8 +73,7 @@ class StatementGrowthTest {
   }
 
   static Stream<StatementShape> shapes() {
-    return StatementShape.ALL.stream()
-        .filter(shape -> !BOUNDED.contains(shape.name()) && !shape.name().equals(QUADRATIC));
+    return StatementShape.ALL.stream().filter(shape -> !BOUNDED.contains(shape.name()));
   }
 
   @ParameterizedTest
@@ -122,6 +122,7 @@ class StatementGrowthTest {
     "nested derived, 63, 64, 1473",
     "windows, 127, 128, 4086",
     "named windows, 127, 128, 4086",
+    "unused ctes, 300, 4097, 3170",
     "joins, 70, 256, 1116",
     "left joins, 70, 256, 1116",
     "using, 70, 256, 1116",

@@ -1,6 +1,7 @@
 package io.polarj.sql.bind.validate;
 
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.lex.StatementLimits;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -45,6 +46,10 @@ final class CommonTables {
 
   private void push(Visible table) {
     visible.push(table);
+    if (visible.size() > StatementLimits.MAX_COMMON_TABLES) {
+      throw SqlError.STATEMENT_TOO_LARGE.with(
+          StatementLimits.MAX_COMMON_TABLES, "common table expressions");
+    }
     table.hidden = byName.put(table.name, table);
   }
 
