@@ -7,6 +7,8 @@ import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -33,6 +35,7 @@ public record Branch(Path data, String name) {
   private static final String DIRECTORY = "branches";
   private static final String VOLUME_PREFIX = "branch-";
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][\\w.-]{0,39}");
+  private static final String ERROR_PREFIX = "polarj: ";
   private static final Duration START_LIMIT = Duration.ofMinutes(5);
   private static final Duration STOP_LIMIT = Duration.ofSeconds(20);
   private static final long POLL_NANOS = 50_000_000L;
@@ -155,13 +158,31 @@ public record Branch(Path data, String name) {
     Path log = PrivateFiles.createDirectories(data.resolve("log")).resolve(volume() + ".log");
     List<String> arguments =
         List.of("branch", "serve", name, "--data", data.toString(), "--port", String.valueOf(port));
-    Process process = Background.command(arguments, log).start();
+    ProcessBuilder command = Background.command(arguments, log);
+    long earlierBytes = Files.exists(log) ? Files.size(log) : 0;
+    Process process = command.start();
     if (!await(() -> Files.exists(address) || !process.isAlive(), START_LIMIT)
         || !process.isAlive()) {
+      String cause =
+          process.isAlive()
+              ? "it was not ready in " + START_LIMIT.toSeconds() + " s"
+              : lastError(log, earlierBytes).orElse("it exited with code " + process.exitValue());
       process.destroyForcibly();
-      throw new StartException("branch " + name + " did not start; see " + log);
+      throw new StartException("branch %s did not start: %s; see %s".formatted(name, cause, log));
     }
     return DataDirectory.readSqlAddress(directory());
+  }
+
+  /** The message with which a command has ended, in its output after that offset. */
+  static Optional<String> lastError(Path log, long offset) throws IOException {
+    try (InputStream output = Files.newInputStream(log)) {
+      output.skipNBytes(Math.min(offset, Files.size(log)));
+      return new String(output.readAllBytes(), StandardCharsets.UTF_8)
+          .lines()
+          .filter(line -> line.startsWith(ERROR_PREFIX))
+          .reduce((_, later) -> later)
+          .map(line -> line.substring(ERROR_PREFIX.length()));
+    }
   }
 
   /** Ends the process as a crash would. */
