@@ -51,6 +51,24 @@ enum Crowd {
           IntStream.range(0, 4000).mapToObj("'%0250d'"::formatted).collect(Collectors.joining(","));
       root.run("CREATE TABLE choices (c ENUM(" + members + "))");
     }
+  },
+  REBUILDS("ALTER TABLE own# ADD KEY (n), FORCE") {
+    @Override
+    void prepare(RawClient root, List<RawClient> clients) throws IOException {
+      for (int i = 0; i < SIZE; i++) {
+        root.run("CREATE TABLE own" + i + " (id INT PRIMARY KEY, n INT, body LONGBLOB)");
+        root.run("INSERT INTO own" + i + " VALUES (1, 0, SPACE(4000000))");
+      }
+    }
+  },
+  ROLLBACKS("ROLLBACK") {
+    @Override
+    void prepare(RawClient root, List<RawClient> clients) throws IOException {
+      for (int i = 0; i < SIZE; i++) {
+        clients.get(i).run("BEGIN");
+        clients.get(i).run("UPDATE own" + i + " SET n = 1");
+      }
+    }
   };
 
   static final int SIZE = 40;
@@ -61,8 +79,9 @@ enum Crowd {
     this.statement = statement;
   }
 
-  String statement() {
-    return statement;
+  /** {@code #} stands for the client's number. */
+  String statement(int client) {
+    return statement.replace("#", Integer.toString(client));
   }
 
   abstract void prepare(RawClient root, List<RawClient> clients) throws IOException;

@@ -39,7 +39,7 @@ final class GreedyClientsTest {
   private static final boolean CAMPAIGN = Boolean.getBoolean("polarj.campaign");
   private static final int ROUNDS = Integer.getInteger("polarj.rounds", CAMPAIGN ? 100 : 3);
   private static final int MAX_CONNECTIONS = CAMPAIGN ? 48 : 16;
-  private static final List<Integer> REFUSALS = List.of(1038, 1114, 1153, 1461, 3170, 3688, 4081);
+  private static final List<Integer> REFUSALS = List.of(1038, 1114, 1153, 1461, 3170, 3700, 4081);
   private static final int PROXY_PORT_OFFSET = 99;
 
   private final Random random = new Random(SEED);
@@ -48,9 +48,20 @@ final class GreedyClientsTest {
 
   @Test
   void greedyClientsGetErrorsAndModestOnesContinue(@TempDir Path data) throws Exception {
+    test(data, List.of());
+  }
+
+  /** Each role has its own heap. The modest clients would notice the restart of one. */
+  @Test
+  @Tag("nightly")
+  void theSameHoldsForSeparateProcesses(@TempDir Path data) throws Exception {
+    test(data, List.of("--processes"));
+  }
+
+  private void test(Path data, List<String> flags) throws Exception {
     port = TestPorts.freeBase();
     Path output = data.resolve("output");
-    Process cluster = start(Files.createDirectory(data.resolve("data")), output);
+    Process cluster = start(Files.createDirectory(data.resolve("data")), output, flags);
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
       try {
         ProxiedCluster.await()
@@ -60,13 +71,16 @@ final class GreedyClientsTest {
         throw new AssertionError(
             "seed " + SEED + "; the cluster wrote:\n" + Files.readString(output), e);
       } finally {
+        List<ProcessHandle> roles = cluster.descendants().toList();
         cluster.destroyForcibly().waitFor();
+        roles.forEach(ProcessHandle::destroyForcibly);
+        roles.forEach(role -> role.onExit().join());
       }
     }
   }
 
-  private Process start(Path data, Path output) throws IOException {
-    Files.writeString(data.resolve(Settings.FILE), Tool.SMALL);
+  private Process start(Path data, Path output, List<String> flags) throws IOException {
+    Files.writeString(data.resolve(Settings.FILE), Tool.SMALL + "process.heap = 256M\n");
     List<String> options =
         List.of(
             "-Xmx256m",
@@ -74,7 +88,9 @@ final class GreedyClientsTest {
             "-XX:+UseG1GC",
             "-XX:+ExitOnOutOfMemoryError");
     List<String> words =
-        List.of("up", "--data", data.toString(), "--readers", "1", "--port", "" + port);
+        new ArrayList<>(
+            List.of("up", "--data", data.toString(), "--readers", "1", "--port", "" + port));
+    words.addAll(flags);
     return new ProcessBuilder(JavaCommand.of(options, words))
         .redirectErrorStream(true)
         .redirectOutput(output.toFile())
@@ -189,9 +205,10 @@ final class GreedyClientsTest {
       crowd.prepare(root, clients);
       List<Future<?>> running = new ArrayList<>();
       for (RawClient client : clients) {
+        String statement = crowd.statement(running.size());
         running.add(
             threads.submit(() -> {
-              RawClient.Reply reply = client.query(crowd.statement());
+              RawClient.Reply reply = client.query(statement);
               if (reply.error() != 0) {
                 assertThat(reply.error()).as("%s: %s", crowd, reply.message()).isIn(REFUSALS);
               }

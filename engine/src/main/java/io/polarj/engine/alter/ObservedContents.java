@@ -3,10 +3,15 @@ package io.polarj.engine.alter;
 import io.polarj.engine.api.TableChange;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** The rows that a constraint is verified against. Their scan reports progress. */
-public record ObservedContents(TableChange.Contents contents, BuildProgress progress)
+/**
+ * The rows that a constraint is verified against. Their scan reports progress, and {@code scans}
+ * runs it on the calling thread.
+ */
+public record ObservedContents(
+    TableChange.Contents contents, BuildProgress progress, Executor scans)
     implements TableChange.Contents {
   @Override
   public TableDef def() {
@@ -21,7 +26,7 @@ public record ObservedContents(TableChange.Contents contents, BuildProgress prog
   @Override
   public void forEachRow(Consumer<Object[]> action) {
     progress.begin("checking constraints", rowCountEstimate());
-    contents.forEachRow(action.andThen(_ -> progress.step()));
+    scans.execute(() -> contents.forEachRow(action.andThen(_ -> progress.step())));
   }
 
   @Override

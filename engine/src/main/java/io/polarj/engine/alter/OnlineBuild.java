@@ -42,7 +42,6 @@ public final class OnlineBuild implements AutoCloseable {
   private final List<TreeLoader> loaders;
   private final RowLog rowLog;
   private final Supplier<EngineTransaction> snapshots;
-  private final SortSpace space;
   private final BuildProgress progress;
 
   /** Holds the snapshot of the trees, and with it the undo of all later commits. */
@@ -58,14 +57,12 @@ public final class OnlineBuild implements AutoCloseable {
       BuildTarget target,
       RowLog rowLog,
       Supplier<EngineTransaction> snapshots,
-      SortSpace space,
       BuildProgress progress) {
     this.target = target;
     this.source = target.source();
     this.loaders = target.trees().stream().map(TreeLoader::new).toList();
     this.rowLog = rowLog;
     this.snapshots = snapshots;
-    this.space = space;
     this.progress = progress;
     openReader();
     builtLsn = reader.snapshot();
@@ -77,7 +74,7 @@ public final class OnlineBuild implements AutoCloseable {
   }
 
   /** Fills the empty trees. Throws {@code DuplicateKey}. */
-  public void load() {
+  public void load(SortSpace space) {
     try (SortedRecords unordered = new SortedRecords(loaders.size(), space, progress)) {
       scan(unordered);
       progress.begin("building indexes", unordered.count());
@@ -129,7 +126,7 @@ public final class OnlineBuild implements AutoCloseable {
   }
 
   /** Applies the changes committed since the last call. Throws {@code DuplicateKey}. */
-  public void catchUp() {
+  public void catchUp(SortSpace space) {
     EngineTransaction older = reader;
     long seenBefore = recordsSeen;
     openReader();

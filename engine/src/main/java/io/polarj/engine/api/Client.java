@@ -1,6 +1,11 @@
 package io.polarj.engine.api;
 
-/** The session that runs a transaction, as lock reports show it. Thread-safe; must not block. */
+import java.util.function.LongConsumer;
+
+/**
+ * The session that runs a transaction, as lock reports show it. Thread-safe; must not block, except
+ * in the methods for builds.
+ */
 public interface Client {
   long connectionId();
 
@@ -22,4 +27,17 @@ public interface Client {
 
   /** Reports the duration of a wait, on the thread that waited. */
   default void waitedForRowLock(long nanos) {}
+
+  /**
+   * Runs a phase of DDL that reads a table, within the client's memory limits. The phase gets the
+   * bytes that it may use for sorting, and must survive an exception from any read.
+   */
+  @Internal
+  default void runBuild(long wantedSortBytes, LongConsumer phase) {
+    phase.accept(wantedSortBytes);
+  }
+
+  /** Runs often during such a phase, while no page is latched. It may wait for a processor. */
+  @Internal
+  default void buildContinues() {}
 }

@@ -1,6 +1,7 @@
 package io.polarj.engine.api;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Shows which transactions hold and wait for the locks of an engine. Thread-safe. */
 public interface LockMonitor {
@@ -16,7 +17,13 @@ public interface LockMonitor {
    * the cold store.
    */
   default List<LockReport.OwnedLock> grantedRowLocks(int limit) {
-    return List.of();
+    return grantedRowLocks().limit(limit).toList();
+  }
+
+  /** All granted row locks. The stream reads one page at a time. */
+  @Internal
+  default Stream<LockReport.OwnedLock> grantedRowLocks() {
+    return Stream.empty();
   }
 
   /** The active transactions that have written, including those without a session. */

@@ -36,4 +36,10 @@ public interface XaBranches {
   }
 
   List<Xid> prepared();
+
+  /** See {@link Transaction#lockBytes}. Zero unless the branch is prepared. */
+  @Internal
+  default long lockBytes(Xid xid) {
+    return 0;
+  }
 }

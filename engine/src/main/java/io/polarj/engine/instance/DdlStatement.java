@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -70,6 +71,20 @@ final class DdlStatement implements AutoCloseable {
   /** The statement's session, or null. */
   Client client() {
     return request.client();
+  }
+
+  /** See {@link Client#runBuild}. */
+  void runBuild(long wantedSortBytes, LongConsumer phase) {
+    if (client() == null) {
+      phase.accept(wantedSortBytes);
+    } else {
+      client().runBuild(wantedSortBytes, phase);
+    }
+  }
+
+  /** Runs a phase that reads a table and sorts nothing. */
+  void runScan(Runnable phase) {
+    runBuild(0, _ -> phase.run());
   }
 
   /** Acquires or upgrades locks, together with intention locks on the tables' schemas. */

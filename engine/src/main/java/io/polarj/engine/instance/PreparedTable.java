@@ -217,7 +217,7 @@ final class PreparedTable {
   private void moveRows(TableBuilds builds) {
     RowMover mover = builds.newMover(this::target, change.partitions().placement());
     for (long id : Partitioning.of(old.def()) == null ? Set.of(old.id()) : droppedLeaves) {
-      mover.move(contentsOf(catalog.byId().get(id)), conversion(), builds.progress());
+      builds.move(mover, contentsOf(catalog.byId().get(id)), conversion());
     }
   }
 

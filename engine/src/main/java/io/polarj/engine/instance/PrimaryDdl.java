@@ -446,7 +446,7 @@ public final class PrimaryDdl implements DdlEngine {
           StoredTable table = require(name.schema(), name.table());
           StoredTable other = require(otherName.schema(), otherName.table());
           awaitBackgroundRollbacks(statement, waitSeconds);
-          check.accept(new TableContents(tables.of(other).data()));
+          statement.runScan(() -> check.accept(new TableContents(tables.of(other).data())));
           statement.lock(List.of(name, otherName), MetadataMode.EXCLUSIVE);
           StoredTable stored =
               catalog.view().byId().get(Partitioning.tableIds(table.def()).get(leaf));
@@ -540,7 +540,7 @@ public final class PrimaryDdl implements DdlEngine {
             prepared.containsKey(name)
                 ? prepared.get(name).contents()
                 : new TableContents(tables.of(require(name.schema(), name.table())).data());
-        return new ObservedContents(contents, builds.progress());
+        return new ObservedContents(contents, builds.progress(), statement::runScan);
       });
       statement.lock(names, MetadataMode.EXCLUSIVE);
       prepared.values().forEach(PreparedTable::adjustCounter);

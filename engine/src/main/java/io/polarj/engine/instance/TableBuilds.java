@@ -11,6 +11,7 @@ import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.lock.MetadataMode;
 import io.polarj.engine.table.BuildTarget;
 import io.polarj.engine.table.EngineTable;
+import io.polarj.engine.table.TableContents;
 import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.RowLog;
 import io.polarj.engine.trx.Transactions;
@@ -18,8 +19,10 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.ToIntFunction;
+import java.util.function.UnaryOperator;
 
 /**
  * Runs the index builds and table copies of one DDL statement, and decides when writers must wait.
@@ -55,6 +58,9 @@ final class TableBuilds implements AutoCloseable {
   /** The builds that must still catch up with the writers. */
   private final Map<PreparedChange, OnlineBuild> online = new LinkedHashMap<>();
 
+  /** Writers may be waiting for the build, so it must not queue behind heavy statements. */
+  private boolean catchingUp;
+
   TableBuilds(
       Kernel kernel,
       Transactions transactions,
@@ -74,7 +80,25 @@ final class TableBuilds implements AutoCloseable {
     if (quiet != null) {
       quiet.checkNotCancelled();
     }
+    if (statement.client() != null && !catchingUp) {
+      statement.client().buildContinues();
+    }
     kernel.throttle().awaitSpaceToBegin();
+  }
+
+  private void run(Consumer<SortSpace> phase) {
+    statement.runBuild(
+        space.memoryBytes(), bytes -> phase.accept(new SortSpace(space.files(), bytes)));
+  }
+
+  private void catchUp() {
+    online.values().forEach(this::catchUp);
+  }
+
+  private void catchUp(OnlineBuild build) {
+    catchingUp = true;
+    run(build::catchUp);
+    catchingUp = false;
   }
 
   /** Fills the trees of a change from the rows committed so far. */
@@ -83,12 +107,12 @@ final class TableBuilds implements AutoCloseable {
       statement.lock(List.of(change.oldName()), MetadataMode.SHARED_NO_WRITE);
     }
     OnlineBuild build =
-        new OnlineBuild(target, new RowLog(transactions), this::openSnapshot, space, progress);
+        new OnlineBuild(target, new RowLog(transactions), this::openSnapshot, progress);
     online.put(change, build);
     if (quiet != null) {
       quiet.settled().coverWindow(build, target.source().data(), progress);
     }
-    build.load();
+    run(build::load);
     if (statement.blocksWriters(change.oldName())) {
       complete(change);
     }
@@ -96,6 +120,10 @@ final class TableBuilds implements AutoCloseable {
 
   RowMover newMover(IntFunction<EngineTable> targets, ToIntFunction<Object[]> placement) {
     return new RowMover(transactions, targets, placement);
+  }
+
+  void move(RowMover mover, TableContents source, UnaryOperator<Object[]> conversion) {
+    statement.runScan(() -> mover.move(source, conversion, progress));
   }
 
   private EngineTransaction openSnapshot() {
@@ -115,7 +143,7 @@ final class TableBuilds implements AutoCloseable {
       blockWriters(tables);
     }
     for (PreparedChange change : List.copyOf(online.keySet())) {
-      online.get(change).catchUp();
+      catchUp(online.get(change));
       complete(change);
     }
   }
@@ -129,7 +157,7 @@ final class TableBuilds implements AutoCloseable {
         slowRounds++;
       }
       previous = backlog;
-      online.values().forEach(OnlineBuild::catchUp);
+      catchUp();
     }
     statement.lock(tables, MetadataMode.SHARED_NO_WRITE);
   }
@@ -150,7 +178,7 @@ final class TableBuilds implements AutoCloseable {
 
   /** Returns whether the builds are valid for every open snapshot. */
   private boolean catchUpAndAwaitSnapshots(Duration limit) {
-    online.values().forEach(OnlineBuild::catchUp);
+    catchUp();
     return quiet.awaitSnapshots(
         online.values().stream().mapToLong(OnlineBuild::builtLsn).max().orElse(0), limit);
   }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Reports on a live row lock table, one page at a time. Thread-safe. */
 record RowLockMonitor(
@@ -24,12 +25,10 @@ record RowLockMonitor(
   }
 
   @Override
-  public List<LockReport.OwnedLock> grantedRowLocks(int limit) {
+  public Stream<LockReport.OwnedLock> grantedRowLocks() {
     return pages.values().stream()
         .flatMap(page -> granted(page).stream())
-        .flatMap(locks -> describe(locks).stream())
-        .limit(limit)
-        .toList();
+        .flatMap(locks -> describe(locks).stream());
   }
 
   private static List<LockBits> granted(PageLocks page) {

@@ -4,12 +4,16 @@ import io.polarj.engine.api.LockReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 
 /**
  * A queued lock request: a node of the {@link WaitForGraph}. The requesting thread creates it. The
  * graph calls the abstract methods from any thread, without holding a monitor of a lock table.
  */
 public abstract class Wait {
+  /** Holders come first. With all earlier requests, a queue's report would be quadratic. */
+  private static final int MAX_REPORTED_BLOCKERS = 32;
+
   final LockOwner owner;
   private final Thread thread = Thread.currentThread();
   private final Instant since = Instant.now();
@@ -61,12 +65,15 @@ public abstract class Wait {
     return !granted && !victim && equals(owner.currentWait);
   }
 
-  final LockReport.Waiter report() {
+  /** {@code owners} describes an owner, and can share the result among the waits of a report. */
+  final LockReport.Waiter report(Function<LockOwner, LockReport.Owner> owners) {
     List<LockReport.OwnedLock> blockers =
         blockers().stream()
             .distinct()
-            .map(blocker -> new LockReport.OwnedLock(blocker.describe(), describeBlocking(blocker)))
+            .limit(MAX_REPORTED_BLOCKERS)
+            .map(blocker ->
+                new LockReport.OwnedLock(owners.apply(blocker), describeBlocking(blocker)))
             .toList();
-    return new LockReport.Waiter(owner.describe(), describe(), since, blockers);
+    return new LockReport.Waiter(owners.apply(owner), describe(), since, blockers);
   }
 }

@@ -106,7 +106,7 @@ public final class WaitForGraph {
 
   private void abortLightest(List<Wait> cycle) {
     Wait victim = Collections.min(cycle, Comparator.comparingLong(Wait::weight));
-    List<LockReport.Waiter> members = cycle.stream().map(Wait::report).toList();
+    List<LockReport.Waiter> members = report(cycle.stream());
     latestDeadlock = new LockReport.Deadlock(Instant.now(), members, cycle.indexOf(victim));
     deadlocks.increment();
     victim.chooseAsVictim();
@@ -140,6 +140,13 @@ public final class WaitForGraph {
   }
 
   public LockReport report() {
-    return new LockReport(blocked().map(Wait::report).toList(), latestDeadlock);
+    return new LockReport(report(blocked()), latestDeadlock);
+  }
+
+  private static List<LockReport.Waiter> report(Stream<Wait> waits) {
+    Map<LockOwner, LockReport.Owner> owners = new HashMap<>();
+    return waits
+        .map(wait -> wait.report(owner -> owners.computeIfAbsent(owner, LockOwner::describe)))
+        .toList();
   }
 }

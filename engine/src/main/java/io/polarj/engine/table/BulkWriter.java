@@ -133,6 +133,7 @@ final class BulkWriter implements DeferredWrites {
       return Attempt.DECLINED;
     }
     table.secondaries().forEach(index -> beforeIndex.accept(index.def()));
+    edit.reserveForRollback(transaction);
     transaction.deferral().defer(this);
     BatchedWrite write =
         new BatchedWrite(transaction, table.clustered(), edit, transaction.writeUndo(edit.undo()));

@@ -40,6 +40,8 @@ record RowEdit(
   void reserveForRollback(EngineTransaction transaction) {
     if (base != null && values != null) {
       transaction.reserveForRollback(base.version().length, version.length);
+    } else {
+      transaction.changesRow(version.length);
     }
   }
 

@@ -93,6 +93,7 @@ final class RowWriter {
   }
 
   private void insertClustered(EngineTransaction transaction, RowEdit edit, LockMode onDuplicate) {
+    edit.reserveForRollback(transaction);
     long pointer = transaction.writeUndo(edit.undo());
     byte[] marked = null;
     while (true) {

@@ -592,6 +592,12 @@ public final class EngineTransaction implements Transaction {
   /** Reserves the space to restore a row version that is about to be replaced by another. */
   public void reserveForRollback(int oldLength, int newLength) {
     claim.add(shared.reserve(), oldLength, newLength);
+    changesRow(Math.max(oldLength, newLength));
+  }
+
+  /** Records the length of a row version that a rollback would have to read. */
+  public void changesRow(int length) {
+    lease.changesRow(length);
   }
 
   /** Writes an undo record and returns the roll pointer for the new row version. */

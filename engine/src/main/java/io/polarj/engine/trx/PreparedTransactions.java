@@ -184,6 +184,12 @@ public final class PreparedTransactions implements XaBranches {
     return prepared.keySet().stream().sorted(Comparator.comparing(Xid::toString)).toList();
   }
 
+  @Override
+  public long lockBytes(Xid xid) {
+    Branch branch = prepared.get(xid);
+    return branch == null ? 0 : branch.transaction.lockBytes();
+  }
+
   public boolean none() {
     return prepared.isEmpty();
   }

@@ -17,16 +17,15 @@ final class RollbackProgress {
   }
 
   /** The first call starts the clock, because the rollback may have waited for others. */
-  void read(UndoLog.Entry entry) {
+  void undone(UndoBatch batch) {
+    if (batch.records() == 0) {
+      return;
+    }
     if (progress == null) {
       progress = Progress.logged("rolling back the undo of transaction " + loser.trxId(), 0);
     }
-    records++;
-    bytes += entry.body().length;
-  }
-
-  /** All records that were read have been undone. */
-  void undone() {
+    records += batch.records();
+    bytes += batch.bytes();
     long remainingBytes = Math.max(0, loser.records() - records) * (bytes / records);
     progress.addTotal(bytes + remainingBytes - progress.totalBytes());
     progress.advance(bytes - progress.doneBytes());

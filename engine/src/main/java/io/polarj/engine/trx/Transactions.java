@@ -22,10 +22,12 @@ import java.nio.ByteOrder;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The state that the transactions of an engine share, and the core of its multiversion concurrency
@@ -84,6 +86,7 @@ public final class Transactions {
   private final SpaceReserve reserve;
   private final DurableEnds durableEnds;
   private final BackgroundRollbacks backgroundRollbacks;
+  private final RollbackTurn rollbackTurn = new RollbackTurn();
   private final Object endOrder = new Object();
   private final UnpublishedCommits unpublished = new UnpublishedCommits(this, endOrder);
   private final LongAdder commits = new LongAdder();
@@ -323,29 +326,44 @@ public final class Transactions {
    * closing. After any exception the transaction can only be rolled back completely.
    */
   void undoTo(UndoLease lease, long limit, RowChanges.Inserts inserts, BooleanSupplier mayAbort) {
-    SpaceReserve.use(() -> {
-      RollbackProgress progress = lease.rollbackProgress();
-      UndoLog.Entry entry = undoLog.backward(lease.rollbackPosition(), limit);
-      while (entry != null && !entry.isEnd()) {
-        long resumePosition = entry.next();
-        UndoBatch batch = new UndoBatch();
-        while (entry != null && !entry.isEnd() && batch.add(entry)) {
-          if (progress != null) {
-            progress.read(entry);
+    SpaceReserve.use(() ->
+        LongReads.uncounted(() -> {
+          OptionalLong next = OptionalLong.of(lease.rollbackPosition());
+          while (next.isPresent()) {
+            long position = next.getAsLong();
+            try {
+              next = awaitingSpace(mayAbort, () -> undoStep(lease, position, limit, inserts));
+            } catch (RuntimeException e) {
+              lease.suspendRollback(position);
+              throw e;
+            }
           }
-          entry = undoLog.backward(entry.position(), limit);
-        }
-        try {
-          batch.tables().forEach(changes -> undo(changes, inserts, mayAbort));
-        } catch (RuntimeException e) {
-          lease.suspendRollback(resumePosition);
-          throw e;
-        }
-        if (progress != null) {
-          progress.undone();
-        }
-      }
-    });
+        }));
+  }
+
+  /**
+   * Undoes a batch of the records before a position. Returns the position for the next step, if
+   * records remain. Undoing a record twice is harmless.
+   */
+  private OptionalLong undoStep(
+      UndoLease lease, long position, long limit, RowChanges.Inserts inserts) {
+    return rollbackTurn.step(
+        lease.longestRow(),
+        batch -> {
+          UndoLog.Entry entry = undoLog.backward(position, limit);
+          while (entry != null && !entry.isEnd() && batch.add(entry)) {
+            entry = undoLog.backward(entry.position(), limit);
+          }
+          batch
+              .tables()
+              .forEach(changes -> rowChanges.undo(changes, inserts, this::beforeUndoStep));
+          if (lease.rollbackProgress() != null) {
+            lease.rollbackProgress().undone(batch);
+          }
+          return entry == null || entry.isEnd()
+              ? OptionalLong.empty()
+              : OptionalLong.of(entry.next());
+        });
   }
 
   private void beforeUndoStep() {
@@ -355,14 +373,11 @@ public final class Transactions {
     undoLog.awaitSpaceToContinue();
   }
 
-  /** Undoing a record twice is harmless. */
-  private void undo(
-      List<RowChanges.Change> changes, RowChanges.Inserts inserts, BooleanSupplier mayAbort) {
+  private static OptionalLong awaitingSpace(BooleanSupplier mayAbort, Supplier<OptionalLong> step) {
     long begin = System.nanoTime();
     while (true) {
       try {
-        LongReads.uncounted(() -> rowChanges.undo(changes, inserts, this::beforeUndoStep));
-        return;
+        return step.get();
       } catch (EngineException.NoSpace e) {
         if (System.nanoTime() - begin >= MIN_SPACE_WAIT_NANOS && mayAbort.getAsBoolean()) {
           throw e;

@@ -14,15 +14,19 @@ import java.util.Set;
  * longer rows. Not thread-safe.
  */
 final class UndoBatch {
-  private static final int MAX_RECORDS = 1 << 16;
-  private static final int MAX_BYTES = 4 << 20;
-
   private record RowKey(long tableId, ByteBuffer key) {}
 
   private final Map<Long, List<RowChanges.Change>> byTable = new LinkedHashMap<>();
   private final Set<RowKey> rows = new HashSet<>();
+  private final int maxRecords;
+  private final int maxBytes;
   private UndoRecord.Kind kind;
   private long bytes;
+
+  UndoBatch(int maxRecords, int maxBytes) {
+    this.maxRecords = maxRecords;
+    this.maxBytes = maxBytes;
+  }
 
   /** Returns false if the entry must begin the next batch. An empty batch accepts any. */
   boolean add(UndoLog.Entry entry) {
@@ -31,7 +35,7 @@ final class UndoBatch {
     }
     UndoRecord record = entry.record();
     boolean fits =
-        kind == null || (kind == record.kind() && rows.size() < MAX_RECORDS && bytes < MAX_BYTES);
+        kind == null || (kind == record.kind() && rows.size() < maxRecords && bytes < maxBytes);
     if (!fits || !rows.add(new RowKey(record.tableId(), ByteBuffer.wrap(record.key())))) {
       return false;
     }
@@ -41,6 +45,18 @@ final class UndoBatch {
         .computeIfAbsent(record.tableId(), _ -> new ArrayList<>())
         .add(new RowChanges.Change(record, entry.position()));
     return true;
+  }
+
+  int maxRecords() {
+    return maxRecords;
+  }
+
+  int records() {
+    return rows.size();
+  }
+
+  long bytes() {
+    return bytes;
   }
 
   Iterable<List<RowChanges.Change>> tables() {

@@ -13,6 +13,7 @@ final class UndoLease {
 
   private int records;
   private boolean undone;
+  private int longestRow;
 
   /** Where an interrupted rollback continues, or 0. */
   private long rollbackPosition;
@@ -31,6 +32,7 @@ final class UndoLease {
   UndoLease(UndoSegments.Loser found) {
     this(found.segment(), found.start(), found.records());
     firstEvent = start;
+    longestRow = Integer.MAX_VALUE; // Unknown.
     rollbackProgress = new RollbackProgress(found);
   }
 
@@ -56,6 +58,15 @@ final class UndoLease {
     if (UndoLayout.page(position) != UndoLayout.page(start)) {
       laterPages.putIfAbsent(UndoLayout.page(position), laterPages.size() + 1);
     }
+  }
+
+  /** The length of the longest row version that a rollback reads or restores. */
+  int longestRow() {
+    return longestRow;
+  }
+
+  void changesRow(int length) {
+    longestRow = Math.max(longestRow, length);
   }
 
   void addedEvents(long position) {

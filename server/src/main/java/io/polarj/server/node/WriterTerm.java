@@ -19,6 +19,7 @@ import io.polarj.server.role.VolumeAccess;
 import io.polarj.sql.exec.ReplicationSource;
 import io.polarj.sql.protocol.MySqlServer;
 import io.polarj.sql.scheduler.EventScheduler;
+import io.polarj.sql.session.DetachedBranches;
 import io.polarj.sql.session.UserLocks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -112,11 +113,18 @@ final class WriterTerm {
     if (context.replica().started()) {
       userLocks().beginGrace(USER_LOCK_GRACE);
     }
+    if (!service.engine().readOnly()) {
+      detachedBranches().adopt(service.engine().xaBranches());
+    }
     serving = true;
     if (!service.engine().readOnly()) {
       events.start();
     }
     follower.ifPresent(BinlogFollower::resume);
+  }
+
+  private DetachedBranches detachedBranches() {
+    return server.context().services().sessions().detachedBranches();
   }
 
   private UserLocks userLocks() {
@@ -210,7 +218,7 @@ final class WriterTerm {
         server) {
       closeClients();
       userLocks().forgetMoved();
-      server.context().services().sessions().detachedBranches().clear();
+      detachedBranches().clear();
       stopService.run();
     }
   }

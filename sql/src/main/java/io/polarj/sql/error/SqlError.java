@@ -358,6 +358,8 @@ public enum SqlError implements ErrorCode {
   REGEXP_MISSING_CLOSE_BRACKET(
       3696, "HY000", "The regular expression contains an unclosed bracket expression."),
   REGEXP_STACK_OVERFLOW(3698, "HY000", "Overflow in the regular expression backtrack stack."),
+  REGEXP_PATTERN_TOO_BIG(
+      3700, "HY000", "The regular expression pattern exceeds limits on size or complexity."),
   REGEXP_TIME_OUT(3699, "HY000", "Timeout exceeded in regular expression match."),
   UNKNOWN_COLLATION(1273, "HY000", "Unknown collation: '%s'"),
   OPTION_PREVENTS_STATEMENT(

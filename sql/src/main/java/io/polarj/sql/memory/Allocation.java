@@ -11,8 +11,10 @@ public final class Allocation implements AutoCloseable {
   private final ConnectionMemory memory;
   private long bytes;
 
-  Allocation(ConnectionMemory memory) {
+  /** The caller has taken {@code bytes}. */
+  Allocation(ConnectionMemory memory, long bytes) {
     this.memory = memory;
+    this.bytes = bytes;
   }
 
   public long bytes() {

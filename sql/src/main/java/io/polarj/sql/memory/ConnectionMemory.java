@@ -46,7 +46,7 @@ public final class ConnectionMemory implements AutoCloseable {
 
   /** Returns an empty allocation. */
   public Allocation allocate() {
-    return new Allocation(this);
+    return new Allocation(this, 0);
   }
 
   /** Returns an allocation of that size, or throws error 4081 or 4082. */
@@ -54,6 +54,23 @@ public final class ConnectionMemory implements AutoCloseable {
     Allocation allocation = allocate();
     allocation.resize(bytes);
     return allocation;
+  }
+
+  /** Returns as much of that size as a buffer may have that can spill, or an empty allocation. */
+  public Allocation allocateSpillable(long wantedBytes) {
+    long bytes = wantedBytes;
+    while (bytes > 0 && !tryTakeSpillable(bytes, bytes)) {
+      bytes /= 2;
+    }
+    return new Allocation(this, bytes);
+  }
+
+  /** Counts a structure that exists already, whatever the limits are. */
+  public synchronized Allocation adopt(long bytes) {
+    long more = shortfall(bytes);
+    pool.add(user, more);
+    count(bytes, more);
+    return new Allocation(this, bytes);
   }
 
   /** Counts this connection towards a user, given as {@code name@host}, from whichever host. */

@@ -53,6 +53,7 @@ public record VirtualScanNode(
     }
 
     private void add(Object[] row) {
+      execution.tick();
       longestRow = Math.max(longestRow, HeapSize.of(row));
       copies.resize(COPIES_OF_LONGEST_ROW * longestRow);
       rows.add(row);

@@ -26,6 +26,7 @@ public final class CurrentStatement {
 
   private final Clock clock;
   private final Allocation planning;
+  private final Allocation lists;
   private final Deque<String> enclosing = new ArrayDeque<>();
   private final ProcessorShare processor = new ProcessorShare();
   private volatile String text;
@@ -44,9 +45,10 @@ public final class CurrentStatement {
   private boolean hasDeadline;
   private long deadlineNanos;
 
-  CurrentStatement(Allocation planning, Clock clock) {
+  CurrentStatement(ConnectionMemory memory, Clock clock) {
     this.clock = clock;
-    this.planning = planning;
+    this.planning = memory.allocate();
+    this.lists = memory.allocate();
     this.sinceMillis = clock.wallMillis();
   }
 
@@ -82,6 +84,7 @@ public final class CurrentStatement {
     if (text == null) {
       runner = null;
       planning.close();
+      lists.close();
       processor.release();
       timed = false;
       hasDeadline = false;
@@ -104,6 +107,11 @@ public final class CurrentStatement {
     if (bytes > Math.max(planning.bytes(), ConnectionMemory.GUARANTEED_BYTES)) {
       planning.resize(bytes);
     }
+  }
+
+  /** Counts the largest of the statement's {@link LockLists}. Throws if there is no memory. */
+  void lists(long bytes) {
+    lists.resize(Math.max(lists.bytes(), bytes));
   }
 
   public void waitState(String state) {

@@ -1,5 +1,6 @@
 package io.polarj.sql.session;
 
+import io.polarj.engine.api.XaBranches;
 import io.polarj.engine.api.Xid;
 import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.ConnectionMemory;
@@ -32,6 +33,14 @@ public final class DetachedBranches {
     Allocation completed = byXid.put(xid, memory.allocate(BRANCH_BYTES + lockBytes));
     if (completed != null) {
       completed.close();
+    }
+  }
+
+  /** Counts the branches that a new primary has recovered. Their users are unknown. */
+  public synchronized void adopt(XaBranches branches) {
+    ConnectionMemory memory = byUser.computeIfAbsent("", _ -> new ConnectionMemory(pool));
+    for (Xid xid : branches.prepared()) {
+      byXid.computeIfAbsent(xid, _ -> memory.adopt(BRANCH_BYTES + branches.lockBytes(xid)));
     }
   }
 

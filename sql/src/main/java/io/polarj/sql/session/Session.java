@@ -68,7 +68,7 @@ public final class Session implements EvalSettings {
         new SessionVariables(services.globals(), connectionId, this::changed, this::allocateState);
     this.security = new SessionSecurity(engine, variables, memory);
     this.database = new CurrentDatabase(services, variables, security);
-    this.statement = new CurrentStatement(memory.allocate(), services.clock());
+    this.statement = new CurrentStatement(memory, services.clock());
     this.warnings = new Warnings(variables, memory.allocate(), this::stateBytes);
     TableLocks tableLocks = new TableLocks(engine, client, memory.allocate());
     this.locks = new SessionLocks(engine, this, tableLocks);

@@ -1,11 +1,15 @@
 package io.polarj.sql.protocol;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.polarj.platform.spill.SpillSpace;
 import io.polarj.sql.memory.MemoryPool;
+import io.polarj.sql.session.DetachedBranches;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -105,6 +109,11 @@ final class ConnectionMemoryTest {
         "REPLACE INTO documents VALUES (3, '')",
         "INSERT IGNORE INTO documents VALUES (3, '')",
         "INSERT INTO documents VALUES (3, '') ON DUPLICATE KEY UPDATE id = 9",
+        "ALTER TABLE documents FORCE",
+        "ALTER TABLE documents ADD KEY (body(9))",
+        "ALTER TABLE documents ADD CHECK (id >= 0)",
+        "ALTER TABLE documents PARTITION BY HASH (id) PARTITIONS 2",
+        "ALTER TABLE archive FORCE",
         "CHECK TABLE documents"
       })
   void aStoredRowWithoutMemoryIsRefusedAndStaysUnchanged(String sql) throws IOException {
@@ -115,6 +124,59 @@ final class ConnectionMemoryTest {
     assertThat(client.query(sql).error()).isEqualTo(4082);
     assertThat(counted("CONTROLLED_MEMORY")).isZero();
     assertThat(root.run(contents).values()).isEqualTo(before);
+  }
+
+  @Test
+  void aBuildSortsWithinTheLimitOfItsConnection() throws IOException {
+    client.run("ALTER TABLE numbers ADD KEY again (id)");
+    assertThat(counted("MAX_CONTROLLED_MEMORY")).isBetween(LIMIT / 2L, (long) LIMIT);
+    assertThat(counted("CONTROLLED_MEMORY")).isZero();
+    client.run("ALTER TABLE numbers DROP KEY again");
+  }
+
+  @Test
+  void branchesOfAnEarlierPrimaryAreCounted() throws IOException {
+    List<String> ids = IntStream.range(0, 50).mapToObj("'earlier%d'"::formatted).toList();
+    for (String xid : ids) {
+      client.run("XA START " + xid);
+      client.run("XA END " + xid);
+      client.run("XA PREPARE " + xid);
+    }
+    DetachedBranches branches = server.services.sessions().detachedBranches();
+    branches.clear();
+    await().until(() -> POOL.usedBytes() == 0);
+    branches.adopt(server.engine.xaBranches());
+    assertThat(POOL.usedBytes()).isGreaterThan(200 << 10);
+    for (String xid : ids) {
+      root.run("XA ROLLBACK " + xid);
+    }
+    assertThat(POOL.usedBytes()).isZero();
+  }
+
+  @Test
+  void aReportOfALockQueueIsCountedAndNotQuadratic() throws IOException {
+    String lock = "SELECT id FROM numbers WHERE id = 1 FOR UPDATE";
+    List<RawClient> waiters = new ArrayList<>();
+    root.run("GRANT PROCESS ON *.* TO app");
+    root.run("BEGIN");
+    try {
+      root.run(lock);
+      while (waiters.size() < 40) {
+        waiters.add(RawClient.connect(server.port));
+        waiters.getLast().send(0, RawClient.command(0x03).writeBytes(lock.getBytes(UTF_8)));
+      }
+      await().until(() -> server.engine.lockMonitor().waits().waiters().size() == 40);
+      assertThat(server.engine.lockMonitor().waits().waiters())
+          .allSatisfy(waiter -> assertThat(waiter.blockers()).hasSizeBetween(1, 32));
+      client.run("SHOW ENGINE INNODB STATUS");
+      assertThat(counted("MAX_CONTROLLED_MEMORY")).isGreaterThan(40 * (16L << 10));
+    } finally {
+      root.run("COMMIT");
+      root.run("REVOKE PROCESS ON *.* FROM app");
+      for (RawClient waiter : waiters) {
+        waiter.close();
+      }
+    }
   }
 
   @Test

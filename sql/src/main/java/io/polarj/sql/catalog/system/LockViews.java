@@ -6,6 +6,7 @@ import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TransactionStatus;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.Identifiers;
+import io.polarj.sql.session.LockLists;
 import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.Session;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -87,16 +89,26 @@ final class LockViews {
   }
 
   private static Stream<Object[]> lockRows(Session session) {
-    List<LockReport.OwnedLock> granted =
-        session.services().engine().lockMonitor().grantedRowLocks(MAX_LISTED_LOCKS);
-    if (granted.size() == MAX_LISTED_LOCKS) {
+    AtomicInteger listed = new AtomicInteger();
+    Stream<LockReport.OwnedLock> granted =
+        session
+            .services()
+            .engine()
+            .lockMonitor()
+            .grantedRowLocks()
+            .takeWhile(_ -> isListed(listed.incrementAndGet(), session));
+    return Stream.concat(
+        granted.map(held -> lockRow(held.owner(), held.lock(), "GRANTED")),
+        rowWaiters(session).map(waiter -> lockRow(waiter.owner(), waiter.lock(), "WAITING")));
+  }
+
+  private static boolean isListed(int number, Session session) {
+    if (number > MAX_LISTED_LOCKS) {
       session
           .warnings()
           .warn(SqlError.UNKNOWN, "Only " + MAX_LISTED_LOCKS + " granted row locks are listed");
     }
-    return Stream.concat(
-        granted.stream().map(held -> lockRow(held.owner(), held.lock(), "GRANTED")),
-        rowWaiters(session).map(waiter -> lockRow(waiter.owner(), waiter.lock(), "WAITING")));
+    return number <= MAX_LISTED_LOCKS;
   }
 
   private static Object[] lockRow(LockReport.Owner owner, LockReport.Lock lock, String status) {
@@ -121,8 +133,8 @@ final class LockViews {
 
   private static VirtualTable metadataLocks() {
     return VirtualTable.in("performance_schema", "metadata_locks")
-        .rows(session ->
-            session.services().engine().metadataLocks().stream().map(LockViews::metadataRow));
+        .rows(
+            session -> new LockLists(session).metadataLocks().stream().map(LockViews::metadataRow));
   }
 
   private static Object[] metadataRow(MetadataLockInfo lock) {
@@ -223,10 +235,11 @@ final class LockViews {
           Map<Long, ProcessInfo> sessions = new HashMap<>();
           SessionViews.visible(session).forEach(process -> sessions.put(process.id(), process));
           List<MetadataLockInfo> locks =
-              session.services().engine().metadataLocks().stream()
-                  .filter(
-                      lock -> !lock.name().isSchema() && sessions.containsKey(lock.connectionId()))
-                  .toList();
+              new LockLists(session)
+                  .metadataLocks().stream()
+                      .filter(lock ->
+                          !lock.name().isSchema() && sessions.containsKey(lock.connectionId()))
+                      .toList();
           return locks.stream()
               .filter(waiting -> !waiting.granted())
               .flatMap(waiting ->
@@ -269,8 +282,8 @@ final class LockViews {
   }
 
   private static Stream<LockReport.Waiter> rowWaiters(Session session) {
-    return session.services().engine().lockMonitor().waits().waiters().stream()
-        .filter(waiter -> waiter.lock().isRowLock());
+    return new LockLists(session)
+        .waits().waiters().stream().filter(waiter -> waiter.lock().isRowLock());
   }
 
   /** The id leaves out GAP, which the mode of a lock on the supremum may or may not show. */

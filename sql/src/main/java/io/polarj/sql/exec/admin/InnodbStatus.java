@@ -3,14 +3,13 @@ package io.polarj.sql.exec.admin;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.LockReport;
 import io.polarj.engine.api.TransactionStatus;
+import io.polarj.sql.session.LockLists;
 import io.polarj.sql.session.Session;
 import java.time.Duration;
 import java.time.Instant;
 
 /** The text of SHOW ENGINE INNODB STATUS: the latest deadlock, transactions and lock waits. */
 final class InnodbStatus {
-  private static final int MAX_STATEMENT_CHARS = 3000;
-
   private final StringBuilder text = new StringBuilder("\n");
 
   private InnodbStatus() {}
@@ -24,7 +23,7 @@ final class InnodbStatus {
 
   private static String of(Session session, EngineStatus engine) {
     InnodbStatus status = new InnodbStatus();
-    LockReport report = session.services().engine().lockMonitor().waits();
+    LockReport report = new LockLists(session).waits();
     if (report.latestDeadlock() != null) {
       status.deadlock(report.latestDeadlock());
     }
@@ -80,9 +79,8 @@ final class InnodbStatus {
   }
 
   private void statement(LockReport.Owner owner) {
-    String sql = owner.statement();
-    if (sql != null) {
-      line(sql.substring(0, Math.min(sql.length(), MAX_STATEMENT_CHARS)));
+    if (owner.statement() != null) {
+      line(owner.statement());
     }
   }
 

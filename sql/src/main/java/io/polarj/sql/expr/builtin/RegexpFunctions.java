@@ -186,6 +186,7 @@ final class RegexpFunctions {
       throw switch (e.getDescription()) {
         case "Unclosed group", "Unmatched closing ')'" -> SqlError.REGEXP_MISMATCHED_PAREN.with();
         case "Unclosed character class" -> SqlError.REGEXP_MISSING_CLOSE_BRACKET.with();
+        case "Stack overflow during pattern compilation" -> SqlError.REGEXP_PATTERN_TOO_BIG.with();
         default -> SqlError.REGEXP_RULE_SYNTAX.with(e.getIndex() + 1 - lead.length());
       };
     }
